@@ -5,9 +5,13 @@
  * forgotten, it is undecidable whether it is a repeat. Before such a release the newest `newestMax` are known, on old
  * and new programs alike.
  *
- * The order stands in a list of its own: the first key of a map whose first keys were deleted is found by passing all
- * of them (measured: 4 µs with 10,000, 0.2 µs so).
+ * The cluster also gives every write an id of its own, for retries within the request. Of these only the newest
+ * `newestMax` are known, so that they neither fill memory and checkpoints for an hour nor displace the ids of clients.
  */
+import { isBatchId } from './entry-shape.ts';
+
+/** Begins the id that the cluster gives a single write. The id of a client begins with a letter or a digit. */
+export const requestIdPrefix = '_';
 
 export type OperationLimits = {
   readonly newestMax: number;
@@ -25,9 +29,8 @@ type Noted = { what: string; atMs: number };
 export class RecentOperations {
   readonly #limits: OperationLimits;
   #byId = new Map<string, Noted>();
-  /** Ids, oldest first, from `#from` on. */
-  #order: string[] = [];
-  #from = 0;
+  #newest = new Queue();
+  #lasting = new Queue();
   /** Of the ids that were forgotten and contain their time, the newest time; null while ids are not lasting. */
   #forgottenToMs: number | null = null;
 
@@ -50,10 +53,11 @@ export class RecentOperations {
       known.what = what;
       return;
     }
-    this.#order.push(id);
     this.#byId.set(id, { what, atMs: atMs ?? 0 });
-    const max = atMs === null ? this.#limits.newestMax : this.#limits.keptMax;
-    if (this.#byId.size > max) this.#forgetOldest();
+    const queue = this.#queueOf(id);
+    queue.push(id);
+    const max = queue === this.#newest ? this.#limits.newestMax : this.#limits.keptMax;
+    while (queue.size > max) this.#forgetOldest(queue);
   }
 
   /** To be called with each entry that has lasting ids, before it is carried out. */
@@ -62,12 +66,10 @@ export class RecentOperations {
       this.#forgottenToMs = 0;
       // When they were noted is unknown: on some copies they came with a state.
       for (const noted of this.#byId.values()) noted.atMs = nowMs;
+      this.#fillQueues();
     }
-    for (;;) {
-      const oldest = this.#byId.get(this.#order[this.#from] ?? '');
-      if (oldest === undefined || oldest.atMs >= nowMs - this.#limits.keptMs) return;
-      this.#forgetOldest();
-    }
+    this.#forgetBefore(this.#newest, nowMs - this.#limits.keptMs);
+    this.#forgetBefore(this.#lasting, nowMs - this.#limits.keptMs);
   }
 
   /** It is not known, and may have been. */
@@ -79,9 +81,8 @@ export class RecentOperations {
 
   replaceAll(entries: readonly NotedOperation[], forgottenToMs: number | null): void {
     this.#byId = new Map(entries.map(([id, what, atMs = 0]) => [id, { what, atMs }]));
-    this.#order = [...this.#byId.keys()];
-    this.#from = 0;
     this.#forgottenToMs = forgottenToMs;
+    this.#fillQueues();
   }
 
   /** Oldest first; without times while ids are not lasting, as an older release reads them. */
@@ -92,17 +93,52 @@ export class RecentOperations {
     );
   }
 
-  #forgetOldest(): void {
-    const oldest = this.#order[this.#from];
-    if (oldest !== undefined) {
-      this.#byId.delete(oldest);
-      if (this.#forgottenToMs !== null)
-        this.#forgottenToMs = Math.max(this.#forgottenToMs, timeIn(oldest) ?? 0);
-    }
+  #queueOf(id: string): Queue {
+    const isInternal = isBatchId(id) || id.startsWith(requestIdPrefix);
+    return isInternal || this.#forgottenToMs === null ? this.#newest : this.#lasting;
+  }
+
+  #fillQueues(): void {
+    this.#newest = new Queue();
+    this.#lasting = new Queue();
+    for (const id of this.#byId.keys()) this.#queueOf(id).push(id);
+  }
+
+  #forgetBefore(queue: Queue, ms: number): void {
+    while ((this.#byId.get(queue.first ?? '')?.atMs ?? ms) < ms) this.#forgetOldest(queue);
+  }
+
+  #forgetOldest(queue: Queue): void {
+    const oldest = queue.first ?? '';
+    queue.dropFirst();
+    this.#byId.delete(oldest);
+    if (this.#forgottenToMs !== null)
+      this.#forgottenToMs = Math.max(this.#forgottenToMs, timeIn(oldest) ?? 0);
+  }
+}
+
+/** Ids, oldest first. A map finds its first key by passing all deleted ones (4 µs with 10,000, against 0.2 µs here). */
+class Queue {
+  #ids: string[] = [];
+  #from = 0;
+
+  get size(): number {
+    return this.#ids.length - this.#from;
+  }
+
+  get first(): string | undefined {
+    return this.#ids[this.#from];
+  }
+
+  push(id: string): void {
+    this.#ids.push(id);
+  }
+
+  dropFirst(): void {
     this.#from += 1;
     // Half of the list is over: what is left moves to its front, so that each id is moved once in the mean.
-    if (this.#from * 2 < this.#order.length) return;
-    this.#order = this.#order.slice(this.#from);
+    if (this.#from * 2 < this.#ids.length) return;
+    this.#ids = this.#ids.slice(this.#from);
     this.#from = 0;
   }
 }

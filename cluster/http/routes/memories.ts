@@ -6,6 +6,7 @@ import { ApiError } from '../../errors.ts';
 import { entryTypes, type Json } from '../../model/entry.ts';
 import type { NodeParts } from '../../node/parts.ts';
 import type { Acknowledged } from '../../node/spaces/memories.ts';
+import { requestIdPrefix } from '../../store/recent-operations.ts';
 import type { DeleteCommand, MemoryRecord, RememberCommand } from '../../store/record.ts';
 import { type Call, type Route, route } from '../route.ts';
 import { selectSpace } from '../space.ts';
@@ -185,7 +186,7 @@ function toEpisode(body: RequestOf<'rememberEpisode'>, now: string): MemoryRecor
 
 /** Identifies this request, so that its retries inside the cluster are recognised. */
 function operationId(): string {
-  return randomBytes(9).toString('base64url');
+  return requestIdPrefix + randomBytes(9).toString('base64url');
 }
 
 function notFound(id: string, space: string): ApiError {

@@ -86,12 +86,13 @@ describe('operation ids', () => {
   });
 
   test('cannot fill the memory: the oldest go early, and are refused', () => {
-    const space = new Space({ operations: { keptMax: 10 } });
+    const space = new Space({ operations: { keptMax: 10, newestMax: 3 } });
     const first = { id: 'a', content: 'first', operationId: uuidOf(space.wallMs) };
     space.operate(first);
     for (let index = 0; index < 10; index += 1)
       space.operate({ id: `m-${index}`, content: 'x', operationId: uuidOf(space.wallMs) });
-    expect((space.store.snapshot() as { operations: unknown[] }).operations).toHaveLength(10);
+    // Ten of the client, and three of batches.
+    expect((space.store.snapshot() as { operations: unknown[] }).operations).toHaveLength(13);
     expect(space.operate(first)).toBe('too-late');
   });
 

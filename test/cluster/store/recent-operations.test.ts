@@ -27,3 +27,23 @@ test('the newest operations are known, each at the place where it first stood', 
   );
   await fc.assert(property);
 });
+
+test.for(['*batch', '_request'])(
+  "the cluster's own ids such as %s-1 stay few and displace no id of a client, also after a restart",
+  (prefix) => {
+    const limits = { newestMax: 2, keptMs: 1_000, keptMax: 10 };
+    const running = new RecentOperations(limits);
+    running.note('of-a-client', 'm', null);
+    running.note(`${prefix}-0`, 's', null);
+    running.forgetOld(5);
+    const restarted = new RecentOperations(limits);
+    restarted.replaceAll(running.entries(), running.forgottenToMs);
+    for (const recent of [running, restarted]) {
+      for (let count = 1; count <= 50; count += 1) recent.note(`${prefix}-${count}`, 's', 5);
+      const ids = recent.entries().map(([id]) => id);
+      expect(ids).toEqual(['of-a-client', `${prefix}-49`, `${prefix}-50`]);
+      recent.forgetOld(1_006);
+      expect(recent.entries()).toEqual([]);
+    }
+  },
+);
