@@ -44,7 +44,7 @@ export async function importCommand(
 function convert(file: string, cwd: string): ImportedPage {
   const name = basename(file).replace(/\.[^.]*$/, '');
   const text = read(file, cwd);
-  return /\.t$/.test(file) ? fromCram(text, name) : fromMarkdown(text, name);
+  return /\.(?:t|cram)$/i.test(file) ? fromCram(text, name) : fromMarkdown(text, name);
 }
 
 function read(file: string, cwd: string): string {

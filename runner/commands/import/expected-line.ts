@@ -26,7 +26,7 @@ export function readExpectedLine(line: string): ExpectedLine {
       return fromRegex(text, line);
     case 'glob':
     case 'gl':
-      return fromGlob(text);
+      return fromGlob(text, line);
     case 'esc':
     case 'escaped':
       return fromEscaped(text, line);
@@ -35,7 +35,7 @@ export function readExpectedLine(line: string): ExpectedLine {
   }
 }
 
-function fromGlob(text: string): ExpectedLine {
+function fromGlob(text: string, line: string): ExpectedLine {
   const pieces = text.split(/(\\[*?\\]|[*?])/);
   return {
     text: pieces
@@ -44,6 +44,9 @@ function fromGlob(text: string): ExpectedLine {
         return escapeBrackets(piece.replace(/^\\([*?\\])$/, '$1'));
       })
       .join(''),
+    ...(pieces.includes('?') && {
+      note: `\`?\` in \`${line}\` became \`<any>\`, which matches text of any length`,
+    }),
   };
 }
 
@@ -64,7 +67,11 @@ function fromRegex(text: string, line: string): ExpectedLine {
 }
 
 function fromEscaped(text: string, line: string): ExpectedLine {
-  const plain = text.replaceAll('\\t', '\t').replaceAll('\\\\', '\\');
-  if (!/\\x|\\u|\\[0-7]|\\r|\\e/.test(text)) return { text: literalLine(plain) };
+  const printable = /\\(\\|t|x[2-6][\da-f]|x7[\da-e])/g;
+  const plain = text.replaceAll(printable, (_, code: string) => {
+    if (code.length > 1) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
+    return code === 't' ? '\t' : code;
+  });
+  if (!text.replaceAll(printable, '').includes('\\')) return { text: literalLine(plain) };
   return { text: '<any>', note: `\`${line}\` contains control characters and became \`<any>\`` };
 }

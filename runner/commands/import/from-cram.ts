@@ -1,5 +1,6 @@
 // Tests of cram, prysk and dune: commands indented by two with their output, and prose between them.
 import { readExpectedLine } from './expected-line.ts';
+import { harnessNotes } from './harness.ts';
 import {
   type Exchange,
   factLines,
@@ -10,9 +11,6 @@ import {
   transcript,
 } from './page.ts';
 
-/** Variables that cram sets for its tests. */
-const ownVariables = /\$\{?(?:TESTDIR|TESTFILE|TESTSHELL|CRAMTMP|PRYSK_TEMP)\b/;
-
 export function fromCram(source: string, name: string): ImportedPage {
   const lines = source.split('\n');
   const notes: ImportNote[] = [factsNote];
@@ -22,7 +20,7 @@ export function fromCram(source: string, name: string): ImportedPage {
     const line = lines[index] ?? '';
     if (!line.startsWith('  $ ')) {
       // cram ignores indented lines without a command above them, and so would Markdown.
-      body.push(line.trimEnd());
+      if (line.trim() !== '' || body.at(-1) !== '') body.push(line.trimEnd());
       index++;
       continue;
     }
@@ -42,7 +40,7 @@ export function fromCram(source: string, name: string): ImportedPage {
     '',
     ...body,
   ].join('\n');
-  return { text: `${text.replaceAll(/\n{3,}/g, '\n\n').trimEnd()}\n`, steps, notes };
+  return { text: `${text.trimEnd()}\n`, steps, notes };
 }
 
 function readExchange(
@@ -52,7 +50,8 @@ function readExchange(
 ): { readonly exchange: Exchange; readonly next: number } {
   const code = [(lines[start] ?? '').slice(4)];
   let index = start + 1;
-  for (; /^ {2}> ?/.test(lines[index] ?? ''); index++) code.push((lines[index] ?? '').slice(4));
+  for (; /^ {2}>(?: |$)/.test(lines[index] ?? ''); index++)
+    code.push((lines[index] ?? '').slice(4));
   const output: string[] = [];
   let exitCode = 0;
   for (
@@ -70,11 +69,6 @@ function readExchange(
     output.push(text);
     if (note !== undefined) notes.push({ line: index + 1, message: note });
   }
-  const own = code.find((text) => ownVariables.test(text));
-  if (own !== undefined)
-    notes.push({
-      line: start + 1,
-      message: `\`${own.trim()}\` uses a variable that only cram sets`,
-    });
+  notes.push(...harnessNotes(code, start + 1));
   return { exchange: { code, output, exitCode }, next: index };
 }

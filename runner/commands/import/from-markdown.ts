@@ -1,5 +1,6 @@
 // Markdown for scrut and runme, and pages that show commands behind a `$ `. Everything else on the page stays.
 import { type ExpectedLine, readExpectedLine } from './expected-line.ts';
+import { harnessNotes } from './harness.ts';
 import {
   type Exchange,
   factLines,
@@ -11,7 +12,7 @@ import {
   step,
   transcript,
 } from './page.ts';
-import { readRunmeWords } from './runme-words.ts';
+import { areRunmeWords, readRunmeWords } from './runme-words.ts';
 
 interface Block {
   readonly fence: string;
@@ -29,27 +30,37 @@ interface Converted {
 
 const shells = /^(?:sh|bash|shell|zsh|console|shell-session|shellsession|terminal)$/;
 
+/** Languages besides shells that runme executes. */
+const interpreted = /^(?:js|javascript|ts|typescript|py|python|go|rb|ruby|php|perl|lua|rust)$/;
+/** Front matter with which scrut and runme change how a page runs. */
+const settings = /^(?:cwd|prepend|append|defaults|total_timeout|shell(?!: *(?:\S*\/)?bash *$)):/;
+
 export function fromMarkdown(source: string, name: string): ImportedPage {
   const lines = source.split('\n');
   const notes: ImportNote[] = [];
   const { facts, rest, offset } = splitFrontMatter(lines, name);
   if (facts.isNew) notes.push(factsNote);
+  for (const [index, line] of lines.slice(0, offset).entries())
+    if (settings.test(line))
+      notes.push({ line: index + 1, message: `\`${line}\` has no counterpart` });
   const body: string[] = [];
   let steps = 0;
   for (let index = 0; index < rest.length; ) {
-    const [, fence, language = '', info = ''] =
-      /^(`{3,}|~{3,})[ \t]*([^\s{`]*)(.*)$/.exec(rest[index] ?? '') ?? [];
+    const [, indent = '', fence, language = '', info = ''] =
+      /^( *)(`{3,}|~{3,})[ \t]*([^\s{`]*)([^`]*)$/.exec(rest[index] ?? '') ?? [];
     if (fence === undefined) {
       body.push(rest[index] ?? '');
       index++;
       continue;
     }
-    const end = rest.findIndex((line, at) => at > index && line.trimEnd() === fence);
+    const closing = new RegExp(`^ {0,${indent.length + 3}}${fence}+\\s*$`);
+    const end = rest.findIndex((line, at) => at > index && closing.test(line));
     const last = end < 0 ? rest.length : end;
-    const content = rest.slice(index + 1, last);
+    const margin = new RegExp(`^ {0,${indent.length}}`);
+    const content = rest.slice(index + 1, last).map((line) => line.replace(margin, ''));
     const block = { fence, language, info, content, line: offset + index + 1 };
     const converted = convert(block, notes);
-    body.push(...converted.lines);
+    body.push(...converted.lines.map((line) => (line === '' ? line : indent + line)));
     steps += converted.steps;
     index = last + 1;
   }
@@ -57,10 +68,18 @@ export function fromMarkdown(source: string, name: string): ImportedPage {
 }
 
 function convert(block: Block, notes: ImportNote[]): Converted {
-  const { language, content } = block;
+  const { language, content, info, line } = block;
   const first = content.find((line) => line.trim() !== '' && !line.startsWith('#')) ?? '';
-  if (language === 'scrut' || language === 'testcase')
+  if (language === 'scrut' || language === 'testcase') {
+    if (info.trim() !== '') notes.push({ line, message: `\`${info.trim()}\` has no counterpart` });
+    notes.push(...harnessNotes(content, line + 1));
     return fromTranscript(block, notes, { read: readExpectedLine, write: step });
+  }
+  // To runme, a prompt is decoration, and every line is a command.
+  if (shells.test(language) && areRunmeWords(info))
+    return fromRunme({ ...block, content: content.map((text) => text.replace(/^\$ /, '')) }, notes);
+  if (interpreted.test(language) && areRunmeWords(info))
+    notes.push({ line, message: `a \`${language}\` block does not run in a runbook` });
   if ((shells.test(language) || language === '') && first.startsWith('$ '))
     return fromTranscript(block, notes, {
       read: (line) => ({ text: literalLine(line) }),
@@ -88,7 +107,9 @@ function fromTranscript(
     if (text.startsWith('$ ')) exchanges.push({ code: [text.slice(2)], output: [], exitCode: 0 });
     // Comments above the first command.
     else if (current === undefined) continue;
-    else if (/^> /.test(text) && current.output.length === 0) current.code.push(text.slice(2));
+    else if (/^>(?: |$)/.test(text) && current.output.length === 0)
+      current.code.push(text.slice(2));
+    else if (current.code.at(-1)?.endsWith(' \\')) current.code.push(text);
     else if (/^\[\d+\]$/.test(text)) current.exitCode = Number(text.slice(1, -1));
     else {
       const expected = read(text);

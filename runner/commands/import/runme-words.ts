@@ -18,24 +18,35 @@ const looks: ReadonlySet<string> = new Set([
   'closeTerminalOnSuccess',
 ]);
 
+const reasonsToSkip: ReadonlyMap<string, string> = new Map([
+  ['ignore', 'ignored by runme'],
+  ['excludeFromRunAll', 'excluded from a run of all blocks'],
+  ['interactive', 'needs input at a terminal'],
+  ['background', 'runs in the background'],
+]);
+
 export function readRunmeWords(info: string): RunmeWords {
-  const words: string[] = [];
+  const words = new Map<string, string>();
   const lost: string[] = [];
   for (const [key, value] of readPairs(info)) {
-    if (key === 'name') words.push(`name=${slug(value)}`);
-    else if (key === 'excludeFromRunAll' && value === 'true')
-      words.push('skip="excluded from a run of all blocks"');
-    else if (key === 'interactive' && value === 'true')
-      words.push('skip="needs input at a terminal"');
-    else if (key === 'background' && value === 'true') {
-      words.push('skip="runs in the background"');
+    const reason = reasonsToSkip.get(key);
+    if (key === 'name') words.set('name', slug(value));
+    else if (reason !== undefined && value === 'true') words.set('skip', `"${reason}"`);
+    else if (!looks.has(key) && value !== 'false')
+      lost.push(`\`${key}=${value}\` has no counterpart`);
+    if (key === 'background' && value === 'true')
       lost.push(
         'a background block: replace `skip` with `background`, and add a sample of what it prints when it is ready',
       );
-    } else if (!looks.has(key) && value !== 'false' && value !== 'true')
-      lost.push(`\`${key}=${value}\` has no counterpart`);
   }
-  return { words, lost };
+  return { words: [...words].map((pair) => pair.join('=')), lost };
+}
+
+/** True if the words behind a language are runme's, and not those of a site generator. */
+export function areRunmeWords(info: string): boolean {
+  return readPairs(info).some(
+    ([key]) => ['name', 'cwd'].includes(key) || looks.has(key) || reasonsToSkip.has(key),
+  );
 }
 
 function readPairs(info: string): readonly (readonly [string, string])[] {
