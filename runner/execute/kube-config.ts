@@ -1,33 +1,22 @@
 // Gives each run its own copy of the caller's kubeconfig. Changes by the page or its fixture, such as `kubectl config
 // use-context`, affect only the copy, which is removed after the run.
-import {
-  closeSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, lstatSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 type Environment = Readonly<Record<string, string>>;
 
 /**
- * Returns the value of `KUBECONFIG` for a shell with this environment. `folder` contains the copies; they are created
+ * Returns the value of `KUBECONFIG` for a shell with this environment. The paths of the copies begin with `prefix`; they are created
  * once per run. Uses the same files as `kubectl`: those in `KUBECONFIG`, else `~/.kube/config`. Missing files are
  * skipped. Without any file an empty one is created, so that `kubectl` writes to it.
  */
-export async function ownKubeConfig(env: Environment, folder: string): Promise<string> {
-  if (isNewFolder(folder)) await copyAll(callersFiles(env), folder);
-  return readdirSync(folder)
-    .map((name) => join(folder, name))
-    .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-    .join(':');
-}
-
-function isNewFolder(folder: string): boolean {
-  return mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined;
+export async function ownKubeConfig(env: Environment, prefix: string): Promise<string> {
+  const exists = (index: number): boolean =>
+    lstatSync(`${prefix}-${index}`, { throwIfNoEntry: false }) !== undefined;
+  if (!exists(0)) await copyAll(callersFiles(env), prefix);
+  const copies: string[] = [];
+  while (exists(copies.length)) copies.push(`${prefix}-${copies.length}`);
+  return copies.join(':');
 }
 
 function callersFiles(env: Environment): readonly string[] {
@@ -36,10 +25,10 @@ function callersFiles(env: Environment): readonly string[] {
   return env['HOME'] ? [join(env['HOME'], '.kube/config')] : [];
 }
 
-async function copyAll(files: readonly string[], folder: string): Promise<void> {
+async function copyAll(files: readonly string[], prefix: string): Promise<void> {
   let copies = 0;
   for (const file of files) {
-    const copy = join(folder, String(copies));
+    const copy = `${prefix}-${copies}`;
     const found = readText(file);
     if (found.kind === 'none') continue;
     copies++;
@@ -47,7 +36,7 @@ async function copyAll(files: readonly string[], folder: string): Promise<void> 
     if (found.kind === 'refused') symlinkSync(file, copy);
     else writeFileSync(copy, await withAbsolutePaths(found.text, dirname(file)), { mode: 0o600 });
   }
-  if (copies === 0) closeSync(openSync(join(folder, '0'), 'wx', 0o600));
+  if (copies === 0) closeSync(openSync(`${prefix}-0`, 'wx', 0o600));
 }
 
 type FoundText =

@@ -35,7 +35,8 @@ export class RunSessions {
     const place = placeOf(plan, phase, values.fixture);
     if (typeof place === 'string') return place;
     this.#count += 1;
-    const path = findFolder(folder);
+    // The folder was tested when it was made, and only a step can have damaged it since.
+    const path = this.#count === 1 ? folder.path : findFolder(folder);
     if (typeof path !== 'string') return path.message;
     const session = await openSession(place, {
       env: context.env,

@@ -16,15 +16,18 @@ const folder = module.getCompileCacheDir?.();
 const command = ['run', 'check', 'list'].find((name) => name === process.argv[2]);
 const loaded = new Map<string, Exports>();
 
+/** The bundle asks for the same few modules of Node some sixty times, and `require` is slower than a map. */
 function load(name: string): Exports {
-  const isCached =
-    folder !== undefined && command !== undefined && /^\.\/(?:cli|parser)\.cjs$/.test(name);
-  if (!isCached) return require(name);
-  const found =
-    loaded.get(name) ??
-    evaluate(name, join(folder, `runbook-${RUNBOOK_BUILD_ID}-${command}-${name.slice(2)}.code`));
+  const found = loaded.get(name) ?? loadFirst(name);
   loaded.set(name, found);
   return found;
+}
+
+function loadFirst(name: string): Exports {
+  const isOwn = name === './cli.cjs' || name === './parser.cjs';
+  return isOwn && folder !== undefined && command !== undefined
+    ? evaluate(name, join(folder, `runbook-${RUNBOOK_BUILD_ID}-${command}-${name.slice(2)}.code`))
+    : require(name);
 }
 
 function evaluate(name: string, codeFile: string): Exports {

@@ -5,6 +5,7 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import type { Facts } from './facts.ts';
+import { clock, importMeta, lightenBuiltins, shortPackageFile } from './fast-start.ts';
 import { unusedParts } from './unused-parts.ts';
 
 export type RunnerBundle = {
@@ -27,9 +28,6 @@ const hot: ReadonlySet<string> = new Set([
 /** What reads a new page, a config or a report has a third file, a third of the size of the second. */
 const parser = /^runner\/(?:parse\/|check\/|cli\/(?:config-|alert-rules)|report\/report-schema)/;
 
-/** The global `performance` loads nine modules of Node, and the runner only needs its clock. */
-const clock = 'const performance = { now: () => process.uptime() * 1000 };';
-
 const throughLoader: Plugin = {
   name: 'loader',
   setup({ onResolve }) {
@@ -45,9 +43,13 @@ const lateRequire: Plugin = {
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]runner[\\/].*\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8');
-      const name = /^const (\w+) = createRequire\(import\.meta\.url\);$/m.exec(source)?.[1];
-      if (name === undefined) return undefined;
-      return { contents: source.replaceAll(`${name}('`, "require('"), loader: 'ts' };
+      const [line, name] =
+        /^const (\w+) = createRequire\(import\.meta\.url\);$/m.exec(source) ?? [];
+      if (line === undefined) return undefined;
+      return {
+        contents: source.replace(line, '').replaceAll(`${name}('`, "require('"),
+        loader: 'ts',
+      };
     });
   },
 };
@@ -92,7 +94,7 @@ export async function bundleRunner(bundle: RunnerBundle): Promise<readonly Metaf
       outfile: join(target, 'bin/runbook.cjs'),
       define,
       inject: ['scripts/bundle/old-node.ts', 'scripts/bundle/old-node-glob.ts'],
-      plugins: [throughLoader],
+      plugins: [throughLoader, shortPackageFile(root)],
       // Replaces `import()` by `require`, so that Node does not start its ES module loader.
       supported: { 'dynamic-import': false },
     }),
@@ -112,7 +114,10 @@ export async function bundleRunner(bundle: RunnerBundle): Promise<readonly Metaf
 
 /** Names the caches of pages and of compiled code, so it must change with all code, and with the edits made here. */
 async function idOf(root: string, texts: readonly string[]): Promise<string> {
-  const all = [...texts, await readFile(join(root, 'scripts/bundle/runner.ts'), 'utf8')];
+  const editors = ['runner.ts', 'fast-start.ts'].map((name) =>
+    readFile(join(root, 'scripts/bundle', name), 'utf8'),
+  );
+  const all = [...texts, ...(await Promise.all(editors))];
   return createHash('sha256').update(all.join('\0')).digest('hex').slice(0, 16);
 }
 
@@ -135,8 +140,8 @@ function commonJs(bundle: RunnerBundle) {
   return {
     ...common(bundle),
     format: 'cjs',
-    banner: { js: 'const runbookUrl = require("node:url").pathToFileURL(__filename).href;' },
-    plugins: [unusedParts, lateRequire],
+    banner: { js: importMeta },
+    plugins: [unusedParts, lateRequire, shortPackageFile(bundle.root)],
   } satisfies BuildOptions;
 }
 
@@ -146,7 +151,7 @@ function defines({ pages, packageName }: RunnerBundle, id: string): Record<strin
     RUNBOOK_JQ_WORKER: JSON.stringify('./jq-worker.mjs'),
     RUNBOOK_PACKAGE: JSON.stringify(packageName),
     RUNBOOK_PAGES: JSON.stringify(pages),
-    'import.meta.url': 'runbookUrl',
+    'import.meta.url': 'importMeta.url',
   };
 }
 
@@ -175,16 +180,9 @@ async function buildHot(options: BuildOptions, edit = (code: string): string => 
   const { outputFiles, metafile } = await build({ ...options, metafile: true, write: false });
   for (const { path, text } of outputFiles) {
     await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, path.endsWith('.cjs') ? edit(inheritBuiltins(text)) : text);
+    await writeFile(path, path.endsWith('.cjs') ? edit(lightenBuiltins(text)) : text);
   }
   return { metafile };
-}
-
-/** For a default import of one of Node's modules, esbuild defines a getter for each of its hundred properties. */
-function inheritBuiltins(code: string): string {
-  return code
-    .replaceAll(/__toESM\((require\("node:\w+"\)),1\)/g, '({__proto__:$1,default:$1})')
-    .replaceAll('require("node:process")', 'process');
 }
 
 function fileOf(path: string): string {

@@ -10,8 +10,8 @@ const plain = (name: string): string =>
 
 test('is a copy of `~/.kube/config` that nobody else can read', async () => {
   const home = await scratchFolder({ '.kube/config': plain('prod') });
-  const value = await ownKubeConfig({ HOME: home }, join(home, 'run/kube'));
-  expect(value).toBe(join(home, 'run/kube/0'));
+  const value = await ownKubeConfig({ HOME: home }, join(home, 'kube'));
+  expect(value).toBe(join(home, 'kube-0'));
   expect(await readFile(value, 'utf8')).toBe(plain('prod'));
   expect((await stat(value)).mode & 0o077).toBe(0);
 });
