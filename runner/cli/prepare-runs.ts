@@ -94,7 +94,11 @@ export async function refusePages(
     await io.stderr.write(`${summary}; \`runbook check\` shows them\n\n`);
     return false;
   }
-  await printDiagnostics(onlyErrors(diagnostics), sources, options);
+  const shown = new Set([
+    ...onlyErrors(diagnostics),
+    ...(othersRun ? onlyOverlooked(diagnostics) : []),
+  ]);
+  await printDiagnostics([...shown], sources, options);
   await io.stderr.write(`${summary}, ${othersRun ? 'the other pages run\n' : 'nothing was run'}\n`);
   return !othersRun;
 }

@@ -1,4 +1,5 @@
 // Judges one attempt of a step. Pure function: the same observation always gets the same verdict.
+
 import { formatDuration } from '../model/duration.ts';
 import type { Expectation } from '../model/expectation.ts';
 import type { Ending, Observation } from '../model/observation.ts';
@@ -13,6 +14,7 @@ import { type MatchResult, match as matches } from './matchers/match-result.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { matchRegex } from './matchers/regex.ts';
 import { matchText } from './matchers/text.ts';
+import { findNegatedMissing } from './negated-program.ts';
 import { quoteValue } from './printable.ts';
 
 /** Reasons are checked in this order: deadline, interruption, no shell, output limit, and then the expectations. */
@@ -49,7 +51,8 @@ function compare(
   }
   // Exit code and duration come first, because their messages are short.
   const ordered = [...step.expectations].sort((a, b) => rank(a) - rank(b));
-  const seen = isMissingShown(step) ? { ...observation, missing: undefined } : observation;
+  const missing = observation.missing ?? findNegatedMissing(step.code, observation.stderr);
+  const seen = { ...observation, missing: isMissingShown(step) ? undefined : missing };
   const results = ordered.map((expectation) => match(expectation, seen, ending, variables));
   const mismatches = results.flatMap((result) => result.mismatches ?? []);
   const captured = collect(results.flatMap((result) => result.captured ?? []));

@@ -10,7 +10,9 @@ export function looksLikeShell(language: string): boolean {
 
 /** For a fence that is not a step. */
 export function complainLanguage(fence: Fence, complain: Complain): void {
-  if (shellLike.test(fence.language)) {
+  // MyST names the language behind a directive.
+  const isDirective = /^\{(?:code|code-block|code-cell|sourcecode)\}$/.test(fence.language);
+  if (shellLike.test(isDirective ? fence.info.trim() : fence.language)) {
     complain(
       'parse/shell-language',
       fence.languageSpan,

@@ -85,22 +85,32 @@ function complainHidden(line: string, number: number, kind: LineKind, complain: 
   complain('parse/hidden-block', span, `Unexpected block ${place}: it would not run`, hint);
 }
 
+/** Directives of MyST that are written as code blocks and shown as boxes or tabs. */
+const mystContainer =
+  /^\{(?:admonition|attention|caution|danger|dropdown|hint|important|note|tab|tab-item|tab-set|tip|warning)\}$/;
+
 /** The block above has the same kind of fence, and its closing fence is missing, too short or indented too far. */
 function complainSwallowed(code: Code, lines: readonly string[], complain: Complain): void {
   const [first] = code.data?.fences ?? [];
   if (first === undefined || code.position === undefined) return;
   // A step is checked with the words of the shell, where here-documents and quotes may hold fences.
-  if (
-    looksLikeShell(
-      /^[ \t]*([^\s`]*)/.exec((lines[first.line - 1] ?? '').slice(first.endColumn - 1))?.[1] ?? '',
-    )
-  )
-    return;
+  const info = (lines[first.line - 1] ?? '').slice(first.endColumn - 1);
+  const language = /^[ \t]*([^\s`]*)/.exec(info)?.[1] ?? '';
+  if (looksLikeShell(language)) return;
   const outer = (lines[first.line - 1] ?? '').slice(first.column - 1, first.endColumn - 1);
   for (let number = first.line + 1; number < code.position.end.line; number++) {
     const found = readOpening(lines[number - 1] ?? '');
     // Further to the right it may be an example inside the block.
     if (found === undefined || found.column > first.column + 3) continue;
+    if (mystContainer.test(language)) {
+      complain(
+        'parse/hidden-block',
+        spanInLine(number, found.column, found.text.length),
+        `Unexpected block inside \`${language}\`, expected it outside: it would not run`,
+        `write the directive with colons, as \`:::${language}\``,
+      );
+      return;
+    }
     if (found.fence[0] !== outer[0] || found.fence.length < outer.length) continue;
     complain(
       'parse/swallowed-block',

@@ -61,6 +61,8 @@ const damages: Readonly<Record<string, Damage>> = {
     ...block.slice(1),
   ],
   'in capitals': (block) => [block[0]?.replace('bash', 'BASH') ?? '', ...block.slice(1)],
+  'in the words of MyST': (block) => ['```{code-block} bash', ...block.slice(1)],
+  'in a note of MyST': (block) => ['````{note}', ...block, '````'],
   'in the words of Jekyll': (block) => [
     '{% highlight bash %}',
     ...block.slice(1, -1),
