@@ -87,6 +87,9 @@ receivers:
           # Of the first alert: the annotations that a whole group has in common may lack the link.
           - href: "{{ (index .Alerts 0).Annotations.runbook_url }}"
             text: Runbook
+          # The graphs begin an hour before the alert, however late the link is opened.
+          - href: '{{ with index .Alerts 0 }}{{ reReplaceAll "now-1h" (print (.StartsAt.Add -3600000000000).UnixMilli) .Annotations.dashboard_url }}{{ end }}'
+            text: Dashboard
   - name: channel
     slack_configs:
       # Only webhooks of the old kind obey this; one of a Slack app always writes to its own channel.
@@ -94,7 +97,7 @@ receivers:
         send_resolved: true
         title: "[{{ .Status | toUpper }}] {{ with .CommonLabels.drill }}{{ . }}: {{ end }}{{ (index .Alerts 0).Annotations.summary }}{{ if gt (len .Alerts) 1 }} (1 of {{ len .Alerts }}){{ end }}"
         title_link: "{{ (index .Alerts 0).Annotations.runbook_url }}"
-        text: '{{ range .Alerts }}{{ .Annotations.description }}{{ "\n" }}{{ end }}'
+        text: '{{ range .Alerts }}{{ .Annotations.description }}{{ "\n" }}{{ end }}{{ with index .Alerts 0 }}{{ if .Annotations.dashboard_url }}<{{ reReplaceAll "now-1h" (print (.StartsAt.Add -3600000000000).UnixMilli) .Annotations.dashboard_url }}|Dashboard>{{ end }}{{ end }}'
   - name: tickets
     webhook_configs:
       - url: https://tickets.example/hooks/engram

@@ -30,6 +30,7 @@ tests:
                 No snapshot was completed for 1d 2h 10m 0s; one is due every night. What was written
                 since would be lost with all copies. The cluster works as before, and older backups are as they were.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now
       - eval_time: 28h10m
         alertname: EngramSnapshotMissing
         exp_alerts: []
@@ -91,6 +92,7 @@ tests:
                 No snapshot was completed for 1d 19h 50m 0s; one is due every night. What was written
                 since would be lost with all copies. The cluster works as before, and older backups are as they were.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now
       - { eval_time: 45h50m, alertname: EngramSnapshotMissing, exp_alerts: [] }
       - { eval_time: 46h10m, alertname: EngramSnapshotStale, exp_alerts: [] }
       - eval_time: 46h10m
@@ -103,6 +105,7 @@ tests:
                 The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. What
                 was written would be lost with all copies. The cluster works as before.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-missing
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now
 
   # Spaces from 1h on, the first snapshot at 28h. Nobody reached a node from 10h to 10h20m.
   - name: a cluster that has held spaces for a day and never had a snapshot fires, and the first snapshot ends it

@@ -29,6 +29,7 @@ groups:
             No snapshot was completed for {{ $value | humanizeDuration }}; one is due every night. What was written
             since would be lost with all copies. The cluster works as before, and older backups are as they were.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramSnapshotMissing
         # It held spaces 26 hours ago already, so a night has passed.
@@ -47,3 +48,4 @@ groups:
             The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. What
             was written would be lost with all copies. The cluster works as before.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-missing
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -31,6 +31,7 @@ tests:
                 Prometheus has not reached node-2:7432 for more than a minute. Spaces whose primary lived there
                 have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node=node-2
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
 
   - name: a restart within the delay is not an alert
     interval: 30s
@@ -68,6 +69,7 @@ tests:
                 Prometheus has not reached node-1:7432 for more than a minute. Spaces whose primary lived there
                 have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node=node-1
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
       # It goes on for a minute, in case the node comes and goes.
       - eval_time: 4m
         alertname: EngramNodeDown
@@ -112,6 +114,7 @@ tests:
                 No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
                 writes are safe on disk. Nodes that Prometheus does not reach: none
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m
         alertname: EngramMajorityLost
         exp_alerts: []
@@ -156,6 +159,7 @@ tests:
                 No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
                 writes are safe on disk. Nodes that Prometheus does not reach: node-1:7432, node-2:7432, node-3:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
 
   - name: scrapes that fail are no lost majority, while a node that answers has one
     interval: 30s
@@ -195,6 +199,7 @@ tests:
                 No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
                 writes are safe on disk. Nodes that Prometheus does not reach: a-1:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
   - name: a node that belongs to no cluster yet has lost nothing
     interval: 30s
@@ -231,6 +236,7 @@ tests:
                 Too few copies are alive for 2 spaces: they have no primary and refuse writes, although the rest
                 of the cluster works. Bring back a node that holds a copy.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m
         alertname: EngramSpaceWithoutQuorum
         exp_alerts: []
@@ -266,6 +272,7 @@ tests:
                 Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
                 read-only until the network is whole.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m
         alertname: EngramClusterPartitioned
         exp_alerts: []
@@ -324,6 +331,7 @@ tests:
               description: >-
                 3 spaces work with fewer copies than configured. One more lost node can stop their writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 11m
         alertname: EngramUnderReplicated
         exp_alerts: []
@@ -357,6 +365,7 @@ tests:
                 P99 of the replication lag of its worst space is 1.5s, the objective is 1s.
                 Acknowledged writes have their majority; what lacks is the spare copy.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
       - eval_time: 30m
         alertname: EngramReplicationLagHigh
         exp_alerts: []
@@ -393,6 +402,7 @@ tests:
                 4 copies have differed at every comparison for two minutes. Gossip and replication should have
                 brought them together within one.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 10m
         alertname: EngramGossipNotConverged
         exp_alerts: []

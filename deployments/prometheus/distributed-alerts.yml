@@ -31,6 +31,7 @@ groups:
             Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary lived there
             have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
       - alert: EngramMajorityLost
         # The nodes know best: none of them reaches more than half of the voters; half is not enough. If no node is left
@@ -54,6 +55,7 @@ groups:
             writes are safe on disk. Nodes that Prometheus does not reach:
             {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramSpaceWithoutQuorum
         # `min`: nodes in a minority see more copies missing than there are.
@@ -68,6 +70,7 @@ groups:
             Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest
             of the cluster works. Bring back a node that holds a copy.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramClusterPartitioned
         # A node that Prometheus reaches and another node does not: a cut, and not a crash. After a crash the nodes count
@@ -86,6 +89,7 @@ groups:
             Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
             read-only until the network is whole.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
   - name: engram_copies
     interval: 10s
@@ -101,6 +105,7 @@ groups:
           description: >-
             {{ $value }} spaces work with fewer copies than configured. One more lost node can stop their writes.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramReplicationLagHigh
         # One alert for each node whose copies are late, however many spaces it holds. The short window ends it soon after
@@ -124,6 +129,7 @@ groups:
             P99 of the replication lag of its worst space is {{ $value | humanizeDuration }}, the objective is 1s.
             Acknowledged writes have their majority; what lacks is the spare copy.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}"
 
       - alert: EngramGossipNotConverged
         # The coordinator compares every 10 s. Copies differ for a moment after each write and each consolidation; for
@@ -138,3 +144,4 @@ groups:
             {{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have
             brought them together within one.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

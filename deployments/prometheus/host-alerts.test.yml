@@ -31,6 +31,7 @@ tests:
                 The file system of the data folder on node-1:7432 has less than a fifth of its space left, or will
                 be full within a day. A node without space stops accepting writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node=node-1
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now&var-node=node-1
 
   - name: a fifth left is too little, however long it stays so
     interval: 1m
@@ -71,6 +72,7 @@ tests:
                 The process on node-1:7432 has started 4 times in 15 minutes. Its copies never catch up,
                 so a second lost node can stop writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node=node-1
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
       - eval_time: 45m
         alertname: EngramNodeCrashLoop
         exp_alerts: []
@@ -94,6 +96,7 @@ tests:
                 The clock of node-1:7432 differs by 1m 0s from the one of Prometheus. Writes are
                 safe, but times in logs, snapshots and memories are wrong.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-clock-skew?node=node-1
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
 
   - name: a certificate is renewed two weeks before its end
     interval: 1m
@@ -113,6 +116,7 @@ tests:
                 The TLS certificate of node-1:7432 is valid for another 13d 23h 40m 0s. After that, neither
                 clients nor the other nodes connect to it.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-certificate-expiring?node=node-1
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
 
   - name: maintenance takes an hour, a drain of three hours was forgotten
     interval: 1m
@@ -134,6 +138,7 @@ tests:
               description: >-
                 node-2:7432 is up and takes no primaries, as during maintenance. The other nodes do its work.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-drain-forgotten?node=node-2
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now&var-node=node-2
 
   - name: an upgrade that stopped halfway is reported, for its cluster only
     interval: 1m
@@ -158,6 +163,7 @@ tests:
                 For two hours, the nodes of one cluster have run 2 different versions. New functions stay off until the
                 upgrade is complete.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now&var-cluster=a
 
   - name: a rebalance that one node calls stuck, and conflicts on two nodes, are one alert each
     interval: 1m
@@ -183,6 +189,7 @@ tests:
               description: >-
                 No copy has made progress for minutes. Spaces work as before, but a decommissioned node cannot be switched off.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-rebalance-stuck
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 30m
         alertname: EngramConflictsUnresolved
         exp_alerts: []
@@ -196,3 +203,4 @@ tests:
                 3 patterns got different versions on both sides of a network partition, and nobody has decided which one
                 stays. Both versions are kept until then.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now

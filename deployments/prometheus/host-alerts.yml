@@ -26,6 +26,7 @@ groups:
             The file system of the data folder on {{ $labels.instance }} has less than a fifth of its space left, or will
             be full within a day. A node without space stops accepting writes.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
       - alert: EngramNodeCrashLoop
         # An upgrade restarts a node once. One that ends before it was ever scraped is down for Prometheus.
@@ -40,6 +41,7 @@ groups:
             The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up,
             so a second lost node can stop writes.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
       - alert: EngramClockSkew
         # `timestamp` is Prometheus' own time of the scrape, which itself may take up to 5 s.
@@ -54,6 +56,7 @@ groups:
             The clock of {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the one of Prometheus. Writes are
             safe, but times in logs, snapshots and memories are wrong.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-clock-skew?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
       - alert: EngramCertificateExpiring
         expr: engram_certificate_expiry_timestamp_seconds{job="engram"} - time() < 14 * 24 * 3600
@@ -67,6 +70,7 @@ groups:
             The TLS certificate of {{ $labels.instance }} is valid for another {{ $value | humanizeDuration }}. After that, neither
             clients nor the other nodes connect to it.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-certificate-expiring?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
   - name: engram_left_half_done
     interval: 30s
@@ -82,6 +86,7 @@ groups:
           description: >-
             {{ $labels.instance }} is up and takes no primaries, as during maintenance. The other nodes do its work.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-drain-forgotten?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
       - alert: EngramVersionMismatch
         expr: count by (cluster) (count by (cluster, version) (engram_build_info{job="engram"})) > 1
@@ -95,6 +100,7 @@ groups:
             For two hours, the nodes of one cluster have run {{ $value }} different versions. New functions stay off until the
             upgrade is complete.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramRebalanceStuck
         expr: max by (cluster) (engram_cluster_rebalance_stuck{job="engram"}) > 0
@@ -106,6 +112,7 @@ groups:
           description: >-
             No copy has made progress for minutes. Spaces work as before, but a decommissioned node cannot be switched off.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-rebalance-stuck
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramConflictsUnresolved
         expr: sum by (cluster) (engram_cluster_conflicts_unresolved{job="engram"}) > 0
@@ -119,3 +126,4 @@ groups:
             {{ $value }} patterns got different versions on both sides of a network partition, and nobody has decided which one
             stays. Both versions are kept until then.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -27,6 +27,7 @@ tests:
               description: >-
                 Prometheus has no samples of the write probes. The objectives are not watched, and their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
   - name: probes that come back end the alert
     interval: 15s
@@ -47,12 +48,14 @@ tests:
               description: >-
                 Prometheus has no samples of the read probes. The objectives are not watched, and their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
           - exp_labels: { severity: critical, missing: the write probes }
             exp_annotations:
               summary: Nobody measures whether Engram works
               description: >-
                 Prometheus has no samples of the write probes. The objectives are not watched, and their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 8m
         alertname: EngramAvailabilityNoData
         exp_alerts: []
@@ -72,6 +75,7 @@ tests:
               description: >-
                 Prometheus has no samples of the nodes. The objectives are not watched, and their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
 
   - name: the blackbox exporter is down, one host exporter of two is not worth an alert
     interval: 30s
@@ -98,6 +102,7 @@ tests:
                 Prometheus reaches no target of job engram-probe. Job `engram-probe` is the blackbox exporter, job `node` the
                 exporters on the hosts.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
   - name: the pager refuses notifications, the channel still works
     interval: 15s
@@ -122,6 +127,7 @@ tests:
                 Prometheus cannot hand alerts to Alertmanager, or Alertmanager cannot deliver them by pagerduty.
                 If you read this, another way still works.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-alerts-undelivered
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
   - name: the watchdog fires in a healthy cluster
     interval: 30s
@@ -138,3 +144,4 @@ tests:
               description: >-
                 This alert always fires. Its absence is the alarm: alerts are not evaluated or not delivered.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now

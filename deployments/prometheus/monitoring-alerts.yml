@@ -28,6 +28,7 @@ groups:
           description: >-
             Prometheus has no samples of {{ $labels.missing }}. The objectives are not watched, and their alerts cannot fire.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramExporterDown
         expr: max by (cluster, job) (up{job=~"engram-probe|node"}) == 0
@@ -40,6 +41,7 @@ groups:
             Prometheus reaches no target of job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter, job `node` the
             exporters on the hosts.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramAlertsUndelivered
         # The first two concern the way to Alertmanager, the third the way from there to people.
@@ -58,6 +60,7 @@ groups:
             Prometheus cannot hand alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} by {{ . }}{{ end }}.
             If you read this, another way still works.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-alerts-undelivered
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramWatchdog
         # Always fires. A service outside of this installation expects it, and calls when it stays away.
@@ -69,3 +72,4 @@ groups:
           description: >-
             This alert always fires. Its absence is the alarm: alerts are not evaluated or not delivered.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -32,6 +32,7 @@ tests:
                 P99 of store was 75ms in the last hour and is still too high. The
                 objective is 100 ms for recall, 50 ms for store and delete.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       # Fast again since 15m: the short window ends the alert, although the long one still remembers.
       - eval_time: 22m
         alertname: EngramLatencySLOBreach
@@ -63,6 +64,7 @@ tests:
                 P99 of recall was 175ms in the last hour and is still too high. The
                 objective is 100 ms for recall, 50 ms for store and delete.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
 
   # `time()` begins at 0 here. Node 1 runs every 5 minutes, node 2 ran once, node 3 has only just started (0).
   - name: a node whose consolidation stands still is an alert, for that node and until it runs again
@@ -90,6 +92,7 @@ tests:
                 The last run of consolidation that succeeded on node-2:7432 was 8m 45s ago;
                 one is due every 5 minutes. Memories are stored and recalled as before, patterns grow old.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
       - eval_time: 16m
         alertname: EngramConsolidationStale
         exp_alerts: []
@@ -141,3 +144,4 @@ tests:
                 For five minutes, a read or a write of the probe through node-1:7432 has failed, although the node
                 is up. Clients that are connected to it are not served.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-not-serving?node=node-1
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1

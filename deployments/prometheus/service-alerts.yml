@@ -42,6 +42,7 @@ groups:
             P99 of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The
             objective is 100 ms for recall, 50 ms for store and delete.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+          dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
   - name: engram_consolidation
     interval: 10s
@@ -65,6 +66,7 @@ groups:
             The last run of consolidation that succeeded on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago;
             one is due every 5 minutes. Memories are stored and recalled as before, patterns grow old.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
   - name: engram_probes
     interval: 10s
@@ -86,3 +88,4 @@ groups:
             For five minutes, a read or a write of the probe through {{ $labels.instance }} has failed, although the node
             is up. Clients that are connected to it are not served.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-not-serving?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
+          dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'

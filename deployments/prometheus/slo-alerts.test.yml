@@ -27,6 +27,7 @@ tests:
                 is gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 2h12m
         alertname: EngramAvailabilityFastBurn
         exp_alerts: []
@@ -86,6 +87,7 @@ tests:
                 of 30 days is gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 97m
         alertname: EngramErrorRateHigh
         exp_alerts: []
@@ -167,6 +169,7 @@ tests:
                 For 100% of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
   - name: an outage that is over does not come back as a slower alert
     interval: 15s

@@ -33,6 +33,7 @@ groups:
           summary: Engram uses up its availability budget fast
           description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
           response_time: 5 minutes
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
       - record: slo:sli_error:ratio_5m
         expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[5m])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[5m]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[5m])) > 0)
@@ -57,6 +58,7 @@ groups:
           summary: Engram uses up its error budget fast
           description: "{{ $value | humanizePercentage }} of the operations of the last hour failed through no fault of the client. At this rate the budget of 30 days is gone in 2 days."
           response_time: 5 minutes
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
   - name: engram_slo_medium
     interval: 30s
@@ -85,6 +87,7 @@ groups:
           summary: Engram uses up its availability budget
           description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 5 days.
           response_time: 30 minutes
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-medium-burn
       - record: slo:sli_error:ratio_30m
         expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[30m])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[30m]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[30m])) > 0)
@@ -110,6 +113,7 @@ groups:
           summary: Engram uses up its error budget
           description: "{{ $value | humanizePercentage }} of the operations of the last six hours failed through no fault of the client. At this rate the budget of 30 days is gone in 5 days."
           response_time: 30 minutes
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
   - name: engram_slo_slow
     interval: 5m
@@ -132,6 +136,7 @@ groups:
           summary: Engram uses up its availability budget slowly
           description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective is missed: 99.9 % of the time, clients can read and write."
           response_time: next business day
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
       - record: slo:sli_error:ratio_3d
         expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[3d])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[3d]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[3d])) > 0)
@@ -151,6 +156,7 @@ groups:
           summary: Engram uses up its error budget slowly
           description: "{{ $value | humanizePercentage }} of the operations of the last three days failed through no fault of the client. At this rate the objective is missed: 99.9 % of operations succeed."
           response_time: next business day
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-slow-burn
       - record: slo:sli_error:ratio_6h
         expr: 1 - sum by (cluster) (rate(engram_memory_operation_duration_seconds_bucket{job="engram", operation="recall", le="0.1"}[6h])) / (sum by (cluster) (rate(engram_memory_operation_duration_seconds_count{job="engram", operation="recall"}[6h])) > 0)
@@ -174,6 +180,7 @@ groups:
           summary: Engram uses up its read latency budget slowly
           description: "{{ $value | humanizePercentage }} of the recalls of the last three days took longer than 100 ms. At this rate the objective is missed: 99 % of recalls take at most 100 ms."
           response_time: next business day
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-read-latency-slow-burn
       - record: slo:sli_error:ratio_6h
         expr: 1 - sum by (cluster) (rate(engram_memory_operation_duration_seconds_bucket{job="engram", operation="store", le="0.05"}[6h])) / (sum by (cluster) (rate(engram_memory_operation_duration_seconds_count{job="engram", operation="store"}[6h])) > 0)
@@ -197,6 +204,7 @@ groups:
           summary: Engram uses up its write latency budget slowly
           description: "{{ $value | humanizePercentage }} of the stores of the last three days took longer than 50 ms. At this rate the objective is missed: 99 % of stores take at most 50 ms."
           response_time: next business day
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-write-latency-slow-burn
       - record: slo:sli_error:ratio_6h
         expr: avg_over_time(engram:consolidation_stale:bool[6h])
@@ -220,6 +228,7 @@ groups:
           summary: Engram uses up its consolidation budget slowly
           description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective is missed: the last successful run is at most 450 s old."
           response_time: next business day
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-slow-burn
       - record: slo:sli_error:ratio_6h
         expr: 1 - sum by (cluster) (rate(engram_replication_lag_seconds_bucket{job="engram", le=~"1(\\.0)?"}[6h])) / (sum by (cluster) (rate(engram_replication_lag_seconds_count{job="engram"}[6h])) > 0)
@@ -243,6 +252,7 @@ groups:
           summary: Engram uses up its replication lag budget slowly
           description: "In {{ $value | humanizePercentage }} of the samples of the last three days, a copy was more than 1 s late. At this rate the objective is missed: 99 % of the samples are at most 1 s."
           response_time: next business day
+          dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-slow-burn
   - name: engram_slo_budgets
     interval: 5m

@@ -21,6 +21,7 @@ tests:
               summary: Engram uses up its availability budget fast
               description: For 1.8% of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
               response_time: 5 minutes
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
   - name: EngramAvailabilityFastBurn is silent when less than 14.4 budgets burn
     interval: 15s
@@ -48,6 +49,7 @@ tests:
               summary: Engram uses up its availability budget
               description: For 0.75% of the last six hours, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 5 days.
               response_time: 30 minutes
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-medium-burn
   - name: EngramAvailabilityMediumBurn is silent when less than 6 budgets burn
     interval: 1m
@@ -75,6 +77,7 @@ tests:
               summary: Engram uses up its availability budget slowly
               description: "For 0.125% of the last three days, no node served reads, or none served writes. At this rate the objective is missed: 99.9 % of the time, clients can read and write."
               response_time: next business day
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
   - name: EngramAvailabilitySlowBurn is silent when less than 1 budgets burn
     interval: 10m
@@ -104,6 +107,7 @@ tests:
               summary: Engram uses up its error budget fast
               description: 1.8% of the operations of the last hour failed through no fault of the client. At this rate the budget of 30 days is gone in 2 days.
               response_time: 5 minutes
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
   - name: EngramErrorRateHigh is silent when less than 14.4 budgets burn
     interval: 15s
@@ -135,6 +139,7 @@ tests:
               summary: Engram uses up its error budget
               description: 0.75% of the operations of the last six hours failed through no fault of the client. At this rate the budget of 30 days is gone in 5 days.
               response_time: 30 minutes
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
   - name: EngramErrorRateMediumBurn is silent when less than 6 budgets burn
     interval: 1m
@@ -166,6 +171,7 @@ tests:
               summary: Engram uses up its error budget slowly
               description: "0.125% of the operations of the last three days failed through no fault of the client. At this rate the objective is missed: 99.9 % of operations succeed."
               response_time: next business day
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-slow-burn
   - name: EngramErrorRateSlowBurn is silent when less than 1 budgets burn
     interval: 10m
@@ -197,6 +203,7 @@ tests:
               summary: Engram uses up its read latency budget slowly
               description: "1.25% of the recalls of the last three days took longer than 100 ms. At this rate the objective is missed: 99 % of recalls take at most 100 ms."
               response_time: next business day
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-read-latency-slow-burn
   - name: EngramReadLatencySlowBurn is silent when less than 1 budgets burn
     interval: 10m
@@ -228,6 +235,7 @@ tests:
               summary: Engram uses up its write latency budget slowly
               description: "1.25% of the stores of the last three days took longer than 50 ms. At this rate the objective is missed: 99 % of stores take at most 50 ms."
               response_time: next business day
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-write-latency-slow-burn
   - name: EngramWriteLatencySlowBurn is silent when less than 1 budgets burn
     interval: 10m
@@ -257,6 +265,7 @@ tests:
               summary: Engram uses up its consolidation budget slowly
               description: "Consolidation was stale for 2.17% of the last three days. At this rate the objective is missed: the last successful run is at most 450 s old."
               response_time: next business day
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-slow-burn
   - name: EngramConsolidationSlowBurn is silent when less than 1 budgets burn
     interval: 10m
@@ -286,6 +295,7 @@ tests:
               summary: Engram uses up its replication lag budget slowly
               description: "In 1.25% of the samples of the last three days, a copy was more than 1 s late. At this rate the objective is missed: 99 % of the samples are at most 1 s."
               response_time: next business day
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-slow-burn
   - name: EngramReplicationLagSlowBurn is silent when less than 1 budgets burn
     interval: 10m

@@ -29,6 +29,7 @@ tests:
                 missed: 99.9 % of the time, clients can read and write.
               response_time: next business day
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
+              dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
       - eval_time: 19h
         alertname: EngramAvailabilitySlowBurn
         exp_alerts: []

@@ -12,6 +12,7 @@ export type Notification = {
   readonly title: string;
   /** The runbook that the notification links to. */
   readonly link: string | undefined;
+  readonly dashboard?: string | undefined;
   readonly text: string;
 };
 
@@ -56,6 +57,7 @@ function fromPagerDuty(
     status: action === 'resolve' ? 'resolved' : 'firing',
     title: payload?.summary ?? '',
     link: links?.[0]?.href,
+    dashboard: links?.[1]?.href,
     text: payload?.custom_details?.firing ?? '',
   };
 }
@@ -68,14 +70,20 @@ function fromSlack({ attachments: [first] }: Slack, at: number): Notification {
     status: title.startsWith('[RESOLVED]') ? 'resolved' : 'firing',
     title: title.replace(/^\[\w+\] /, ''),
     link: first?.title_link,
+    dashboard: /<([^|<]+)\|Dashboard>/.exec(first?.text ?? '')?.[1],
     text: first?.text ?? '',
   };
 }
 
 function fromWebhook(receiver: string, { status, alerts }: Webhook, at: number): Notification {
-  const { summary = '', runbook_url: link, description = '' } = alerts[0]?.annotations ?? {};
+  const {
+    summary = '',
+    runbook_url: link,
+    dashboard_url: dashboard,
+    description = '',
+  } = alerts[0]?.annotations ?? {};
   // Webhooks have no templates, so their receiver shows the label.
   const drill = alerts[0]?.labels?.drill;
   const title = drill === undefined ? summary : `${drill}: ${summary}`;
-  return { at, receiver, status, title, link, text: description };
+  return { at, receiver, status, title, link, dashboard, text: description };
 }

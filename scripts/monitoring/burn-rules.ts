@@ -101,6 +101,7 @@ export function annotations(
   speed: Speed,
   alert: string,
   share = '{{ $value | humanizePercentage }}',
+  cluster = '{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}',
 ): Readonly<Record<string, string>> {
   const { long, respond } = speeds[speed];
   const happened = objective.whatHappened(share, periods[long] ?? long);
@@ -108,6 +109,7 @@ export function annotations(
     summary: `Engram uses up its ${objective.name} budget${paces[speed]}`,
     description: `${happened} ${outlook(objective, speed)}`,
     response_time: respond,
+    dashboard_url: `https://grafana.engram.example/d/engram-cluster-overview?from=now-${long}&to=now${cluster}`,
     runbook_url: `https://docs.engram.example${runbookUrlPath(alertSlug(alert)).replace(/\/$/, '')}`,
   };
 }

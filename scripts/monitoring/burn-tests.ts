@@ -33,7 +33,7 @@ function testsOf(objective: Objective, speed: Speed, alert: string): readonly ob
   const below = rounded(share * 0.8);
   const fired = {
     exp_labels: { severity, slo: objective.slo, burn_rate: speed },
-    exp_annotations: annotations(objective, speed, alert, percentage(above)),
+    exp_annotations: annotations(objective, speed, alert, percentage(above), ''),
   };
   return [
     {

@@ -23,6 +23,7 @@ spec:
             summary: The newest snapshot of Engram is too old
             description: No snapshot was completed for {{ $value | humanizeDuration }}; one is due every night. What was written since would be lost with all copies. The cluster works as before, and older backups are as they were.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSnapshotMissing
           expr: |
             max by (cluster) (max_over_time(engram_snapshot_last_success_timestamp_seconds{job="engram"}[26h])) == 0
@@ -37,6 +38,7 @@ spec:
             summary: Engram has no snapshot at all
             description: The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. What was written would be lost with all copies. The cluster works as before.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-missing
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_distributed_health
       interval: 5s
       rules:
@@ -51,6 +53,7 @@ spec:
             summary: Engram node {{ $labels.instance }} is down
             description: Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary lived there have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramMajorityLost
           expr: |
             max by (cluster) (2 * engram_cluster_partition_reachable{job="engram"} - (engram_cluster_partition_total{job="engram"} > 0)) <= 0
@@ -68,6 +71,7 @@ spec:
             summary: No Engram node has a majority
             description: "No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSpaceWithoutQuorum
           expr: min by (cluster) (engram_cluster_spaces_without_quorum{job="engram"}) > 0
           for: 30s
@@ -78,6 +82,7 @@ spec:
             summary: "{{ $value }} spaces have lost the majority of their copies"
             description: "Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest of the cluster works. Bring back a node that holds a copy."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramClusterPartitioned
           expr: |
             max by (cluster) (engram_cluster_partitioned{job="engram"}) > 0
@@ -91,6 +96,7 @@ spec:
             summary: Engram nodes that are up do not reach each other
             description: Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is read-only until the network is whole.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_copies
       interval: 10s
       rules:
@@ -103,6 +109,7 @@ spec:
             summary: "{{ $value }} spaces have too few copies"
             description: "{{ $value }} spaces work with fewer copies than configured. One more lost node can stop their writes."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramReplicationLagHigh
           expr: |
             max by (cluster, replica) (
@@ -121,6 +128,7 @@ spec:
             summary: The copies on {{ $labels.replica }} are late
             description: P99 of the replication lag of its worst space is {{ $value | humanizeDuration }}, the objective is 1s. Acknowledged writes have their majority; what lacks is the spare copy.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}
         - alert: EngramGossipNotConverged
           expr: max by (cluster) (engram_cluster_divergence_count{job="engram"}) > 0
           for: 2m
@@ -130,6 +138,7 @@ spec:
             summary: "{{ $value }} copies differ from their space's newest one"
             description: "{{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have brought them together within one."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_hosts
       interval: 30s
       rules:
@@ -150,6 +159,7 @@ spec:
             summary: The disk of {{ $labels.instance }} fills up
             description: The file system of the data folder on {{ $labels.instance }} has less than a fifth of its space left, or will be full within a day. A node without space stops accepting writes.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramNodeCrashLoop
           expr: changes(process_start_time_seconds{job="engram"}[15m]) >= 3
           keep_firing_for: 5m
@@ -160,6 +170,7 @@ spec:
             summary: Engram on {{ $labels.instance }} keeps restarting
             description: The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up, so a second lost node can stop writes.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramClockSkew
           expr: abs(engram_clock_timestamp_seconds{job="engram"} - timestamp(engram_clock_timestamp_seconds{job="engram"})) > 5
           for: 5m
@@ -170,6 +181,7 @@ spec:
             summary: The clock of {{ $labels.instance }} is wrong
             description: The clock of {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the one of Prometheus. Writes are safe, but times in logs, snapshots and memories are wrong.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-clock-skew?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramCertificateExpiring
           expr: engram_certificate_expiry_timestamp_seconds{job="engram"} - time() < 14 * 24 * 3600
           for: 5m
@@ -180,6 +192,7 @@ spec:
             summary: The certificate of {{ $labels.instance }} expires soon
             description: The TLS certificate of {{ $labels.instance }} is valid for another {{ $value | humanizeDuration }}. After that, neither clients nor the other nodes connect to it.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-certificate-expiring?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_left_half_done
       interval: 30s
       rules:
@@ -193,6 +206,7 @@ spec:
             summary: "{{ $labels.instance }} has been drained for two hours"
             description: "{{ $labels.instance }} is up and takes no primaries, as during maintenance. The other nodes do its work."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-drain-forgotten?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramVersionMismatch
           expr: count by (cluster) (count by (cluster, version) (engram_build_info{job="engram"})) > 1
           for: 2h
@@ -202,6 +216,7 @@ spec:
             summary: Engram nodes run {{ $value }} versions
             description: For two hours, the nodes of one cluster have run {{ $value }} different versions. New functions stay off until the upgrade is complete.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramRebalanceStuck
           expr: max by (cluster) (engram_cluster_rebalance_stuck{job="engram"}) > 0
           for: 5m
@@ -211,6 +226,7 @@ spec:
             summary: A rebalance of Engram is stuck
             description: No copy has made progress for minutes. Spaces work as before, but a decommissioned node cannot be switched off.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-rebalance-stuck
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramConflictsUnresolved
           expr: sum by (cluster) (engram_cluster_conflicts_unresolved{job="engram"}) > 0
           for: 1h
@@ -220,6 +236,7 @@ spec:
             summary: "{{ $value }} patterns have several versions"
             description: "{{ $value }} patterns got different versions on both sides of a network partition, and nobody has decided which one stays. Both versions are kept until then."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_monitoring
       interval: 5s
       rules:
@@ -243,6 +260,7 @@ spec:
             summary: Nobody measures whether Engram works
             description: Prometheus has no samples of {{ $labels.missing }}. The objectives are not watched, and their alerts cannot fire.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramExporterDown
           expr: max by (cluster, job) (up{job=~"engram-probe|node"}) == 0
           for: 2m
@@ -252,6 +270,7 @@ spec:
             summary: No exporter of job {{ $labels.job }} answers
             description: Prometheus reaches no target of job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter, job `node` the exporters on the hosts.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramAlertsUndelivered
           expr: |
             prometheus_notifications_alertmanagers_discovered{job="prometheus"} == 0
@@ -266,6 +285,7 @@ spec:
             summary: Alerts do not arrive
             description: Prometheus cannot hand alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} by {{ . }}{{ end }}. If you read this, another way still works.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-alerts-undelivered
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramWatchdog
           expr: vector(1)
           labels:
@@ -274,6 +294,7 @@ spec:
             summary: The way from Prometheus to people works
             description: "This alert always fires. Its absence is the alarm: alerts are not evaluated or not delivered."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_latency
       interval: 10s
       rules:
@@ -309,6 +330,7 @@ spec:
             summary: Engram is slow at {{ $labels.operation }}
             description: P99 of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The objective is 100 ms for recall, 50 ms for store and delete.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_consolidation
       interval: 10s
       rules:
@@ -327,6 +349,7 @@ spec:
             summary: Consolidation on {{ $labels.instance }} is stale
             description: The last run of consolidation that succeeded on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago; one is due every 5 minutes. Memories are stored and recalled as before, patterns grow old.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_probes
       interval: 10s
       rules:
@@ -344,6 +367,7 @@ spec:
             summary: Requests through {{ $labels.instance }} fail
             description: For five minutes, a read or a write of the probe through {{ $labels.instance }} has failed, although the node is up. Clients that are connected to it are not served.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-node-not-serving?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_slo_fast
       interval: 10s
       rules:
@@ -372,6 +396,7 @@ spec:
             summary: Engram uses up its availability budget fast
             description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
             response_time: 5 minutes
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
         - record: slo:sli_error:ratio_5m
           expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[5m])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[5m]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[5m])) > 0)
@@ -396,6 +421,7 @@ spec:
             summary: Engram uses up its error budget fast
             description: "{{ $value | humanizePercentage }} of the operations of the last hour failed through no fault of the client. At this rate the budget of 30 days is gone in 2 days."
             response_time: 5 minutes
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
     - name: engram_slo_medium
       interval: 30s
@@ -424,6 +450,7 @@ spec:
             summary: Engram uses up its availability budget
             description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 5 days.
             response_time: 30 minutes
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-medium-burn
         - record: slo:sli_error:ratio_30m
           expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[30m])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[30m]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[30m])) > 0)
@@ -449,6 +476,7 @@ spec:
             summary: Engram uses up its error budget
             description: "{{ $value | humanizePercentage }} of the operations of the last six hours failed through no fault of the client. At this rate the budget of 30 days is gone in 5 days."
             response_time: 30 minutes
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
     - name: engram_slo_slow
       interval: 5m
@@ -471,6 +499,7 @@ spec:
             summary: Engram uses up its availability budget slowly
             description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective is missed: 99.9 % of the time, clients can read and write."
             response_time: next business day
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
         - record: slo:sli_error:ratio_3d
           expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[3d])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[3d]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[3d])) > 0)
@@ -490,6 +519,7 @@ spec:
             summary: Engram uses up its error budget slowly
             description: "{{ $value | humanizePercentage }} of the operations of the last three days failed through no fault of the client. At this rate the objective is missed: 99.9 % of operations succeed."
             response_time: next business day
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-slow-burn
         - record: slo:sli_error:ratio_6h
           expr: 1 - sum by (cluster) (rate(engram_memory_operation_duration_seconds_bucket{job="engram", operation="recall", le="0.1"}[6h])) / (sum by (cluster) (rate(engram_memory_operation_duration_seconds_count{job="engram", operation="recall"}[6h])) > 0)
@@ -513,6 +543,7 @@ spec:
             summary: Engram uses up its read latency budget slowly
             description: "{{ $value | humanizePercentage }} of the recalls of the last three days took longer than 100 ms. At this rate the objective is missed: 99 % of recalls take at most 100 ms."
             response_time: next business day
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-read-latency-slow-burn
         - record: slo:sli_error:ratio_6h
           expr: 1 - sum by (cluster) (rate(engram_memory_operation_duration_seconds_bucket{job="engram", operation="store", le="0.05"}[6h])) / (sum by (cluster) (rate(engram_memory_operation_duration_seconds_count{job="engram", operation="store"}[6h])) > 0)
@@ -536,6 +567,7 @@ spec:
             summary: Engram uses up its write latency budget slowly
             description: "{{ $value | humanizePercentage }} of the stores of the last three days took longer than 50 ms. At this rate the objective is missed: 99 % of stores take at most 50 ms."
             response_time: next business day
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-write-latency-slow-burn
         - record: slo:sli_error:ratio_6h
           expr: avg_over_time(engram:consolidation_stale:bool[6h])
@@ -559,6 +591,7 @@ spec:
             summary: Engram uses up its consolidation budget slowly
             description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective is missed: the last successful run is at most 450 s old."
             response_time: next business day
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-slow-burn
         - record: slo:sli_error:ratio_6h
           expr: 1 - sum by (cluster) (rate(engram_replication_lag_seconds_bucket{job="engram", le=~"1(\\.0)?"}[6h])) / (sum by (cluster) (rate(engram_replication_lag_seconds_count{job="engram"}[6h])) > 0)
@@ -582,6 +615,7 @@ spec:
             summary: Engram uses up its replication lag budget slowly
             description: "In {{ $value | humanizePercentage }} of the samples of the last three days, a copy was more than 1 s late. At this rate the objective is missed: 99 % of the samples are at most 1 s."
             response_time: next business day
+            dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-slow-burn
     - name: engram_slo_budgets
       interval: 5m
