@@ -32,7 +32,7 @@ type Watched = {
 };
 
 const deadline = 5_000;
-const lookEvery = 250;
+const lookEvery = 1_000;
 
 export async function alertList(name: string | undefined, options: Common): Promise<number> {
   const wanted = readLabels(options.label);
@@ -50,6 +50,7 @@ export type WaitOptions = Common & {
   readonly within: string;
   readonly resolved?: boolean;
   readonly ifWatched?: boolean;
+  readonly backfill?: boolean;
 };
 
 export async function alertWait(name: string, options: WaitOptions): Promise<number> {
@@ -61,6 +62,7 @@ export async function alertWait(name: string, options: WaitOptions): Promise<num
       print(`${name}: not checked, as nothing is known to watch this cluster`);
       return 0;
     }
+    if (options.backfill) await askForHistory(watched, name, within);
     const found = options.resolved
       ? await waitForEnd(watched, name, wanted, within)
       : await waitForAlert(watched, name, wanted, within);
@@ -94,6 +96,23 @@ function notWatched(): Failure {
   return new Failure('usage', 'No Alertmanager is known for this cluster', {
     hint: 'set ALERTMANAGER_URL, such as `http://alertmanager:9093`; test clusters have one after `cluster up --monitoring`',
   });
+}
+
+async function askForHistory({ receiver }: Watched, name: string, within: number): Promise<void> {
+  if (receiver === undefined)
+    throw new Failure('usage', 'Unexpected --backfill, expected it only for a test cluster');
+  const url = `${receiver}/backfill/${encodeURIComponent(name)}`;
+  const { status, text } = await call({
+    url,
+    method: 'POST',
+    deadline: within,
+    anonymous: true,
+  }).catch((error: unknown) => {
+    throw error instanceof NoAnswer
+      ? new Failure('could-not', `No history for ${name}: ${error.message}`)
+      : error;
+  });
+  if (status !== 200) throw new Failure('could-not', text);
 }
 
 /** Fires, and in a test cluster has also reached a receiver. */

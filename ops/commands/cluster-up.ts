@@ -34,6 +34,7 @@ export type UpOptions = {
   readonly tls?: boolean;
   readonly monitoring?: boolean;
   readonly notifications?: string;
+  readonly samples?: string;
   readonly installed: Installed;
   readonly spare: string;
   readonly spaces: string;
@@ -107,7 +108,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
 }
 
 function readMonitoring(
-  { monitoring, notifications, start }: UpOptions,
+  { monitoring, notifications, samples, start }: UpOptions,
   isolation: Isolation,
 ): Order['monitoring'] {
   // A variable may ask for it in all fixtures, and hosts without nodes cannot be watched.
@@ -116,7 +117,10 @@ function readMonitoring(
     throw new Failure('could-not', 'Prometheus can only watch nodes with a network of their own', {
       hint: 'use `--hosts namespaces` or `--hosts machines`, or omit --monitoring',
     });
-  return { log: notifications === undefined ? undefined : resolve(notifications) };
+  return {
+    log: notifications === undefined ? undefined : resolve(notifications),
+    samples: samples === undefined ? undefined : resolve(samples),
+  };
 }
 
 async function decideIsolation(wish: Isolation | 'auto', home: string): Promise<Isolation> {

@@ -24,6 +24,7 @@ export function alertCommands(exit: SetExitCode): Command {
     .argument('<alert>', 'name of the alert')
     .option('--resolved', 'wait until it no longer fires')
     .option('--within <duration>', 'how long to wait', '5m')
+    .option('--backfill', 'test clusters only: make up the hours of history that the rule needs')
     .option('--if-watched', 'succeed at once if no Alertmanager is known')
     .addHelpText(
       'after',

@@ -90,6 +90,11 @@ function withFurniture(command: Command): Command {
         'with --monitoring, append every notification to this file',
       ).env('ENGRAM_TEST_NOTIFICATIONS'),
     )
+    .addOption(
+      new Option('--samples <folder>', "with --monitoring, keep Prometheus' data here").env(
+        'ENGRAM_TEST_SAMPLES',
+      ),
+    )
     .option('--spare <count>', 'additional empty hosts, which you can add as nodes later', '0')
     .option('--spaces <count>', 'create this many spaces: space-0, space-1, …', '0')
     .option('--ttl <duration>', 'stop the cluster automatically after this time', '2h');

@@ -3,13 +3,29 @@ import { appendFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { type Notification, readNotification } from './notification.ts';
 
-/** `GET /` returns everything that has arrived. `log`: a file that gets a line for each notification. */
-export function startReceiver(address: string, port: number, log: string | undefined): Server {
+/**
+ * `GET /` returns everything that has arrived, and `POST /backfill/ALERT` calls `backfill`. `log`: a file that gets a line
+ * for each notification.
+ */
+export function startReceiver(
+  address: string,
+  port: number,
+  log: string | undefined,
+  backfill: (alert: string) => Promise<void>,
+): Server {
   const arrived: Notification[] = [];
   const server = createServer((request, response) => {
     if (request.method === 'GET') {
       response.writeHead(200, { 'content-type': 'application/json' });
       response.end(JSON.stringify(arrived));
+      return;
+    }
+    const alert = /^\/backfill\/(.+)$/.exec(request.url ?? '')?.[1];
+    if (alert !== undefined) {
+      backfill(alert).then(
+        () => response.end(),
+        (error: Error) => response.writeHead(409).end(error.message),
+      );
       return;
     }
     const take = async (): Promise<void> => {

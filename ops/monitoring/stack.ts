@@ -1,5 +1,6 @@
 /** Runs Prometheus, Alertmanager and the blackbox exporter beside the nodes of a test cluster, with the shipped files. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../failure.ts';
@@ -8,6 +9,7 @@ import { clusterFiles, programs } from '../layout.ts';
 import { orderPath } from '../node-api.ts';
 import { type ClusterRecord, type MonitoringRecord, usesTls } from '../state/record.ts';
 import { waitUntil } from '../wait.ts';
+import { backfill, type TestPrometheus } from './backfill.ts';
 import { startReceiver } from './receiver.ts';
 import {
   alertmanagerFile,
@@ -29,6 +31,8 @@ export type MonitoringOrder = {
   readonly nodes: number;
   /** A file for the notifications, which outlives the cluster. */
   readonly log: string | undefined;
+  /** A folder for the samples, which outlives the cluster. */
+  readonly samples: string | undefined;
 };
 
 /** Starts everything. The programs end with the cluster's namespaces. */
@@ -54,7 +58,12 @@ export async function startMonitoring(order: MonitoringOrder): Promise<Monitorin
     pagerKeyFile: write('pager-key', 'of a test cluster'),
   };
   const shipped = (path: string): string => readFileSync(join(programs.deployments, path), 'utf8');
-  startReceiver(address, monitoringPorts.receiver, log);
+  const config = write(
+    'prometheus.yml',
+    prometheusFile(shipped('prometheus/prometheus.yml'), site),
+  );
+  const prometheus = await startPrometheus(root, config, order);
+  startReceiver(address, monitoringPorts.receiver, log, (alert) => backfill(prometheus, alert));
   const listen = (port: number): string => `--web.listen-address=${address}:${port}`;
   await Promise.all([
     run(root, 'prometheus-blackbox-exporter', [
@@ -67,27 +76,48 @@ export async function startMonitoring(order: MonitoringOrder): Promise<Monitorin
       '--cluster.listen-address=',
       listen(monitoringPorts.alertmanager),
     ]),
-    run(root, 'prometheus', [
-      `--config.file=${write('prometheus.yml', prometheusFile(shipped('prometheus/prometheus.yml'), site))}`,
-      `--storage.tsdb.path=${root}/prometheus`,
-      listen(monitoringPorts.prometheus),
-    ]),
   ]);
-  const base = (port: number): string => `http://${address}:${port}`;
-  const alertmanager = base(monitoringPorts.alertmanager);
-  const prometheus = base(monitoringPorts.prometheus);
-  const bases = [alertmanager, prometheus];
-  const isReady = await waitUntil(
-    async () => (await Promise.all(bases.map(answers))).every(Boolean),
-    {
-      deadline: readyDeadline,
-      every: 100,
-    },
+  const alertmanager = `http://${address}:${monitoringPorts.alertmanager}`;
+  await awaitAnswer(`${alertmanager}/-/ready`, root);
+  // The steady state: a fault before the first probes would raise the alert for missing data.
+  const probed = `sum(probe_success) + sum(up{job="engram"}) == ${members.length * 3}`;
+  await awaitAnswer(
+    `${prometheus.url}/api/v1/query?query=${encodeURIComponent(probed)}`,
+    root,
+    '"value"',
   );
-  if (isReady) return { prometheus, alertmanager, receiver: base(monitoringPorts.receiver) };
-  throw new Failure('could-not', 'Prometheus or Alertmanager did not become ready', {
-    details: [`their logs are in ${root}`],
-  });
+  return {
+    prometheus: prometheus.url,
+    alertmanager,
+    receiver: `http://${address}:${monitoringPorts.receiver}`,
+  };
+}
+
+async function startPrometheus(
+  root: string,
+  config: string,
+  { address, samples }: MonitoringOrder,
+): Promise<TestPrometheus> {
+  const storage = samples ?? join(root, 'prometheus');
+  const listen = `${address}:${monitoringPorts.prometheus}`;
+  const startedAt = Math.floor(Date.now() / 1_000);
+  const start = async (): Promise<ChildProcess> => {
+    const child = await run(root, 'prometheus', [
+      `--config.file=${config}`,
+      `--storage.tsdb.path=${storage}`,
+      `--web.listen-address=${listen}`,
+      // For `backfill`.
+      '--web.enable-admin-api',
+    ]);
+    await awaitAnswer(`http://${listen}/-/ready`, root);
+    return child;
+  };
+  let running = await start();
+  const restart = async (): Promise<void> => {
+    if (running.kill()) await once(running, 'exit');
+    running = await start();
+  };
+  return { url: `http://${listen}`, storage, startedAt, restart };
 }
 
 /** The memory that the shipped probes read and write. */
@@ -100,7 +130,7 @@ async function writeProbe(url: string): Promise<void> {
 }
 
 /** Resolves once the program runs. */
-async function run(root: string, program: string, words: readonly string[]): Promise<void> {
+async function run(root: string, program: string, words: readonly string[]): Promise<ChildProcess> {
   const log = openSync(join(root, `${program}.log`), 'a');
   const child: ChildProcess = spawn(program, words, { cwd: root, stdio: ['ignore', log, log] });
   closeSync(log);
@@ -114,11 +144,17 @@ async function run(root: string, program: string, words: readonly string[]): Pro
     ),
   );
   await promise;
+  return child;
 }
 
-async function answers(base: string): Promise<boolean> {
-  return await call({ url: `${base}/-/ready`, deadline: 1_000, anonymous: true }).then(
-    ({ status }) => status === 200,
-    () => false,
-  );
+async function awaitAnswer(url: string, root: string, containing = ''): Promise<void> {
+  const answers = (): Promise<boolean> =>
+    call({ url, deadline: 1_000, anonymous: true }).then(
+      ({ status, text }) => status === 200 && text.includes(containing),
+      () => false,
+    );
+  if (await waitUntil(answers, { deadline: readyDeadline, every: 250 })) return;
+  throw new Failure('could-not', 'Prometheus or Alertmanager did not become ready', {
+    details: [`waited for ${decodeURIComponent(url)}`, `their logs are in ${root}`],
+  });
 }

@@ -35,10 +35,15 @@ export async function supervise(folder: string): Promise<number> {
     if (typeof ready === 'string') return 3;
     if (order.monitoring !== undefined) {
       const { nodes } = order;
-      const { log } = order.monitoring;
       const { startMonitoring } = await import('../monitoring/stack.ts');
       const { record } = cluster;
-      const monitoring = await startMonitoring({ record, folder, address: gateway, nodes, log });
+      const monitoring = await startMonitoring({
+        record,
+        folder,
+        address: gateway,
+        nodes,
+        ...order.monitoring,
+      });
       cluster = { ...cluster, record: { ...record, monitoring } };
     }
     if (cluster.operator !== undefined) openDoor(cluster);

@@ -23,8 +23,10 @@ export type Order = {
   readonly secrets?: Secrets | undefined;
   /** The nodes only accept HTTPS. */
   readonly tls?: boolean;
-  /** Prometheus and Alertmanager watch the cluster; `log` gets their notifications. */
-  readonly monitoring?: { readonly log: string | undefined } | undefined;
+  /** Prometheus and Alertmanager watch the cluster; `log` gets their notifications, `samples` their data. */
+  readonly monitoring?:
+    | { readonly log: string | undefined; readonly samples: string | undefined }
+    | undefined;
   /** Number of spaces to create, named `space-0`, `space-1`, … */
   readonly spaces: number;
 };
