@@ -1,21 +1,19 @@
 // `npm run drill`: makes the faults of the alerts' pages in clusters that Prometheus watches with the shipped rules, and
 // follows each alert from the fault to the receiver, the page, the fix and the end.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism, tmpdir, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
-import { execa } from 'execa';
-import type { Notification } from '../ops/monitoring/notification.ts';
-import type { RunReport } from '../runner/index.ts';
 import { type DrillResult, drillsPath, readDrills } from '../src/data/drills.ts';
 import { openLinks } from './drill/links.ts';
-import { type DrillPage, drillPages } from './drill/pages.ts';
-import { judgeDrill, worstOf } from './drill/result.ts';
+import { drillPages } from './drill/pages.ts';
+import { worstOf } from './drill/result.ts';
+import { runPage } from './drill/run-page.ts';
 import { resultTable } from './drill/table.ts';
 
 const root = resolve(import.meta.dirname, '..');
-/** A cluster with its monitoring needs a tenth of a core, and its start all of it. */
-const lanes = 4;
+/** A cluster with its monitoring needs a tenth of a core and most of a gigabyte. */
+const lanes = Math.min(8 * availableParallelism(), Math.ceil(totalmem() / 1.5e9));
 
 const command = new Command('npm run drill --')
   .argument('[alerts...]', 'such as EngramNodeDown; default: all alerts that have a drill')
@@ -25,14 +23,15 @@ const command = new Command('npm run drill --')
 const wanted = command.args;
 const { repeat } = command.opts<{ repeat: number }>();
 const all = drillPages(root);
-const unknown = wanted.filter((alert) => !all.some(({ alerts }) => alerts.includes(alert)));
+const names = all.flatMap(({ alerts }) => alerts.map(({ alert }) => alert));
+const unknown = wanted.filter((alert) => !names.includes(alert));
 if (unknown.length > 0) {
-  const known = all.flatMap(({ alerts }) => alerts).join(', ');
+  const known = names.join(', ');
   process.stderr.write(`drill: no page rehearses ${unknown.join(', ')}; there are ${known}\n`);
   process.exit(2);
 }
 const pages = all.filter(
-  ({ alerts }) => wanted.length === 0 || alerts.some((alert) => wanted.includes(alert)),
+  ({ alerts }) => wanted.length === 0 || alerts.some(({ alert }) => wanted.includes(alert)),
 );
 process.stderr.write(`drill: ${pages.length} pages, ${lanes} at a time; each takes minutes\n`);
 
@@ -42,14 +41,17 @@ const results: DrillResult[] = [];
 await Promise.all(
   Array.from({ length: lanes }, async () => {
     for (let page = waiting.shift(); page !== undefined; page = waiting.shift()) {
-      const done = await drill(page);
+      const done = await runPage(root, page, mkdtempSync(join(folder, 'run-')));
       results.push(...done);
       for (const { alert, problems } of done)
-        process.stderr.write(`drill: ${alert} ${problems.length === 0 ? 'passed' : 'FAILED'}\n`);
+        process.stderr.write(
+          `drill: ${alert} ${problems.length === 0 ? 'passed' : `FAILED: ${problems.join('; ')}`}\n`,
+        );
     }
   }),
 );
-rmSync(folder, { recursive: true });
+if (results.every(({ problems }) => problems.length === 0)) rmSync(folder, { recursive: true });
+else process.stderr.write(`drill: reports, notifications and samples are in ${folder}\n`);
 
 const links = results.flatMap(({ link }) => (link === null ? [] : [link]));
 const opened = await openLinks(links);
@@ -63,32 +65,6 @@ process.exitCode = judged.some(({ problems }) => problems.length > 0) ? 1 : 0;
 function readCount(text: string): number {
   if (/^[1-9]\d?$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a number from 1 to 99.');
-}
-
-async function drill(page: DrillPage): Promise<readonly DrillResult[]> {
-  const own = mkdtempSync(join(folder, 'run-'));
-  const report = join(own, 'report.json');
-  const notifications = join(own, 'notifications.jsonl');
-  writeFileSync(notifications, '');
-  const run = execa({ cwd: root, reject: false, all: true });
-  const { all: output } = await run(
-    'node',
-    ['runner/cli/main.ts', 'run', page.file, '--branch', 'none', '--report', report],
-    {
-      env: {
-        ENGRAM_TEST_HOSTS: 'namespaces',
-        ENGRAM_TEST_MONITORING: 'yes',
-        ENGRAM_TEST_NOTIFICATIONS: notifications,
-      },
-    },
-  );
-  const { runbooks } = JSON.parse(readFileSync(report, 'utf8')) as RunReport;
-  const [ran] = runbooks;
-  if (ran === undefined) throw new Error(`\`${page.file}\` did not run:\n${output}`);
-  if (ran.outcome !== 'pass') process.stderr.write(`${output}\n`);
-  const lines = readFileSync(notifications, 'utf8').split('\n').filter(Boolean);
-  const arrived = lines.map((line) => JSON.parse(line) as Notification);
-  return page.alerts.map((alert) => judgeDrill(alert, ran, arrived));
 }
 
 /** The link must lead to the page whose steps have just mended the fault. */

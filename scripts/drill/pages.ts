@@ -1,23 +1,30 @@
 /** Which pages rehearse which alerts: those with a step that waits for the alert. */
 import { globSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 
 export type DrillPage = {
   /** Path of the page, relative to the project. */
   readonly file: string;
-  readonly alerts: readonly string[];
+  /** The branch whose steps wait; undefined for the main path. */
+  readonly branch: string | undefined;
+  readonly alerts: readonly { readonly alert: string; readonly isBackfilled: boolean }[];
 };
 
-const awaited = /^engram-ops alert wait (\w+)(?![^\n]*--resolved)/gm;
+const awaited = /^```bash name=await-(.*)\nengram-ops alert wait (\w+)(.*)/gm;
 
 export function drillPages(root: string): readonly DrillPage[] {
   return globSync('content/operations/**/*.md', { cwd: root })
     .sort()
-    .map((file) => ({
-      file: relative(root, join(root, file)),
-      alerts: [...readFileSync(join(root, file), 'utf8').matchAll(awaited)].map(
-        ([, alert = '']) => alert,
-      ),
-    }))
-    .filter(({ alerts }) => alerts.length > 0);
+    .flatMap((file) => {
+      const steps = readFileSync(join(root, file), 'utf8').matchAll(awaited);
+      const byBranch = Map.groupBy(steps, ([, words = '']) => /branch=(\S+)/.exec(words)?.[1]);
+      return [...byBranch].map(([branch, waits]) => ({
+        file,
+        branch,
+        alerts: waits.map(([, , alert = '', options = '']) => ({
+          alert,
+          isBackfilled: options.includes('--backfill'),
+        })),
+      }));
+    });
 }

@@ -13,7 +13,7 @@ export function judgeDrill(
   report: RunbookReport,
   notifications: readonly Notification[],
 ): DrillResult {
-  const faultAt = startOfWait(alert, report);
+  const { faultAt } = timesOf(report);
   const own = notifications.filter(({ link }) => isLinkOf(alert, link));
   const first = own.find(({ status, at }) => status === 'firing' && at >= faultAt);
   const over = own.find(({ status, at }) => status === 'resolved' && at >= (first?.at ?? 0));
@@ -34,7 +34,7 @@ export function judgeDrill(
     ...(report.outcome === 'pass'
       ? []
       : [`the page did not pass: ${report.reason ?? report.outcome}`]),
-    ...(first === undefined ? ['no notification arrived'] : []),
+    ...(first === undefined ? ['no notification arrived'] : dashboardProblems(first)),
     ...(pages.size > 1 ? [`${pages.size} pages for one fault: ${[...pages].join('; ')}`] : []),
   ];
   return {
@@ -59,19 +59,64 @@ export function worstOf(results: readonly DrillResult[]): readonly DrillResult[]
       ...run,
       runs: worst.runs + run.runs,
       deliveredMs: longer(worst.deliveredMs, run.deliveredMs),
+      servedMs: longer(worst.servedMs ?? null, run.servedMs ?? null),
       resolvedMs: longer(worst.resolvedMs, run.resolvedMs),
       problems: [...new Set([...worst.problems, ...run.problems])],
     })),
   );
 }
 
-/** The page begins to wait as soon as its fault is there. Unix milliseconds. */
-function startOfWait(alert: string, { startedAt, steps }: RunbookReport): number {
-  const name = `await-${alertSlug(alert)}`;
-  const index = steps.findIndex(({ id }) => id === name);
-  if (index === -1) throw new Error(`No step \`${name}\` ran`);
-  const before = steps.slice(0, index).reduce((sum, { durationMs }) => sum + durationMs, 0);
-  return Date.parse(startedAt) + before;
+/** Unix milliseconds. */
+export type DrillTimes = {
+  /** The page begins to wait as soon as its fault is there. */
+  readonly faultAt: number;
+  /** All its alerts have arrived. */
+  readonly repairAt: number;
+  /** Its last step before the teardown has ended. */
+  readonly endAt: number;
+};
+
+export function timesOf({ startedAt, steps }: RunbookReport): DrillTimes {
+  const startOf = (index: number): number =>
+    steps.slice(0, index).reduce((sum, { durationMs }) => sum + durationMs, Date.parse(startedAt));
+  const waits = steps.map(({ id }) => id.startsWith('await-engram-'));
+  return {
+    faultAt: startOf(waits.indexOf(true)),
+    repairAt: startOf(waits.lastIndexOf(true) + 1),
+    endAt: startOf(steps.findLastIndex(({ phase }) => phase === 'steps') + 1),
+  };
+}
+
+export type Recording = {
+  /** From the fault to the end: whether some node served the probe's read, and some node its write. */
+  readonly served: readonly { readonly at: number; readonly isServed: boolean }[];
+  /** Panels that showed nothing. */
+  readonly blank: readonly string[];
+};
+
+export function withRecording(
+  result: DrillResult,
+  { served, blank }: Recording,
+  { faultAt }: DrillTimes,
+): DrillResult {
+  const again = served[served.findLastIndex(({ isServed }) => !isServed) + 1];
+  return {
+    ...result,
+    servedMs: again === undefined ? null : Math.max(0, Math.floor(again.at - faultAt)),
+    problems: [
+      ...result.problems,
+      ...(again === undefined ? ['the probes do not succeed at the end'] : []),
+      ...blank.map((panel) => `blank panel: ${panel}`),
+    ],
+  };
+}
+
+function dashboardProblems({ link = '', dashboard = '' }: Notification): readonly string[] {
+  if (!URL.canParse(dashboard)) return ['the notification has no link to a dashboard'];
+  const node = new URL(link).searchParams.get('node');
+  return node === null || new URL(dashboard).searchParams.get('var-node') === node
+    ? []
+    : [`the dashboard does not show ${node}`];
 }
 
 function isLinkOf(alert: string, link: string | undefined): boolean {

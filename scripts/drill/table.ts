@@ -3,11 +3,12 @@ import type { DrillResult } from '../../src/data/drills.ts';
 
 export function resultTable(results: readonly DrillResult[]): string {
   const rows = [
-    ['ALERT', 'RECEIVER', 'AFTER', 'RESOLVED AFTER', 'RESULT'],
+    ['ALERT', 'RECEIVER', 'AFTER', 'SERVED AFTER', 'RESOLVED AFTER', 'RESULT'],
     ...results.map((result) => [
       result.alert,
       result.receiver ?? '-',
-      seconds(result.deliveredMs),
+      seconds(result.deliveredMs) + (result.isBackfilled ? ' (backfilled)' : ''),
+      result.servedMs === 0 ? 'no outage' : seconds(result.servedMs ?? null),
       seconds(result.resolvedMs),
       result.problems.length === 0 ? 'passed' : result.problems.join('; '),
     ]),

@@ -16,6 +16,10 @@ const drillSchema = z.object({
   /** Milliseconds from the fault to the first receiver, and to the notification that it is over; null if none came. */
   deliveredMs: z.number().nullable(),
   resolvedMs: z.number().nullable(),
+  /** Milliseconds from the fault until the probes succeeded again; 0 if they always did through some node. */
+  servedMs: z.number().nullish(),
+  /** Its rule got made-up history, so a real alert takes longer. */
+  isBackfilled: z.boolean().optional(),
   /** The receiver that got it first. */
   receiver: z.string().nullable(),
   /** The link in the notification. */

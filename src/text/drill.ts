@@ -8,6 +8,8 @@ export function drillInWords({
   receiver,
   deliveredMs,
   resolvedMs,
+  servedMs,
+  isBackfilled,
   problems,
 }: DrillResult): string {
   const when = `${timeInWords(startedAt)}${runs > 1 ? `, worst of ${runs} runs` : ''}`;
@@ -15,5 +17,15 @@ export function drillInWords({
     return `The drill failed: ${problems.join('; ')} (${when}).`;
   const end =
     resolvedMs === null ? '' : `, and was resolved after ${Math.round(resolvedMs / 1_000)} s`;
-  return `In a drill, it reached the ${receiver} ${Math.round(deliveredMs / 1_000)} s after the fault${end} (${when}).`;
+  const history = isBackfilled
+    ? ' The drill used made-up history; a real alert can take hours.'
+    : '';
+  return `In a drill, it reached the ${receiver} ${Math.round(deliveredMs / 1_000)} s after the fault${end} (${when}).${servedInWords(servedMs)}${history}`;
+}
+
+function servedInWords(ms: DrillResult['servedMs']): string {
+  if (ms === undefined || ms === null) return '';
+  return ms === 0
+    ? ' The probes saw no outage.'
+    : ` Clients were served again after ${Math.round(ms / 1_000)} s.`;
 }

@@ -41,13 +41,7 @@ export async function watchClusters(): Promise<WatchedClusters> {
   const first = await startPrometheus(folder);
   await recordRules(first.url, data, end);
   await first.stop();
-  const { url, stop } = await startPrometheus(folder);
-  const ask = async (path: string, words: Readonly<Record<string, string | number>>) => {
-    const body = new URLSearchParams(
-      Object.entries(words).map(([key, value]): [string, string] => [key, String(value)]),
-    );
-    return toSamples(await (await fetch(`${url}/api/v1/${path}`, { method: 'POST', body })).json());
-  };
+  const { ask, stop } = await startPrometheus(folder);
   return {
     end,
     now: (query) => ask('query', { query, time: end }),
@@ -72,7 +66,8 @@ async function recordRules(url: string, data: string, end: number): Promise<void
   );
 }
 
-async function startPrometheus(folder: string) {
+/** Serves `data` in the folder, with its `prometheus.yml`. */
+export async function startPrometheus(folder: string) {
   const port = await freePort();
   const child = spawn(
     'prometheus',
@@ -94,8 +89,15 @@ async function startPrometheus(folder: string) {
     60_000,
     'Prometheus to be ready',
   );
+  const ask = async (path: string, words: Readonly<Record<string, string | number>>) => {
+    const body = new URLSearchParams(
+      Object.entries(words).map(([key, value]): [string, string] => [key, String(value)]),
+    );
+    return toSamples(await (await fetch(`${url}/api/v1/${path}`, { method: 'POST', body })).json());
+  };
   return {
     url,
+    ask,
     stop: async () => {
       const ended = once(child, 'exit');
       if (child.exitCode === null && child.kill()) await ended;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Notification } from '../../../ops/monitoring/notification.ts';
 import type { RunbookReport } from '../../../runner/index.ts';
-import { judgeDrill, worstOf } from '../../../scripts/drill/result.ts';
+import { judgeDrill, timesOf, withRecording, worstOf } from '../../../scripts/drill/result.ts';
 
 const startedAt = '2026-01-05T10:00:00.000Z';
 const step = (id: string, durationMs: number): RunbookReport['steps'][number] => ({
@@ -28,6 +28,7 @@ function arrived(
     status: status as Notification['status'],
     title: `This is a drill: ${title}`,
     link: to,
+    dashboard: 'https://grafana.engram.example/d/engram-cluster-overview?var-node=node-2',
     text: '',
   };
 }
@@ -84,3 +85,32 @@ test('of several runs the worst one counts, and a page may take a minute', () =>
     { runs: 3, deliveredMs: 61_000, problems: ['it took more than 60 s to reach the pager'] },
   ]);
 });
+
+test.for([
+  [undefined, 'the notification has no link to a dashboard'],
+  ['https://grafana.engram.example/d/x?var-node=node-1', 'the dashboard does not show node-2'],
+])('the dashboard link %s fails the drill', ([dashboard, problem]) => {
+  const notification = { ...arrived(50, 'channel'), dashboard };
+  expect(judgeDrill('EngramNodeDown', report, [notification]).problems).toEqual([problem]);
+});
+
+test.for([
+  ['+++', 0, []],
+  ['+-+-++', 4_000, []],
+  ['++-', null, ['the probes do not succeed at the end']],
+  ['', null, ['the probes do not succeed at the end']],
+] as const)(
+  'with the probes `%s`, clients are served after %s ms',
+  ([probes, servedMs, problems]) => {
+    const times = timesOf(report);
+    const served = [...probes].map((mark, second) => ({
+      at: times.faultAt + second * 1_000,
+      isServed: mark === '+',
+    }));
+    const result = judgeDrill('EngramNodeDown', report, [arrived(50, 'channel')]);
+    expect(withRecording(result, { served, blank: [] }, times)).toMatchObject({
+      servedMs,
+      problems,
+    });
+  },
+);

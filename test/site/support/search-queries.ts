@@ -14,7 +14,7 @@ export const searchQueries: readonly SearchQuery[] = [
   ['server not responding', 'unplanned-node-failure', 'decision-trees'],
   ['host crashed', 'unplanned-node-failure'],
   ['node unreachable', 'unplanned-node-failure', 'detect-a-partition'],
-  ['under replicated', 'unplanned-node-failure'],
+  ['under replicated', 'replication-lag', 'unplanned-node-failure'],
   ['power outage', 'majority-lost', 'unplanned-node-failure'],
   ['failover', 'unplanned-node-failure'],
   ['replace dead node', 'replace-a-failed-node'],

@@ -1,0 +1,55 @@
+/** Reads what Prometheus recorded during a drill: when clients were served, and what the dashboards showed. */
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { panelQueries, type Query, withValues } from '../../test/deployments/dashboards/shipped.ts';
+import { startPrometheus } from '../../test/deployments/dashboards/watched-clusters.ts';
+import type { DrillTimes, Recording } from './result.ts';
+
+const serves = 'min(max by (probe) (probe_success{job="engram-probe"}))';
+
+/** `folder` contains the samples in `data`. */
+export async function readRecording(folder: string, times: DrillTimes): Promise<Recording> {
+  await writeFile(join(folder, 'prometheus.yml'), 'scrape_configs: []\n');
+  const { ask, stop } = await startPrometheus(folder);
+  const range = (query: string, end: number) =>
+    ask('query_range', { query, start: times.faultAt / 1_000, end: end / 1_000, step: 1 });
+  try {
+    const blank: string[] = [];
+    for (const [state, at] of [
+      ['broken', times.repairAt],
+      ['healthy', times.endAt],
+    ] as const) {
+      for (const panel of panelQueries('prometheus')) {
+        const query = withValues(panel.expr, 'production');
+        const series = await (panel.isInstant
+          ? ask('query', { query, time: at / 1_000 })
+          : range(query, at));
+        const hasValue = series.some(({ values }) =>
+          values.some(([, value]) => !Number.isNaN(value)),
+        );
+        if (!hasValue && !mayBeBlank(panel, state, at - times.faultAt))
+          blank.push(`${panel.name} (${state})`);
+      }
+    }
+    const [probes] = await range(serves, times.endAt);
+    const served = (probes?.values ?? []).map(([at, value]) => ({
+      at: at * 1_000,
+      isServed: value === 1,
+    }));
+    return { served, blank };
+  } finally {
+    await stop();
+  }
+}
+
+function mayBeBlank({ name, expr }: Query, state: 'broken' | 'healthy', ageMs: number): boolean {
+  return (
+    // Test hosts have no node exporter.
+    /\bnode_(?:cpu|memory|network)_/.test(expr) ||
+    // It only names nodes that are down.
+    name === 'Cluster membership, B' ||
+    (name === 'Active alerts, A' && state === 'healthy') ||
+    // Budgets are recorded every five minutes, from two scrapes or more.
+    (name.startsWith('SLO compliance') && ageMs < 330_000)
+  );
+}

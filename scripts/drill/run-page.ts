@@ -1,0 +1,60 @@
+/** Runs one page in a cluster that Prometheus watches, and judges each of its alerts. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import type { Notification } from '../../ops/monitoring/notification.ts';
+import { waitUntil } from '../../ops/wait.ts';
+import type { RunReport } from '../../runner/index.ts';
+import type { DrillResult } from '../../src/data/drills.ts';
+import type { DrillPage } from './pages.ts';
+import { readRecording } from './recording.ts';
+import { judgeDrill, timesOf, withRecording } from './result.ts';
+
+/** A cluster takes both cores while it starts, so each waits until the one before has its Prometheus. */
+let lastStart: Promise<unknown> = Promise.resolve();
+
+/** `folder`: an empty one, which receives the report, the notifications and the samples. */
+export async function runPage(
+  root: string,
+  page: DrillPage,
+  folder: string,
+): Promise<readonly DrillResult[]> {
+  const report = join(folder, 'report.json');
+  const notifications = join(folder, 'notifications.jsonl');
+  const samples = join(folder, 'data');
+  writeFileSync(notifications, '');
+  const turn = lastStart;
+  lastStart = turn.then(() =>
+    waitUntil(async () => existsSync(samples), { deadline: 30_000, every: 100 }),
+  );
+  await turn;
+  const env = {
+    ENGRAM_TEST_HOSTS: 'namespaces',
+    ENGRAM_TEST_MONITORING: 'yes',
+    ENGRAM_TEST_NOTIFICATIONS: notifications,
+    ENGRAM_TEST_SAMPLES: samples,
+    // The operator's own Alertmanager knows nothing of this cluster.
+    ALERTMANAGER_URL: undefined,
+  };
+  const { all: output } = await execa(
+    'node',
+    ['runner/cli/main.ts', 'run', page.file, '--branch', page.branch ?? 'none', '--report', report],
+    { cwd: root, reject: false, all: true, env },
+  );
+  const { runbooks } = JSON.parse(readFileSync(report, 'utf8')) as RunReport;
+  const ran = runbooks.find(({ branch }) => branch === page.branch);
+  if (ran === undefined) throw new Error(`\`${page.file}\` did not run:\n${output}`);
+  const lines = readFileSync(notifications, 'utf8').split('\n').filter(Boolean);
+  const arrived = lines.map((line) => JSON.parse(line) as Notification);
+  const results = page.alerts.map(({ alert, isBackfilled }) => ({
+    ...judgeDrill(alert, ran, arrived),
+    isBackfilled,
+  }));
+  if (ran.outcome !== 'pass') {
+    process.stderr.write(`${output}\n`);
+    return results;
+  }
+  const times = timesOf(ran);
+  const recording = await readRecording(folder, times);
+  return results.map((result) => withRecording(result, recording, times));
+}
