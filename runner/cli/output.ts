@@ -1,4 +1,5 @@
 // Wraps stdout and stderr as outputs of the command line.
+import { writeDirectly } from '../execute/write-directly.ts';
 import type { Output } from './io.ts';
 
 export interface StreamOutput {
@@ -25,7 +26,9 @@ export function toOutput(stream: NodeJS.WriteStream, before?: () => void): Strea
         return;
       }
       try {
-        stream.write(text, () => resolve());
+        const rest = writeDirectly(stream, text);
+        if (rest === '') resolve();
+        else stream.write(rest, () => resolve());
       } catch (error) {
         // Writing to a file fails at once, and not by an event.
         isBroken = true;

@@ -41,7 +41,7 @@ export function preludeLine(names: PreludeNames): string {
   return [
     `[[ -d ${quoteForBash(names.folder)} ]] || builtin exit ${elsewhereCode}`,
     'exec 23>&3 26<&3 3<&-',
-    `{ mkfifo -m 600 ${out} ${error} ${gate} && exec 24<>${out} 25<>${error} 27<>${gate} 21>${out} 22>${error} 20<${gate} && builtin printf 'R%s' "$BASH_VERSION" >&23; } || builtin exit 97`,
+    `{ LC_ALL=C mkfifo -m 600 ${out} ${error} ${gate} && exec 24<>${out} 25<>${error} 27<>${gate} 21>${out} 22>${error} 20<${gate} && builtin printf 'R%s' "$BASH_VERSION" >&23; } || builtin exit 97`,
     'exec >/dev/null 2>&1 23>&-',
     `( set -m; ( trap '' HUP INT QUIT TERM; exec 20<&- 21>&- 22>&- 24>&- 25>&- 27>&- </dev/null; builtin read -r -n1 -u26 || builtin kill -KILL -$$ ) & )`,
     'exec 26<&-',

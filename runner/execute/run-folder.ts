@@ -1,5 +1,5 @@
 // The temporary folder of one run, and the cleanup after runners that were killed.
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { endProcesses, graceDefaultMs, signalProcess } from './process-group.ts';
@@ -58,7 +58,7 @@ function makeUsable(path: string): void {
   mkdirSync(path, { mode: 0o700, recursive: true });
   const probe = join(path, 'probe');
   writeFileSync(probe, Buffer.alloc(neededBytes));
-  rmSync(probe);
+  unlinkSync(probe);
 }
 
 /** The host's trouble, not a bug. */

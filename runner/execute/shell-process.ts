@@ -1,4 +1,5 @@
 // The bash process of a session: start, readiness, and errors at the start.
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import {
   closeSync,
@@ -12,6 +13,7 @@ import {
 } from 'node:fs';
 import type { Duplex } from 'node:stream';
 import { preludeLine } from './prelude.ts';
+import { writeDirectly } from './write-directly.ts';
 
 // These variables would change the shell's behaviour before the first step.
 const hostileVariables = ['BASH_ENV', 'ENV', 'SHELLOPTS', 'BASHOPTS', 'POSIXLY_CORRECT'];
@@ -52,6 +54,7 @@ export class ShellProcess {
   #gate: number | undefined;
   #spawnError: string | undefined;
   #version = '';
+  #isWatched = true;
   /** Settles when the process has exited or could not be started. */
   readonly exited: Promise<ShellExit>;
   /** Settles when the shell has sent its first byte and is ready. */
@@ -131,7 +134,8 @@ export class ShellProcess {
 
   /** From now on the runner ends the group itself. */
   dismissWatchdog(): void {
-    this.#line.write('.');
+    if (this.#isWatched && writeDirectly(this.#line, '.') !== '') this.#line.write('.');
+    this.#isWatched = false;
   }
 
   close(): void {

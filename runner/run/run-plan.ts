@@ -24,6 +24,7 @@ import {
   type StepController,
 } from './step-controller.ts';
 import { reportExecution, reportNotRun } from './step-report.ts';
+import { timestamp } from './timestamp.ts';
 import { RunValues } from './values.ts';
 import { WaitingSteps } from './waiting-steps.ts';
 
@@ -61,7 +62,7 @@ class RunbookRun {
   }
 
   async run(): Promise<RunbookResult> {
-    const startedAt = new Date().toISOString();
+    const startedAt = timestamp();
     const start = performance.now();
     this.#context.emit({
       kind: 'runbook-started',

@@ -1,4 +1,5 @@
 // Runs a runbook again on a fresh fixture if it does not pass. If it then passes, it is reported as flaky.
+
 import { maskPlan } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
@@ -7,6 +8,7 @@ import { type Outcome, worstOutcome } from '../model/verdict.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { runPlan } from './run-plan.ts';
 import { reportNotRun } from './step-report.ts';
+import { timestamp } from './timestamp.ts';
 import { RunValues } from './values.ts';
 
 /** `retries`: maximum number of additional runs. */
@@ -65,7 +67,7 @@ export function reportPlanNotRun(
     sha256,
     outcome,
     reason,
-    startedAt: new Date().toISOString(),
+    startedAt: timestamp(),
     durationMs: 0,
     steps,
   };

@@ -1,4 +1,5 @@
 // Runs plans, in parallel if requested, and emits their events one runbook after the other.
+
 import { availableParallelism } from 'node:os';
 import { removeStaleRuns } from '../execute/run-folder.ts';
 import type { RunEvent } from '../model/event.ts';
@@ -13,6 +14,7 @@ import { createOrderedEmitter, runConcurrently } from './ordered-events.ts';
 import { RunProgress } from './progress.ts';
 import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
 import { createThrottle } from './throttle.ts';
+import { timestamp } from './timestamp.ts';
 import { countSkipReasons, countTotals } from './totals.ts';
 
 export interface RunOptions {
@@ -56,8 +58,12 @@ export async function* runRunbooks(
   options: RunOptions,
 ): AsyncGenerator<RunEvent, void, void> {
   const queue = createEventQueue<RunEvent>();
-  const abandoned = new AbortController();
-  const signal = AbortSignal.any([options.signal, abandoned.signal]);
+  // Cheaper at the start than `AbortSignal.any`.
+  const stop = new AbortController();
+  const { signal } = stop;
+  const forward = (): void => stop.abort(options.signal.reason);
+  if (options.signal.aborted) forward();
+  options.signal.addEventListener('abort', forward);
   const work = runAll(plans, { ...options, signal }, (event) => queue.push(event)).then(
     () => queue.close(),
     (error: unknown) => queue.close(error),
@@ -65,7 +71,8 @@ export async function* runRunbooks(
   try {
     yield* queue;
   } finally {
-    abandoned.abort();
+    options.signal.removeEventListener('abort', forward);
+    stop.abort('abandoned');
     await work;
   }
 }
@@ -75,7 +82,7 @@ async function runAll(
   options: RunOptions,
   emit: (event: RunEvent) => void,
 ): Promise<void> {
-  const startedAt = new Date().toISOString();
+  const startedAt = timestamp();
   const start = performance.now();
   emit({ kind: 'run-started', runbooks: plans.length, steps: countSteps(plans) });
   await removeStaleRuns();

@@ -33,10 +33,7 @@ function loadFirst(name: string): Exports {
 function evaluate(name: string, codeFile: string): Exports {
   const filename = join(__dirname, name);
   const cachedData = attempt(() => readFileSync(codeFile));
-  // Joined as bytes: a second string of this size would cost a garbage collection.
-  const head = Buffer.from('(function (module, exports, require, __filename) {');
-  const source = Buffer.concat([head, readFileSync(filename), Buffer.from('\n})')]).toString();
-  const script = new Script(source, { filename, cachedData });
+  const script = new Script(readFileSync(filename, 'utf8'), { filename, cachedData });
   if (cachedData === undefined || script.cachedDataRejected)
     // Help and usage errors have called too little.
     process.once(

@@ -5,7 +5,14 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import type { Facts } from './facts.ts';
-import { clock, importMeta, lightenBuiltins, shortPackageFile } from './fast-start.ts';
+import {
+  asModuleFunction,
+  clock,
+  eagerImports,
+  importMeta,
+  lightenBuiltins,
+  shortPackageFile,
+} from './fast-start.ts';
 import { unusedParts } from './unused-parts.ts';
 
 export type RunnerBundle = {
@@ -70,25 +77,28 @@ export async function bundleRunner(bundle: RunnerBundle): Promise<readonly Metaf
   const cold = coldModules(draft.metafile);
   const define = defines(bundle, id);
   const built = await Promise.all([
-    buildHot(
+    buildEdited(
       {
         ...cli,
         define,
-        plugins: [...cli.plugins, fromSecondFile(root, cold)],
+        plugins: [...cli.plugins, eagerImports(root, hot), fromSecondFile(root, cold)],
         external: ['yaml', 'diff'],
         banner: { js: `${cli.banner.js}${clock}` },
       },
-      askSecondFile,
+      (code) => asModuleFunction(askSecondFile(lightenBuiltins(code))),
     ),
     ...[...Map.groupBy(cold, fileOf)].map(([file, paths]) =>
-      build({
-        ...commonJs(bundle),
-        stdin: { contents: lazyFile(file, paths), resolveDir: root, loader: 'ts' },
-        outfile: join(target, 'bin', file),
-        define,
-      }),
+      buildEdited(
+        {
+          ...commonJs(bundle),
+          stdin: { contents: lazyFile(file, paths), resolveDir: root, loader: 'ts' },
+          outfile: join(target, 'bin', file),
+          define,
+        },
+        asModuleFunction,
+      ),
     ),
-    buildHot({
+    buildEdited({
       ...commonJs(bundle),
       entryPoints: ['runner/cli/main.ts'],
       outfile: join(target, 'bin/runbook.cjs'),
@@ -175,12 +185,12 @@ function coldModules({ inputs }: Metafile): ReadonlySet<string> {
   return new Set(cold.map(({ path }) => path));
 }
 
-/** Builds a file that every start loads, and edits its code. */
-async function buildHot(options: BuildOptions, edit = (code: string): string => code) {
+/** Builds a file of the program, and edits its code. */
+async function buildEdited(options: BuildOptions, edit = lightenBuiltins) {
   const { outputFiles, metafile } = await build({ ...options, metafile: true, write: false });
   for (const { path, text } of outputFiles) {
     await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, path.endsWith('.cjs') ? edit(lightenBuiltins(text)) : text);
+    await writeFile(path, path.endsWith('.cjs') ? edit(text) : text);
   }
   return { metafile };
 }
