@@ -50,7 +50,10 @@ function ask(question: JqQuestion): JqAnswer {
 function waitForAnswer(flag: Int32Array): void {
   const begun = process.cpuUsage();
   for (let waitedMs = 0; waitedMs < startMs; waitedMs += answerMs) {
-    if (Atomics.wait(flag, 0, 0, answerMs) !== 'timed-out') return;
+    let state = Atomics.wait(flag, 0, 0, answerMs);
+    // The notification of the answer before may come late, so only the flag says that this one is there.
+    while (state === 'ok') state = Atomics.wait(flag, 0, 0, answerMs);
+    if (state === 'not-equal') return;
     const { user, system } = process.cpuUsage(begun);
     if ((user + system) / 1000 > answerMs / 2) return;
   }
