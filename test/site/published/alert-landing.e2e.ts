@@ -33,7 +33,7 @@ for (const rule of rules) {
     const alert = page.locator(`[data-alert="${rule.name}"]`);
     await expect(alert.locator('.alert-name')).toHaveText(rule.name);
     await expect(alert.locator('.severity')).toHaveText(rule.severity ?? '');
-    await expect(alert.locator('.alert-rule')).toHaveText(
+    await expect(alert.getByText('fires when')).toHaveText(
       `fires when ${rule.expression} holds${rule.pendingFor === '0s' ? '' : ` for ${durationInWords(rule.pendingFor)}`}`,
     );
   });
