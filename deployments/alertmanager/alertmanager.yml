@@ -87,7 +87,7 @@ receivers:
           # Of the first alert: the annotations that a whole group has in common may lack the link.
           - href: "{{ (index .Alerts 0).Annotations.runbook_url }}"
             text: Runbook
-          # The graphs begin an hour before the alert, however late the link is opened.
+          # A link to the last hour begins an hour before the alert instead, however late it is opened.
           - href: '{{ with index .Alerts 0 }}{{ reReplaceAll "now-1h" (print (.StartsAt.Add -3600000000000).UnixMilli) .Annotations.dashboard_url }}{{ end }}'
             text: Dashboard
   - name: channel

@@ -1,4 +1,4 @@
-// The first write to a stream makes Node compile its stream code, which is 3 % of a short run.
+// The first write to a stream makes Node compile its stream code, which slows down a short run.
 import { writeSync } from 'node:fs';
 import type { Writable } from 'node:stream';
 
