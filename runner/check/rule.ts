@@ -1,6 +1,6 @@
 // Input and output of a lint rule. A rule is one file in `rules/` and one line in `check-runbook.ts`.
 
-import { inRunOrder } from '../model/run-order.ts';
+import { inRunOrder, leavesBefore } from '../model/run-order.ts';
 import type { Runbook, Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import type { CheckCode } from './codes.ts';
@@ -78,7 +78,8 @@ export function pathsOf(sections: readonly Section[]): readonly [Path, ...Path[]
   const branches = [...names].map((name): Path => {
     const steps = all.filter(({ branch }) => branch?.name === name);
     const [first] = steps;
-    const leaves = main.findIndex(({ id }) => id === first?.branch?.leavesBefore);
+    const named = leavesBefore(steps, name);
+    const leaves = main.findIndex(({ id }) => id === named);
     const place = first === undefined ? 0 : all.indexOf(first);
     const before =
       leaves >= 0 ? main.slice(0, leaves) : main.filter((step) => all.indexOf(step) < place);

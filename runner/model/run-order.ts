@@ -1,5 +1,5 @@
 // The order in which sections run: page order, except for setup, teardown and the drill.
-import type { Section, SectionRole } from './runbook.ts';
+import type { Section, SectionRole, Step } from './runbook.ts';
 
 /** Whether the section simulates the failure that the page is about, for training. */
 export function isDrill({ title }: Pick<Section, 'title'>): boolean {
@@ -21,4 +21,10 @@ export function inRunOrder(sections: readonly Section[], role: SectionRole): rea
     ...inPageOrder.slice(steps, drill),
     ...inPageOrder.slice(drill + 1),
   ];
+}
+
+/** The `before` of a branch. It is on its first step on the page, which runs later than its steps in the *Drill*. */
+export function leavesBefore(steps: readonly Step[], name: string): string | undefined {
+  return steps.find(({ branch }) => branch?.name === name && branch.leavesBefore !== undefined)
+    ?.branch?.leavesBefore;
 }

@@ -1,4 +1,5 @@
 // Selects the steps of a run: the main path, or a branch with the steps before it.
+import { leavesBefore } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 
 /** Whether a run includes this step. */
@@ -20,7 +21,7 @@ export function pathThrough(steps: readonly Step[], branch: string | undefined):
 /** The steps of the main path that run before the branch. */
 function sharedSteps(steps: readonly Step[], branch: string): readonly Step[] {
   const first = steps.findIndex((step) => step.branch?.name === branch);
-  const before = steps[first]?.branch?.leavesBefore;
+  const before = leavesBefore(steps, branch);
   const place = before === undefined ? first : steps.findIndex(({ id }) => id === before);
   return steps.slice(0, Math.max(0, place)).filter((step) => step.branch === undefined);
 }
