@@ -16,6 +16,9 @@ export type Fault =
   | (Direction & { readonly kind: 'delay'; readonly byMs: number; readonly jitterMs: number })
   | (Direction & { readonly kind: 'duplicate'; readonly share: number })
   | (Direction & { readonly kind: 'reorder'; readonly share: number; readonly byMs: number })
+  /** Connections to and from other nodes only: the datagrams of the failure detector still arrive. */
+  | { readonly kind: 'blocked-tcp'; readonly node: string }
+  | { readonly kind: 'slow-tcp'; readonly node: string; readonly byMs: number }
   | { readonly kind: 'kill'; readonly node: string }
   | { readonly kind: 'pause'; readonly node: string }
   /** Share of the time that the node runs. */

@@ -38,6 +38,11 @@ function linksOf(
   addressOf: (id: string) => string,
   isolation: Isolation,
 ): readonly Link[] {
+  if (fault.kind === 'blocked-tcp' || fault.kind === 'slow-tcp') {
+    const peer = fault.node === node ? '*' : addressOf(fault.node);
+    const effect = fault.kind === 'slow-tcp' ? { delay_ms: fault.byMs } : { drop: 1 };
+    return [{ peer, way: 'out', lanes: [...requestLanes], ...effect }];
+  }
   if (fault.kind === 'stuck-rebalance') {
     return fault.node === node ? [{ peer: '*', way: 'out', lanes: ['bulk'], drop: 1 }] : [];
   }

@@ -2,7 +2,7 @@
 import { parseDuration } from '../../duration.ts';
 import type { ClusterRecord } from '../../state/record.ts';
 import { readDirections, readShare, readSides } from '../words.ts';
-import { type FaultOption, type KindOfFault, text, type Words } from './kind.ts';
+import { type FaultOption, type KindOfFault, node, nodes, text, type Words } from './kind.ts';
 
 const sides: FaultOption = {
   flags: '--sides <sides>',
@@ -140,6 +140,30 @@ export const linkKinds: readonly KindOfFault[] = [
         kind: 'reorder',
         ...direction,
         share: readShare(text(words, 'share'), '--share'),
+        byMs: parseDuration(text(words, 'by'), '--by'),
+      })),
+  },
+  {
+    kind: 'blocked-tcp',
+    summary: 'block the connections between a node and the others, which still see it alive',
+    cleared: 'the connections work again',
+    options: [node],
+    examples: ['--node node-3', '--node all --for 15s'],
+    read: (words, record) => nodes(words, record).map((id) => ({ kind: 'blocked-tcp', node: id })),
+  },
+  {
+    kind: 'slow-tcp',
+    summary: 'delay the requests between a node and the others, but not the failure detector',
+    cleared: 'requests are no longer delayed',
+    options: [
+      node,
+      { flags: '--by <duration>', description: 'length of the delay', value: '120ms' },
+    ],
+    examples: ['--node node-3', '--node node-3 --by 300ms'],
+    read: (words, record) =>
+      nodes(words, record).map((id) => ({
+        kind: 'slow-tcp',
+        node: id,
         byMs: parseDuration(text(words, 'by'), '--by'),
       })),
   },

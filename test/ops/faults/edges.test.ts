@@ -109,6 +109,16 @@ test('a lagging replica is a matter of the others, a stuck rebalance of the node
   ]);
 });
 
+test('faults of TCP act on both ends, and leave the failure detector alone', () => {
+  const lanes = ['replication', 'requests', 'reports', 'gossip', 'bulk'];
+  expect(effectsOn(3, [{ kind: 'blocked-tcp', node: 'node-3' }]).links).toEqual([
+    { peer: '*', way: 'out', lanes, drop: 1 },
+  ]);
+  expect(effectsOn(1, [{ kind: 'slow-tcp', node: 'node-3', byMs: 120 }]).links).toEqual([
+    { peer: '10.0.1.12', way: 'out', lanes, delay_ms: 120 },
+  ]);
+});
+
 test('faults of disk, clock and content are sent to their node only', () => {
   const faults: readonly Fault[] = [
     { kind: 'slow-disk', node: 'node-1', byMs: 100 },
