@@ -6,12 +6,13 @@ import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Failure } from '../failure.ts';
 import { FaultRegistry } from '../faults/registry.ts';
-import { clusterFiles } from '../layout.ts';
+import { clusterFiles, nodeFiles } from '../layout.ts';
 import { openDoor } from '../machines/create.ts';
 import { bringUp } from './bring-up.ts';
 import { type Cluster, createCluster, gateway, removeCluster } from './cluster.ts';
 import { ControlServer } from './control-server.ts';
 import type { Order, SupervisorEvent } from './order.ts';
+import { keepRotating } from './rotate-logs.ts';
 
 /** Runs until the cluster ends. Returns the exit code of the process. */
 export async function supervise(folder: string): Promise<number> {
@@ -47,6 +48,11 @@ export async function supervise(folder: string): Promise<number> {
       cluster = { ...cluster, record: { ...record, monitoring } };
     }
     if (cluster.operator !== undefined) openDoor(cluster);
+    else
+      keepRotating(
+        cluster.record.hosts.map(({ id }) => nodeFiles(folder, id).log),
+        note,
+      );
     emit({ event: 'ready', record: cluster.record, nodes: ready });
     setTimeout(() => end('its time is over'), cluster.record.endsAt - Date.now()).unref();
     note(`ended: ${await ended}`);
