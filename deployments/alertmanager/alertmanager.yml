@@ -33,6 +33,10 @@ route:
       repeat_interval: 4h
       # Pages are seen in the channel, too.
       continue: true
+      routes:
+        # An outage burns two budgets, and either can be first: one incident for both.
+        - matchers: [burn_rate="fast"]
+          group_by: [cluster]
     - matchers: [severity=~"critical|warning"]
       receiver: channel
       group_wait: 15s
@@ -58,6 +62,11 @@ inhibit_rules:
       [
         alertname=~"EngramNodeNotServing|Engram.*(Fast|Medium|Slow)Burn|EngramErrorRateHigh|EngramLatencySLOBreach|EngramUnderReplicated|EngramReplicationLagHigh|EngramGossipNotConverged|EngramRebalanceStuck",
       ]
+    equal: [cluster]
+  # Requests for these spaces fail, through every node.
+  - source_matchers: [alertname="EngramSpaceWithoutQuorum"]
+    target_matchers:
+      [alertname=~"EngramNodeNotServing|Engram(Availability|ErrorRate).*Burn|EngramErrorRateHigh"]
     equal: [cluster]
   # One node that is down explains missing copies, late replicas and copies that differ.
   - source_matchers: [alertname="EngramNodeDown"]

@@ -11,8 +11,8 @@
 # is empty or was taken away fires neither.
 groups:
   - name: engram_backups
-    # Windows of 26 hours are much to read, and nothing here changes within minutes.
-    interval: 5m
+    # Whoever has taken a backup waits this long for the alert to end.
+    interval: 1m
     rules:
       - alert: EngramSnapshotStale
         expr: |

@@ -222,6 +222,8 @@ tests:
         values: 0x3 2x6 0x10
       - series: engram_cluster_spaces_without_quorum{job="engram", instance="node-5:7432"}
         values: 0x3 4x6 4x10
+      - series: up{job="engram", instance="node-2:7432"}
+        values: 1x3 0x6 1x10
     alert_rule_test:
       - eval_time: 2m
         alertname: EngramSpaceWithoutQuorum
@@ -234,7 +236,7 @@ tests:
               summary: 2 spaces have lost the majority of their copies
               description: >-
                 Too few copies are alive for 2 spaces: they have no primary and refuse writes, although the rest
-                of the cluster works. Bring back a node that holds a copy.
+                of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: node-2:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m

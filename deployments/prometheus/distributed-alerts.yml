@@ -68,7 +68,8 @@ groups:
           summary: "{{ $value }} spaces have lost the majority of their copies"
           description: >-
             Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest
-            of the cluster works. Bring back a node that holds a copy.
+            of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach:
+            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 

@@ -116,7 +116,7 @@ groups:
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
   - name: engram_slo_slow
-    interval: 5m
+    interval: 2m
     rules:
       - record: slo:sli_error:ratio_3d
         expr: 1 - avg_over_time(engram:cluster_serves:bool[3d])

@@ -20,8 +20,8 @@ export type Rule = {
 };
 type Group = { readonly name: string; readonly interval: string; readonly rules: readonly Rule[] };
 
-/** Long windows are much to read, and change little in a minute. */
-const intervals = { fast: '10s', medium: '30s', slow: '5m' } as const;
+/** Long windows are much to read, and change little in a minute. A recorded sample counts for five minutes, so one may be missed. */
+const intervals = { fast: '10s', medium: '30s', slow: '2m' } as const;
 
 const periods: Readonly<Partial<Record<Window, string>>> = {
   '1h': 'the last hour',

@@ -65,6 +65,16 @@ describe('inhibition', () => {
     expect(quiet).toEqual(['EngramAvailabilitySlowBurn', 'EngramUnderReplicated']);
   });
 
+  test('spaces without quorum send one page, although their requests burn two budgets', async () => {
+    const burns = ['EngramAvailabilityFastBurn', 'EngramErrorRateHigh'];
+    const alerts = ['EngramSpaceWithoutQuorum', ...burns].map((alertname) => ({
+      alertname,
+      severity: 'critical',
+      cluster: 'a',
+    }));
+    expect(await suppressed(alerts)).toEqual(burns);
+  });
+
   test('that nobody measures silences nothing', async () => {
     const quiet = await suppressed([
       { alertname: 'EngramAvailabilityNoData', severity: 'critical', cluster: 'a' },

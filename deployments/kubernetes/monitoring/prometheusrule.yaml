@@ -9,7 +9,7 @@ metadata:
 spec:
   groups:
     - name: engram_backups
-      interval: 5m
+      interval: 1m
       rules:
         - alert: EngramSnapshotStale
           expr: |
@@ -80,7 +80,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $value }} spaces have lost the majority of their copies"
-            description: "Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest of the cluster works. Bring back a node that holds a copy."
+            description: "Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramClusterPartitioned
@@ -479,7 +479,7 @@ spec:
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
     - name: engram_slo_slow
-      interval: 5m
+      interval: 2m
       rules:
         - record: slo:sli_error:ratio_3d
           expr: 1 - avg_over_time(engram:cluster_serves:bool[3d])
