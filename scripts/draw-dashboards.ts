@@ -1,27 +1,25 @@
 // Draws the shipped dashboards with Grafana's own components, once for each state of a cluster, without a Grafana server.
 //   npm install --prefix scripts/dashboards/pictures --no-package-lock
 //   node scripts/draw-dashboards.ts [FOLDER]
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+//   node scripts/draw-dashboards.ts --drills    after `npm run drill`: the pictures on the pages of the alerts
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { chromium } from 'playwright';
-import { type Cluster, clusters } from '../test/deployments/dashboards/cluster-series.ts';
+import { clusters } from '../test/deployments/dashboards/cluster-series.ts';
 import { dashboards, withValues } from '../test/deployments/dashboards/shipped.ts';
-import {
-  type WatchedClusters,
-  watchClusters,
-} from '../test/deployments/dashboards/watched-clusters.ts';
+import { watchClusters } from '../test/deployments/dashboards/watched-clusters.ts';
 import { chromiumPath } from '../test/site/support/chromium-path.ts';
+import { answerPanels } from './dashboards/answer.ts';
 import type { DrawnDashboard } from './dashboards/drawn.ts';
+import { viewsFolder } from './drill/views.ts';
 
 const [target = '.cache/dashboards'] = process.argv.slice(2);
 const folder = await mkdtemp(join(tmpdir(), 'engram-dashboards-'));
-const watched = await watchClusters();
 const browser = await chromium.launch({ executablePath: chromiumPath, args: ['--no-sandbox'] });
 try {
-  await mkdir(target, { recursive: true });
   await build({
     entryPoints: [join(import.meta.dirname, 'dashboards/pictures/page.tsx')],
     outfile: join(folder, 'page.js'),
@@ -31,57 +29,56 @@ try {
     loader: { '.svg': 'dataurl', '.ttf': 'empty', '.woff': 'empty', '.woff2': 'dataurl' },
     logLevel: 'error',
   });
-  for (const cluster of clusters) {
-    for (const dashboard of dashboards) {
-      const drawn = await answer(dashboard, cluster);
-      const page = join(folder, 'page.html');
-      await writeFile(page, pageOf(drawn));
-      const tab = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-      tab.on('pageerror', (error) => console.error(error));
-      await tab.goto(pathToFileURL(page).href);
-      await tab.waitForFunction("document.body.dataset.state === 'drawn'");
-      const file = join(target, `${dashboard.uid}-${cluster}.png`);
-      await tab.screenshot({ path: file, fullPage: true });
-      await tab.close();
-      console.log(file);
-    }
-  }
+  await (target === '--drills' ? drawDrills() : drawStates());
 } finally {
   await browser.close();
-  await watched.stop();
   await rm(folder, { recursive: true, force: true });
 }
 
-async function answer(
-  dashboard: (typeof dashboards)[number],
-  cluster: Cluster,
-): Promise<DrawnDashboard> {
-  return {
-    title: dashboard.title,
-    from: (watched.end - 3_600) * 1_000,
-    to: watched.end * 1_000,
-    panels: await Promise.all(
-      dashboard.panels.map(async (panel) => ({
-        panel: panel as unknown as DrawnDashboard['panels'][number]['panel'],
-        answers: await Promise.all(
-          panel.datasource?.type === 'prometheus'
-            ? (panel.targets ?? []).map(async (query) => ({
-                query,
-                series: await ask(watched, query, cluster),
-              }))
-            : [],
-        ),
-      })),
-    ),
-  };
+async function drawStates(): Promise<void> {
+  const { now, lastHour, end, stop } = await watchClusters();
+  try {
+    for (const cluster of clusters) {
+      for (const { uid, title, panels: shipped } of dashboards) {
+        const panels = await answerPanels(shipped, ({ expr, instant }) =>
+          (instant ? now : lastHour)(withValues(expr, cluster)),
+        );
+        const drawn = { title, from: (end - 3_600) * 1_000, to: end * 1_000, panels };
+        await draw(drawn, 1_440, join(target, `${uid}-${cluster}.png`));
+      }
+    }
+  } finally {
+    await stop();
+  }
 }
 
-function ask(
-  { now, lastHour }: WatchedClusters,
-  { expr, instant }: { readonly expr: string; readonly instant?: boolean },
-  cluster: Cluster,
-) {
-  return (instant === true ? now : lastHour)(withValues(expr, cluster));
+async function drawDrills(): Promise<void> {
+  for (const name of await readdir(viewsFolder)) {
+    const drawn = JSON.parse(await readFile(join(viewsFolder, name), 'utf8')) as DrawnDashboard;
+    await draw(
+      drawn,
+      800,
+      join(import.meta.dirname, '../src/assets/drills', name.replace(/json$/, 'webp')),
+    );
+  }
+}
+
+async function draw(drawn: DrawnDashboard, width: number, file: string): Promise<void> {
+  const page = join(folder, 'page.html');
+  await writeFile(page, pageOf(drawn));
+  const rows = Math.max(...drawn.panels.map(({ panel: { gridPos } }) => gridPos.y + gridPos.h));
+  const height = rows * 38 + (drawn.title === '' ? 16 : 60);
+  const tab = await browser.newPage({ viewport: { width, height } });
+  tab.on('pageerror', (error) => console.error(error));
+  await tab.goto(pathToFileURL(page).href);
+  await tab.waitForFunction("document.body.dataset.state === 'drawn'");
+  const devTools = await tab.context().newCDPSession(tab);
+  const format = file.endsWith('.webp') ? 'webp' : 'png';
+  const { data } = await devTools.send('Page.captureScreenshot', { format });
+  await mkdir(dirname(file), { recursive: true });
+  await writeFile(file, data, 'base64');
+  await tab.close();
+  console.log(file);
 }
 
 function pageOf(drawn: DrawnDashboard): string {

@@ -12,11 +12,11 @@ import { runPage } from './drill/run-page.ts';
 import { resultTable } from './drill/table.ts';
 
 const root = resolve(import.meta.dirname, '..');
-/** A cluster with its monitoring needs a tenth of a core and most of a gigabyte. */
-const lanes = Math.min(8 * availableParallelism(), Math.ceil(totalmem() / 1.5e9));
+/** A cluster with its monitoring needs a twentieth of a core and most of a gigabyte. */
+const lanes = Math.min(13 * availableParallelism(), Math.ceil(totalmem() / 1e9));
 
 const command = new Command('npm run drill --')
-  .argument('[alerts...]', 'such as EngramNodeDown; default: all alerts that have a drill')
+  .argument('[alerts...]', 'such as EngramNodeDown; default: all')
   .option('--repeat <count>', 'run each drill this often, and keep the worst times', readCount, 1)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();
@@ -36,7 +36,7 @@ const pages = all.filter(
 process.stderr.write(`drill: ${pages.length} pages, ${lanes} at a time; each takes minutes\n`);
 
 const folder = mkdtempSync(join(tmpdir(), 'engram-drill-'));
-const waiting = Array.from({ length: repeat }, () => pages).flat();
+const waiting = pages.flatMap((page) => Array.from({ length: repeat }, () => page));
 const results: DrillResult[] = [];
 await Promise.all(
   Array.from({ length: lanes }, async () => {

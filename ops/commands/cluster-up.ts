@@ -188,6 +188,7 @@ function asJson(
       const pid = outsidePid(record, nodes.find((node) => node.id === id)?.pid);
       return { id, url, ...(pid === undefined ? {} : { pid }) };
     }),
+    ...(record.monitoring && { monitoring: record.monitoring }),
     started_ms: started,
   };
 }

@@ -67,11 +67,13 @@ export function isReported(
   return notifications.findLast((notification) => notification.link === link)?.status === 'firing';
 }
 
-/** True if every receiver that was notified of an alert with this name was notified of its end. Tickets stay open. */
+const hearsNoEnd = new Set(['tickets', 'watchdog']);
+
+/** True if every receiver that was notified of an alert with this name was notified of its end. */
 export function isReportedOver(notifications: readonly Notification[], name: string): boolean {
   const last = new Map(
     notifications
-      .filter(({ link, receiver }) => receiver !== 'tickets' && isLinkOf(name, link))
+      .filter(({ link, receiver }) => !hearsNoEnd.has(receiver) && isLinkOf(name, link))
       .map(({ receiver, status }) => [receiver, status]),
   );
   return [...last.values()].every((status) => status === 'resolved');

@@ -22,10 +22,11 @@ export async function backfill(prometheus: TestPrometheus, name: string): Promis
   const { url, startedAt } = prometheus;
   let rule = await ruleOf(url, name);
   if (!hasLongDelay(rule)) {
-    const samples = healthyHistory(rule, Math.floor(Date.now() / 1_000));
+    const samples = healthyHistory(rule, Math.floor(Date.now() / 1_000), startedAt);
     if (samples.length === 0) throw new Error(`There is no history for ${name}`);
-    // Prometheus looks for new blocks every minute.
-    return await writeBlock(prometheus, samples);
+    await writeBlock(prometheus, samples);
+    // It would find the block only within a minute.
+    return await prometheus.restart();
   }
   const isPending = async (): Promise<boolean> => {
     rule = await ruleOf(url, name);

@@ -11,6 +11,7 @@ export type AlertingRule = {
 };
 
 const hour = 3_600;
+const scrapeInterval = 10;
 
 /** At its start, Prometheus restores the pending time only of rules with at least this delay. */
 export function hasLongDelay({ duration }: AlertingRule): boolean {
@@ -22,19 +23,44 @@ export function pendingHistory({ alerts, duration }: AlertingRule, at: number): 
   return alerts.map(({ labels }) => `ALERTS_FOR_STATE${selector(labels)} ${at - duration} ${at}`);
 }
 
-/** Samples of a healthy cluster, for a rule that is silent while Prometheus is new. Empty for other rules. */
-export function healthyHistory({ name, query }: AlertingRule, now: number): readonly string[] {
-  const cluster = 'production';
-  const slo = /ratio_6h\{slo="([\w-]+)"\}\[10m\] offset 6h/.exec(query)?.[1];
-  if (slo !== undefined)
-    return halfAnHour(`slo:sli_error:ratio_6h${selector({ cluster, slo })} 0`, now - 6 * hour);
-  if (name !== 'EngramSnapshotMissing') return [];
-  const spaces = `engram_cluster_spaces_per_node${selector({ cluster, job: 'engram' })} 1`;
-  return halfAnHour(spaces, now - 26 * hour);
-}
-
-function halfAnHour(sample: string, from: number): readonly string[] {
-  return Array.from({ length: 30 }, (_, minute) => `${sample} ${from + minute * 60}`);
+/** Samples of an uneventful past, for a rule that is silent while Prometheus is new. Empty for other rules. */
+export function healthyHistory(
+  { name, query }: AlertingRule,
+  now: number,
+  startedAt: number,
+): readonly string[] {
+  const series = (metric: string, labels: Labels, value: number, from: number, to: number) =>
+    Array.from(
+      // Samples that overlap with the real ones would replace these.
+      { length: Math.floor((Math.min(to, startedAt) - from) / scrapeInterval) },
+      (_, index) =>
+        `${metric}${selector({ cluster: 'production', ...labels })} ${value} ${from + index * scrapeInterval}`,
+    );
+  const since = (ago: number) => [now - ago, now - ago + hour / 2] as const;
+  const job = { job: 'engram' };
+  if (name === 'EngramSnapshotMissing')
+    return series('engram_cluster_spaces_per_node', job, 1, ...since(26 * hour));
+  if (name === 'EngramSnapshotStale')
+    return series(
+      'engram_snapshot_last_success_timestamp_seconds',
+      job,
+      now - 27 * hour,
+      ...since(hour),
+    );
+  const [, window, slo] = /ratio_(6h|30m)\{slo="([\w-]+)"\}\[10m\] offset/.exec(query) ?? [];
+  if (slo === undefined) return [];
+  return [
+    ...series(
+      `slo:sli_error:ratio_${window}`,
+      { slo },
+      0,
+      ...since(window === '6h' ? 6 * hour : hour / 2),
+    ),
+    // Without an hour of service, the shortest outage is a fast burn.
+    ...(slo === 'availability'
+      ? series('engram:cluster_serves:bool', {}, 1, startedAt - hour, startedAt)
+      : []),
+  ];
 }
 
 function selector(labels: Labels): string {

@@ -1,7 +1,7 @@
 /** Runs Prometheus, Alertmanager and the blackbox exporter beside the nodes of a test cluster, with the shipped files. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, cpSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../failure.ts';
 import { call } from '../http.ts';
@@ -42,7 +42,8 @@ export async function startMonitoring(order: MonitoringOrder): Promise<Monitorin
   const [first] = members;
   if (first !== undefined) await writeProbe(first.url);
   const root = join(folder, 'monitoring');
-  mkdirSync(root);
+  // Copies, because a drill may spoil one.
+  cpSync(join(programs.deployments, 'prometheus'), root, { recursive: true });
   const write = (name: string, text: string): string => {
     const path = join(root, name);
     writeFileSync(path, text, { mode: 0o600 });
@@ -51,7 +52,7 @@ export async function startMonitoring(order: MonitoringOrder): Promise<Monitorin
   const site: Site = {
     address,
     nodes: members.map(({ id }) => id),
-    rules: join(programs.deployments, 'prometheus'),
+    rules: root,
     ca: usesTls(record) ? clusterFiles(folder).ca : undefined,
     keyFile: record.apiKey === undefined ? undefined : write('api-key', record.apiKey),
     slackUrlFile: write('slack-url', `http://${address}:${monitoringPorts.receiver}/slack`),
@@ -64,7 +65,6 @@ export async function startMonitoring(order: MonitoringOrder): Promise<Monitorin
   );
   const prometheus = await startPrometheus(root, config, order);
   startReceiver(address, monitoringPorts.receiver, log, (alert) => backfill(prometheus, alert));
-  const listen = (port: number): string => `--web.listen-address=${address}:${port}`;
   await Promise.all([
     run(root, 'prometheus-blackbox-exporter', [
       `--config.file=${write('blackbox.yml', blackboxFile(shipped('blackbox/blackbox.yml'), site))}`,
@@ -87,6 +87,7 @@ export async function startMonitoring(order: MonitoringOrder): Promise<Monitorin
     '"value"',
   );
   return {
+    folder: root,
     prometheus: prometheus.url,
     alertmanager,
     receiver: `http://${address}:${monitoringPorts.receiver}`,
@@ -99,17 +100,17 @@ async function startPrometheus(
   { address, samples }: MonitoringOrder,
 ): Promise<TestPrometheus> {
   const storage = samples ?? join(root, 'prometheus');
-  const listen = `${address}:${monitoringPorts.prometheus}`;
+  const url = `http://${address}:${monitoringPorts.prometheus}`;
   const startedAt = Math.floor(Date.now() / 1_000);
   const start = async (): Promise<ChildProcess> => {
     const child = await run(root, 'prometheus', [
       `--config.file=${config}`,
       `--storage.tsdb.path=${storage}`,
-      `--web.listen-address=${listen}`,
+      listen(monitoringPorts.prometheus),
       // For `backfill`.
       '--web.enable-admin-api',
     ]);
-    await awaitAnswer(`http://${listen}/-/ready`, root);
+    await awaitAnswer(`${url}/-/ready`, root);
     return child;
   };
   let running = await start();
@@ -117,7 +118,12 @@ async function startPrometheus(
     if (running.kill()) await once(running, 'exit');
     running = await start();
   };
-  return { url: `http://${listen}`, storage, startedAt, restart };
+  return { url, storage, startedAt, restart };
+}
+
+/** On `localhost` too, as on a monitoring host. The cluster has a network of its own. */
+function listen(port: number): string {
+  return `--web.listen-address=:${port}`;
 }
 
 /** The memory that the shipped probes read and write. */
@@ -144,6 +150,8 @@ async function run(root: string, program: string, words: readonly string[]): Pro
     ),
   );
   await promise;
+  writeFileSync(join(root, `${program}.pid`), `${child.pid}\n`);
+  writeFileSync(join(root, `${program}.args`), `${words.join('\n')}\n`);
   return child;
 }
 

@@ -31,6 +31,8 @@ export type MonitoringRecord = {
   readonly prometheus: string;
   readonly alertmanager: string;
   readonly receiver: string;
+  /** Has the configurations, and `PROGRAM.log`, `.pid` and `.args` for each program. */
+  readonly folder: string;
 };
 
 export type ClusterRecord = {

@@ -7,11 +7,14 @@ export type DrillPage = {
   readonly file: string;
   /** The branch whose steps wait; undefined for the main path. */
   readonly branch: string | undefined;
+  /** The sum of the deadlines of its waits. */
+  readonly minutes: number;
   readonly alerts: readonly { readonly alert: string; readonly isBackfilled: boolean }[];
 };
 
 const awaited = /^```bash name=await-(.*)\nengram-ops alert wait (\w+)(.*)/gm;
 
+/** The longest first. */
 export function drillPages(root: string): readonly DrillPage[] {
   return globSync('content/operations/**/*.md', { cwd: root })
     .sort()
@@ -21,10 +24,15 @@ export function drillPages(root: string): readonly DrillPage[] {
       return [...byBranch].map(([branch, waits]) => ({
         file,
         branch,
+        minutes: waits.reduce(
+          (sum, [step]) => sum + Number(/--within (\d+)m/.exec(step)?.[1] ?? 5),
+          0,
+        ),
         alerts: waits.map(([, , alert = '', options = '']) => ({
           alert,
           isBackfilled: options.includes('--backfill'),
         })),
       }));
-    });
+    })
+    .sort((left, right) => right.minutes - left.minutes);
 }

@@ -4,19 +4,25 @@ import { join } from 'node:path';
 import { panelQueries, type Query, withValues } from '../../test/deployments/dashboards/shipped.ts';
 import { startPrometheus } from '../../test/deployments/dashboards/watched-clusters.ts';
 import type { DrillTimes, Recording } from './result.ts';
+import { keepViews } from './views.ts';
 
 const serves = 'min(max by (probe) (probe_success{job="engram-probe"}))';
 
 /** `folder` contains the samples in `data`. */
-export async function readRecording(folder: string, times: DrillTimes): Promise<Recording> {
+export async function readRecording(
+  folder: string,
+  alert: string,
+  times: DrillTimes,
+): Promise<Recording> {
   await writeFile(join(folder, 'prometheus.yml'), 'scrape_configs: []\n');
   const { ask, stop } = await startPrometheus(folder);
   const range = (query: string, end: number) =>
     ask('query_range', { query, start: times.faultAt / 1_000, end: end / 1_000, step: 1 });
   try {
+    await keepViews(ask, alert, times);
     const blank: string[] = [];
     for (const [state, at] of [
-      ['broken', times.repairAt],
+      ['broken', times.arrivedAt],
       ['healthy', times.endAt],
     ] as const) {
       for (const panel of panelQueries('prometheus')) {

@@ -4,38 +4,26 @@ import { drillMark, type Notification } from '../../ops/monitoring/notification.
 import type { RunbookReport } from '../../runner/index.ts';
 import { alertSlug, runbookUrlPath } from '../../runner/index.ts';
 import type { DrillResult } from '../../src/data/drills.ts';
-
-/** Milliseconds within which a critical alert must reach the pager. */
-const pagerMs = 60_000;
+import { computedEndSeconds, mustNameNode, pagerLimitMs, watchdog } from './expected.ts';
 
 export function judgeDrill(
   alert: string,
   report: RunbookReport,
   notifications: readonly Notification[],
 ): DrillResult {
-  const { faultAt } = timesOf(report);
+  const times = timesOf(report, alert);
+  const { faultAt } = times;
   const own = notifications.filter(({ link }) => isLinkOf(alert, link));
-  const first = own.find(({ status, at }) => status === 'firing' && at >= faultAt);
-  const over = own.find(({ status, at }) => status === 'resolved' && at >= (first?.at ?? 0));
-  const pages = new Set(
-    notifications
-      .filter(({ receiver, status }) => receiver === 'pager' && status === 'firing')
-      .map(({ title }) => title),
-  );
-  const isLate = first?.receiver === 'pager' && first.at - faultAt > pagerMs;
-  const unmarked = notifications.filter(({ title }) => !title.includes(drillMark));
+  const { first, over } = alert === watchdog ? gapOf(own, times) : spanOf(own, times);
+  const endsWithinSeconds = over === undefined ? computedEndSeconds(alert) : undefined;
+  const hasEnd = over !== undefined || endsWithinSeconds !== undefined;
   const problems = [
-    ...(isLate ? [`it took more than ${pagerMs / 1_000} s to reach the pager`] : []),
-    ...new Set(
-      unmarked.map(
-        ({ receiver }) => `a notification to ${receiver} does not say that it is a drill`,
-      ),
-    ),
+    ...(first === undefined ? ['no notification arrived'] : arrivalProblems(alert, first, faultAt)),
+    ...(first === undefined || hasEnd ? [] : ['its end was not reported']),
     ...(report.outcome === 'pass'
       ? []
       : [`the page did not pass: ${report.reason ?? report.outcome}`]),
-    ...(first === undefined ? ['no notification arrived'] : dashboardProblems(first)),
-    ...(pages.size > 1 ? [`${pages.size} pages for one fault: ${[...pages].join('; ')}`] : []),
+    ...noiseProblems(notifications),
   ];
   return {
     alert,
@@ -44,10 +32,51 @@ export function judgeDrill(
     runs: 1,
     deliveredMs: first === undefined ? null : first.at - faultAt,
     resolvedMs: over === undefined ? null : over.at - faultAt,
+    endsWithinSeconds,
     receiver: first?.receiver ?? null,
     link: first?.link ?? null,
     problems,
   };
+}
+
+function spanOf(own: readonly Notification[], { faultAt }: DrillTimes) {
+  const first = own.find(({ status, at }) => status === 'firing' && at >= faultAt);
+  return {
+    first,
+    over: own.find(({ status, at }) => status === 'resolved' && at >= (first?.at ?? 0)),
+  };
+}
+
+/** The alarm begins when Alertmanager drops the alert, and ends with the next heartbeat. */
+function gapOf(own: readonly Notification[], { arrivedAt }: DrillTimes) {
+  const last = own.findLast(({ at }) => at <= arrivedAt);
+  return { first: last && { ...last, at: arrivedAt }, over: own.find(({ at }) => at > arrivedAt) };
+}
+
+function arrivalProblems(alert: string, first: Notification, faultAt: number): readonly string[] {
+  const limit = pagerLimitMs(alert);
+  const isLate = first.receiver === 'pager' && first.at - faultAt > limit;
+  const lacksNode = mustNameNode(alert) && !/\bnode-\d/.test(`${first.title} ${first.text}`);
+  return [
+    ...(isLate ? [`it took more than ${limit / 1_000} s to reach the pager`] : []),
+    ...(lacksNode ? ['the notification names no node'] : []),
+    ...dashboardProblems(first),
+  ];
+}
+
+function noiseProblems(notifications: readonly Notification[]): readonly string[] {
+  const pages = new Set(
+    notifications
+      .filter(({ receiver, status }) => receiver === 'pager' && status === 'firing')
+      .map(({ title }) => title),
+  );
+  const unmarked = notifications
+    .filter(({ title }) => !title.includes(drillMark))
+    .map(({ receiver }) => `a notification to ${receiver} does not say that it is a drill`);
+  return [
+    ...new Set(unmarked),
+    ...(pages.size > 1 ? [`${pages.size} pages for one fault: ${[...pages].join('; ')}`] : []),
+  ];
 }
 
 /** One result for each alert: the longest times of its runs, and the problems of all. */
@@ -61,6 +90,7 @@ export function worstOf(results: readonly DrillResult[]): readonly DrillResult[]
       deliveredMs: longer(worst.deliveredMs, run.deliveredMs),
       servedMs: longer(worst.servedMs ?? null, run.servedMs ?? null),
       resolvedMs: longer(worst.resolvedMs, run.resolvedMs),
+      endsWithinSeconds: worst.endsWithinSeconds ?? run.endsWithinSeconds,
       problems: [...new Set([...worst.problems, ...run.problems])],
     })),
   );
@@ -70,19 +100,20 @@ export function worstOf(results: readonly DrillResult[]): readonly DrillResult[]
 export type DrillTimes = {
   /** The page begins to wait as soon as its fault is there. */
   readonly faultAt: number;
-  /** All its alerts have arrived. */
-  readonly repairAt: number;
+  /** Its wait for the alert has ended. */
+  readonly arrivedAt: number;
   /** Its last step before the teardown has ended. */
   readonly endAt: number;
 };
 
-export function timesOf({ startedAt, steps }: RunbookReport): DrillTimes {
+export function timesOf({ startedAt, steps }: RunbookReport, alert: string): DrillTimes {
   const startOf = (index: number): number =>
     steps.slice(0, index).reduce((sum, { durationMs }) => sum + durationMs, Date.parse(startedAt));
-  const waits = steps.map(({ id }) => id.startsWith('await-engram-'));
+  const wait = steps.findIndex(({ id }) => id === `await-${alertSlug(alert)}`);
+  const fault = steps.slice(0, wait).findLastIndex(({ id }) => !id.startsWith('await-engram-'));
   return {
-    faultAt: startOf(waits.indexOf(true)),
-    repairAt: startOf(waits.lastIndexOf(true) + 1),
+    faultAt: startOf(fault + 1),
+    arrivedAt: startOf(wait + 1),
     endAt: startOf(steps.findLastIndex(({ phase }) => phase === 'steps') + 1),
   };
 }

@@ -30,6 +30,7 @@ export async function runPage(
   await turn;
   const env = {
     ENGRAM_TEST_HOSTS: 'namespaces',
+    ENGRAM_TEST_PROFILE: 'default',
     ENGRAM_TEST_MONITORING: 'yes',
     ENGRAM_TEST_NOTIFICATIONS: notifications,
     ENGRAM_TEST_SAMPLES: samples,
@@ -54,7 +55,10 @@ export async function runPage(
     process.stderr.write(`${output}\n`);
     return results;
   }
-  const times = timesOf(ran);
-  const recording = await readRecording(folder, times);
-  return results.map((result) => withRecording(result, recording, times));
+  const recorded: DrillResult[] = [];
+  for (const result of results) {
+    const times = timesOf(ran, result.alert);
+    recorded.push(withRecording(result, await readRecording(folder, result.alert, times), times));
+  }
+  return recorded;
 }

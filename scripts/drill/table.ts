@@ -9,7 +9,9 @@ export function resultTable(results: readonly DrillResult[]): string {
       result.receiver ?? '-',
       seconds(result.deliveredMs) + (result.isBackfilled ? ' (backfilled)' : ''),
       result.servedMs === 0 ? 'no outage' : seconds(result.servedMs ?? null),
-      seconds(result.resolvedMs),
+      result.endsWithinSeconds === undefined
+        ? seconds(result.resolvedMs)
+        : `fix + ${result.endsWithinSeconds / 60} min (computed)`,
       result.problems.length === 0 ? 'passed' : result.problems.join('; '),
     ]),
   ];

@@ -53,6 +53,7 @@ function ownPart(html: string, url: string, inside: ReadonlySet<string>): string
   const start = html.indexOf('>', html.indexOf('<main')) + 1;
   const content = html
     .slice(start, html.lastIndexOf('</main>'))
+    .replaceAll(/<details class="alert-pictures"[\s\S]*?<\/details>/g, '')
     .replaceAll(/<script[\s\S]*?<\/script>/g, '');
   return mapTags(content, (tag) =>
     tag

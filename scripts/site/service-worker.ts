@@ -9,7 +9,8 @@ const needed = [
   'index.html',
   '{alerts,status,operations}/**/index.html',
   'guides/{secure-a-cluster,how-engram-works}/index.html',
-  '_astro/*',
+  // Without the pictures of the drills.
+  '_astro/!(engram-*.webp)',
   'favicon.svg',
   'pagefind/{pagefind.js,pagefind.js.original.js,pagefind-worker.js,ranking.json,pagefind-entry.json}',
   'pagefind/*.{pf_meta,pagefind}',

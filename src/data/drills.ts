@@ -18,6 +18,8 @@ const drillSchema = z.object({
   resolvedMs: z.number().nullable(),
   /** Milliseconds from the fault until the probes succeeded again; 0 if they always did through some node. */
   servedMs: z.number().nullish(),
+  /** If the drill did not wait for the end: how long after the fix it comes at the latest, computed from the rule. */
+  endsWithinSeconds: z.number().optional(),
   /** Its rule got made-up history, so a real alert takes longer. */
   isBackfilled: z.boolean().optional(),
   /** The receiver that got it first. */

@@ -9,6 +9,7 @@ export function drillInWords({
   deliveredMs,
   resolvedMs,
   servedMs,
+  endsWithinSeconds,
   isBackfilled,
   problems,
 }: DrillResult): string {
@@ -20,7 +21,13 @@ export function drillInWords({
   const history = isBackfilled
     ? ' The drill used made-up history; a real alert can take hours.'
     : '';
-  return `In a drill, it reached the ${receiver} ${Math.round(deliveredMs / 1_000)} s after the fault${end} (${when}).${servedInWords(servedMs)}${history}`;
+  if (receiver === 'watchdog')
+    return `In a drill, it stopped ${Math.round(deliveredMs / 1_000)} s after Prometheus did (${when}).`;
+  const computed =
+    endsWithinSeconds === undefined
+      ? ''
+      : ` Its end is computed, not measured: within ${endsWithinSeconds / 60} minutes after the fix.`;
+  return `In a drill, it reached the ${receiver} ${Math.round(deliveredMs / 1_000)} s after the fault${end} (${when}).${servedInWords(servedMs)}${history}${computed}`;
 }
 
 function servedInWords(ms: DrillResult['servedMs']): string {

@@ -28,7 +28,7 @@ const timeRange: TimeRange = {
   raw: { from: 'now-1h', to: 'now' },
 };
 /** Grafana's grid: 24 columns, rows of 30 pixels, 8 pixels between panels. */
-const column = 1416 / 24;
+const column = (window.innerWidth - 16) / 24;
 const row = 38;
 
 interface Filled {
@@ -77,7 +77,7 @@ function Dashboard({ filled }: { readonly filled: readonly Filled[] }) {
     <ThemeContext.Provider value={theme}>
       <GlobalStyles />
       <div style={{ padding: 12 }}>
-        <h3>{title}</h3>
+        {title !== '' && <h3>{title}</h3>}
         <div style={{ position: 'relative', height }}>
           {filled.map(({ panel, frames }) => (
             <Panel key={panel.title} panel={panel} frames={frames} />

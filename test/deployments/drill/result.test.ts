@@ -29,7 +29,7 @@ function arrived(
     title: `This is a drill: ${title}`,
     link: to,
     dashboard: 'https://grafana.engram.example/d/engram-cluster-overview?var-node=node-2',
-    text: '',
+    text: 'node-2 is down',
   };
 }
 
@@ -45,41 +45,44 @@ test('the time counts from the fault to the first receiver, and to the message t
   });
 });
 
+/** Of a drill whose end was reported. */
+const judge = (notifications: readonly Notification[], ran = report) =>
+  judgeDrill('EngramNodeDown', ran, [
+    ...notifications,
+    arrived(85, 'channel', { status: 'resolved' }),
+  ]);
+
 test('a drill fails when nobody hears of its fault, whatever else is reported', () => {
   const other = 'https://docs.engram.example/operations/runbooks/engram-clock-skew';
-  const { problems } = judgeDrill('EngramNodeDown', report, [
-    arrived(50, 'channel', { to: other }),
-  ]);
+  const { problems } = judge([arrived(50, 'channel', { to: other })]);
   expect(problems).toEqual(['no notification arrived']);
 });
 
 test('two pages for one fault are a failure, the same page twice is none', () => {
   const twice = [arrived(50, 'pager'), arrived(60, 'pager')];
-  expect(judgeDrill('EngramNodeDown', report, twice).problems).toEqual([]);
+  expect(judge(twice).problems).toEqual([]);
   const two = [arrived(50, 'pager'), arrived(60, 'pager', { title: 'Budget' })];
-  expect(judgeDrill('EngramNodeDown', report, two).problems).toEqual([
+  expect(judge(two).problems).toEqual([
     '2 pages for one fault: This is a drill: Engram node is down; This is a drill: Budget',
   ]);
 });
 
 test('a page that does not mend the fault fails the drill', () => {
   const failed: RunbookReport = { ...report, outcome: 'fail', reason: 'Step `start-node` failed' };
-  expect(judgeDrill('EngramNodeDown', failed, [arrived(50, 'channel')]).problems).toEqual([
+  expect(judge([arrived(50, 'channel')], failed).problems).toEqual([
     'the page did not pass: Step `start-node` failed',
   ]);
 });
 
 test('a notification that could be taken for a real one fails the drill', () => {
   const real = { ...arrived(50, 'channel'), title: 'Engram node is down' };
-  expect(judgeDrill('EngramNodeDown', report, [real]).problems).toEqual([
+  expect(judge([real]).problems).toEqual([
     'a notification to channel does not say that it is a drill',
   ]);
 });
 
 test('of several runs the worst one counts, and a page may take a minute', () => {
-  const runs = [50, 66, 65].map((seconds) =>
-    judgeDrill('EngramNodeDown', report, [arrived(seconds, 'pager')]),
-  );
+  const runs = [50, 66, 65].map((seconds) => judge([arrived(seconds, 'pager')]));
   expect(runs[2]?.problems).toEqual([]);
   expect(worstOf(runs)).toMatchObject([
     { runs: 3, deliveredMs: 61_000, problems: ['it took more than 60 s to reach the pager'] },
@@ -91,7 +94,7 @@ test.for([
   ['https://grafana.engram.example/d/x?var-node=node-1', 'the dashboard does not show node-2'],
 ])('the dashboard link %s fails the drill', ([dashboard, problem]) => {
   const notification = { ...arrived(50, 'channel'), dashboard };
-  expect(judgeDrill('EngramNodeDown', report, [notification]).problems).toEqual([problem]);
+  expect(judge([notification]).problems).toEqual([problem]);
 });
 
 test.for([
@@ -102,15 +105,32 @@ test.for([
 ] as const)(
   'with the probes `%s`, clients are served after %s ms',
   ([probes, servedMs, problems]) => {
-    const times = timesOf(report);
+    const times = timesOf(report, 'EngramNodeDown');
     const served = [...probes].map((mark, second) => ({
       at: times.faultAt + second * 1_000,
       isServed: mark === '+',
     }));
-    const result = judgeDrill('EngramNodeDown', report, [arrived(50, 'channel')]);
+    const result = judge([arrived(50, 'channel')]);
     expect(withRecording(result, { served, blank: [] }, times)).toMatchObject({
       servedMs,
       problems,
     });
   },
 );
+
+test('an alert that names no node, or never ends, fails the drill', () => {
+  const vague = { ...arrived(50, 'channel'), text: '' };
+  expect(judgeDrill('EngramNodeDown', report, [vague]).problems).toEqual([
+    'the notification names no node',
+    'its end was not reported',
+  ]);
+});
+
+test('on a page with two faults, each alert counts from the fault before its wait', () => {
+  const ids = ['cut', 'await-engram-one', 'await-engram-two', 'write', 'await-engram-three'];
+  const ran = { ...report, steps: ids.map((id) => step(id, 1_000)) };
+  const faults = ['EngramOne', 'EngramTwo', 'EngramThree'].map(
+    (alert) => timesOf(ran, alert).faultAt - Date.parse(startedAt),
+  );
+  expect(faults).toEqual([1_000, 1_000, 4_000]);
+});
