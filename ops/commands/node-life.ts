@@ -30,11 +30,15 @@ export async function nodeShow(node: string, options: CommonOptions): Promise<nu
   });
 }
 
-export async function nodeDrain(node: string, options: WaitOptions): Promise<number> {
+export async function nodeDrain(
+  node: string,
+  options: WaitOptions & { readonly retry?: boolean },
+): Promise<number> {
   const within = parseDuration(options.within, '--within');
   return await withClusterClient(options, async (client) => {
     const id = client.requireNode(node);
-    const { drain_id } = await client.order<'drainNode'>('POST', `/nodes/${id}/drain`);
+    const begin = () => client.order<'drainNode'>('POST', `/nodes/${id}/drain`);
+    const { drain_id } = await (options.retry ? retryConflicts(begin, within) : begin());
     if (options.wait === false)
       return say(options, { node: id, state: 'draining', drain_id }, `${id} is being drained`);
     let last: DrainStatus | undefined;
@@ -59,25 +63,29 @@ export async function nodeDrain(node: string, options: WaitOptions): Promise<num
 export async function nodeUndrain(node: string, options: CommonOptions): Promise<number> {
   return await withClusterClient(options, async (client) => {
     const id = client.requireNode(node);
-    const { status } = await undrained(client, id);
+    const end = () => client.order<'undrainNode'>('POST', `/nodes/${id}/undrain`);
+    const { status } = await retryConflicts(end, returnMs);
     return say(options, { node: id, state: status }, `${id} is active`);
   });
 }
 
 /** Retries for a while: a service manager reports a node as started before it is an active member again. */
-async function undrained(client: ClusterClient, id: string): Promise<ResponseOf<'undrainNode'>> {
+async function retryConflicts<Answer>(
+  order: () => Promise<Answer>,
+  deadline: number,
+): Promise<Answer> {
   let refusal: unknown;
-  let answer: ResponseOf<'undrainNode'> | undefined;
+  let answer: Answer | undefined;
   const isDone = async (): Promise<boolean> => {
     try {
-      answer = await client.order<'undrainNode'>('POST', `/nodes/${id}/undrain`);
+      answer = await order();
     } catch (error) {
       if (!(error instanceof Failure) || error.code !== 'STATE_CONFLICT') throw error;
       refusal = error;
     }
     return answer !== undefined;
   };
-  await waitUntil(isDone, { deadline: returnMs, every: 250 });
+  await waitUntil(isDone, { deadline, every: 250 });
   if (answer === undefined) throw refusal;
   return answer;
 }

@@ -51,6 +51,7 @@ export function addNodeLife(group: Command, exit: SetExitCode): void {
   verb('drain', 'Move the primaries of a node to other nodes, and wait until it is safe to stop.')
     .option('--no-wait', 'start it and do not wait until it ends')
     .option('--within <duration>', 'give up waiting after this time', '60s')
+    .option('--retry', 'if the others cannot do without the node yet, try again for this time too')
     .addHelpText('after', examples(['node drain node-2', 'node drain node-2 --within 2m --json']))
     .action(async (node, options) => exit(await (await commands()).nodeDrain(node, options)));
   verb('undrain', 'End a drain: the node may get primaries and copies again.')

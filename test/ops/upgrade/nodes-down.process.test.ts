@@ -28,6 +28,16 @@ describe.each(modes)('an upgrade in %s isolation whose nodes are down', (mode) =
     await done('node', 'start', 'node-3');
   });
 
+  test('a drain that would cost the majority is refused, and with --retry waits for the missing node', async () => {
+    await done('node', 'stop', 'node-3');
+    const waiting = ops.run(['node', 'drain', 'node-2', '--retry', '--within', '60s']);
+    const refused = await ops.run(['node', 'drain', 'node-2', '--retry', '--within', '1s']);
+    expect(refused).toMatchObject({ code: 3, err: expect.stringContaining('STATE_CONFLICT') });
+    await done('node', 'start', 'node-3');
+    expect(await waiting).toMatchObject({ code: 0 });
+    await done('node', 'undrain', 'node-2');
+  });
+
   test('starts those that crashed, each with the release that it has, and upgrades the rest', async () => {
     await done('node', 'drain', 'node-2', '--within', '60s');
     const link = 'ln -sfn releases/0.2.0 "$ENGRAM_HOME/current"';
