@@ -70,6 +70,7 @@ async function draw(drawn: DrawnDashboard, width: number, file: string): Promise
   const height = rows * 38 + (drawn.title === '' ? 16 : 60);
   const tab = await browser.newPage({ viewport: { width, height } });
   tab.on('pageerror', (error) => console.error(error));
+  await tab.clock.setFixedTime(drawn.to);
   await tab.goto(pathToFileURL(page).href);
   await tab.waitForFunction("document.body.dataset.state === 'drawn'");
   const devTools = await tab.context().newCDPSession(tab);

@@ -12,8 +12,8 @@ import { runPage } from './drill/run-page.ts';
 import { resultTable } from './drill/table.ts';
 
 const root = resolve(import.meta.dirname, '..');
-/** A cluster with its monitoring needs a twentieth of a core and most of a gigabyte. */
-const lanes = Math.min(13 * availableParallelism(), Math.ceil(totalmem() / 1e9));
+/** A cluster with its monitoring needs 7 % of a core, and less than a gigabyte. */
+const lanes = Math.min(10 * availableParallelism(), Math.ceil(totalmem() / 1e9));
 
 const command = new Command('npm run drill --')
   .argument('[alerts...]', 'such as EngramNodeDown; default: all')
@@ -36,7 +36,7 @@ const pages = all.filter(
 process.stderr.write(`drill: ${pages.length} pages, ${lanes} at a time; each takes minutes\n`);
 
 const folder = mkdtempSync(join(tmpdir(), 'engram-drill-'));
-const waiting = pages.flatMap((page) => Array.from({ length: repeat }, () => page));
+const waiting = Array.from({ length: repeat }, () => pages).flat();
 const results: DrillResult[] = [];
 await Promise.all(
   Array.from({ length: lanes }, async () => {

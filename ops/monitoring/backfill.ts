@@ -17,6 +17,7 @@ export type TestPrometheus = {
 };
 
 const pendingDeadline = 90_000;
+const recordedDeadline = 900_000;
 
 export async function backfill(prometheus: TestPrometheus, name: string): Promise<void> {
   const { url, startedAt } = prometheus;
@@ -25,8 +26,9 @@ export async function backfill(prometheus: TestPrometheus, name: string): Promis
     const samples = healthyHistory(rule, Math.floor(Date.now() / 1_000), startedAt);
     if (samples.length === 0) throw new Error(`There is no history for ${name}`);
     await writeBlock(prometheus, samples);
-    // It would find the block only within a minute.
-    return await prometheus.restart();
+    // Prometheus looks for new blocks every minute. By then, a fast burn would inhibit the medium one.
+    if (name.endsWith('MediumBurn')) await prometheus.restart();
+    return await awaitRecorded(url, rule.name);
   }
   const isPending = async (): Promise<boolean> => {
     rule = await ruleOf(url, name);
@@ -42,6 +44,15 @@ export async function backfill(prometheus: TestPrometheus, name: string): Promis
     start: String(startedAt),
   });
   await ask(`${url}/api/v1/admin/tsdb/delete_series?${real}`, 'POST');
+}
+
+/** After its start, Prometheus sends alerts at once, but dashboards get them only from the third evaluation on. */
+async function awaitRecorded(url: string, name: string): Promise<void> {
+  const query = new URLSearchParams({ query: `ALERTS{alertname="${name}"}` });
+  const isRecorded = async (): Promise<boolean> =>
+    (await ask(`${url}/api/v1/query?${query}`, 'GET')).includes('"value"');
+  if (!(await waitUntil(isRecorded, { deadline: recordedDeadline, every: 2_000 })))
+    throw new Error(`The condition of ${name} is not true after ${recordedDeadline / 1_000} s`);
 }
 
 async function ruleOf(url: string, name: string): Promise<AlertingRule> {

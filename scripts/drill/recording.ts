@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { panelQueries, type Query, withValues } from '../../test/deployments/dashboards/shipped.ts';
 import { startPrometheus } from '../../test/deployments/dashboards/watched-clusters.ts';
+import { watchdog } from './expected.ts';
 import type { DrillTimes, Recording } from './result.ts';
 import { keepViews } from './views.ts';
 
@@ -33,7 +34,10 @@ export async function readRecording(
         const hasValue = series.some(({ values }) =>
           values.some(([, value]) => !Number.isNaN(value)),
         );
-        if (!hasValue && !mayBeBlank(panel, state, at - times.faultAt))
+        if (
+          !hasValue &&
+          !mayBeBlank(panel, state === 'broken' && alert !== watchdog, at - times.faultAt)
+        )
           blank.push(`${panel.name} (${state})`);
       }
     }
@@ -48,13 +52,14 @@ export async function readRecording(
   }
 }
 
-function mayBeBlank({ name, expr }: Query, state: 'broken' | 'healthy', ageMs: number): boolean {
+function mayBeBlank({ name, expr }: Query, hasAlert: boolean, ageMs: number): boolean {
   return (
     // Test hosts have no node exporter.
     /\bnode_(?:cpu|memory|network)_/.test(expr) ||
     // It only names nodes that are down.
     name === 'Cluster membership, B' ||
-    (name === 'Active alerts, A' && state === 'healthy') ||
+    // A healthy cluster has none, and neither has one whose Prometheus is down.
+    (name === 'Active alerts, A' && !hasAlert) ||
     // Budgets are recorded every five minutes, from two scrapes or more.
     (name.startsWith('SLO compliance') && ageMs < 330_000)
   );
