@@ -43,9 +43,9 @@ await Promise.all(
     for (let page = waiting.shift(); page !== undefined; page = waiting.shift()) {
       const done = await runPage(root, page, mkdtempSync(join(folder, 'run-')));
       results.push(...done);
-      for (const { alert, problems } of done)
+      for (const { alert, problems, deliveredMs } of done)
         process.stderr.write(
-          `drill: ${alert} ${problems.length === 0 ? 'passed' : `FAILED: ${problems.join('; ')}`}\n`,
+          `drill: ${alert} ${problems.length === 0 ? `passed, delivered after ${Math.round((deliveredMs ?? 0) / 1_000)} s` : `FAILED: ${problems.join('; ')}`}\n`,
         );
     }
   }),

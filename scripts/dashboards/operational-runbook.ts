@@ -39,15 +39,16 @@ function healthStatus() {
     {
       title: 'Health status',
       description:
-        'Incident: a critical alert fires, or half of the nodes are down. Needs attention: a warning fires or a node is down, and clients are served. Not measured: Prometheus has no nodes, or does not evaluate the alerts.',
+        'Incident: a critical alert fires, no node serves the probes, or half of the nodes are down. Needs attention: a warning fires or a node is down, and clients are served. Not measured: Prometheus has no nodes, or does not evaluate the alerts.',
       help: '/operations/distributed-troubleshooting/decision-trees/',
     },
     [
       {
         // The first line that applies counts.
-        expr: `(vector(3) unless on () ALERTS{alertname="EngramWatchdog"})
+        expr: `(vector(3) unless on () last_over_time(ALERTS{alertname="EngramWatchdog"}[1m]))
 or (vector(3) unless on () ${up})
 or (vector(2) and on () (ALERTS{severity="critical", ${firing}} or 2 * sum(${up}) <= count(${up})))
+or (vector(2) and on () engram:cluster_serves:bool{cluster="$cluster"} == 0)
 or (vector(1) and on () (ALERTS{severity="warning", ${firing}} or sum(${up}) < count(${up})))
 or vector(0)`,
         legend: 'Health',

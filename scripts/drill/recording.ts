@@ -31,13 +31,11 @@ export async function readRecording(
         const series = await (panel.isInstant
           ? ask('query', { query, time: at / 1_000 })
           : range(query, at));
-        const hasValue = series.some(({ values }) =>
-          values.some(([, value]) => !Number.isNaN(value)),
-        );
-        if (
-          !hasValue &&
-          !mayBeBlank(panel, state === 'broken' && alert !== watchdog, at - times.faultAt)
-        )
+        const hasAlert = state === 'broken' && alert !== watchdog;
+        const hasValue = series
+          .filter(({ labels }) => (labels['alertname'] ?? alert) === alert)
+          .some(({ values }) => values.some(([, value]) => !Number.isNaN(value)));
+        if (!hasValue && !mayBeBlank(panel, hasAlert, at - times.faultAt))
           blank.push(`${panel.name} (${state})`);
       }
     }

@@ -41,11 +41,11 @@ export async function keepViews(ask: Ask, alert: string, times: DrillTimes): Pro
 function panelsFor(alert: string) {
   const graph = graphs.find(([names]) => names.test(alert))?.[1] ?? 'Request rate';
   const places = new Map([
-    ['Health status', { x: 0, y: 0, w: 10, h: 3 }],
-    ['Cluster membership', { x: 10, y: 0, w: 7, h: 3 }],
-    ['Partition status', { x: 17, y: 0, w: 7, h: 3 }],
-    ['Active alerts', { x: 0, y: 3, w: 24, h: 6 }],
-    [graph, { x: 0, y: 9, w: 24, h: 6 }],
+    ['Health status', { x: 0, y: 0, w: 7, h: 3 }],
+    ['Cluster membership', { x: 7, y: 0, w: 11, h: 3 }],
+    ['Partition status', { x: 18, y: 0, w: 6, h: 3 }],
+    ['Active alerts', { x: 0, y: 3, w: 24, h: 7 }],
+    [graph, { x: 0, y: 10, w: 24, h: 6 }],
   ]);
   return dashboards
     .flatMap(({ panels }) => panels)
