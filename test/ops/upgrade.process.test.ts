@@ -46,6 +46,11 @@ describe.each(modes)('an upgrade in %s isolation', (mode) => {
       );
       expect(replaced).toMatchObject({ code: 0, err: '' });
       expect((await onHost(node, 'engram --version')).out).toBe('engram 0.2.0\n');
+      // `systemctl start` returns before the node serves. Stopping the next one then would cost the majority.
+      const isBack = async () =>
+        new RegExp(`${node} +0.2.0 +alive`).test((await ops.run(['upgrade', 'status'])).out) &&
+        (await ops.run(['api', 'GET', '/cluster/partition/status'])).out.includes('read_write');
+      await waitUntil(isBack, 30_000, `${node} to serve with the new release`);
       if (node === 'node-1') continue;
       const early = await ops.run(['upgrade', 'finalize']);
       expect(early.code).toBe(3);
