@@ -235,7 +235,7 @@ tests:
             exp_annotations:
               summary: 2 spaces have lost the majority of their copies
               description: >-
-                Too few copies are alive for 2 spaces: they have no primary and refuse writes, although the rest
+                A space with too few live copies has no primary and refuses writes, although the rest
                 of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: node-2:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now

@@ -65,9 +65,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} spaces have lost the majority of their copies"
+          summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
           description: >-
-            Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest
+            A space with too few live copies has no primary and refuses writes, although the rest
             of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach:
             {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum

@@ -26,8 +26,6 @@ export async function backfill(prometheus: TestPrometheus, name: string): Promis
     const samples = healthyHistory(rule, Math.floor(Date.now() / 1_000), startedAt);
     if (samples.length === 0) throw new Error(`There is no history for ${name}`);
     await writeBlock(prometheus, samples);
-    // Prometheus looks for new blocks every minute. By then, a fast burn would inhibit the medium one.
-    if (name.endsWith('MediumBurn')) await prometheus.restart();
     return await awaitRecorded(url, rule.name);
   }
   const isPending = async (): Promise<boolean> => {
@@ -46,7 +44,7 @@ export async function backfill(prometheus: TestPrometheus, name: string): Promis
   await ask(`${url}/api/v1/admin/tsdb/delete_series?${real}`, 'POST');
 }
 
-/** After its start, Prometheus sends alerts at once, but dashboards get them only from the third evaluation on. */
+/** Prometheus looks for new blocks every minute, and records an alert only from the third evaluation of its rule on. */
 async function awaitRecorded(url: string, name: string): Promise<void> {
   const query = new URLSearchParams({ query: `ALERTS{alertname="${name}"}` });
   const isRecorded = async (): Promise<boolean> =>

@@ -4,11 +4,7 @@
 export const watchdog = 'EngramWatchdog';
 
 /** Milliseconds within which a critical alert must reach the pager. */
-export function pagerLimitMs(alert: string): number {
-  // A total outage takes 52 s to use 2 % of a budget. The rule then waits a minute for an alert that names the cause.
-  const burnMs = /FastBurn$|^EngramErrorRateHigh$/.test(alert) ? 112_000 : 0;
-  return 60_000 + burnMs;
-}
+export const pagerLimitMs = 60_000;
 
 /** Seconds from the fix to the latest end, by the windows of the rule; undefined if the drill must see the end. */
 export function computedEndSeconds(alert: string): number | undefined {

@@ -54,11 +54,10 @@ function gapOf(own: readonly Notification[], { arrivedAt }: DrillTimes) {
 }
 
 function arrivalProblems(alert: string, first: Notification, faultAt: number): readonly string[] {
-  const limit = pagerLimitMs(alert);
-  const isLate = first.receiver === 'pager' && first.at - faultAt > limit;
+  const isLate = first.receiver === 'pager' && first.at - faultAt > pagerLimitMs;
   const lacksNode = mustNameNode(alert) && !/\bnode-\d/.test(`${first.title} ${first.text}`);
   return [
-    ...(isLate ? [`it took more than ${limit / 1_000} s to reach the pager`] : []),
+    ...(isLate ? [`it took more than ${pagerLimitMs / 1_000} s to reach the pager`] : []),
     ...(lacksNode ? ['the notification names no node'] : []),
     ...dashboardProblems(first),
   ];

@@ -58,14 +58,17 @@ function rulesOf(objective: Objective, speed: Speed, seen: Set<string>): readonl
   const { long, short } = speeds[speed];
   const missing = [short, long].filter((window) => !seen.has(`${objective.slo} ${window}`));
   for (const window of missing) seen.add(`${objective.slo} ${window}`);
+  const burning = condition(objective, speed);
+  const paging = speed === 'fast' ? objective.paging : undefined;
   return [
     ...(objective.slo === 'availability' && speed === 'fast' ? [serves] : []),
     ...missing.map((window) => recording(objective, window)),
+    ...(paging ? [{ record: fastBurnRecord, expr: burning }] : []),
     {
       alert,
-      expr: condition(objective, speed),
-      // An alert that names the cause comes first, and silences this one.
-      ...(speed === 'fast' ? { for: '1m' } : {}),
+      ...(paging
+        ? { expr: pageCondition(objective.slo, paging.outage), for: paging.for }
+        : { expr: burning }),
       labels: { severity: speeds[speed].severity, burn_rate: speed },
       annotations: annotations(objective, speed, alert),
     },
@@ -82,18 +85,41 @@ function recording({ slo, badShare }: Objective, window: Window): Rule {
   return { record: `slo:sli_error:ratio_${window}`, expr: badShare(window), labels: { slo } };
 }
 
-function condition({ slo, budget, burns, goesOn }: Objective, speed: Speed): string {
+function condition({ slo, budget, burns, paging }: Objective, speed: Speed): string {
   const { rate, long, short } = speeds[speed];
   const ratio = (window: Window): string => `slo:sli_error:ratio_${window}{slo="${slo}"}`;
   const limit = `(${rate} * ${Number(budget.toPrecision(4))})`;
   const burning = [`${ratio(long)} > ${limit}`, `${ratio(short)} > ${limit}`];
-  if (speed === 'fast' && goesOn !== undefined) burning.push(goesOn);
+  if (speed === 'fast' && paging !== undefined) burning.push(paging.goesOn);
   // In the first hours of a Prometheus server, one bad minute is a large share of what it knows.
   if (speed !== 'fast') burning.push(`last_over_time(${ratio(short)}[10m] offset ${short}) >= 0`);
   // The half hour still remembers an outage that is over: without this, it fires when the fast alert ends.
   if (speed === 'medium' && burns.fast !== undefined) burning.push(`${ratio('5m')} > 0`);
   // Series of other metrics have no label `slo`.
   return `${burning.join('\nand on (cluster)\n')}\n`;
+}
+
+/** Has a value only while the budget burns fast. */
+const fastBurnRecord = 'slo:fast_burn:ratio_1h';
+
+const causes = 'Engram(MajorityLost|SpaceWithoutQuorum|ClusterPartitioned|NodeDown)';
+
+/**
+ * An alert that names the cause must come first. So a burn counts after a minute, and an outage only while no such alert
+ * is pending. A cause that keeps flapping delays the page by that minute, but cannot prevent it.
+ */
+function pageCondition(slo: string, outage: string): string {
+  const burning = `${fastBurnRecord}{slo="${slo}"}`;
+  return `(${burning} and ${burning} offset 1m)
+or
+(
+  slo:sli_error:ratio_${speeds.fast.long}{slo="${slo}"}
+  and on (cluster)
+  ${outage}
+  unless on (cluster)
+  ALERTS{alertname=~"${causes}", alertstate="pending"}
+)
+`;
 }
 
 export function annotations(

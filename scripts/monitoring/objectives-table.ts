@@ -21,7 +21,7 @@ function row({ slo, target, window, budget, budgetInWords, early, burns }: Objec
 }
 
 export function burnRatesTable(): string {
-  return `| alert | burn rate | long and short window | share of a 30-day budget | in a total outage, fires after |
+  return `| alert | burn rate | long and short window | share of a 30-day budget | in a total outage, reached after |
 | --- | --- | --- | --- | --- |
 ${(['fast', 'medium', 'slow'] as const).map(burnRow).join('\n')}
 `;
@@ -32,7 +32,6 @@ const hours = { '1h': 1, '6h': 6, '3d': 72 } as const;
 function burnRow(speed: Speed): string {
   const { rate, long, short, severity } = speeds[speed];
   const used = Math.round((rate * hours[long] * 100) / (30 * 24));
-  const delay = speed === 'fast' ? 60 : 0;
-  const seconds = Math.round(rate * 0.001 * hours[long] * 3_600) + delay;
+  const seconds = Math.round(rate * 0.001 * hours[long] * 3_600);
   return `| ${speed}, ${severity} | ${rate} | ${long} and ${short} | ${used} % | ${seconds} s |`;
 }

@@ -41,11 +41,15 @@ export type Objective = {
   readonly budgetInWords: string;
   /** PromQL: the share of bad events in a window, 0 to 1, by cluster. No value without events. */
   readonly badShare: (window: Window) => string;
-  /**
-   * PromQL that holds while something bad has just happened; the fast alert wants it as well. Otherwise it would fire when
-   * the cause is gone and no longer silences it.
-   */
-  readonly goesOn?: string;
+  /** Conditions of the fast alert, in PromQL. */
+  readonly paging?: {
+    /** Something bad has just happened. Without this, the alert would fire when its cause no longer inhibits it. */
+    readonly goesOn: string;
+    /** So much fails now that the alert does not wait for its long window. */
+    readonly outage: string;
+    /** How long the alert is pending. */
+    readonly for: string;
+  };
   /** A sentence about a share of bad events in a period such as "the last hour". */
   readonly whatHappened: (share: string, period: string) => string;
   /** Alerts on the burn rate. */
@@ -72,7 +76,11 @@ export const objectives: readonly Objective[] = [
     budget: 0.001,
     budgetInWords: '43 minutes of a total outage',
     badShare: (window) => `1 - avg_over_time(${servesRecord}[${window}])`,
-    goesOn: `min_over_time(${servesRecord}[1m]) < 1`,
+    paging: {
+      goesOn: `min_over_time(${servesRecord}[1m]) < 1`,
+      outage: `${servesRecord} == 0`,
+      for: '30s',
+    },
     whatHappened: (share, period) =>
       `For ${share} of ${period}, no node served reads, or none served writes.`,
     burns: {
@@ -102,7 +110,12 @@ export const objectives: readonly Objective[] = [
         `sum by (cluster) (rate(engram_operations_total{job="engram"}[${window}]))`,
       ),
     // One a second: in a quiet cluster, the probes through a single node are a large share of all operations.
-    goesOn: 'sum by (cluster) (increase(engram_operation_errors_total{job="engram"}[1m])) >= 60',
+    paging: {
+      goesOn: 'sum by (cluster) (increase(engram_operation_errors_total{job="engram"}[1m])) >= 60',
+      outage: `${latestRate('engram_operation_errors_total')} >= clamp_min(0.1 * ${latestRate('engram_operations_total')}, 1)`,
+      // A rate may need one more scrape than a probe.
+      for: '20s',
+    },
     whatHappened: (part, period) =>
       `${part} of the operations of ${period} failed through no fault of the client.`,
     burns: {
@@ -220,6 +233,10 @@ function latency(given: {
       },
     ],
   };
+}
+
+function latestRate(counter: string): string {
+  return `sum by (cluster) (irate(${counter}{job="engram"}[1m]))`;
 }
 
 function share(bad: string, all: string): string {

@@ -37,9 +37,10 @@ const critical = readdirSync(join(deployments, 'prometheus'))
   .flatMap((file) =>
     read<Groups>(`prometheus/${file}`).groups.flatMap(({ interval, rules }) =>
       rules
-        .filter(({ labels }) => labels?.severity === 'critical' && labels?.burn_rate === undefined)
+        .filter(({ labels }) => labels?.severity === 'critical')
         .map((rule) => ({
           name: rule.alert ?? '',
+          isBurn: rule.labels?.burn_rate !== undefined,
           interval: seconds(interval),
           delay: seconds(rule.for ?? '0s'),
         })),
@@ -59,10 +60,18 @@ const noticed =
     2 * swim.gossipMs) /
   1_000;
 
-test.each(critical)('$name is delivered within a minute', ({ interval, delay }) => {
+/** A burn alert waits for a request to fail, not for the nodes to notice. */
+const timedOut =
+  Number.parseInt(
+    read<{ modules: { engram_store: { timeout: string } } }>('blackbox/blackbox.yml').modules
+      .engram_store.timeout,
+    10,
+  ) / 1_000;
+
+test.each(critical)('$name is delivered within a minute', ({ interval, delay, isBurn }) => {
   const scrape = seconds(global.scrape_interval);
   const pending = Math.ceil(delay / interval) * interval;
   expect(
-    noticed + scrape + interval + pending + seconds(pages?.group_wait ?? ''),
+    (isBurn ? timedOut : noticed) + scrape + interval + pending + seconds(pages?.group_wait ?? ''),
   ).toBeLessThanOrEqual(60);
 });

@@ -79,8 +79,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value }} spaces have lost the majority of their copies"
-            description: "Too few copies are alive for {{ $value }} spaces: they have no primary and refuse writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}"
+            summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
+            description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramClusterPartitioned
@@ -381,14 +381,25 @@ spec:
           expr: 1 - avg_over_time(engram:cluster_serves:bool[1h])
           labels:
             slo: availability
-        - alert: EngramAvailabilityFastBurn
+        - record: slo:fast_burn:ratio_1h
           expr: |
             slo:sli_error:ratio_1h{slo="availability"} > (14.4 * 0.001)
             and on (cluster)
             slo:sli_error:ratio_5m{slo="availability"} > (14.4 * 0.001)
             and on (cluster)
             min_over_time(engram:cluster_serves:bool[1m]) < 1
-          for: 1m
+        - alert: EngramAvailabilityFastBurn
+          expr: |
+            (slo:fast_burn:ratio_1h{slo="availability"} and slo:fast_burn:ratio_1h{slo="availability"} offset 1m)
+            or
+            (
+              slo:sli_error:ratio_1h{slo="availability"}
+              and on (cluster)
+              engram:cluster_serves:bool == 0
+              unless on (cluster)
+              ALERTS{alertname=~"Engram(MajorityLost|SpaceWithoutQuorum|ClusterPartitioned|NodeDown)", alertstate="pending"}
+            )
+          for: 30s
           labels:
             severity: critical
             burn_rate: fast
@@ -406,14 +417,25 @@ spec:
           expr: (sum by (cluster) (rate(engram_operation_errors_total{job="engram"}[1h])) or 0 * sum by (cluster) (rate(engram_operations_total{job="engram"}[1h]))) / (sum by (cluster) (rate(engram_operations_total{job="engram"}[1h])) > 0)
           labels:
             slo: error-rate
-        - alert: EngramErrorRateHigh
+        - record: slo:fast_burn:ratio_1h
           expr: |
             slo:sli_error:ratio_1h{slo="error-rate"} > (14.4 * 0.001)
             and on (cluster)
             slo:sli_error:ratio_5m{slo="error-rate"} > (14.4 * 0.001)
             and on (cluster)
             sum by (cluster) (increase(engram_operation_errors_total{job="engram"}[1m])) >= 60
-          for: 1m
+        - alert: EngramErrorRateHigh
+          expr: |
+            (slo:fast_burn:ratio_1h{slo="error-rate"} and slo:fast_burn:ratio_1h{slo="error-rate"} offset 1m)
+            or
+            (
+              slo:sli_error:ratio_1h{slo="error-rate"}
+              and on (cluster)
+              sum by (cluster) (irate(engram_operation_errors_total{job="engram"}[1m])) >= clamp_min(0.1 * sum by (cluster) (irate(engram_operations_total{job="engram"}[1m])), 1)
+              unless on (cluster)
+              ALERTS{alertname=~"Engram(MajorityLost|SpaceWithoutQuorum|ClusterPartitioned|NodeDown)", alertstate="pending"}
+            )
+          for: 20s
           labels:
             severity: critical
             burn_rate: fast
