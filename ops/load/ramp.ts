@@ -99,8 +99,11 @@ function judgeStep(load: Measurement, p99Ms: number): RampStep {
   };
 }
 
+/** How a conclusion names a host without processor time to spare. */
+export const hostProcessors = 'the processors of the host of';
+
 const ceilings: readonly (readonly [Resource, number, string, string])[] = [
-  ['host_cpu_pct', 85, 'the processors of the host of', ' %'],
+  ['host_cpu_pct', 85, hostProcessors, ' %'],
   ['processors', 0.9, 'the main thread of', ' processors'],
   ['host_io_wait_pct', 30, 'the disk of', ' % I/O wait'],
   ['host_memory_pct', 90, 'the memory of', ' %'],

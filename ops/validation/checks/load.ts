@@ -3,7 +3,7 @@ import { formatDuration, parseDuration } from '../../duration.ts';
 import { fillCluster } from '../../load/fill.ts';
 import { type Measurement, measure } from '../../load/measure.ts';
 import type { RunPlan } from '../../load/plan.ts';
-import { type Ramp, ramp, stepsAtMost } from '../../load/ramp.ts';
+import { hostProcessors, type Ramp, ramp, stepsAtMost } from '../../load/ramp.ts';
 import { amount, atLeast, type Check, type CheckPlan, type Context, Obstacle } from '../check.ts';
 import { validationDefaults as specified } from '../defaults.ts';
 import { driftFrom, judgeLoad } from '../load-criteria.ts';
@@ -64,19 +64,23 @@ export const scalingCheck: Check = {
   title: 'One more node adds at least 70 % of the capacity of a node',
   risk: 'destructive',
   after: 'add-node',
-  plan: (settings, { test_hosts: testHosts }) => {
-    const withoutSpare = settings.spare === undefined ? 'Needs --spare HOST' : undefined;
-    const obstacle =
-      testHosts === null
-        ? withoutSpare
-        : 'The nodes of a test cluster share their processors, so one more adds none';
-    return { ...rampPlan(settings), obstacle };
-  },
+  plan: (settings) => ({
+    ...rampPlan(settings),
+    obstacle: settings.spare === undefined ? 'Needs --spare HOST' : undefined,
+  }),
   run: async (context) => {
     const before = context.report.items.find(({ id }) => id === headroomCheck.id)?.result;
     const knee = before?.ramp?.knee;
     if (!knee || before.nodes.length >= context.nodes.length)
       throw new Obstacle('Needs the result of headroom, measured with fewer nodes');
+    const isBoundByHost = before.criteria.some(({ observed }) => observed.includes(hostProcessors));
+    if (context.report.cluster.test_hosts !== null && isBoundByHost)
+      throw new Obstacle(
+        'The nodes of a test cluster share their processors, so one more adds none',
+      );
+    // A rate that is only a lower bound would overstate the gain.
+    if (!before.ramp?.steps.some(({ rate }) => rate > knee))
+      throw new Obstacle('Needs the knee, which headroom did not reach: raise --ramp-to');
     const found = await rampOn(context);
     const linear = (knee / before.nodes.length) * (context.nodes.length - before.nodes.length);
     const name = `Gain from ${before.nodes.length} nodes (${amount(knee)}/s) to ${context.nodes.length} (${amount(found.knee)}/s)`;
