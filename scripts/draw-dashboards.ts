@@ -1,13 +1,14 @@
 // Draws the shipped dashboards with Grafana's own components, once for each state of a cluster, without a Grafana server.
 //   npm install --prefix scripts/dashboards/pictures --no-package-lock
 //   node scripts/draw-dashboards.ts [FOLDER]
-//   node scripts/draw-dashboards.ts --drills    after `npm run drill`: the pictures on the pages of the alerts
+//   node scripts/draw-dashboards.ts --drills    after `npm run drill`: the pictures and times on the pages of the alerts
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { chromium } from 'playwright';
+import { readLastDrills, shippedDrillsPath } from '../src/data/drills.ts';
 import { clusters } from '../test/deployments/dashboards/cluster-series.ts';
 import { dashboards, withValues } from '../test/deployments/dashboards/shipped.ts';
 import { watchClusters } from '../test/deployments/dashboards/watched-clusters.ts';
@@ -53,13 +54,14 @@ async function drawStates(): Promise<void> {
 }
 
 async function drawDrills(): Promise<void> {
+  const root = join(import.meta.dirname, '..');
+  const results = readLastDrills(root).toSorted((left, right) =>
+    left.alert.localeCompare(right.alert),
+  );
+  await writeFile(join(root, shippedDrillsPath), `${JSON.stringify(results, null, 2)}\n`);
   for (const name of await readdir(viewsFolder)) {
     const drawn = JSON.parse(await readFile(join(viewsFolder, name), 'utf8')) as DrawnDashboard;
-    await draw(
-      drawn,
-      800,
-      join(import.meta.dirname, '../src/assets/drills', name.replace(/json$/, 'webp')),
-    );
+    await draw(drawn, 800, join(root, 'src/assets/drills', name.replace(/json$/, 'webp')));
   }
 }
 

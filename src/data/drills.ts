@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 export const drillsPath = '.runbook/drills.json';
+/** The results that belong to the pictures in the repository. */
+export const shippedDrillsPath = 'src/assets/drills/results.json';
 
 const drillSchema = z.object({
   alert: z.string(),
@@ -33,8 +35,8 @@ const drillSchema = z.object({
 export type DrillResult = z.infer<typeof drillSchema>;
 
 /** Empty if no drill has run. */
-export function readDrills(root: string): readonly DrillResult[] {
-  const path = join(root, drillsPath);
+export function readDrills(root: string, file = drillsPath): readonly DrillResult[] {
+  const path = join(root, file);
   if (!existsSync(path)) return [];
   try {
     return z.array(drillSchema).parse(JSON.parse(readFileSync(path, 'utf8')));
@@ -44,4 +46,10 @@ export function readDrills(root: string): readonly DrillResult[] {
       { cause },
     );
   }
+}
+
+/** For each alert, the drill of this checkout if it has run one, else the shipped result. */
+export function readLastDrills(root: string): readonly DrillResult[] {
+  const all = [...readDrills(root, shippedDrillsPath), ...readDrills(root)];
+  return [...new Map(all.map((drill) => [drill.alert, drill])).values()];
 }

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunReport } from '../../runner/index.ts';
 import { type AlertRule, readAlertRules } from './alert-rules.ts';
-import { type DrillResult, readDrills } from './drills.ts';
+import { type DrillResult, readLastDrills } from './drills.ts';
 import { readGitDates } from './git-dates.ts';
 import { readLastReport } from './last-report.ts';
 import { type PastRun, readHistory } from './run-history.ts';
@@ -25,7 +25,7 @@ export const siteData: {
   rules: readAlertRules(root),
   report,
   runs: readHistory(root, report, process.env['RUNBOOK_RUNS']),
-  drills: readDrills(root),
+  drills: readLastDrills(root),
   gitDates: readGitDates(root),
 };
 
