@@ -1,9 +1,10 @@
 /** Samples the load of the host: processors, memory and the disk under the data folder. */
 import { readFileSync } from 'node:fs';
-import { cpus, freemem, totalmem } from 'node:os';
+import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
 import type { DiskSpace } from '../../io/disk.ts';
 import type { HostLoad } from '../../rpc/messages.ts';
 
+/** In ticks of 10 ms. */
 type ProcessorTimes = {
   readonly total: number;
   readonly idle: number;
@@ -12,18 +13,20 @@ type ProcessorTimes = {
 
 export class HostLoadSampler {
   readonly #readSpace: () => Promise<DiskSpace | null>;
+  readonly #readTimes: () => ProcessorTimes;
   #before: ProcessorTimes | null = null;
   #load: { readonly cpuPct: number; readonly ioWaitPct: number | null } | null = null;
 
   /** `readSpace`: of the file system of the data folder. */
-  constructor(readSpace: () => Promise<DiskSpace | null>) {
+  constructor(readSpace: () => Promise<DiskSpace | null>, readTimes = readProcessorTimes) {
+    this.#readTimes = readTimes;
     this.#readSpace = readSpace;
   }
 
   async sample(): Promise<HostLoad> {
-    const now = readProcessorTimes();
+    const now = this.#readTimes();
     const load = this.#before === null ? shareOf(now, zeroTimes) : shareOf(now, this.#before);
-    // Two samples of the same moment give no rate: keep the figures of the last window that had a length.
+    // Keep the last figures until the next window is long enough.
     if (load !== null) {
       this.#load = load;
       this.#before = now;
@@ -37,6 +40,9 @@ export class HostLoadSampler {
   }
 }
 
+/** A second of every processor. Over a few ticks, a half-idle host reads as 0 or 100 %. */
+const shortestWindow = 100 * availableParallelism();
+
 const zeroTimes: ProcessorTimes = { total: 0, idle: 0, ioWait: 0 };
 
 function shareOf(
@@ -44,7 +50,7 @@ function shareOf(
   before: ProcessorTimes,
 ): { readonly cpuPct: number; readonly ioWaitPct: number | null } | null {
   const total = now.total - before.total;
-  if (total <= 0) return null;
+  if (total < shortestWindow) return null;
   const ioWait = now.ioWait === null ? null : now.ioWait - (before.ioWait ?? 0);
   const busy = total - (now.idle - before.idle) - (ioWait ?? 0);
   return {
@@ -66,7 +72,7 @@ function readProcessorTimes(): ProcessorTimes {
       (sum, { user, nice, sys, irq }) => sum + user + nice + sys + irq,
       idle,
     );
-    return { total, idle, ioWait: null };
+    return { total: total / 10, idle: idle / 10, ioWait: null };
   }
   const [line = ''] = stat.split('\n');
   const ticks = line.split(/\s+/).slice(1, 9).map(Number);
