@@ -3,10 +3,11 @@ import { formatDuration, parseDuration } from '../../duration.ts';
 import { fillCluster } from '../../load/fill.ts';
 import { type Measurement, measure } from '../../load/measure.ts';
 import type { RunPlan } from '../../load/plan.ts';
-import { hostProcessors, type Ramp, ramp, stepsAtMost } from '../../load/ramp.ts';
-import { amount, atLeast, type Check, type CheckPlan, type Context, Obstacle } from '../check.ts';
+import { type Ramp, ramp, stepsAtMost } from '../../load/ramp.ts';
+import { amount, atLeast, type Check, type CheckPlan, type Context } from '../check.ts';
 import { validationDefaults as specified } from '../defaults.ts';
 import { driftFrom, judgeLoad } from '../load-criteria.ts';
+import { baselineOf, judgeScaling } from '../scaling.ts';
 import type { Settings } from '../settings.ts';
 import { awaitHealth } from '../subject.ts';
 
@@ -70,28 +71,9 @@ export const scalingCheck: Check = {
   }),
   run: async (context) => {
     const before = context.report.items.find(({ id }) => id === headroomCheck.id)?.result;
-    const knee = before?.ramp?.knee;
-    if (!knee || before.nodes.length >= context.nodes.length)
-      throw new Obstacle('Needs the result of headroom, measured with fewer nodes');
-    const isBoundByHost = before.criteria.some(({ observed }) => observed.includes(hostProcessors));
-    if (context.report.cluster.test_hosts !== null && isBoundByHost)
-      throw new Obstacle(
-        'The nodes of a test cluster share their processors, so one more adds none',
-      );
-    // A rate that is only a lower bound would overstate the gain.
-    if (!before.ramp?.steps.some(({ rate }) => rate > knee))
-      throw new Obstacle('Needs the knee, which headroom did not reach: raise --ramp-to');
-    const found = await rampOn(context);
-    const linear = (knee / before.nodes.length) * (context.nodes.length - before.nodes.length);
-    const name = `Gain from ${before.nodes.length} nodes (${amount(knee)}/s) to ${context.nodes.length} (${amount(found.knee)}/s)`;
-    const isOpen = found.verdict === 'inconclusive' || found.verdict === 'not-reached';
-    return {
-      criteria: [
-        atLeast(name, Math.round((100 * ((found.knee ?? 0) - knee)) / linear), 70, '% of linear'),
-      ],
-      ramp: found,
-      doubt: isOpen ? found.conclusion : before.reason,
-    };
+    const nodes = context.nodes.length;
+    const baseline = baselineOf(before, nodes, context.report.cluster.test_hosts !== null);
+    return judgeScaling(baseline, await rampOn(context), nodes);
   },
 };
 

@@ -1,31 +1,21 @@
-import { expect, test, vi } from 'vitest';
-import { headroomCheck, scalingCheck } from '../../../ops/validation/checks/load.ts';
+import { expect, test } from 'vitest';
+import { ramp } from '../../../ops/load/ramp.ts';
+import { baselineOf, judgeScaling } from '../../../ops/validation/scaling.ts';
 import { measurementOf, sampleOf } from '../support/load-parts.ts';
-
-// Conclusive ramps on real nodes need a quiet machine for minutes, so a model of a cluster answers here.
-const measure = vi.hoisted(() => vi.fn());
-vi.mock('../../../ops/load/measure.ts', () => ({ measure }));
-vi.mock('../../../ops/load/fill.ts', () => ({ fillCluster: vi.fn() }));
-vi.mock('../../../ops/validation/subject.ts', () => ({ awaitHealth: vi.fn() }));
-
-const limits = { from: 1_000, to: 20_000, p99Ms: 100 };
 
 async function addFourthNode(before: number, after: number, hostCpu = 40) {
   const resources = [sampleOf({ host_cpu_pct: hostCpu })];
-  const takes = async (capacity: number, rate: number) =>
-    measurementOf(rate <= capacity ? 5 : 900, { rate, resources });
-  const context = {
-    signal: new AbortController().signal,
-    settings: { load: { rate: 4_000 }, step: 1_000, ramp: limits },
+  const rampOf = (capacity: number) =>
+    ramp({ from: 1_000, to: 20_000, p99Ms: 100 }, async (rate) =>
+      measurementOf(rate <= capacity ? 5 : 900, { rate, resources }),
+    );
+  const first = await rampOf(before);
+  const headroom = {
+    ramp: first,
+    nodes: ['a', 'b', 'c'],
+    criteria: [{ observed: first.conclusion }],
   };
-  measure.mockImplementation(({ rate }) => takes(before, rate));
-  const result = { ...(await headroomCheck.run(context as never)), nodes: [1, 2, 3] };
-  measure.mockImplementation(({ rate }) => takes(after, rate));
-  return await scalingCheck.run({
-    ...context,
-    nodes: [1, 2, 3, 4],
-    report: { cluster: { test_hosts: 'namespaces' }, items: [{ id: 'headroom', result }] },
-  } as never);
+  return judgeScaling(baselineOf(headroom as never, 4, true), await rampOf(after), 4);
 }
 
 test.each([
@@ -39,7 +29,8 @@ test.each([
 });
 
 test('no gain is computed without a first knee', async () => {
-  await expect(addFourthNode(50_000, 50_000)).rejects.toThrow('Needs the knee');
+  await expect(addFourthNode(50_000, 50_000)).rejects.toThrow('raise --ramp-to');
+  await expect(addFourthNode(500, 500)).rejects.toThrow('lower --rate');
 });
 
 test('a test cluster that has used up its host is not judged', async () => {
