@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { type DrillResult, drillsPath, readDrills } from '../src/data/drills.ts';
 import { openLinks } from './drill/links.ts';
-import { drillPages } from './drill/pages.ts';
+import { type DrillPage, drillPages } from './drill/pages.ts';
 import { worstOf } from './drill/result.ts';
 import { runPage } from './drill/run-page.ts';
 import { resultTable } from './drill/table.ts';
@@ -36,20 +36,14 @@ const pages = all.filter(
 process.stderr.write(`drill: ${pages.length} pages, ${lanes} at a time; each takes minutes\n`);
 
 const folder = mkdtempSync(join(tmpdir(), 'engram-drill-'));
-const waiting = Array.from({ length: repeat }, () => pages).flat();
 const results: DrillResult[] = [];
-await Promise.all(
-  Array.from({ length: lanes }, async () => {
-    for (let page = waiting.shift(); page !== undefined; page = waiting.shift()) {
-      const done = await runPage(root, page, mkdtempSync(join(folder, 'run-')));
-      results.push(...done);
-      for (const { alert, problems, deliveredMs } of done)
-        process.stderr.write(
-          `drill: ${alert} ${problems.length === 0 ? `passed, delivered after ${Math.round((deliveredMs ?? 0) / 1_000)} s` : `FAILED: ${problems.join('; ')}`}\n`,
-        );
-    }
-  }),
-);
+// Clusters that keep starting slow down the others, and an alert on latency then never ends. So rounds do not overlap,
+// unless they can all start at once.
+const together = Math.max(1, Math.floor(lanes / pages.length));
+for (let left = repeat; left > 0; left -= together) {
+  if (repeat > together) process.stderr.write(`drill: ${repeat - left} of ${repeat} rounds done\n`);
+  await runAll(Array.from({ length: Math.min(left, together) }, () => pages).flat());
+}
 if (results.every(({ problems }) => problems.length === 0)) rmSync(folder, { recursive: true });
 else process.stderr.write(`drill: reports, notifications and samples are in ${folder}\n`);
 
@@ -61,6 +55,21 @@ mkdirSync(join(root, '.runbook'), { recursive: true });
 writeFileSync(join(root, drillsPath), `${JSON.stringify([...others, ...judged], null, 2)}\n`);
 console.log(resultTable(judged));
 process.exitCode = judged.some(({ problems }) => problems.length > 0) ? 1 : 0;
+
+async function runAll(waiting: DrillPage[]): Promise<void> {
+  await Promise.all(
+    Array.from({ length: lanes }, async () => {
+      for (let page = waiting.shift(); page !== undefined; page = waiting.shift()) {
+        const done = await runPage(root, page, mkdtempSync(join(folder, 'run-')));
+        results.push(...done);
+        for (const { alert, problems, deliveredMs } of done)
+          process.stderr.write(
+            `drill: ${alert} ${problems.length === 0 ? `passed, delivered after ${Math.round((deliveredMs ?? 0) / 1_000)} s` : `FAILED: ${problems.join('; ')}`}\n`,
+          );
+      }
+    }),
+  );
+}
 
 function readCount(text: string): number {
   if (/^[1-9]\d?$/.test(text)) return Number(text);
