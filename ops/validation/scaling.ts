@@ -1,7 +1,7 @@
 // Compares the knees of a cluster before and after it has grown. Pure.
 import { hostProcessors, type Ramp } from '../load/ramp.ts';
-import { amount, atLeast, type Check, Obstacle } from './check.ts';
-import type { Report } from './report.ts';
+import { amount, atLeast, type Findings, Obstacle } from './check.ts';
+import type { Result } from './report.ts';
 
 type Baseline = {
   readonly knee: number;
@@ -11,7 +11,7 @@ type Baseline = {
 
 /** Throws an `Obstacle` if the result of `headroom` allows no comparison with a cluster of `nodes`. */
 export function baselineOf(
-  headroom: Report['items'][number]['result'] | undefined,
+  headroom: Result | null | undefined,
   nodes: number,
   isTestCluster: boolean,
 ): Baseline {
@@ -27,11 +27,7 @@ export function baselineOf(
   return { knee, nodes: headroom.nodes.length, doubt: headroom.reason };
 }
 
-export function judgeScaling(
-  before: Baseline,
-  found: Ramp,
-  nodes: number,
-): Awaited<ReturnType<Check['run']>> {
+export function judgeScaling(before: Baseline, found: Ramp, nodes: number): Findings {
   const linear = (before.knee / before.nodes) * (nodes - before.nodes);
   const gain = Math.round((100 * ((found.knee ?? 0) - before.knee)) / linear);
   const name = `Gain from ${before.nodes} nodes (${amount(before.knee)}/s) to ${nodes} (${amount(found.knee)}/s)`;
