@@ -105,14 +105,19 @@ export type DrillTimes = {
   readonly endAt: number;
 };
 
-export function timesOf({ startedAt, steps }: RunbookReport, alert: string): DrillTimes {
+export function timesOf(
+  { startedAt, durationMs: totalMs, steps }: RunbookReport,
+  alert: string,
+): DrillTimes {
   const startOf = (index: number): number =>
     steps.slice(0, index).reduce((sum, { durationMs }) => sum + durationMs, Date.parse(startedAt));
+  // The report does not say where the time between steps was spent, so the fault is dated early and the arrival late.
+  const between = Math.max(0, Date.parse(startedAt) + totalMs - startOf(steps.length));
   const wait = steps.findIndex(({ id }) => id === `await-${alertSlug(alert)}`);
   const fault = steps.slice(0, wait).findLastIndex(({ id }) => !id.startsWith('await-engram-'));
   return {
     faultAt: startOf(fault + 1),
-    arrivedAt: startOf(wait + 1),
+    arrivedAt: startOf(wait + 1) + between,
     endAt: startOf(steps.findLastIndex(({ phase }) => phase === 'steps') + 1),
   };
 }

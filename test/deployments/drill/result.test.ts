@@ -134,3 +134,9 @@ test('on a page with two faults, each alert counts from the fault before its wai
   );
   expect(faults).toEqual([1_000, 1_000, 4_000]);
 });
+
+test('the time between steps does not date the arrival before the alert', () => {
+  const steps = [step('kill', 1_000), step('await-engram-node-down', 60_000)];
+  const { arrivedAt } = timesOf({ ...report, steps, durationMs: 61_200 }, 'EngramNodeDown');
+  expect(arrivedAt - Date.parse(startedAt)).toBe(61_200);
+});
