@@ -61,7 +61,8 @@ describe.each(named)('%s', (_, { expr }) => {
   test('asks for labels that its metrics have', () => {
     for (const { name, labels } of selectorsOf(expr)) {
       const spec = specOf(name);
-      const own = spec === undefined ? ['operation'] : [...spec.labels, 'le'];
+      const derived = name === 'ALERTS' ? ['alertname', 'alertstate'] : ['operation'];
+      const own = spec === undefined ? derived : [...spec.labels, 'le'];
       for (const label of labels) expect([...targetLabels, ...own]).toContain(label);
     }
   });
@@ -73,7 +74,8 @@ describe.each(named)('%s', (_, { expr }) => {
 
   test('looks at the job that the metric comes from', () => {
     for (const { name, labels } of selectorsOf(expr)) {
-      if (!recorded.has(name))
+      // `ALERTS` comes from the rules, not from a job.
+      if (!recorded.has(name) && name !== 'ALERTS')
         expect({ name, labels }).toMatchObject({ labels: expect.arrayContaining(['job']) });
     }
   });
