@@ -63,7 +63,7 @@ function rulesOf(objective: Objective, speed: Speed, seen: Set<string>): readonl
   return [
     ...(objective.slo === 'availability' && speed === 'fast' ? [serves] : []),
     ...missing.map((window) => recording(objective, window)),
-    ...(paging ? [{ record: fastBurnRecord, expr: burning }] : []),
+    ...(paging ? [{ record: fastBurnRecord, expr: burning, labels: { slo: objective.slo } }] : []),
     {
       alert,
       ...(paging

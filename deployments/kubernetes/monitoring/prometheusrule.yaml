@@ -388,6 +388,8 @@ spec:
             slo:sli_error:ratio_5m{slo="availability"} > (14.4 * 0.001)
             and on (cluster)
             min_over_time(engram:cluster_serves:bool[1m]) < 1
+          labels:
+            slo: availability
         - alert: EngramAvailabilityFastBurn
           expr: |
             (slo:fast_burn:ratio_1h{slo="availability"} and slo:fast_burn:ratio_1h{slo="availability"} offset 1m)
@@ -424,6 +426,8 @@ spec:
             slo:sli_error:ratio_5m{slo="error-rate"} > (14.4 * 0.001)
             and on (cluster)
             sum by (cluster) (increase(engram_operation_errors_total{job="engram"}[1m])) >= 60
+          labels:
+            slo: error-rate
         - alert: EngramErrorRateHigh
           expr: |
             (slo:fast_burn:ratio_1h{slo="error-rate"} and slo:fast_burn:ratio_1h{slo="error-rate"} offset 1m)
