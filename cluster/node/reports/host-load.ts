@@ -1,6 +1,6 @@
 /** Samples the load of the host: processors, memory and the disk under the data folder. */
 import { readFileSync } from 'node:fs';
-import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
+import { cpus, freemem, totalmem } from 'node:os';
 import type { DiskSpace } from '../../io/disk.ts';
 import type { HostLoad } from '../../rpc/messages.ts';
 
@@ -41,7 +41,7 @@ export class HostLoadSampler {
 }
 
 /** A second of every processor. Over a few ticks, a half-idle host reads as 0 or 100 %. */
-const shortestWindow = 100 * availableParallelism();
+const shortestWindow = 100 * Math.max(1, cpus().length);
 
 const zeroTimes: ProcessorTimes = { total: 0, idle: 0, ioWait: 0 };
 

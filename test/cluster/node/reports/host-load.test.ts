@@ -1,4 +1,4 @@
-import { availableParallelism } from 'node:os';
+import { cpus } from 'node:os';
 import { expect, test, vi } from 'vitest';
 import { HostLoadSampler } from '../../../../cluster/node/reports/host-load.ts';
 
@@ -9,7 +9,7 @@ test('two questions within a few ticks do not make a half-idle host look saturat
     readTimes.mockReturnValue({ total: busy + idle, idle, ioWait: 0 });
     return (await sampler.sample()).cpuPct;
   };
-  const second = 100 * availableParallelism();
+  const second = 100 * cpus().length;
   expect(await at(second, second)).toBe(50);
   expect(await at(second + 2, second)).toBe(50);
   expect(await at(2 * second, second)).toBe(100);
