@@ -45,8 +45,9 @@ export async function ask<Path extends keyof Questions>(
 /** Like `ask`, for a path with parameters. The caller specifies the contract's response type. */
 export async function askPath<Body>(url: string, path: string): Promise<Body> {
   const answer = await get({ url: `${url}${path}` });
-  // An unhealthy node responds with 503 and the same body as a healthy one.
-  if (path === '/health' && answer.status === 503) return readJson(answer, `GET ${url}${path}`);
+  // An unhealthy node responds with 503 and the same body as a healthy one; one that is starting, with an error.
+  if (path === '/health' && answer.status === 503 && errorOf(answer) === undefined)
+    return readJson(answer, `GET ${url}${path}`);
   return accept(answer, `GET ${url}${path}`);
 }
 
