@@ -14,6 +14,7 @@ export const programs = {
   shims: join(ops, 'shims'),
   loopbackShims: join(ops, 'shims', 'loopback'),
   releases: join(ops, 'releases'),
+  users: join(ops, 'isolation', 'users.sh'),
   place: join(ops, 'isolation', 'place.sh'),
   host: join(ops, 'isolation', 'host.sh'),
   launch: join(ops, 'isolation', 'launch.sh'),
@@ -37,6 +38,10 @@ export function clusterFiles(folder: string) {
     supervisorLog: join(folder, 'supervisor.log'),
     hosts: join(folder, 'hosts'),
     curl: join(folder, 'curl'),
+    /** The users, as processes in namespaces see them. */
+    passwd: join(folder, 'passwd'),
+    /** Mounted over the files that a login must not read. */
+    unreadable: join(folder, 'unreadable'),
     /** The part of this folder that the operator's machine sees. */
     door: join(folder, 'door'),
     /** Mounted on `/mnt/backups` of all hosts, like a network share. */
@@ -54,7 +59,9 @@ export function nodeFiles(folder: string, id: string) {
   return {
     root,
     config: join(root, 'engram.toml'),
-    data: join(root, 'data'),
+    /** Corresponds to /var/lib/engram. */
+    state: join(root, 'state'),
+    data: join(root, 'state', 'data'),
     log: join(root, 'log.jsonl'),
     /** Corresponds to /opt/engram: the installed releases, and a link to the current one. */
     home: join(root, 'opt'),
@@ -68,8 +75,12 @@ export function nodeFiles(folder: string, id: string) {
     ca: join(root, 'ca.pem'),
     certificate: join(root, 'node.pem'),
     certificateKey: join(root, 'node.key'),
-    /** Generated script that runs its arguments on the node's host. */
+    /** Generated scripts that run their arguments on the node's host: as root, and as the operator. */
     enter: join(root, 'enter'),
+    login: join(root, 'login'),
+    loginHome: join(root, 'home'),
+    /** Generated script with the variables that `engram` needs in place of the documented paths. */
+    defaults: join(root, 'defaults'),
     /** The faults that the node simulates, read at its start. */
     faults: join(root, 'faults', 'faults.json'),
     curl: join(root, 'curl'),

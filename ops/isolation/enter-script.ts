@@ -1,24 +1,53 @@
-// Generates the `enter` script of a node. Plain sh, because runbooks and the `ssh` stand-in run it often.
+// Generates the scripts that lead onto a node's host. Plain sh, because runbooks and the `ssh` stand-in run them often.
 import { writeFileSync } from 'node:fs';
 import { nodeFiles } from '../layout.ts';
 import type { ClusterRecord } from '../state/record.ts';
 import { quoteWord } from '../words.ts';
-import { hostEnvironment, hostPrograms } from './place.ts';
+import { becomeRoot, hostEnvironment, hostPrograms, nodeEnvironment } from './place.ts';
 
-/** Writes the script. `hostPid`: first process of the host, as seen from the operator's environment. */
-export function writeEnterScript(
+/** `hostPid`: first process of the host, as seen from the operator's environment; undefined in loopback mode. */
+export function writeEnterScripts(
   record: ClusterRecord,
   folder: string,
   id: string,
   hostPid: number | undefined,
 ): void {
+  const files = nodeFiles(folder, id);
   const { PATH: _path, ...environment } = hostEnvironment(record, folder, id);
-  const variables = Object.entries(environment).map(([key, value]) => quoteWord(`${key}=${value}`));
   // The caller's PATH with the host's programs first: `engram` is the host's current release.
-  variables.push(`PATH=${quoteWord(hostPrograms(folder, id))}:"$PATH"`);
-  const command =
+  const path = `PATH=${quoteWord(hostPrograms(folder, id))}:"$PATH"`;
+  const inside = (views: string): readonly string[] =>
     hostPid === undefined
-      ? `exec env ${variables.join(' ')} "$@"`
-      : `exec nsenter --target ${hostPid} --net --uts --mount --pid -- env --chdir="$PWD" ${variables.join(' ')} "$@"`;
-  writeFileSync(nodeFiles(folder, id).enter, `#!/bin/sh\n${command}\n`, { mode: 0o755 });
+      ? []
+      : [`nsenter --target ${hostPid} --preserve-credentials --net --uts --pid ${views} --`];
+  writeScript(files.enter, [
+    ...inside(`--user --mount=/proc/${hostPid}/fd/7`),
+    'env -u ENGRAM_OPS_SUDO',
+    ...(hostPid === undefined ? [] : ['--chdir="$PWD"']),
+    ...[...assignments({ ...environment, USER: 'root' }), path],
+  ]);
+  const { ENGRAM_OPS_HOST, CURL_HOME } = environment;
+  const sudo = hostPid === undefined ? undefined : `${becomeRoot} --mount=/proc/1/fd/7`;
+  writeScript(files.login, [
+    ...inside('--user=/proc/1/fd/9 --mount'),
+    'env -i',
+    ...(hostPid === undefined ? [] : [quoteWord(`--chdir=${files.loginHome}`)]),
+    ...assignments({ HOME: files.loginHome, USER: 'ops', LANG: 'C.UTF-8' }),
+    ...[...assignments({ ENGRAM_OPS_HOST, CURL_HOME, ENGRAM_OPS_SUDO: sudo }), path],
+  ]);
+  const defaults = Object.entries(nodeEnvironment(record, folder, id)).map(
+    ([name, value]) => `[ "\${${name}+set}" ] || export ${name}=${quoteWord(value)}\n`,
+  );
+  writeFileSync(files.defaults, defaults.join(''));
+}
+
+function assignments(values: Readonly<Record<string, string | undefined>>): readonly string[] {
+  return Object.entries(values).flatMap(([name, value]) =>
+    value === undefined ? [] : [quoteWord(`${name}=${value}`)],
+  );
+}
+
+/** Writes a script that runs its arguments behind this prefix. */
+export function writeScript(path: string, prefix: readonly string[]): void {
+  writeFileSync(path, `#!/bin/sh\nexec ${prefix.join(' ')} "$@"\n`, { mode: 0o755 });
 }

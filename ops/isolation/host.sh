@@ -1,18 +1,32 @@
 #!/bin/sh
 # First process of one node's host (pid 1 in its namespaces): sets up the host, then runs the launcher for the
-# supervisor.
+# supervisor. This process sees the files as a login does; root's view of them is its file descriptor 7.
 #   host.sh NODE ADDRESS/BITS LAUNCHER
-read -r pid rest </proc/self/stat # pid as seen from the operator's place
-mount -t proc proc /proc || exit 3
-hostname "$1"
-ip link set lo up || exit 3
-echo "@host $pid"
-read -r attached || exit 3 # the supervisor has moved eth0 into this namespace
-ip -batch - <<BATCH || exit 3
+set -e
+if [ "$1" != --as-login ]; then
+  read -r pid rest </proc/self/stat # pid as seen from the operator's place
+  mount -t proc proc /proc
+  hostname "$1"
+  echo "@host $pid"
+  read -r attached # the supervisor has moved eth0 into this namespace
+  ip -batch - <<BATCH
+link set lo up
 address add $2 dev eth0
 link set eth0 up
 BATCH
+  exec unshare --mount sh "$0" --as-login "$3" 7</proc/self/ns/mnt
+fi
+# Every file belongs to the caller, so mounts take the place of owners: a login can write only in its home, and can read
+# neither the data nor the secrets.
+host=$ENGRAM_OPS_HOST
+mount --bind "$host/home" "$host/home"
+mount --rbind "$host" "$host"
+mount -o remount,bind,ro "$host"
+mount -t tmpfs -o ro,mode=000 tmpfs "$host/state"
+for secret in api_keys.json cluster-secret node.key; do
+  [ ! -e "$host/$secret" ] || mount --bind "$host/../unreadable" "$host/$secret"
+done
 exec 3<&0
-sh "$3" <&3 3<&- &
+nsenter --mount=/proc/1/fd/7 sh "$2" <&3 3<&- 7<&- &
 exec 3<&- </dev/null
 wait $!

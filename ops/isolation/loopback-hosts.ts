@@ -7,7 +7,7 @@ import { nodeFiles, ports, programs } from '../layout.ts';
 import type { ClusterRecord } from '../state/record.ts';
 import { PipeLauncher } from '../supervisor/launcher.ts';
 import { NodeHost } from '../supervisor/node-host.ts';
-import { writeEnterScript } from './enter-script.ts';
+import { writeEnterScripts } from './enter-script.ts';
 import { launcherEnvironment } from './place.ts';
 
 /** Milliseconds for a launcher to start listening. */
@@ -48,7 +48,7 @@ export async function createLoopbackHosts(
       env: launcherEnvironment(record, folder, id),
       stdio: ['pipe', 'pipe', 'inherit'],
     });
-    writeEnterScript(record, folder, id, undefined);
+    writeEnterScripts(record, folder, id, undefined);
     return new NodeHost(id, new PipeLauncher(child), files.log);
   });
   await Promise.all(hosts.map((host) => host.listening(hostDeadline)));

@@ -1,6 +1,7 @@
 // Name resolution for test clusters: a hosts file, and in loopback mode also a curl configuration, because curl can
 // resolve names without changing the machine's settings.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { clusterFiles, nodeFiles } from '../layout.ts';
 import type { ClusterRecord } from '../state/record.ts';
@@ -15,6 +16,11 @@ export function writeNames(record: ClusterRecord, folder: string): void {
     const own = `connect-to = "localhost::${host.address}:"`;
     writeCurl(nodeFiles(folder, host.id).curl, [...curlLines(record), own]);
   }
+}
+
+/** This system's /etc/passwd, with a name for the ordinary user of users.sh. The first entry for an id counts. */
+export function usersWithOperator(): string {
+  return `ops:x:1000:1000::${homedir()}:/bin/bash\n${readFileSync('/etc/passwd', 'utf8')}`;
 }
 
 function hostsFile(record: ClusterRecord): string {

@@ -3,12 +3,13 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { Failure } from '../failure.ts';
-import { nodeFiles, programs } from '../layout.ts';
+import { clusterFiles, nodeFiles, programs } from '../layout.ts';
 import type { ClusterRecord, HostRecord } from '../state/record.ts';
 import { PipeLauncher } from '../supervisor/launcher.ts';
 import { NodeHost } from '../supervisor/node-host.ts';
-import { writeEnterScript } from './enter-script.ts';
+import { writeEnterScripts } from './enter-script.ts';
 import { launcherEnvironment } from './place.ts';
 
 const prefixBits = 24;
@@ -21,6 +22,7 @@ export async function createNamespaceHosts(
   folder: string,
   gateway: string,
 ): Promise<readonly NodeHost[]> {
+  writeFileSync(clusterFiles(folder).unreadable, '', { mode: 0 });
   const created = record.hosts.map((host) => createHost(record, folder, host));
   const pids = await Promise.all(created.map((host) => host.pid));
   await connectHosts(gateway, pids);
@@ -28,7 +30,7 @@ export async function createNamespaceHosts(
     created.map(async ({ host, launcher }, index) => {
       launcher.attach();
       await host.listening(hostDeadline);
-      writeEnterScript(record, folder, host.id, pids[index]);
+      writeEnterScripts(record, folder, host.id, pids[index]);
     }),
   );
   return created.map(({ host }) => host);

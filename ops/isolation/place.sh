@@ -7,6 +7,7 @@ read -r ENGRAM_PLACE_PID rest </proc/self/stat # from the outer /proc: our pid a
 export ENGRAM_PLACE_PID
 mount -t proc proc /proc
 mount --bind "$1/hosts" /etc/hosts
+mount --bind "$1/passwd" /etc/passwd
 ip link set lo up
 shift
 exec 3<&0

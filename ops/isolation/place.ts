@@ -8,6 +8,15 @@ import { type ClusterRecord, type Isolation, usesTls } from '../state/record.ts'
 /** Where the operator's machine has those files of the cluster's state folder that `engram-ops` needs. */
 export const doorFolder = '/run/engram-ops';
 
+/** Command prefix that leads from the namespace of an ordinary user to that of root; see users.sh. */
+export const becomeRoot = 'nsenter --user=/proc/1/ns/user --preserve-credentials';
+
+/** Command prefix on a machine: like a fresh login, without the caller's environment. It can be followed by variables. */
+export const asOperator = [
+  ...['setpriv', '--reuid=ops', '--regid=ops', '--init-groups', '--reset-env', '--'],
+  ...['env', '--chdir=/home/ops'],
+] as const;
+
 /** Whether this process runs where the cluster's addresses are valid. */
 export function isInside(record: ClusterRecord): boolean {
   const { network, operator } = record.place;
@@ -32,8 +41,11 @@ export function placePrefix(
     ([key, value]) => `${key}=${value}`,
   );
   if (record.place.pid === undefined) return ['env', ...variables];
-  const user = record.isolation === 'namespace' ? ['--user', '--preserve-credentials'] : [];
-  return [...nsenter(record.place.pid, user), 'env', `--chdir=${directory}`, ...variables];
+  const { pid } = record.place;
+  const inside = ['env', `--chdir=${directory}`, ...variables];
+  if (record.isolation === 'machine') return [...nsenter(pid, []), ...inside];
+  const operator = [`--user=/proc/${pid}/fd/8`, '--preserve-credentials'];
+  return [...nsenter(pid, operator), ...inside, 'USER=ops', `ENGRAM_OPS_SUDO=${becomeRoot}`];
 }
 
 /** Command prefix for a command that runs as the operator of this cluster. */
@@ -44,14 +56,11 @@ export function operatorPrefix(
 ): readonly string[] {
   const { pid, operator } = record.place;
   if (pid === undefined || operator === undefined) return placePrefix(record, folder, directory);
-  // Like a fresh login, without the caller's environment. Only commands about test clusters need ENGRAM_OPS_HOME.
-  const login = ['setpriv', '--reuid=ops', '--regid=ops', '--init-groups', '--reset-env', '--'];
   return [
     ...nsenter(pid, []),
     ...nsenter(operator.pid, ['--uts', '--ipc']),
-    ...login,
-    'env',
-    '--chdir=/home/ops',
+    ...asOperator,
+    // Only commands about test clusters need it.
     `ENGRAM_OPS_HOME=${doorFolder}`,
   ];
 }
@@ -94,19 +103,33 @@ export function hostPrograms(folder: string, id: string): string {
   return join(nodeFiles(folder, id).home, 'current');
 }
 
-/** Environment variables on a node's host, in addition to those of the operator's place. */
+/** Environment variables of root on a node's host, in addition to the caller's. */
 export function hostEnvironment(
   record: ClusterRecord,
   folder: string,
   id: string,
 ): Readonly<Record<string, string>> {
   const files = nodeFiles(folder, id);
-  const host = record.hosts.find((candidate) => candidate.id === id);
   const place = placeEnvironment(record, folder);
-  const common = {
+  return {
     ...place,
+    ...nodeEnvironment(record, folder, id),
     // `engram` on a host is the current release there.
     PATH: `${hostPrograms(folder, id)}:${place['PATH']}`,
+    ENGRAM_OPS_HOST: files.root,
+    ...(record.isolation === 'loopback' ? { CURL_HOME: files.curl } : {}),
+  };
+}
+
+/** Environment variables that tell `engram` where the files and addresses of its host are. */
+export function nodeEnvironment(
+  record: ClusterRecord,
+  folder: string,
+  id: string,
+): Readonly<Record<string, string>> {
+  const files = nodeFiles(folder, id);
+  const host = record.hosts.find((candidate) => candidate.id === id);
+  const common = {
     ENGRAM_HOME: files.home,
     ENGRAM_NODE: id,
     ENGRAM_CONFIG: files.config,
@@ -126,7 +149,7 @@ export function hostEnvironment(
   if (record.isolation === 'namespace' || host === undefined) return common;
   return {
     ...common,
-    CURL_HOME: files.curl,
+    ENGRAM_HOSTS: clusterFiles(folder).hosts,
     ENGRAM_HTTP_BIND: host.address,
     // Without a port, which comes from the configuration, so that a second node can run on this host.
     ENGRAM_SWIM_BIND: host.address,

@@ -1,6 +1,7 @@
 // Detects whether this machine allows namespaces, by trying: a container may forbid any of the steps.
 
 import { execFile } from 'node:child_process';
+import { programs } from '../layout.ts';
 
 /** The steps that a cluster needs, run in a temporary namespace. */
 const trial = [
@@ -14,19 +15,10 @@ const trial = [
 export function whyNoNamespaces(): Promise<string | undefined> {
   if (process.platform !== 'linux') return Promise.resolve(`${process.platform} has none`);
   const { promise, resolve } = Promise.withResolvers<string | undefined>();
-  const words = [
-    '--user',
-    '--map-root-user',
-    '--net',
-    '--uts',
-    '--mount',
-    '--pid',
-    '--fork',
-    '--kill-child',
-  ];
+  const words = ['--net', '--uts', '--mount', '--pid', '--fork', '--kill-child'];
   execFile(
-    'unshare',
-    [...words, 'sh', '-c', trial],
+    'sh',
+    [programs.users, ...words, 'sh', '-c', trial],
     { timeout: 10_000 },
     (error, _stdout, stderr) => {
       if (error === null) resolve(undefined);

@@ -7,11 +7,11 @@ import {
   mkdirSync,
   readFileSync,
   symlinkSync,
-  writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { writeFaultsFile } from '../faults/faults-file.ts';
-import { doorFolder } from '../isolation/place.ts';
+import { writeScript } from '../isolation/enter-script.ts';
+import { asOperator, doorFolder } from '../isolation/place.ts';
 import { clusterFiles, nodeFiles, programs } from '../layout.ts';
 import { namespaceOf } from '../state/process.ts';
 import { type ClusterRecord, usesTls, writeRecord } from '../state/record.ts';
@@ -107,8 +107,9 @@ export async function createMachines(options: SiteOptions): Promise<Site> {
   const [operator] = machines.splice(-1);
   if (operator === undefined) throw new Error('there is no operator');
   const hosts = machines.map((machine) => {
-    const { log, enter } = nodeFiles(folder, machine.name);
-    writeFileSync(enter, enterScript(machine), { mode: 0o755 });
+    const { log, enter, login } = nodeFiles(folder, machine.name);
+    writeScript(enter, asRoot(machine));
+    writeScript(login, machine.enter(asOperator));
     return new NodeHost(machine.name, new UnitLauncher(machine, log), log);
   });
   const place = {
@@ -141,15 +142,14 @@ export async function removeMachines(record: ClusterRecord, folder: string): Pro
   removeOldGroups();
 }
 
-/** Runs its arguments as root on the machine. Used by the `ssh` stand-in of the supervisor's environment. */
-function enterScript(machine: Machine): string {
+/** Command prefix for root on the machine. */
+function asRoot(machine: Machine): readonly string[] {
   const environment = [
     ...['HOME=/root', 'USER=root', 'LANG=C.UTF-8', `PATH=${rootPath}`],
     `ENGRAM_CONFIG=${configOnMachine}`,
     `ENGRAM_DATA_DIR=${dataOnMachine}`,
   ];
-  const words = machine.enter(['env', '--ignore-environment', '--chdir=/root', ...environment]);
-  return `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`;
+  return machine.enter(['env', '--ignore-environment', '--chdir=/root', ...environment]);
 }
 
 async function connectMachines(

@@ -33,7 +33,7 @@ export function linkNodeFiles(folder: string, id: string): void {
   const places = [
     [files.config, configOnMachine.slice(1)],
     [dirname(files.faults), dirname(faultsOnMachine).slice(1)],
-    [files.data, dataOnMachine.slice(1)],
+    [files.state, dirname(dataOnMachine).slice(1)],
     [files.home, 'opt/engram'],
     [files.keys, filesOnMachine.keys.slice(1)],
     [files.secret, filesOnMachine.secret.slice(1)],

@@ -63,6 +63,8 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
     mkdirSync(files.root, { recursive: true });
     writeFileSync(files.log, '');
     if (isolation === 'machine') continue;
+    mkdirSync(files.state, { mode: 0o700 });
+    mkdirSync(files.loginHome);
     installReleases(files.home, order.version);
     writeFaultsFile(folder, host.id);
   }
@@ -74,11 +76,11 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
     if (order.installed === 'all') giveSecrets(order, folder, (id) => serviceUser(folder, id));
     return { ...site, folder, mark: undefined };
   }
+  giveSecrets(order, folder, () => undefined);
   const hosts =
     isolation === 'namespace'
       ? await createNamespaceHosts(record, folder, gateway)
       : await createLoopbackHosts(record, folder);
-  giveSecrets(order, folder, () => undefined);
   if (isolation === 'loopback') for (const host of hosts) rememberProcess(host, folder);
   return { record, folder, hosts, mark: taken?.mark };
 }

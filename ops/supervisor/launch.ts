@@ -6,6 +6,7 @@ import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { basename, dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Failure } from '../failure.ts';
+import { usersWithOperator } from '../isolation/names.ts';
 import { placeExists } from '../isolation/place.ts';
 import { clusterFiles, programs } from '../layout.ts';
 import { removeGroups } from '../machines/control-groups.ts';
@@ -88,21 +89,14 @@ export function hasEnded(keeper: ProcessIdentity, deadline: number): Promise<boo
 function spawnSupervisor(folder: string, isolation: Isolation): ChildProcess {
   const files = clusterFiles(folder);
   writeFileSync(files.hosts, '');
+  if (isolation === 'namespace') writeFileSync(files.passwd, usersWithOperator());
   const log = openSync(files.supervisorLog, 'a', 0o600);
   const mark = `ENGRAM_OPS_SUPERVISOR=${dirname(folder)}`;
   const supervisor = ['env', mark, process.execPath, programs.main, 'supervise', folder];
   const flags = ['--net', '--mount', '--pid', '--fork', '--kill-child', 'sh'];
   const words = {
     machine: ['unshare', ...flags, programs.machinesPlace, folder, ...supervisor],
-    namespace: [
-      'unshare',
-      '--user',
-      '--map-root-user',
-      ...flags,
-      programs.place,
-      folder,
-      ...supervisor,
-    ],
+    namespace: ['sh', programs.users, ...flags, programs.place, folder, ...supervisor],
     loopback: supervisor,
   }[isolation];
   const [program = '', ...rest] = words;

@@ -100,9 +100,9 @@ describe.each(modes)('a cluster in %s isolation', (mode) => {
       'ENGRAM_DATA_DIR',
     );
     const folder = join(ops.home, 'engram', 'node-2');
-    expect(out).toBe(`node-2\n${join(folder, 'engram.toml')}\n${join(folder, 'data')}\n`);
+    expect(out).toBe(`node-2\n${join(folder, 'engram.toml')}\n${join(folder, 'state/data')}\n`);
     expect(await readdir(folder)).toEqual(
-      expect.arrayContaining(['data', 'engram.toml', 'log.jsonl']),
+      expect.arrayContaining(['state', 'engram.toml', 'log.jsonl']),
     );
   });
 

@@ -6,6 +6,7 @@ import { waitUntil } from '../support/wait-until.ts';
 import { hasMachines } from './support/machines.ts';
 import { createOps, type Ops } from './support/ops.ts';
 
+const three = ['--nodes', '3', '--profile', 'fast', '--keys', '--tls'];
 const onMachines = { ENGRAM_TEST_HOSTS: 'machines' };
 
 describe.runIf(hasMachines)('on machines', { tags: 'full' }, () => {
@@ -13,7 +14,7 @@ describe.runIf(hasMachines)('on machines', { tags: 'full' }, () => {
   beforeAll(async () => {
     ops = await createOps(onMachines);
     await ops.run(['cluster', 'prepare']);
-    await ops.json(['cluster', 'up', '--nodes', '3', '--profile', 'fast', '--json']);
+    await ops.json(['cluster', 'up', ...three, '--json']);
   });
   afterAll(() => ops.dispose());
 
@@ -45,11 +46,11 @@ describe.runIf(hasMachines)('on machines', { tags: 'full' }, () => {
   }, async () => {
     const standIns = await createOps({ ENGRAM_TEST_HOSTS: 'namespaces' });
     onTestFinished(() => standIns.dispose());
-    await standIns.json(['cluster', 'up', '--nodes', '3', '--profile', 'fast', '--json']);
+    await standIns.json(['cluster', 'up', ...three, '--json']);
     for (const script of commands) {
       const words = ['cluster', 'exec', '--', 'bash', '-c', `${script}; echo "ended with $?"`];
       const [real, imitated] = [await ops.run(words), await standIns.run(words)];
-      expect({ script, out: imitated.out }).toEqual({ script, out: real.out });
+      expect.soft({ script, out: imitated.out }).toEqual({ script, out: real.out });
     }
   });
 });
@@ -69,6 +70,25 @@ const commands = [
   'ssh node-3 sudo systemctl enable --now engram 2>/dev/null; ssh node-3 systemctl is-enabled engram',
   'ssh node-1 sudo journalctl -t engram -o cat -n 200 | jq -se \'all(.[]; has("timestamp"))\'',
   'ssh nobody true 2>/dev/null',
+  'id -un; sudo id -un; ssh node-1 id -un',
+  "ssh node-1 'env | grep -E \"^ENGRAM_(CONFIG|DATA_DIR|HOME|NODE|API_KEY)=\"'",
+  `ssh node-1 'export KEPT=1; sudo printenv KEPT; sudo -E printenv KEPT; sudo KEPT=2 printenv KEPT'`,
+  'ssh node-1 test -e /var/lib/engram/data',
+  'ssh node-1 ls /var/lib/engram',
+  'ssh node-1 rm -r /var/lib/engram/data',
+  'ssh node-1 cat /etc/engram/cluster-secret',
+  'ssh node-1 cat /etc/engram/node.key',
+  'ssh node-1 sudo cat /etc/engram/cluster-secret | wc -c',
+  "ssh node-1 'echo >> /etc/engram/engram.toml'",
+  "ssh node-1 'sudo echo >> /etc/engram/engram.toml'",
+  'ssh node-1 ln -sfn releases/0.2.0 /opt/engram/current',
+  "ssh node-1 'echo mine > ~/note && cat note'",
+  'ssh node-1 sudo nft list tables',
+  'ssh node-1 sudo engram data --json | jq -r .node_id',
+  ...['stop', 'restart', 'kill', 'disable'].map((verb) => `ssh node-1 systemctl ${verb} engram`),
+  'ssh node-1 systemctl is-active engram',
+  // The shipped unit has no start limit.
+  'for _ in 1 2 3 4 5 6; do ssh node-2 sudo systemctl restart engram || echo refused; done',
 ];
 
 test.runIf(hasMachines)(

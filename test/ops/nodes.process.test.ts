@@ -131,7 +131,7 @@ describe.each(modes)('nodes in %s isolation', (mode) => {
   });
 
   test('a node that is killed from within is seen as stopped', async () => {
-    const { code } = await place('ssh node-2 "kill -KILL \\$(pgrep engram)"');
+    const { code } = await place('ssh node-2 "sudo kill -KILL \\$(pgrep engram)"');
     expect(code).toBe(0);
     await expect.poll(async () => (await stateOf('node-2'))?.state).toBe('stopped');
     expect((await place('ssh node-1 pgrep -c engram')).out).toBe('1\n');
@@ -149,8 +149,8 @@ describe.each(modes)('nodes in %s isolation', (mode) => {
   });
 
   test('ssh does not hand on what is set where it is called', async () => {
-    const { out } = await place('export SECRET=1; ssh node-2 \'echo "[$SECRET] $ENGRAM_NODE"\'');
-    expect(out).toBe('[] node-2\n');
+    const { out } = await place('export SECRET=1; ssh node-2 \'echo "[$SECRET$ENGRAM_CONFIG] $USER"\'');
+    expect(out).toBe('[] ops\n');
   });
 
   test('ssh to an unknown host fails as ssh does', async () => {
@@ -178,13 +178,13 @@ describe.each(modes)('nodes in %s isolation', (mode) => {
   });
 
   test('systemctl kill sends the signal it is given', async () => {
-    expect((await place('ssh node-3 systemctl kill --signal=SIGKILL engram.service')).code).toBe(0);
+    expect((await place('ssh node-3 sudo systemctl kill --signal=SIGKILL engram.service')).code).toBe(0);
     await expect.poll(async () => (await stateOf('node-3'))?.exit_code).toBe(137);
-    await place('ssh node-3 systemctl start engram');
+    await place('ssh node-3 sudo systemctl start engram');
   });
 
   test('systemctl refuses what it does not know', async () => {
-    expect(await place('ssh node-3 systemctl start postgresql')).toEqual({
+    expect(await place('ssh node-3 sudo systemctl start postgresql')).toEqual({
       code: 5,
       out: '',
       err: 'Unit postgresql could not be found; test hosts have engram.service only.\n',
@@ -196,7 +196,7 @@ describe.each(modes)('nodes in %s isolation', (mode) => {
   test('a configuration error is shown by whoever starts the node', async () => {
     await node('stop', 'node-1');
     const config = join(ops.home, 'engram', 'node-1', 'engram.toml');
-    const before = (await place('ssh node-1 cat "\\$ENGRAM_CONFIG"')).out;
+    const before = (await place('ssh node-1 cat /etc/engram/engram.toml')).out;
     await writeFile(config, `${before}\n[cluster.swimm]\n`);
     // As on a real host: the service manager has started it, and what became of it is another question.
     expect((await place('ssh node-1 sudo systemctl start engram')).code).toBe(0);
