@@ -2,7 +2,7 @@
 import type { ProcessorLook } from './host-pressure.ts';
 
 /** Measures over this period, because starting a target causes short peaks. */
-const windowMs = 1_000;
+const windowMs = 2_000;
 /** Minimum time between the starts of two runbooks, so that the load of the first becomes measurable. */
 const apartMs = 500;
 
@@ -13,8 +13,8 @@ const apartMs = 500;
  */
 const stages = [
   { perProcessor: 1, stalled: 1, idle: 0 },
-  { perProcessor: 2, stalled: 0.95, idle: 0.05 },
-  { perProcessor: 5, stalled: 0.7, idle: 0.2 },
+  { perProcessor: 2, stalled: 0.85, idle: 0.05 },
+  { perProcessor: 5, stalled: 0.5, idle: 0.2 },
 ] as const;
 
 export interface Throttle {

@@ -22,7 +22,7 @@ describe('the throttle', () => {
   });
 
   test('begins two for each while something waits for a processor most of the time', () => {
-    expect(begunOn({ stalled: 0.9, idle: 0 })).toBe(4);
+    expect(begunOn({ stalled: 0.8, idle: 0 })).toBe(4);
   });
 
   test('begins five for each, and no more, on a host that keeps up', () => {
