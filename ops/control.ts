@@ -7,9 +7,17 @@ import { clusterFiles } from './layout.ts';
 import type { Chosen } from './state/select.ts';
 import type { ClusterStatus } from './supervisor/control-contract.ts';
 import type { Done } from './supervisor/node-host.ts';
+import type { Order, Ready } from './supervisor/order.ts';
 
 /** Milliseconds. A verb can take as long as a graceful stop; status requests are answered from memory. */
-const deadlines = { verb: 60_000, faults: 180_000, answer: 10_000, end: 3_000 } as const;
+const deadlines = {
+  verb: 60_000,
+  faults: 180_000,
+  up: 300_000,
+  answer: 10_000,
+  end: 3_000,
+} as const;
+const noSupervisor = 'NO_SUPERVISOR';
 
 /** The state of every node; with `members` also the members that each node sees. */
 export async function askStatus(chosen: Chosen, members: boolean): Promise<ClusterStatus> {
@@ -46,12 +54,30 @@ export async function changeFaults(
   return outcomes;
 }
 
-/** Requests the end of the cluster. Resolves to false if the supervisor does not answer. */
-export async function askToEnd(chosen: Chosen): Promise<boolean> {
-  return request(chosen, 'POST', '/end', deadlines.end).then(
-    () => true,
-    () => false,
+/**
+ * Requests the end of the cluster. With `release`, its machines may stay for the next one.
+ * Resolves to what the supervisor does, or to `silent` if it does not answer.
+ */
+export async function askToEnd(
+  chosen: Chosen,
+  how: 'now' | 'release',
+): Promise<'ends' | 'stays' | 'silent'> {
+  const mayReset = how === 'release' && chosen.record.isolation === 'machine';
+  return request(chosen, 'POST', `/end/${how}`, mayReset ? deadlines.verb : deadlines.end).then(
+    (answer) => ((answer as Done).changed ? 'ends' : 'stays'),
+    () => 'silent',
   );
+}
+
+/** Starts a cluster on idle machines. Undefined if they are in use, do not fit the order, or have just ended. */
+export async function askToReuse(chosen: Chosen, order: Order): Promise<Ready | undefined> {
+  try {
+    const answer = (await request(chosen, 'POST', '/reuse', deadlines.up, order)) as Done | Ready;
+    return 'event' in answer ? answer : undefined;
+  } catch (error) {
+    if (error instanceof Failure && error.code === noSupervisor) return undefined;
+    throw error;
+  }
 }
 
 async function request(
@@ -71,6 +97,7 @@ async function request(
       'could-not',
       `The supervisor of \`${chosen.record.name}\` does not answer: ${error.message}`,
       {
+        code: noSupervisor,
         hint: `end the cluster with \`engram-ops cluster down --cluster ${chosen.record.name}\``,
       },
     );

@@ -23,6 +23,7 @@ export const programs = {
   accounts: join(ops, 'machines', 'accounts.sh'),
   machinesPlace: join(ops, 'machines', 'place.sh'),
   bootMachine: join(ops, 'machines', 'boot.sh'),
+  resetMachine: join(ops, 'machines', 'reset.sh'),
   deployments: join(ops, '..', 'deployments'),
   /** The systemd unit that is installed on a host. */
   unit: join(ops, '..', 'deployments', 'systemd', 'engram.service'),

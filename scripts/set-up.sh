@@ -2,7 +2,7 @@
 # Brings a fresh clone to where a command can run: npm packages and, on Debian, the system's.
 #   sh scripts/set-up.sh run     what the programs need
 #   sh scripts/set-up.sh verify  that, and what whole machines need as test hosts, where this system could run them
-#   sh scripts/set-up.sh test    what the programs, and the browser and rule tests need
+#   sh scripts/set-up.sh test    all of that, and what the browser and rule tests need
 # Does nothing, and says nothing, where everything is there. Speaks on stderr: a command's stdout may be JSON.
 # Runs before anything is installed, hence plain sh.
 set -eu
@@ -54,7 +54,7 @@ want() {
     DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get -q -y install --no-install-recommends "$@"; } >/dev/null 2>&1 ||
     echo "set-up: could not install them, so $consequence" >&2
 }
-if [ "$1" = verify ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
+if [ "$1" != run ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   if [ -w /sys/fs/cgroup ] && unshare --mount --net true 2>/dev/null; then
     if ! command -v systemd-nspawn >/dev/null 2>&1 || ! command -v mmdebstrap >/dev/null 2>&1; then
       want 'test hosts will be namespaces' systemd-container mmdebstrap

@@ -87,7 +87,7 @@ async function readJson<T>(file: string): Promise<T | undefined> {
 await rm(results, { recursive: true, force: true });
 await mkdir(results, { recursive: true });
 // The first machines of a system take longer to build than a fixture may. A system that cannot have any says so here.
-if (chosen.full) await run('ops/bin/engram-ops', ['cluster', 'prepare']);
+await run('ops/bin/engram-ops', ['cluster', 'prepare']);
 const counts = [await vitest()];
 if (filters.length === 0) counts.push(await browser());
 const passed = counts.reduce((sum, count) => sum + count.passed, 0);

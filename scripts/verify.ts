@@ -30,8 +30,10 @@ if (isUnwatched)
     'verify: no Prometheus here, so the runbook for the monitoring is left out\n',
   );
 const { exitCode } = await run(
-  'node',
+  'sh',
   [
+    // Machines serve one runbook after the other, and end with the runner.
+    ...['-c', 'ENGRAM_TEST_REUSE_WHILE=$$ exec node "$@"', 'verify'],
     ...['runner/cli/main.ts', 'run', 'content', '--jobs', 'auto'],
     ...(hosts === 'machines' ? [] : ['--skip-tag', 'machines']),
     ...(isUnwatched ? ['--skip-tag', 'prometheus'] : []),

@@ -31,7 +31,7 @@ export async function clusterDown(options: DownOptions): Promise<void> {
       },
     );
   }
-  await Promise.all(chosen.map(endCluster));
+  await Promise.all(chosen.map((cluster) => endCluster(cluster, options.all ? 'now' : 'release')));
   const ended = chosen.map(({ record }) => record.name);
   if (options.json) printJson({ ended, swept });
   else {
@@ -41,8 +41,10 @@ export async function clusterDown(options: DownOptions): Promise<void> {
   }
 }
 
-async function endCluster(chosen: Chosen): Promise<void> {
+async function endCluster(chosen: Chosen, how: 'now' | 'release'): Promise<void> {
   const { keeper, createdAt } = chosen.record;
-  if (await askToEnd(chosen)) await hasEnded(keeper, askDeadline);
+  const answer = await askToEnd(chosen, how);
+  if (answer === 'stays') return;
+  if (answer === 'ends') await hasEnded(keeper, askDeadline);
   await takeAway(chosen.folder, { child: undefined, keeper, createdAt });
 }

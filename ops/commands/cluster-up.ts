@@ -16,7 +16,8 @@ import type { ClusterRecord, Isolation, Profile } from '../state/record.ts';
 import { sweep } from '../state/sweep.ts';
 import type { NodeStatus } from '../supervisor/control-contract.ts';
 import { launchSupervisor } from '../supervisor/launch.ts';
-import type { Installed, Order } from '../supervisor/order.ts';
+import type { Installed, Order, Ready } from '../supervisor/order.ts';
+import { reuseIdleMachines } from '../supervisor/reuse.ts';
 import { makeSecrets } from '../supervisor/secrets.ts';
 import { outsidePid } from '../visible-pid.ts';
 import { quoteWord } from '../words.ts';
@@ -36,6 +37,7 @@ export type UpOptions = {
   readonly notifications?: string;
   readonly samples?: string;
   readonly installed: Installed;
+  readonly reuseWhile?: string;
   readonly spare: string;
   readonly spaces: string;
   readonly ttl: string;
@@ -85,26 +87,38 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   const monitoring = readMonitoring(options, isolation);
   const base = isolation === 'machine' ? await provideBase() : undefined;
   const secrets = options.keys ? await makeSecrets() : undefined;
-  const { folder, ready } = await interruptible(async (interrupted) => {
-    sweep(home);
-    const claimed = claimCluster(home, options.name, (name) =>
-      draftRecord({
-        ...{ name, isolation, profile: options.profile, nodes: nodes + spare, ttl },
-        apiKey: secrets?.apiKey,
-      }),
-    );
-    const { start, tls = false } = options;
-    const hostsAre = { nodes, version, start, spaces, base, secrets, tls, installed, monitoring };
-    const order = { ...hostsAre, record: claimed.record };
-    return {
-      folder: claimed.folder,
-      ready: await launchSupervisor(claimed.folder, order, interrupted),
-    };
-  });
+  const { profile, start, tls = false } = options;
+  // Monitoring runs in the supervisor until that ends, and installing Engram changes too much for a reset.
+  const isReusable = base !== undefined && installed === 'all' && !monitoring;
+  const owner = isReusable ? options.reuseWhile : undefined;
+  const hostsAre = { nodes, version, start, spaces, base, secrets, tls, installed, monitoring };
+  const { folder, ready } = await startCluster(home, options.name, (name) => ({
+    ...{ ...hostsAre, owner },
+    record: draftRecord({
+      ...{ name, isolation, profile, nodes: nodes + spare, ttl },
+      apiKey: secrets?.apiKey,
+    }),
+  }));
   const started = Math.round(performance.now() - began);
   const shell = operatorPrefix(ready.record, folder, process.cwd()).map(quoteWord).join(' ');
   if (options.json) printJson(asJson(ready.record, ready.nodes, shell, started));
   else print(asText(ready.record, ready.nodes, started));
+}
+
+async function startCluster(
+  home: string,
+  name: string | undefined,
+  orderFor: (name: string) => Order,
+): Promise<{ readonly folder: string; readonly ready: Ready }> {
+  const order = orderFor('');
+  // Idle machines keep the name of their first cluster.
+  const reused = order.owner && name === undefined ? await reuseIdleMachines(order) : undefined;
+  if (reused !== undefined) return reused;
+  return await interruptible(async (interrupted) => {
+    sweep(home);
+    const { folder, record } = claimCluster(home, name, (free) => orderFor(free).record);
+    return { folder, ready: await launchSupervisor(folder, { ...order, record }, interrupted) };
+  });
 }
 
 function readMonitoring(

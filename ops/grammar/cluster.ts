@@ -95,6 +95,12 @@ function withFurniture(command: Command): Command {
         'ENGRAM_TEST_SAMPLES',
       ),
     )
+    .addOption(
+      new Option(
+        '--reuse-while <pid>',
+        'while this process lives, `down` resets the machines and keeps them for two minutes, and `up` uses them again',
+      ).env('ENGRAM_TEST_REUSE_WHILE'),
+    )
     .option('--spare <count>', 'additional empty hosts, which you can add as nodes later', '0')
     .option('--spaces <count>', 'create this many spaces: space-0, space-1, …', '0')
     .option('--ttl <duration>', 'stop the cluster automatically after this time', '2h');
@@ -104,7 +110,7 @@ function downCommand(): Command {
   return new Command('down')
     .description('Stop a cluster and remove everything that belongs to it.')
     .addOption(cluster())
-    .option('--all', 'all clusters of this user')
+    .option('--all', 'all clusters of this user, and idle machines')
     .addOption(json())
     .addHelpText(
       'after',

@@ -1,7 +1,7 @@
 // The base image of all test machines: two read-only layers, Debian and the Engram installation, which are built once
 // and cached.
 import { spawn } from 'node:child_process';
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import {
   existsSync,
@@ -12,10 +12,10 @@ import {
   rmSync,
   statSync,
   utimesSync,
-  writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { Failure } from '../failure.ts';
 import { programs } from '../layout.ts';
 import { knownReleases } from '../releases.ts';
@@ -77,7 +77,14 @@ async function buildDebian(target: string): Promise<void> {
   const words = [`${target}.lock`, 'sh', programs.buildDebian, target, suite, packages.join(',')];
   const child = spawn('flock', words, { stdio: ['ignore', 'ignore', 'pipe'] });
   let complaint = '';
-  child.stderr.on('data', (part) => (complaint += part));
+  const began = performance.now();
+  createInterface({ input: child.stderr }).on('line', (line) => {
+    complaint += `${line}\n`;
+    // mmdebstrap announces each of its stages like this.
+    const stage = /^I: (\w+ing .+)\.\.\.$/.exec(line)?.[1];
+    const seconds = String(Math.round((performance.now() - began) / 1_000)).padStart(4);
+    if (stage !== undefined) process.stderr.write(`${seconds} s  ${stage}\n`);
+  });
   const [code] = (await once(child, 'close')) as [number | null];
   if (code === 0) return;
   throw new Failure('could-not', 'Could not build the Debian image for the test machines', {
@@ -128,28 +135,29 @@ async function runInstaller(words: readonly string[]): Promise<void> {
   });
 }
 
-/** The archive of a release and a file with the checksums of all archives. Created on first use. */
+/** The archive of a release and a file with its checksum. Created on first use. */
 export async function provideArchive(
   version: string,
 ): Promise<readonly [archive: string, sums: string]> {
   const [engram] = await provideBase();
   const name = `engram-${version}.tar.gz`;
-  const folder = `${engram}.archives`;
+  const folder = join(`${engram}.archives`, version);
   const [archive, sums] = [join(folder, name), join(folder, 'SHA256SUMS')];
   if (existsSync(sums) && existsSync(archive)) return [archive, sums];
   mkdirSync(folder, { recursive: true });
-  const draft = `${archive}.${randomUUID()}`;
   const releases = join(engram, 'opt/engram/releases');
-  const script = 'tar -C "$1" -c "$2" | gzip -1 >"$3" && sha256sum "$3"';
+  const script = `[ ! -e "$3" ] || exit 0
+tar -C "$1" -c "$2" | gzip -1 >"$3.new"
+printf '%s  %s\\n' "$(sha256sum <"$3.new" | cut -c 1-64)" "\${3##*/}" >"$4"
+mv "$3.new" "$3"`;
+  // Clusters that start together wait for the first, because packing takes seconds.
   const packed = await runProgram(
-    ['sh', '-ec', script, 'sh', releases, version, draft],
+    ['flock', folder, 'sh', '-ec', script, 'sh', releases, version, archive, sums],
     process.env,
     120_000,
   );
   if (packed.code !== 0)
     throw new Failure('could-not', `Could not pack release ${version}`, { details: [packed.err] });
-  renameSync(draft, archive);
-  writeFileSync(sums, `${packed.out.slice(0, 64)}  ${name}\n`);
   return [archive, sums];
 }
 

@@ -8,7 +8,7 @@ target=$1 suite=$2 packages=$3
 draft=$target.new
 rm -rf "$draft"
 trap 'rm -rf "$draft"' EXIT
-mmdebstrap --quiet --variant=minbase --include="$packages" \
+mmdebstrap --variant=minbase --include="$packages" \
   --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
   --dpkgopt='path-exclude=/usr/share/locale/*' \
   --customize-hook='rm -rf "$1"/var/cache/apt/* "$1"/var/lib/apt/lists/*' \
@@ -30,6 +30,8 @@ mkdir -p /etc/systemd/system-generators /etc/systemd/journald.conf.d
 for generator in /usr/lib/systemd/system-generators/*; do
   ln -s /dev/null "/etc/systemd/system-generators/${generator##*/}"
 done
+# The default key exchange of Debian 12 takes ten times the processor time of this one.
+echo 'KexAlgorithms curve25519-sha256' >/etc/ssh/sshd_config.d/test-machine.conf
 printf '[Journal]\nStorage=volatile\n' >/etc/systemd/journald.conf.d/volatile.conf
 END
 trap - EXIT

@@ -1,28 +1,20 @@
 // Creates the machines of a cluster: one per node, and one for the operator. Runs in the supervisor's own mount,
 // network and pid namespaces, so everything ends with the supervisor.
-import {
-  chmodSync,
-  copyFileSync,
-  linkSync,
-  mkdirSync,
-  readFileSync,
-  symlinkSync,
-} from 'node:fs';
-import { basename, join } from 'node:path';
-import { writeFaultsFile } from '../faults/faults-file.ts';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { writeScript } from '../isolation/enter-script.ts';
 import { asOperator, doorFolder } from '../isolation/place.ts';
 import { clusterFiles, nodeFiles, programs } from '../layout.ts';
 import { namespaceOf } from '../state/process.ts';
-import { type ClusterRecord, usesTls, writeRecord } from '../state/record.ts';
+import type { ClusterRecord } from '../state/record.ts';
 import { NodeHost } from '../supervisor/node-host.ts';
 import type { Installed } from '../supervisor/order.ts';
-import { type Secrets, secretsOfCluster } from '../supervisor/secrets.ts';
 import { type Base, provideArchive } from './base.ts';
-import { groupOf, removeGroups, removeOldGroups } from './control-groups.ts';
+import { groupOf, removeGroups } from './control-groups.ts';
 import { Machine, run } from './machine.ts';
 import { configOnMachine, dataOnMachine, linkNodeFiles } from './node-files.ts';
 import { bringArchive, createKey, letIn, writeNewcomer, writeOperator } from './operator.ts';
+import { prepareReset, type Reset } from './reset.ts';
 import { UnitLauncher } from './unit-launcher.ts';
 
 const prefixBits = 24;
@@ -35,28 +27,30 @@ const operatorName = 'operator';
 const operatorHost = 9;
 
 export type Site = {
-  readonly record: ClusterRecord;
-  readonly hosts: readonly NodeHost[];
+  readonly nodes: readonly Machine[];
   readonly operator: Machine;
+  /** Returns all machines to their state after the boot; absent if they are not to be used again. */
+  readonly reset: Reset | undefined;
 };
 
 export type SiteOptions = {
   readonly record: ClusterRecord;
   readonly folder: string;
   readonly base: Base;
-  /** The current release on every host. */
+  /** The release whose archive the operator has, if it is not installed. */
   readonly version: string;
-  /** Number of hosts, from the first on, that are initial members of the cluster. */
-  readonly nodes: number;
   readonly installed: Installed;
-  /** API keys and shared secret of the nodes. */
-  readonly secrets: Secrets | undefined;
+  /** Undefined if the machines are not to be used again. */
+  readonly owner: string | undefined;
   /** The supervisor's address on the bridge. */
   readonly gateway: string;
 };
 
 /** Boots all machines. Resolves when all of them accept logins. */
-export async function createMachines(options: SiteOptions): Promise<Site> {
+export async function createMachines(options: SiteOptions): Promise<{
+  readonly record: ClusterRecord;
+  readonly site: Site;
+}> {
   const { record, folder, base, version, gateway } = options;
   const files = clusterFiles(folder);
   mkdirSync(files.door, { mode: 0o755 });
@@ -87,51 +81,48 @@ export async function createMachines(options: SiteOptions): Promise<Site> {
     machine.write('etc/hostname', `${machine.name}\n`);
     machine.write('etc/hosts', `${names.join('\n')}\n`);
     machine.write('etc/machine-id', '');
-    if (isReady) symlinkSync(join('releases', version), join(machine.root, 'opt/engram/current'));
     // The account that the documentation page for the operator's host creates.
-    else if (isOperator || installed === 'operator') await machine.script(programs.accounts);
+    if (!isReady && (isOperator || installed === 'operator'))
+      await machine.script(programs.accounts);
     letIn(machine, key, isOperator || installed !== 'nothing' ? 'ops' : 'debian');
-    if (isOperator && isReady)
-      await writeOperator(machine, key, {
-        ...{ nodes, members: nodes.slice(0, options.nodes), apiKey: record.apiKey },
-        ca: usesTls(record) ? readFileSync(files.ca, 'utf8') : undefined,
-        secrets: secretsOfCluster(folder, record, options.secrets),
-      });
+    if (isOperator && isReady) await writeOperator(machine, key, nodes);
     else if (isOperator) writeNewcomer(machine, key);
     else linkNodeFiles(folder, machine.name);
     if (isOperator && installed !== 'all') bringArchive(machine, await provideArchive(version));
-    if (!isOperator && isReady) writeFaultsFile(folder, machine.name);
     machine.boot();
   }
   await Promise.all(machines.map((machine) => machine.up()));
   const [operator] = machines.splice(-1);
   if (operator === undefined) throw new Error('there is no operator');
-  const hosts = machines.map((machine) => {
-    const { log, enter, login } = nodeFiles(folder, machine.name);
+  for (const machine of machines) {
+    const { enter, login } = nodeFiles(folder, machine.name);
     writeScript(enter, asRoot(machine));
     writeScript(login, machine.enter(asOperator));
-    return new NodeHost(machine.name, new UnitLauncher(machine, log), log);
-  });
+  }
   const place = {
     ...record.place,
     operator: { pid: operator.leader, network: namespaceOf('net', operator.leader) },
   };
-  return { record: { ...record, place }, hosts, operator };
+  const reset = options.owner ? await resetOf([...machines, operator], files.share) : undefined;
+  return { record: { ...record, place }, site: { nodes: machines, operator, reset } };
 }
 
-/** Gives commands on the operator's machine access to the supervisor, which must be listening already. */
-export function openDoor({
-  record,
-  folder,
-}: {
-  readonly record: ClusterRecord;
-  readonly folder: string;
-}): void {
-  const { control, ca, door } = clusterFiles(folder);
-  chmodSync(control, 0o666);
-  linkSync(control, join(door, basename(control)));
-  if (usesTls(record)) copyFileSync(ca, join(door, basename(ca)));
-  writeRecord(door, { ...record, phase: 'running' });
+/** Begins to follow the `engram` unit of every node, with an empty log. */
+export function followNodes({ nodes }: Site, folder: string): readonly NodeHost[] {
+  return nodes.map((machine) => {
+    const { log } = nodeFiles(folder, machine.name);
+    writeFileSync(log, '');
+    return new NodeHost(machine.name, new UnitLauncher(machine, log), log);
+  });
+}
+
+async function resetOf(machines: readonly Machine[], share: string): Promise<Reset> {
+  const resets = await Promise.all(machines.map(prepareReset));
+  return async () => {
+    const differences = await Promise.all(resets.map((reset) => reset()));
+    for (const name of readdirSync(share)) rmSync(join(share, name), { recursive: true });
+    return differences.find(Boolean);
+  };
 }
 
 /** Unmounts the disks of stopped machines, so that their folders can be removed, and removes their control groups. */
@@ -139,7 +130,6 @@ export async function removeMachines(record: ClusterRecord, folder: string): Pro
   for (const name of [...record.hosts.map(({ id }) => id), operatorName])
     await run(['umount', '--lazy', join(folder, name, 'root')]).catch(() => undefined);
   removeGroups(record);
-  removeOldGroups();
 }
 
 /** Command prefix for root on the machine. */

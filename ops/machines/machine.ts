@@ -29,6 +29,8 @@ export class Machine {
   readonly #options: MachineOptions;
   #child: ChildProcess | undefined;
   #leader: number | undefined;
+  #onGone: ((reason: string) => void) | undefined;
+  #layers: readonly string[] = [];
 
   constructor(options: MachineOptions) {
     this.#options = options;
@@ -43,6 +45,16 @@ export class Machine {
     return join(this.#options.folder, 'root');
   }
 
+  /** The writable layer of its disk. */
+  get upper(): string {
+    return join(this.#options.folder, 'upper');
+  }
+
+  /** The read-only layers of its disk, the upper one first. */
+  get layers(): readonly string[] {
+    return this.#layers;
+  }
+
   /** Pid of the machine's first process, as this process sees it. */
   get leader(): number {
     if (this.#leader === undefined) throw new Error(`${this.name} is not up`);
@@ -52,7 +64,8 @@ export class Machine {
   /** Mounts its disk: a writable layer on top of these read-only layers, the upper one first. */
   async mount(layers: readonly string[]): Promise<void> {
     const { folder, name } = this.#options;
-    const [upper, work] = [join(folder, 'upper'), join(folder, 'work')];
+    this.#layers = layers;
+    const [upper, work] = [this.upper, join(folder, 'work')];
     for (const path of [upper, work, this.root]) mkdirSync(path, { recursive: true });
     const options = `lowerdir=${layers.join(':')},upperdir=${upper},workdir=${work}`;
     await run(['mount', '-t', 'overlay', name, '-o', options, this.root]);
@@ -78,6 +91,7 @@ export class Machine {
     });
     closeSync(console);
     this.#child.on('error', () => {});
+    this.#child.once('exit', (code, signal) => this.#onGone?.(`it is off (${signal ?? code})`));
   }
 
   /** Resolves when the machine accepts logins. */
@@ -98,9 +112,9 @@ export class Machine {
     });
   }
 
-  /** Called when the machine has stopped for any reason. */
+  /** Called when the machine has stopped for any reason. Replaces an earlier listener. */
   onGone(listener: (reason: string) => void): void {
-    this.#child?.once('exit', (code, signal) => listener(`it is off (${signal ?? code})`));
+    this.#onGone = listener;
   }
 
   /** Command prefix that runs a command as root on the machine. */
@@ -139,10 +153,10 @@ function killNow(pid: number): void {
   }
 }
 
-/** Runs a short command and throws if it fails. `input` is written to its stdin. */
-export async function run(words: readonly string[], input = ''): Promise<void> {
-  const { code, err } = await runProgram(words, process.env, 30_000, input);
-  if (code === 0) return;
+/** Runs a short command and returns its stdout; throws if it fails. `input` is written to its stdin. */
+export async function run(words: readonly string[], input = ''): Promise<string> {
+  const { code, out, err } = await runProgram(words, process.env, 30_000, input);
+  if (code === 0) return out;
   throw new Failure('could-not', `\`${words.join(' ')}\` failed`, {
     details: err.trim().split('\n'),
     hint: 'try `--hosts namespaces`',

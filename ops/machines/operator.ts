@@ -52,22 +52,11 @@ export function bringArchive(machine: Machine, files: readonly string[]): void {
   own(join(machine.root, home));
 }
 
-export type Operated = {
-  /** All node machines of the cluster. */
-  readonly nodes: readonly string[];
-  /** The initial members among them. */
-  readonly members: readonly string[];
-  readonly apiKey: string | undefined;
-  /** The CA certificate; undefined if the nodes do not use TLS. */
-  readonly ca: string | undefined;
-  /** Secret files for the hosts of the cluster, by file name. */
-  readonly secrets: Readonly<Record<string, string>>;
-};
-
+/** `nodes`: the names of all other machines. */
 export async function writeOperator(
   machine: Machine,
   key: Key,
-  { nodes, members, apiKey, ca, secrets }: Operated,
+  nodes: readonly string[],
 ): Promise<void> {
   const hostKey = readFileSync(join(machine.root, 'etc/ssh/ssh_host_ed25519_key.pub'), 'utf8');
   machine.write(`${home}/.ssh/id_ed25519`, key.secret, 0o600);
@@ -78,6 +67,25 @@ export async function writeOperator(
   );
   machine.write(`${home}/.ssh/config`, loginSettings, 0o600);
   mkdirSync(join(machine.root, home, '.config'));
+  own(join(machine.root, home));
+  symlinkSync('/opt/engram/current/engram-ops', join(machine.root, 'usr/local/bin/engram-ops'));
+  // No node runs on this machine.
+  rmSync(join(machine.root, 'etc/systemd/system/engram.service'));
+  await run(['chroot', machine.root, 'userdel', 'engram']);
+}
+
+export type Operated = {
+  /** The initial members of the cluster. */
+  readonly members: readonly string[];
+  readonly apiKey: string | undefined;
+  /** The CA certificate; undefined if the nodes do not use TLS. */
+  readonly ca: string | undefined;
+  /** Secret files for the hosts of the cluster, by file name. */
+  readonly secrets: Readonly<Record<string, string>>;
+};
+
+/** Writes what the operator knows about the cluster. */
+export function writeSettings(machine: Machine, { members, apiKey, ca, secrets }: Operated): void {
   if (ca !== undefined) machine.write(authority, ca);
   const scheme = ca === undefined ? '' : 'https://';
   const port = ca === undefined ? '' : `:${ports.http}`;
@@ -92,10 +100,6 @@ export async function writeOperator(
   ];
   machine.write(`${home}/.config/engram-ops.env`, settings.join(''), 0o600);
   own(join(machine.root, home));
-  symlinkSync('/opt/engram/current/engram-ops', join(machine.root, 'usr/local/bin/engram-ops'));
-  // No node runs on this machine.
-  rmSync(join(machine.root, 'etc/systemd/system/engram.service'));
-  await run(['chroot', machine.root, 'userdel', 'engram']);
 }
 
 /** Makes the owner of a home folder the owner of everything in it. */
@@ -103,6 +107,7 @@ function own(folder: string): void {
   const { uid, gid } = statSync(folder);
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     const path = join(folder, name);
-    if (!lstatSync(path).isSymbolicLink()) chownSync(path, uid, gid);
+    const stats = lstatSync(path);
+    if (!stats.isSymbolicLink() && stats.uid !== uid) chownSync(path, uid, gid);
   }
 }

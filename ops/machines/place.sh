@@ -7,9 +7,11 @@ read -r ENGRAM_PLACE_PID rest </proc/self/stat # from the outer /proc: our pid a
 export ENGRAM_PLACE_PID
 mount -t proc proc /proc
 mount --bind "$1/hosts" /etc/hosts
-# Private folder for the names of the machines' network namespaces.
-mkdir -p /run/netns
-mount -t tmpfs tmpfs /run/netns
+# These folders have an entry for the name of each machine, and all clusters use the same names.
+for folder in /run/netns /run/systemd/nspawn; do
+  mkdir -p "$folder"
+  mount -t tmpfs tmpfs "$folder"
+done
 ip link set lo up
 shift
 exec 3<&0

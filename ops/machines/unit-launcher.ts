@@ -1,7 +1,6 @@
 // Runs `engram` as a systemd service of a machine, and follows its state in the journal.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
 import type { Launcher } from '../supervisor/launcher.ts';
 import type { Machine } from './machine.ts';
 
@@ -83,9 +82,13 @@ export class UnitLauncher implements Launcher {
       }
     };
     if (this.#journal.stdout === null) throw new Error('the journal has no stdout');
-    createInterface({ input: this.#journal.stdout }).on('line', (line) =>
-      read(JSON.parse(line) as Entry),
-    );
+    // journalctl may be killed in the middle of a line, so only whole ones count.
+    let rest = '';
+    this.#journal.stdout.setEncoding('utf8').on('data', (text: string) => {
+      const lines = `${rest}${text}`.split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) read(JSON.parse(line) as Entry);
+    });
     this.#machine.onGone(onGone);
     onLine('@listening');
   }

@@ -37,7 +37,8 @@ export type MonitoringRecord = {
 
 export type ClusterRecord = {
   readonly name: string;
-  readonly phase: 'starting' | 'running';
+  /** `idle`: the cluster has ended, and its machines wait for the next one. */
+  readonly phase: 'starting' | 'running' | 'idle';
   /** The cluster exists as long as this process: first the command that starts it, then the supervisor. */
   readonly keeper: ProcessIdentity;
   /** Pid namespace in which the keeper's pid is valid. */

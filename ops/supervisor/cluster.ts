@@ -1,13 +1,13 @@
 // Creates and removes the hosts of a cluster, for every isolation mode.
-import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { writeFaultsFile } from '../faults/faults-file.ts';
 import { createLoopbackHosts, takeClusterNumber } from '../isolation/loopback-hosts.ts';
 import { writeNames } from '../isolation/names.ts';
 import { createNamespaceHosts } from '../isolation/namespace-hosts.ts';
 import { clusterFiles, nodeFiles, ports } from '../layout.ts';
-import { createMachines, removeMachines } from '../machines/create.ts';
-import type { Machine } from '../machines/machine.ts';
+import { createMachines, followNodes, removeMachines, type Site } from '../machines/create.ts';
+import { furnishMachines } from '../machines/furnish.ts';
 import { serviceUser } from '../machines/node-files.ts';
 import { installReleases } from '../releases.ts';
 import { identifyProcess, namespaceOf } from '../state/process.ts';
@@ -21,8 +21,8 @@ export type Cluster = {
   readonly record: ClusterRecord;
   readonly folder: string;
   readonly hosts: readonly NodeHost[];
-  /** The operator's machine; only in machine mode. */
-  readonly operator?: Machine;
+  /** Only in machine mode. */
+  readonly site?: Site;
   /** Open socket that reserves the cluster's number in loopback mode. */
   readonly mark: Server | undefined;
 };
@@ -50,7 +50,7 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
         taken === undefined
           ? `${documentedNetwork}.${firstHost + index}`
           : `127.0.${taken.number}.${index + 1}`,
-        order.tls ? 'https' : 'http',
+        order,
       ),
     ),
   };
@@ -71,10 +71,8 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
   writeNames(record, folder);
   writeRecord(folder, record);
   if (order.base !== undefined) {
-    const { base, secrets } = order;
-    const site = await createMachines({ ...order, record, folder, gateway, base, secrets });
-    if (order.installed === 'all') giveSecrets(order, folder, (id) => serviceUser(folder, id));
-    return { ...site, folder, mark: undefined };
+    const created = await createMachines({ ...order, record, folder, gateway, base: order.base });
+    return onMachines({ ...created, folder }, order);
   }
   giveSecrets(order, folder, () => undefined);
   const hosts =
@@ -83,6 +81,31 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
       : await createLoopbackHosts(record, folder);
   if (isolation === 'loopback') for (const host of hosts) rememberProcess(host, folder);
   return { record, folder, hosts, mark: taken?.mark };
+}
+
+/** The cluster of a new order, on the machines of one that has been reset. */
+export async function reuseCluster(former: Cluster, order: Order): Promise<Cluster> {
+  const { folder, site } = former;
+  if (site === undefined) throw new Error('only machines are used again');
+  const { name, keeper, pidView, place: where } = former.record;
+  const hosts = former.record.hosts.map(({ id, address }) => place(id, address, order));
+  const record = { ...order.record, name, keeper, pidView, place: where, hosts };
+  writeRecord(folder, record);
+  // This process keeps trusting the first certificate authority.
+  if (order.tls && !existsSync(clusterFiles(folder).ca)) await makeCertificates(folder, hosts);
+  return onMachines({ record, folder, site }, order);
+}
+
+function onMachines(
+  booted: { readonly record: ClusterRecord; readonly folder: string; readonly site: Site },
+  order: Order,
+): Cluster {
+  const { site, folder } = booted;
+  if (order.installed === 'all') {
+    furnishMachines(site, order, booted);
+    giveSecrets(order, folder, (id) => serviceUser(folder, id));
+  }
+  return { ...booted, hosts: followNodes(site, folder), mark: undefined };
 }
 
 /** Spare hosts get the files too, as if an operator had copied them during the installation. */
@@ -103,14 +126,14 @@ function giveSecrets(
 export async function removeCluster(cluster: Cluster | undefined): Promise<void> {
   if (cluster === undefined) return;
   for (const host of cluster.hosts) host.remove();
-  cluster.operator?.end();
+  cluster.site?.operator.end();
   await Promise.all(cluster.hosts.map((host) => host.removed(removeDeadline)));
-  if (cluster.operator !== undefined) await removeMachines(cluster.record, cluster.folder);
+  if (cluster.site !== undefined) await removeMachines(cluster.record, cluster.folder);
   cluster.mark?.close();
 }
 
-function place(id: string, address: string, scheme: 'http' | 'https'): HostRecord {
-  return { id, address, url: `${scheme}://${address}:${ports.http}` };
+function place(id: string, address: string, { tls }: Order): HostRecord {
+  return { id, address, url: `${tls ? 'https' : 'http'}://${address}:${ports.http}` };
 }
 
 /** Without namespaces a node may outlive the supervisor. The next command needs its pid to kill it. */

@@ -2,13 +2,14 @@
 // stand-ins. Access to the socket means control over the cluster, so only the folder's owner has it.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { json } from 'node:stream/consumers';
 import { Failure } from '../failure.ts';
 import { answerFaults, type FaultAnswer } from '../faults/answer.ts';
 import type { FaultRegistry } from '../faults/registry.ts';
-import { clusterFiles } from '../layout.ts';
 import type { Cluster } from './cluster.ts';
 import type { ClusterStatus } from './control-contract.ts';
 import type { Done, NodeHost } from './node-host.ts';
+import type { Order, Ready } from './order.ts';
 import { describeCluster } from './status.ts';
 
 const statusOfFailure = {
@@ -18,29 +19,39 @@ const statusOfFailure = {
   interrupted: 409,
 } as const;
 
-export class ControlServer {
-  readonly #cluster: Cluster;
-  readonly #faults: FaultRegistry;
-  readonly #end: (reason: string) => void;
+/** What the requests act on. */
+export interface Controlled {
+  readonly current: { readonly cluster: Cluster; readonly faults: FaultRegistry };
+  end(): void;
+  /** Ends the cluster and leaves its machines idle. False if they cannot be used again. */
+  release(): Promise<boolean>;
+  /** Reserves the idle machines for the caller; false if they are in use, or do not fit the order. */
+  takeIdle(order: Order): boolean;
+  /** Starts a cluster on the reserved machines. */
+  reuse(order: Order): Promise<Ready>;
+}
 
-  constructor(cluster: Cluster, faults: FaultRegistry, end: (reason: string) => void) {
-    this.#cluster = cluster;
-    this.#faults = faults;
-    this.#end = end;
+type Result = ClusterStatus | Done | FaultAnswer | Ready;
+
+export class ControlServer {
+  readonly #controlled: Controlled;
+
+  constructor(controlled: Controlled) {
+    this.#controlled = controlled;
   }
 
-  async listen(): Promise<void> {
+  async listen(socket: string): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const server = createServer((request, response) => void this.#answer(request, response));
     server.once('error', reject);
-    server.listen(clusterFiles(this.#cluster.folder).control, resolve);
+    server.listen(socket, resolve);
     await promise;
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const plain = request.headers.accept === 'text/plain';
     try {
-      const result = await this.#route(request);
+      const result = await this.#route(request, response);
       const text = plain
         ? `${'message' in result ? result.message : ''}\n`
         : JSON.stringify(result);
@@ -56,21 +67,38 @@ export class ControlServer {
     }
   }
 
-  async #route(request: IncomingMessage): Promise<ClusterStatus | Done | FaultAnswer> {
+  async #route(request: IncomingMessage, response: ServerResponse): Promise<Result> {
+    const { cluster, faults } = this.#controlled.current;
     const { method = '', url = '' } = request;
     const [, resource, id, verb] = url.split('?')[0]?.split('/') ?? [];
     if (method === 'GET' && resource === 'status')
-      return describeCluster(this.#cluster, url.endsWith('?members'));
-    if (method === 'POST' && resource === 'end') {
-      setImmediate(() => this.#end('down'));
-      return { changed: true, message: 'ending' };
-    }
-    if (resource === 'faults') return answerFaults(this.#faults, request, id);
-    const host = this.#cluster.hosts.find((candidate) => candidate.id === id);
+      return describeCluster(cluster, url.endsWith('?members'));
+    if (method === 'POST' && resource === 'end') return this.#end(id);
+    if (method === 'POST' && resource === 'reuse')
+      return this.#reuse((await json(request)) as Order, response);
+    if (resource === 'faults') return answerFaults(faults, request, id);
+    const host = cluster.hosts.find((candidate) => candidate.id === id);
     if (resource !== 'nodes' || host === undefined)
       throw new Failure('usage', `Unexpected request \`${url}\``);
     if (method === 'GET') return { changed: false, message: unitState(host) };
     return act(host, verb ?? '');
+  }
+
+  /** `changed` is false if the supervisor lives on. */
+  async #end(how: string | undefined): Promise<Done> {
+    if (how === 'release' && (await this.#controlled.release()))
+      return { changed: false, message: 'idle' };
+    setImmediate(() => this.#controlled.end());
+    return { changed: true, message: 'ending' };
+  }
+
+  async #reuse(order: Order, response: ServerResponse): Promise<Done | Ready> {
+    if (!this.#controlled.takeIdle(order)) return { changed: false, message: 'not available' };
+    // A cluster that failed, or whose command is gone, has nobody to stop it.
+    response.once('close', () => {
+      if (!response.writableFinished || response.statusCode !== 200) this.#controlled.end();
+    });
+    return await this.#controlled.reuse(order);
   }
 }
 

@@ -9,15 +9,14 @@ import { Failure } from '../failure.ts';
 import { usersWithOperator } from '../isolation/names.ts';
 import { placeExists } from '../isolation/place.ts';
 import { clusterFiles, programs } from '../layout.ts';
-import { removeGroups } from '../machines/control-groups.ts';
+import { removeGroups, removeOldGroups } from '../machines/control-groups.ts';
 import { moveAway } from '../state/move-away.ts';
 import { identifyProcess, isAlive, type ProcessIdentity } from '../state/process.ts';
-import { type Isolation, readRecord, writeRecord } from '../state/record.ts';
+import { readRecord, writeRecord } from '../state/record.ts';
 import { endLeftNodes } from '../state/sweep.ts';
 import { waitUntil } from '../wait.ts';
-import type { Order, SupervisorEvent } from './order.ts';
-
-type Ready = Extract<SupervisorEvent, { event: 'ready' }>;
+import type { Order, Ready, SupervisorEvent } from './order.ts';
+import { openOwner } from './owner.ts';
 
 /** Milliseconds for a supervisor to clean up. */
 const endDeadline = 10_000;
@@ -28,9 +27,11 @@ export async function launchSupervisor(
   order: Order,
   interrupted: Promise<never>,
 ): Promise<Ready> {
-  const child = spawnSupervisor(folder, order.record.isolation);
-  const keeper = child.pid === undefined ? undefined : identifyProcess(child.pid);
+  let child: ChildProcess | undefined;
+  let keeper: ProcessIdentity | undefined;
   try {
+    child = spawnSupervisor(folder, order);
+    keeper = child.pid === undefined ? undefined : identifyProcess(child.pid);
     if (keeper === undefined)
       throw new Failure('could-not', `The supervisor did not start: ${await deathOf(child)}`);
     const record = { ...order.record, keeper };
@@ -76,6 +77,7 @@ export async function takeAway(
   if (record !== undefined)
     await waitUntil(() => !placeExists(record), { deadline: endDeadline, every: 5 });
   if (record?.isolation === 'machine') removeGroups(record);
+  removeOldGroups();
   const isMeant = (found: typeof record): boolean => found?.createdAt === record?.createdAt;
   const rubbish = moveAway(dirname(folder), basename(folder), isMeant);
   if (rubbish !== undefined) rmSync(rubbish, { recursive: true, force: true, maxRetries: 5 });
@@ -86,7 +88,8 @@ export function hasEnded(keeper: ProcessIdentity, deadline: number): Promise<boo
   return waitUntil(() => !isAlive(keeper), { deadline, every: 5 });
 }
 
-function spawnSupervisor(folder: string, isolation: Isolation): ChildProcess {
+function spawnSupervisor(folder: string, { record: { isolation }, owner }: Order): ChildProcess {
+  const owned = owner === undefined ? [] : [openOwner(owner)];
   const files = clusterFiles(folder);
   writeFileSync(files.hosts, '');
   if (isolation === 'namespace') writeFileSync(files.passwd, usersWithOperator());
@@ -100,8 +103,13 @@ function spawnSupervisor(folder: string, isolation: Isolation): ChildProcess {
     loopback: supervisor,
   }[isolation];
   const [program = '', ...rest] = words;
-  const child = spawn(program, rest, { detached: true, stdio: ['pipe', 'pipe', log] });
-  closeSync(log);
+  const child = spawn(program, rest, {
+    detached: true,
+    stdio: ['pipe', 'pipe', log, 'ignore', ...owned],
+    // The runner ends all processes with this variable after a runbook, and these machines are to serve the next one.
+    env: owner === undefined ? process.env : { ...process.env, RB_SESSION: undefined },
+  });
+  for (const descriptor of [log, ...owned]) closeSync(descriptor);
   child.stdin?.on('error', () => {});
   child.on('error', () => {});
   return child;

@@ -5,14 +5,9 @@
 import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Failure } from '../failure.ts';
-import { FaultRegistry } from '../faults/registry.ts';
-import { clusterFiles, nodeFiles } from '../layout.ts';
-import { openDoor } from '../machines/create.ts';
-import { bringUp } from './bring-up.ts';
-import { type Cluster, createCluster, gateway, removeCluster } from './cluster.ts';
-import { ControlServer } from './control-server.ts';
 import type { Order, SupervisorEvent } from './order.ts';
-import { keepRotating } from './rotate-logs.ts';
+import { watchOwner } from './owner.ts';
+import { Supervisor } from './supervisor.ts';
 
 /** Runs until the cluster ends. Returns the exit code of the process. */
 export async function supervise(folder: string): Promise<number> {
@@ -20,48 +15,25 @@ export async function supervise(folder: string): Promise<number> {
   const leash = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
   const order = JSON.parse((await leash.next()).value ?? 'null') as Order | null;
   if (order === null) return 3;
-  if (order.secrets !== undefined) process.env['ENGRAM_API_KEY'] = order.secrets.apiKey;
-  if (order.tls) process.env['ENGRAM_CA_FILE'] = clusterFiles(folder).ca;
-  let cluster: Cluster | undefined;
+  const supervisor = new Supervisor({ folder, end, note });
   try {
     void leash
       .next()
       .then(({ value }) => value === 'release' || end('the starting command is gone'));
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
       process.on(signal, () => end(signal));
-    cluster = await createCluster(order, folder);
-    const control = new ControlServer(cluster, new FaultRegistry(cluster), end);
-    await control.listen();
-    const ready = await Promise.race([bringUp(cluster, order), ended]);
+    if (order.owner !== undefined) watchOwner(() => end('the owner of the machines is gone'));
+    await supervisor.create(order);
+    const ready = await Promise.race([supervisor.start(), ended]);
     if (typeof ready === 'string') return 3;
-    if (order.monitoring !== undefined) {
-      const { nodes } = order;
-      const { startMonitoring } = await import('../monitoring/stack.ts');
-      const { record } = cluster;
-      const monitoring = await startMonitoring({
-        record,
-        folder,
-        address: gateway,
-        nodes,
-        ...order.monitoring,
-      });
-      cluster = { ...cluster, record: { ...record, monitoring } };
-    }
-    if (cluster.operator !== undefined) openDoor(cluster);
-    else
-      keepRotating(
-        cluster.record.hosts.map(({ id }) => nodeFiles(folder, id).log),
-        note,
-      );
-    emit({ event: 'ready', record: cluster.record, nodes: ready });
-    setTimeout(() => end('its time is over'), cluster.record.endsAt - Date.now()).unref();
+    emit(ready);
     note(`ended: ${await ended}`);
     return 0;
   } catch (error) {
     emit(failureEvent(error));
     return 3;
   } finally {
-    await removeCluster(cluster);
+    await supervisor.remove();
     rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -19,6 +19,8 @@ export type Order = {
   /** Base image; only for machines. */
   readonly base?: Base | undefined;
   readonly installed: Installed;
+  /** While the process with this pid lives, the machines are reset after a cluster and wait for another order. */
+  readonly owner: string | undefined;
   /** Absent: the nodes accept requests without a key. */
   readonly secrets?: Secrets | undefined;
   /** The nodes only accept HTTPS. */
@@ -31,12 +33,14 @@ export type Order = {
   readonly spaces: number;
 };
 
+export type Ready = {
+  readonly event: 'ready';
+  readonly record: ClusterRecord;
+  readonly nodes: readonly NodeStatus[];
+};
+
 export type SupervisorEvent =
-  | {
-      readonly event: 'ready';
-      readonly record: ClusterRecord;
-      readonly nodes: readonly NodeStatus[];
-    }
+  | Ready
   | {
       readonly event: 'failed';
       readonly kind: FailureKind;

@@ -4,6 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import pc from 'picocolors';
 import { expect, test } from 'vitest';
+import { readRecord } from '../../ops/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
 import type { AttemptedStep } from '../../runner/run/after-step.ts';
@@ -19,15 +20,23 @@ import { record } from './mutants/record.ts';
 const deadlineMs = 30 * 60_000;
 const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
 const mutantsMin = 300;
+/** They use systemd, the journal and sudo. */
+const onMachines = ['cluster-management/unplanned-node-failure', 'monitoring/log-queries'].map(
+  (page) => `content/operations/${page}.md`,
+);
 
 test('the main path of every runbook passes, and leaves nothing', { timeout: deadlineMs }, () =>
-  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', ['--branch', 'none']),
+  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', ['content', '--branch', 'none']),
+);
+
+test.runIf(hasMachines)('two runbooks pass on Debian machines', { timeout: deadlineMs }, () =>
+  expectAllPass('machine', [...onMachines, '--branch', 'none']),
 );
 
 test(
   'every runbook passes on loopback clusters, branches included, and leaves nothing',
   { timeout: deadlineMs, tags: 'full' },
-  () => expectAllPass('loopback', []),
+  () => expectAllPass('loopback', ['content']),
 );
 
 test.runIf(hasMachines || hasNamespaces)(
@@ -40,14 +49,14 @@ test.runIf(hasMachines || hasNamespaces)(
       ...currentEnvironment(),
       ENGRAM_OPS_HOME: clusters,
       ENGRAM_TEST_HOSTS: hostsOf[isolation],
+      ENGRAM_TEST_REUSE_WHILE: String(process.pid),
     };
     const { report, tried } = await record(root, env, {
       ...elsewhere(isolation),
       signal: AbortSignal.timeout(deadlineMs),
     });
     expectGreen(report, isolation);
-    expect(await processesWith('ENGRAM_OPS_HOME', clusters)).toEqual([]);
-    expect(await readdir(clusters)).toEqual([]);
+    await expectNoClusterIn(clusters);
     await expectEveryLieIsSeen(tried);
   },
 );
@@ -57,7 +66,20 @@ function elsewhere(isolation: Mode | 'machine'): { readonly skipTag?: readonly s
   return isolation === 'machine' ? {} : { skipTag: ['machines'] };
 }
 
-async function expectAllPass(isolation: Mode, choice: readonly string[]): Promise<void> {
+/** Idle machines would live as long as this process, so they are ended. */
+async function expectNoClusterIn(home: string): Promise<void> {
+  const names = await readdir(home);
+  expect(names.filter((name) => readRecord(join(home, name))?.phase !== 'idle')).toEqual([]);
+  const ops = execa({ cwd: root, env: { ENGRAM_OPS_HOME: home } });
+  if (names.length > 0) await ops('ops/bin/engram-ops', ['cluster', 'down', '--all']);
+  expect(await processesWith('ENGRAM_OPS_HOME', home)).toEqual([]);
+  expect(await readdir(home)).toEqual([]);
+}
+
+async function expectAllPass(
+  isolation: Mode | 'machine',
+  choice: readonly string[],
+): Promise<void> {
   const home = await scratchFolder();
   const file = join(home, 'report.json');
   const clusters = join(home, 'clusters');
@@ -72,9 +94,10 @@ async function expectAllPass(isolation: Mode, choice: readonly string[]): Promis
       TMPDIR: temporary,
       ENGRAM_OPS_HOME: clusters,
       ENGRAM_TEST_HOSTS: hostsOf[isolation],
+      ENGRAM_TEST_REUSE_WHILE: String(process.pid),
     },
   })(process.execPath, [
-    ...['runner/cli/main.ts', 'run', 'content', '--jobs', 'auto'],
+    ...['runner/cli/main.ts', 'run', '--jobs', 'auto'],
     ...['--report', file, '--skip-tag', 'machines', ...choice],
   ]);
   // The report first: it holds what failed alone, where the output also holds all that passed.
@@ -82,8 +105,7 @@ async function expectAllPass(isolation: Mode, choice: readonly string[]): Promis
   if (report === undefined) throw new Error(`No report was written:\n${run.all}`);
   expectGreen(runReportSchema.parse(JSON.parse(report)), isolation);
   expect(run.exitCode, run.all).toBe(0);
-  expect(await processesWith('ENGRAM_OPS_HOME', clusters)).toEqual([]);
-  expect(await readdir(clusters)).toEqual([]);
+  await expectNoClusterIn(clusters);
   // Node keeps its compiled code there.
   const left = (await readdir(temporary)).filter((name) => name !== 'node-compile-cache');
   expect(left).toEqual([]);

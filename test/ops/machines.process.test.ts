@@ -71,7 +71,7 @@ const commands = [
   'ssh node-1 sudo journalctl -t engram -o cat -n 200 | jq -se \'all(.[]; has("timestamp"))\'',
   'ssh nobody true 2>/dev/null',
   'id -un; sudo id -un; ssh node-1 id -un',
-  "ssh node-1 'env | grep -E \"^ENGRAM_(CONFIG|DATA_DIR|HOME|NODE|API_KEY)=\"'",
+  'ssh node-1 \'env | grep -E "^ENGRAM_(CONFIG|DATA_DIR|HOME|NODE|API_KEY)="\'',
   `ssh node-1 'export KEPT=1; sudo printenv KEPT; sudo -E printenv KEPT; sudo KEPT=2 printenv KEPT'`,
   'ssh node-1 test -e /var/lib/engram/data',
   'ssh node-1 ls /var/lib/engram',

@@ -149,7 +149,9 @@ describe.each(modes)('nodes in %s isolation', (mode) => {
   });
 
   test('ssh does not hand on what is set where it is called', async () => {
-    const { out } = await place('export SECRET=1; ssh node-2 \'echo "[$SECRET$ENGRAM_CONFIG] $USER"\'');
+    const { out } = await place(
+      'export SECRET=1; ssh node-2 \'echo "[$SECRET$ENGRAM_CONFIG] $USER"\'',
+    );
     expect(out).toBe('[] ops\n');
   });
 
@@ -178,7 +180,9 @@ describe.each(modes)('nodes in %s isolation', (mode) => {
   });
 
   test('systemctl kill sends the signal it is given', async () => {
-    expect((await place('ssh node-3 sudo systemctl kill --signal=SIGKILL engram.service')).code).toBe(0);
+    expect(
+      (await place('ssh node-3 sudo systemctl kill --signal=SIGKILL engram.service')).code,
+    ).toBe(0);
     await expect.poll(async () => (await stateOf('node-3'))?.exit_code).toBe(137);
     await place('ssh node-3 sudo systemctl start engram');
   });

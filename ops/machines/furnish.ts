@@ -1,0 +1,26 @@
+// Writes what depends on the order to machines with Engram: the current release, the operator's settings, no faults.
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeFaultsFile } from '../faults/faults-file.ts';
+import { clusterFiles } from '../layout.ts';
+import { type ClusterRecord, usesTls } from '../state/record.ts';
+import type { Order } from '../supervisor/order.ts';
+import { secretsOfCluster } from '../supervisor/secrets.ts';
+import type { Site } from './create.ts';
+import { writeSettings } from './operator.ts';
+
+export function furnishMachines(
+  { nodes, operator }: Site,
+  order: Order,
+  { record, folder }: { readonly record: ClusterRecord; readonly folder: string },
+): void {
+  for (const { root } of [...nodes, operator])
+    symlinkSync(join('releases', order.version), join(root, 'opt/engram/current'));
+  for (const { name } of nodes) writeFaultsFile(folder, name);
+  writeSettings(operator, {
+    members: nodes.slice(0, order.nodes).map(({ name }) => name),
+    apiKey: record.apiKey,
+    ca: usesTls(record) ? readFileSync(clusterFiles(folder).ca, 'utf8') : undefined,
+    secrets: secretsOfCluster(folder, record, order.secrets),
+  });
+}
