@@ -52,7 +52,7 @@ export function pageVerdict(
     word: words[worst.outcome],
     ...(worst.reason === undefined ? {} : { reason: worst.reason }),
     startedAt: first.startedAt,
-    ...hostsOf(report),
+    ...hostsOf(first, report),
     durationMs: runs.reduce((sum, run) => sum + run.durationMs, 0),
     steps: {
       total: own.length,
@@ -68,9 +68,12 @@ const hostKinds: Readonly<Record<string, string>> = {
   loopback: 'on one host',
 };
 
-/** The kind of hosts that the fixtures captured, which shows how realistic the test was. */
-function hostsOf(report: RunReport | undefined): { readonly hosts?: string } {
-  const hosts = hostKinds[report?.environment['fixture.ISOLATION'] ?? ''];
+/** The kind of hosts that the page's fixture captured, which shows how realistic the test was. */
+function hostsOf(run: RunbookReport, report: RunReport | undefined): { readonly hosts?: string } {
+  // Older reports name one kind for all pages.
+  const isOlder = report?.runbooks.every(({ facts }) => facts === undefined);
+  const kind = isOlder ? report?.environment['fixture.ISOLATION'] : run.facts?.['ISOLATION'];
+  const hosts = hostKinds[kind ?? ''];
   return hosts === undefined ? {} : { hosts };
 }
 

@@ -63,6 +63,15 @@ describe('the verdict of a page', () => {
     expect(pageVerdict(onMachines, page)).toMatchObject({ hosts: 'on Debian machines' });
   });
 
+  test('names the hosts of its own run, and none for a page without a cluster', () => {
+    const environment = { 'fixture.ISOLATION': 'machine' };
+    const simulated = { ...report({ facts: { ISOLATION: 'namespace' } }), environment };
+    expect(pageVerdict(simulated, page)).toMatchObject({ hosts: 'on simulated hosts' });
+    const other = report({ file: 'other.md', facts: { ISOLATION: 'machine' } }).runbooks;
+    const mixed = { ...report(), environment, runbooks: [...report().runbooks, ...other] };
+    expect(pageVerdict(mixed, page)).not.toHaveProperty('hosts');
+  });
+
   test('is never-run without a report', () => {
     expect(pageVerdict(undefined, page)).toEqual({ kind: 'never-run' });
   });
