@@ -37,6 +37,13 @@ test('whoever waits for a decommission learns that someone else called it off', 
 test('whoever waits for a repair learns that nothing moves on, and what is missing', async () => {
   await bringUp(3);
   await ops.json(['node', 'kill', 'node-3', '--json']);
+  // Primaries repair their spaces, so one that is still electing would be left out.
+  const haveElected = async () => {
+    type Listed = { readonly spaces: readonly { readonly primary_node: string | null }[] };
+    const { spaces } = await ops.json<Listed>(['api', 'GET', '/cluster/spaces']);
+    return spaces.every(({ primary_node: node }) => node === 'node-1' || node === 'node-2');
+  };
+  await waitUntil(haveElected, 20_000, 'every space to have a living primary');
   const missing = async () => (await ops.run(['replication', 'status'])).code === 1;
   await waitUntil(missing, 20_000, 'the copies to be missed');
   const repair = await ops.run(['replication', 'repair', '--wait']);
