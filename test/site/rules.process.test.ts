@@ -33,10 +33,14 @@ describe('promtool', () => {
     expect(exitCode, all).toBe(0);
   });
 
-  test.each(testFiles)('passes %s', async (file) => {
+  const passes = async (file: string) => {
     const { exitCode, all } = await promtool('promtool', ['test', 'rules', file]);
     expect(exitCode, all).toBe(0);
-  });
+  };
+  // These evaluate hours or days of samples for every objective.
+  const isLong = (file: string) => file.endsWith('burn.test.yml');
+  test.each(testFiles.filter((file) => !isLong(file)))('passes %s', passes);
+  test.each(testFiles.filter(isLong))('passes %s', { tags: 'full' }, passes);
 
   // Each is a mistake that was made somewhere; a unit test that holds all the same would say nothing.
   test.each([
