@@ -58,12 +58,15 @@ export async function writeOperator(
   key: Key,
   nodes: readonly string[],
 ): Promise<void> {
-  const hostKey = readFileSync(join(machine.root, 'etc/ssh/ssh_host_ed25519_key.pub'), 'utf8');
+  // All of them, or ssh would add the others at the first login, and the machine could not be reset.
+  const hostKeys = ['ed25519', 'ecdsa', 'rsa'].map((type) =>
+    readFileSync(join(machine.root, `etc/ssh/ssh_host_${type}_key.pub`), 'utf8').trim(),
+  );
   machine.write(`${home}/.ssh/id_ed25519`, key.secret, 0o600);
   machine.write(`${home}/.ssh/id_ed25519.pub`, key.public);
   machine.write(
     `${home}/.ssh/known_hosts`,
-    nodes.map((node) => `${node} ${hostKey.trim()}\n`).join(''),
+    nodes.flatMap((node) => hostKeys.map((hostKey) => `${node} ${hostKey}\n`)).join(''),
   );
   machine.write(`${home}/.ssh/config`, loginSettings, 0o600);
   mkdirSync(join(machine.root, home, '.config'));

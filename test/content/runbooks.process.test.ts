@@ -20,13 +20,15 @@ import { record } from './mutants/record.ts';
 const deadlineMs = 30 * 60_000;
 const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
 const mutantsMin = 300;
+/** All pages but those that begin with a bare Debian. */
+const anywhere = ['content', '--skip-tag', 'machines'];
 /** They use systemd, the journal and sudo. */
 const onMachines = ['cluster-management/unplanned-node-failure', 'monitoring/log-queries'].map(
   (page) => `content/operations/${page}.md`,
 );
 
 test('the main path of every runbook passes, and leaves nothing', { timeout: deadlineMs }, () =>
-  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', ['content', '--branch', 'none']),
+  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', [...anywhere, '--branch', 'none']),
 );
 
 test.runIf(hasMachines)('two runbooks pass on Debian machines', { timeout: deadlineMs }, () =>
@@ -36,7 +38,7 @@ test.runIf(hasMachines)('two runbooks pass on Debian machines', { timeout: deadl
 test(
   'every runbook passes on loopback clusters, branches included, and leaves nothing',
   { timeout: deadlineMs, tags: 'full' },
-  () => expectAllPass('loopback', ['content']),
+  () => expectAllPass('loopback', anywhere),
 );
 
 test.runIf(hasMachines || hasNamespaces)(
@@ -98,7 +100,7 @@ async function expectAllPass(
     },
   })(process.execPath, [
     ...['runner/cli/main.ts', 'run', '--jobs', 'auto'],
-    ...['--report', file, '--skip-tag', 'machines', ...choice],
+    ...['--report', file, ...choice],
   ]);
   // The report first: it holds what failed alone, where the output also holds all that passed.
   const report = await readFile(file, 'utf8').catch(() => undefined);
@@ -111,10 +113,7 @@ async function expectAllPass(
   expect(left).toEqual([]);
 }
 
-function expectGreen(
-  { outcome, totals, environment, runbooks }: RunReport,
-  isolation: Mode | 'machine',
-): void {
+function expectGreen({ outcome, totals, runbooks }: RunReport, isolation: Mode | 'machine'): void {
   const troubles = runbooks.filter((runbook) => runbook.outcome !== 'pass');
   // As people read it: whoever sees this failure cannot ask the cluster any more.
   if (troubles.length > 0) throw new Error(troubles.map(describeRunbook).join('\n\n'));
@@ -122,8 +121,10 @@ function expectGreen(
   expect(totals).toMatchObject({ failed: 0, errored: 0, skipped: 0 });
   expect(totals.runbooks).toBeGreaterThanOrEqual(2);
   expect(totals.assertions).toBeGreaterThan(totals.steps);
-  if (environment['fixture.ISOLATION'] !== undefined)
-    expect(environment['fixture.ISOLATION']).toBe(isolation);
+  // Test machines have no Prometheus, so the fixture of the monitoring chooses its own hosts.
+  const chosen = runbooks.filter(({ facts }) => facts?.['MONITORING'] === undefined);
+  const kinds = chosen.flatMap(({ facts }) => facts?.['ISOLATION'] ?? []);
+  expect([...new Set(kinds)]).toEqual([isolation]);
 }
 
 function describeRunbook({ file, branch, outcome, reason, steps }: RunbookReport): string {

@@ -31,7 +31,7 @@ async function createSite() {
 }
 
 const traces = `for HOST in '' 'ssh node-1'; do
-  $HOST sudo find /etc /home /mnt /opt /root /run /tmp /var -name 'left-*'
+  $HOST sudo find /etc /home /mnt /opt /root /run /tmp /var | grep /left- || true
   $HOST sudo nft list tables
   $HOST pgrep -x tail || true
   $HOST sudo journalctl -q -o cat -t left
