@@ -14,9 +14,11 @@ export function furnishMachines(
   order: Order,
   { record, folder }: { readonly record: ClusterRecord; readonly folder: string },
 ): void {
-  for (const { root } of [...nodes, operator])
+  if (order.installed === 'nothing') return;
+  const withEngram = order.installed === 'all' ? nodes : [];
+  for (const { root } of [...withEngram, operator])
     symlinkSync(join('releases', order.version), join(root, 'opt/engram/current'));
-  for (const { name } of nodes) writeFaultsFile(folder, name);
+  for (const { name } of withEngram) writeFaultsFile(folder, name);
   writeSettings(operator, {
     members: nodes.slice(0, order.nodes).map(({ name }) => name),
     apiKey: record.apiKey,

@@ -101,10 +101,8 @@ function onMachines(
   order: Order,
 ): Cluster {
   const { site, folder } = booted;
-  if (order.installed === 'all') {
-    furnishMachines(site, order, booted);
-    giveSecrets(order, folder, (id) => serviceUser(folder, id));
-  }
+  furnishMachines(site, order, booted);
+  if (order.installed === 'all') giveSecrets(order, folder, (id) => serviceUser(folder, id));
   return { ...booted, hosts: followNodes(site, folder), mark: undefined };
 }
 
