@@ -29,6 +29,8 @@ if (isUnwatched)
   process.stderr.write(
     'verify: no Prometheus here, so the runbook for the monitoring is left out\n',
   );
+// On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
+if (process.stdin.isTTY) process.on('SIGINT', () => undefined);
 const { exitCode } = await run(
   'sh',
   [
