@@ -7,6 +7,8 @@ interface Check {
   readonly command: readonly [string, ...string[]];
   /** Suggested action after a failure. */
   readonly fix: string;
+  /** Needs nothing from the checks before it, so it runs beside them. */
+  readonly isIndependent?: true;
 }
 
 const checks: readonly Check[] = [
@@ -14,6 +16,7 @@ const checks: readonly Check[] = [
     name: 'format and lint',
     command: ['biome', 'check', '--error-on-warnings', '.'],
     fix: 'npm run fix',
+    isIndependent: true,
   },
   {
     name: 'types of the site',
@@ -57,6 +60,7 @@ const checks: readonly Check[] = [
     name: 'runbooks',
     command: ['node', 'runner/cli/main.ts', 'check', '--strict', 'content', 'content/_fixtures'],
     fix: 'each message above names its line',
+    isIndependent: true,
   },
   { name: 'tests', command: ['node', 'scripts/test.ts'], fix: 'npm test -- FILE runs one file' },
 ];
@@ -67,7 +71,7 @@ const wanted = process.argv.includes('--no-tests')
   : checks;
 
 const failed: Check[] = [];
-for (const check of wanted) {
+async function run(check: Check): Promise<void> {
   const [file, ...args] = check.command;
   const begin = performance.now();
   const result = await execa({
@@ -80,10 +84,14 @@ for (const check of wanted) {
   const time = `${((performance.now() - begin) / 1000).toFixed(1)} s`;
   if (result.exitCode === 0) {
     console.log(`${pc.green('ok  ')} ${check.name} ${pc.dim(time)}`);
-    continue;
+    return;
   }
   failed.push(check);
   console.log(`${pc.red('FAIL')} ${check.name} ${pc.dim(time)}\n${result.all}\n`);
 }
+
+const beside = Promise.all(wanted.filter((check) => check.isIndependent).map(run));
+for (const check of wanted) if (!check.isIndependent) await run(check);
+await beside;
 for (const check of failed) console.log(`${pc.red(check.name)}: ${check.fix}`);
 process.exitCode = failed.length > 0 ? 1 : 0;
