@@ -30,7 +30,7 @@ mkdir -p /etc/systemd/system-generators /etc/systemd/journald.conf.d
 for generator in /usr/lib/systemd/system-generators/*; do
   ln -s /dev/null "/etc/systemd/system-generators/${generator##*/}"
 done
-# The default key exchange of Debian 12 takes ten times the processor time of this one.
+# The default key exchange of Debian 12 takes most of the processor time of a login.
 echo 'KexAlgorithms curve25519-sha256' >/etc/ssh/sshd_config.d/test-machine.conf
 printf '[Journal]\nStorage=volatile\n' >/etc/systemd/journald.conf.d/volatile.conf
 END
