@@ -14,6 +14,8 @@ export type Call = {
   readonly body?: unknown;
   /** Timeout in milliseconds. */
   readonly deadline: number;
+  /** Gives the request up before its deadline. */
+  readonly signal?: AbortSignal;
   readonly headers?: Readonly<Record<string, string>>;
   /** The server is not a node of the cluster, so it must not receive the operator's credentials. */
   readonly anonymous?: true;
@@ -55,6 +57,9 @@ export function call(order: Call): Promise<Answer> {
     },
     signal: AbortSignal.timeout(order.deadline),
   });
+  const giveUp = (): void => void outgoing.destroy(new Error('given up'));
+  order.signal?.addEventListener('abort', giveUp);
+  outgoing.once('close', () => order.signal?.removeEventListener('abort', giveUp));
   outgoing.once('socket', (socket) => {
     if (socket.connecting) socket.once('connect', () => (connected = true));
     else connected = true;

@@ -1,5 +1,4 @@
 // One write: tries one node after the other with the same id until the write is acknowledged or times out.
-import { setTimeout as pause } from 'node:timers/promises';
 import type { Answer } from '../http.ts';
 import { call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
@@ -16,8 +15,11 @@ export type Write = {
   readonly deadline: number;
 };
 
-/** Milliseconds to wait for one node before trying the next. */
-const attemptDeadline = 1_500;
+/**
+ * Milliseconds to wait for one node before asking the next one as well (a hedged request). The first attempt stays
+ * open: if slow ones were given up, an overloaded cluster would only ever work on requests that nobody waits for.
+ */
+const hedgeAfter = 1_500;
 /** Shortest attempt in milliseconds: with less time left, it could only make a known outcome unknown. */
 const shortestAttempt = 100;
 /**
@@ -30,31 +32,84 @@ const longestPause = 2_000;
 
 type Attempt = 'acknowledged' | 'not-applied' | 'maybe-applied' | 'refused';
 
-/** Resolves with the outcome of the write, and the node that was tried last. */
+/** Resolves with the outcome of the write, and the node that acknowledged it or was tried last. */
 export async function writeOnce(
   write: Write,
 ): Promise<{ readonly outcome: Outcome; readonly node: string }> {
   const end = performance.now() + write.deadline;
-  let maybe = false;
-  let node = '';
-  for (let turn = 0; turn === 0 || end - performance.now() >= shortestAttempt; turn += 1) {
+  const left = (): number => Math.max(0, end - performance.now());
+  const attempts = new Attempts(write);
+  for (let turn = 0; turn === 0 || (!attempts.isDecided && left() >= shortestAttempt); turn += 1) {
     const target = write.targets[turn % write.targets.length];
     if (target === undefined) break;
-    node = target.id;
-    const attempt = await attemptWrite(
-      write,
-      target,
-      Math.min(attemptDeadline, end - performance.now()),
-    );
-    if (attempt === 'acknowledged') return { outcome: 'ok', node };
-    if (attempt === 'maybe-applied') maybe = true;
-    if (attempt === 'refused') break;
+    await attempts.wait(Math.min(hedgeAfter, left()), attempts.start(target, left()));
     if (turn % write.targets.length < write.targets.length - 1) continue;
     const rounds = Math.floor(turn / write.targets.length);
     const longest = Math.min(longestPause, firstPause * 2 ** rounds) * (0.5 + Math.random() / 2);
-    await pause(Math.max(0, Math.min(longest, end - performance.now())));
+    await attempts.wait(Math.min(longest, left()));
   }
-  return { outcome: maybe ? 'unknown' : 'fail', node };
+  return await attempts.finish();
+}
+
+/** The attempts of one write, at most one at a time for each node. */
+class Attempts {
+  readonly #write: Write;
+  readonly #open = new Map<WriteTarget, Promise<void>>();
+  readonly #decided = Promise.withResolvers<void>();
+  readonly #over = new AbortController();
+  #isDecided = false;
+  #outcome: Outcome = 'fail';
+  #node = '';
+
+  constructor(write: Write) {
+    this.#write = write;
+  }
+
+  /** True once a node has acknowledged the write, or refused it for good. */
+  get isDecided(): boolean {
+    return this.#isDecided;
+  }
+
+  /** Resolves when the node has answered; at once if it is still working on an earlier attempt. */
+  async start(target: WriteTarget, deadline: number): Promise<void> {
+    if (this.#open.has(target)) return;
+    this.#node = target.id;
+    const answered = attemptWrite(this.#write, target, deadline, this.#over.signal).then(
+      (attempt) => this.#note(target, attempt),
+    );
+    this.#open.set(target, answered);
+    await answered;
+  }
+
+  /** Waits for this many milliseconds, but no longer than until the write is decided or `event` has happened. */
+  async wait(milliseconds: number, event?: Promise<void>): Promise<void> {
+    const { promise: due, resolve } = Promise.withResolvers<void>();
+    const timer = setTimeout(resolve, milliseconds);
+    await Promise.race([due, this.#decided.promise, event ?? due]).finally(() =>
+      clearTimeout(timer),
+    );
+  }
+
+  /** Waits for the open attempts unless the write is decided. Those that are given up may still be applied. */
+  async finish(): Promise<{ readonly outcome: Outcome; readonly node: string }> {
+    await Promise.race([this.#decided.promise, Promise.all(this.#open.values())]);
+    if (this.#open.size > 0) this.#over.abort();
+    await Promise.all(this.#open.values());
+    return { outcome: this.#outcome, node: this.#node };
+  }
+
+  #note(target: WriteTarget, attempt: Attempt): void {
+    this.#open.delete(target);
+    if (this.#outcome === 'ok' || attempt === 'not-applied') return;
+    if (attempt === 'maybe-applied') {
+      this.#outcome = 'unknown';
+      return;
+    }
+    if (attempt === 'acknowledged') this.#outcome = 'ok';
+    this.#node = target.id;
+    this.#isDecided = true;
+    this.#decided.resolve();
+  }
 }
 
 /**
@@ -82,7 +137,12 @@ export function pooledWrites(size: number): typeof writeOnce {
   };
 }
 
-async function attemptWrite(write: Write, target: WriteTarget, deadline: number): Promise<Attempt> {
+async function attemptWrite(
+  write: Write,
+  target: WriteTarget,
+  deadline: number,
+  signal: AbortSignal,
+): Promise<Attempt> {
   const body = {
     id: write.memoryId,
     content: `load ${write.memoryId}`,
@@ -91,7 +151,7 @@ async function attemptWrite(write: Write, target: WriteTarget, deadline: number)
   try {
     const url = `${target.url}/api/v1/memories/remember`;
     return judgeAnswer(
-      await call({ method: 'POST', url, body, deadline: Math.max(1, Math.ceil(deadline)) }),
+      await call({ method: 'POST', url, body, deadline: Math.max(1, Math.ceil(deadline)), signal }),
     );
   } catch (error) {
     if (!(error instanceof NoAnswer)) throw error;

@@ -88,3 +88,33 @@ test.each([
 ] as const)('status %i with outcome %s means %s', (status, outcome, attempt) => {
   expect(judgeAnswer({ status, text: JSON.stringify({ error: { outcome } }) })).toBe(attempt);
 });
+
+test('a slow node can still acknowledge a write after the next node was asked', async () => {
+  const { promise: isAsked, resolve } = Promise.withResolvers<void>();
+  const slow: RequestListener = (request, response) => {
+    void isAsked.then(() => accept(request, response));
+  };
+  const targets = [await serve('a', slow), await serve('b', () => resolve())];
+  expect(await write(targets, 30_000)).toEqual({ outcome: 'ok', node: 'a' });
+});
+
+test('a node that is still working on a write is not asked again', async () => {
+  const asked: string[] = [];
+  const busy: RequestListener = () => void asked.push('a');
+  const late: RequestListener = (request, response) => {
+    asked.push('b');
+    (asked.length < 3 ? refuse(503, 'not_applied') : accept)(request, response);
+  };
+  const targets = [await serve('a', busy), await serve('b', late)];
+  expect(await write(targets, 30_000)).toEqual({ outcome: 'ok', node: 'b' });
+  expect(asked).toEqual(['a', 'b', 'b']);
+});
+
+test('attempts that are still open when the write is acknowledged are closed', async () => {
+  const { promise: isClosed, resolve } = Promise.withResolvers<string>();
+  const silent: RequestListener = ({ socket }) =>
+    void socket.once('close', () => resolve('closed'));
+  const targets = [await serve('a', silent), await serve('b', accept)];
+  expect(await write(targets, 600_000)).toEqual({ outcome: 'ok', node: 'b' });
+  expect(await isClosed).toBe('closed');
+});
