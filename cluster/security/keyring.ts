@@ -35,7 +35,8 @@ export class Keyring {
   #keys: ReadonlyMap<string, Known> | null = null;
   /** Digest of a whole key that was right, and its id. */
   readonly #right = new Map<string, string>();
-  #checks = 0;
+  /** Checks that wait or run, by the digest of the whole key: requests with the same key share one. */
+  readonly #checks = new Map<string, Promise<Verdict>>();
   #last: Promise<unknown> = Promise.resolve();
 
   /** From now on these keys count, and no others. Those that were there before, with the same secret, stay known. */
@@ -68,17 +69,18 @@ export class Keyring {
   async verify(text: string, wallMs: () => number): Promise<Verdict> {
     const recalled = this.recall(text, wallMs());
     if (recalled !== null) return recalled;
-    if (this.#checks >= checksMax) return { kind: 'busy' };
-    this.#checks += 1;
+    const name = digest(text);
+    const running = this.#checks.get(name);
+    if (running !== undefined) return await running;
+    if (this.#checks.size >= checksMax) return { kind: 'busy' };
     const check = this.#last.then(async () => await this.#check(text, wallMs));
+    this.#checks.set(name, check);
     this.#last = check.catch(() => undefined);
-    return await check.finally(() => {
-      this.#checks -= 1;
-    });
+    return await check.finally(() => this.#checks.delete(name));
   }
 
   async #check(text: string, wallMs: () => number): Promise<Verdict> {
-    // A check that waited before may have been of the same key, or the keys may have changed.
+    // The keys may have changed while this check waited.
     const recalled = this.recall(text, wallMs());
     if (recalled !== null) return recalled;
     const keys = this.#keys;

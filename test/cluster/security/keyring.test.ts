@@ -107,6 +107,14 @@ test('a flood of secrets to check is turned away, and what was taken ends', asyn
   expect(await keyring.verify(key, () => now)).toMatchObject({ kind: 'valid' });
 });
 
+test('many first requests with one key are all admitted, as after the restart of a busy node', async () => {
+  const keyring = ring();
+  const verdicts = await Promise.all(
+    Array.from({ length: 100 }, () => keyring.verify(key, () => now)),
+  );
+  expect(new Set(verdicts.map(({ kind }) => kind))).toEqual(new Set(['valid']));
+});
+
 test('the text of a key is case-sensitive', () => {
   expect(parseKeyText(key.toUpperCase())).toBeNull();
 });
