@@ -1,5 +1,6 @@
 /** Sends requests to other nodes: own source address, persistent connections per peer, a deadline on every call. */
 import { connect, isIP } from 'node:net';
+import type { SecureContext } from 'node:tls';
 import type { Clock } from '../io/clock.ts';
 import { tls } from '../io/node-http.ts';
 import { exchangeOver } from '../net/faulty-exchange.ts';
@@ -73,6 +74,8 @@ export class PeerClient {
   readonly #lanes = new Map<string, Map<Lane, PeerConnection[]>>();
   /** By base URL. */
   readonly #hosts = new Map<string, string>();
+  /** Shared by all connections: making one takes about as long as a handshake. */
+  #secureContext: SecureContext | undefined;
 
   constructor(options: PeerClientOptions) {
     this.#options = options;
@@ -177,8 +180,8 @@ export class PeerClient {
       return new PeerConnection(connect({ ...to, ...from }), 'connect', `${hostname}:${to.port}`);
     // A certificate may name an address; a server name in the handshake may not be one.
     const named = isIP(host) === 0 ? { servername: host } : {};
-    const trusted = ca === null ? {} : { ca };
-    const socket = tls().connect({ ...to, ...from, ...named, ...trusted });
+    this.#secureContext ??= tls().createSecureContext(ca === null ? {} : { ca });
+    const socket = tls().connect({ ...to, ...from, ...named, secureContext: this.#secureContext });
     return new PeerConnection(socket, 'secureConnect', `${hostname}:${to.port}`);
   }
 }

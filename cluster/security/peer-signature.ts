@@ -2,7 +2,7 @@
  * Message authentication between nodes with the cluster's secret. The secret itself is never sent: an eavesdropper can
  * replay a call but make none. (Groups handle a duplicated message; against eavesdroppers there is TLS.)
  */
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac, createSecretKey, type KeyObject, timingSafeEqual } from 'node:crypto';
 
 /** Shortest secret, characters. */
 export const clusterSecretMin = 32;
@@ -21,10 +21,10 @@ export type SignedCall = {
 };
 
 export class PeerSigner {
-  readonly #secret: string;
+  readonly #secret: KeyObject;
 
   constructor(secret: string) {
-    this.#secret = secret;
+    this.#secret = createSecretKey(secret, 'utf8');
   }
 
   /** What goes along as `signature`. */
