@@ -7,6 +7,7 @@ import { StartError, sentenceOf } from './errors.ts';
 import { startHttpServer } from './http/server.ts';
 import { createSystemClock } from './io/clock.ts';
 import { createJsonLogger } from './io/json-logger.ts';
+import type { Logger } from './io/logger.ts';
 import { createSystemRandom } from './io/random.ts';
 import { createSystemDisk } from './io/system-disk.ts';
 import { findRelease, newestRelease, type Release, releases } from './model/release.ts';
@@ -196,7 +197,7 @@ async function startWithSignals(config: NodeConfig, release: Release): Promise<R
     swim: node.addresses.swim,
   });
   const started = node;
-  const stop = (): void => void stopNode(started, (message) => logger.info(message));
+  const stop = (): void => void stopNode(started, logger);
   if (stopping.signal.aborted) stop();
   else stopping.signal.addEventListener('abort', stop);
   return started;
@@ -214,10 +215,15 @@ async function createFaultEdges({ testFaults }: NodeConfig): Promise<FaultEdges 
   });
 }
 
-async function stopNode(node: RunningNode, log: (message: string) => void): Promise<void> {
-  setTimeout(() => process.exit(exitCodes.failed), stopDeadlineMs).unref();
+async function stopNode(node: RunningNode, logger: Logger): Promise<void> {
+  setTimeout(() => {
+    logger.error('node-failed', {
+      reason: `The stop took longer than ${stopDeadlineMs / 1_000} s.`,
+    });
+    process.exit(exitCodes.failed);
+  }, stopDeadlineMs).unref();
   await node.stop();
-  log('node-stopped');
+  logger.info('node-stopped');
   process.exit(exitCodes.done);
 }
 

@@ -43,6 +43,12 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     connectionsCheckingInterval: 1_000,
     shouldUpgradeCallback: ({ headers }) => headers.upgrade === peerProtocol,
   });
+  // The server's own list lacks connections in their TLS handshake, and those that were upgraded.
+  const sockets = new Set<Socket>();
+  server.on('connection', (socket: Socket) => {
+    sockets.add(socket);
+    socket.once('close', () => sockets.delete(socket));
+  });
   server.on('request', options.handle);
   const lines = new ServerConnections(options.peers);
   server.on('upgrade', (_request, socket: Socket, first: Buffer) => lines.take(socket, first));
@@ -62,7 +68,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   const bound = server.address();
   return {
     port: typeof bound === 'object' && bound !== null ? bound.port : options.port,
-    close: (graceMs) => close(server, lines, graceMs),
+    close: (graceMs) => close(server, { lines, sockets }, graceMs),
   };
 }
 
@@ -108,14 +114,17 @@ function refuseMalformed(error: Error & { readonly code?: string }, socket: Sock
   socket.end(`${head.join('\r\n')}\r\n\r\n${body}`);
 }
 
-async function close(server: Server, lines: ServerConnections, graceMs: number): Promise<void> {
+async function close(
+  server: Server,
+  { lines, sockets }: { readonly lines: ServerConnections; readonly sockets: ReadonlySet<Socket> },
+  graceMs: number,
+): Promise<void> {
   const closed = once(server, 'close');
   server.close();
   server.closeIdleConnections();
   lines.end();
   const cut = setTimeout(() => {
-    server.closeAllConnections();
-    lines.destroy();
+    for (const socket of sockets) socket.destroy();
   }, graceMs);
   await closed;
   clearTimeout(cut);

@@ -36,10 +36,6 @@ export class ServerConnections {
   end(): void {
     for (const connection of this.#connections) connection.end();
   }
-
-  destroy(): void {
-    for (const connection of this.#connections) connection.destroy();
-  }
 }
 
 class ServerConnection {
@@ -75,10 +71,6 @@ class ServerConnection {
   end(): void {
     this.#isEnding = true;
     if (!this.#isWorking) this.#socket.destroy();
-  }
-
-  destroy(): void {
-    this.#socket.destroy();
   }
 
   #hear(part: Buffer): void {

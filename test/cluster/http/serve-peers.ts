@@ -28,10 +28,8 @@ export async function servePeers(
     ...catalogClient,
   });
   const server = createServer();
-  let connections = 0;
-  server.on('connection', () => {
-    connections += 1;
-  });
+  const sockets: Socket[] = [];
+  server.on('connection', (socket) => sockets.push(socket));
   server.on('upgrade', (_, socket: Socket, first: Buffer) => lines.take(socket, first));
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
@@ -39,13 +37,13 @@ export async function servePeers(
     if (!server.listening) return;
     const closed = once(server, 'close');
     server.close();
-    lines.destroy();
+    for (const socket of sockets) socket.destroy();
     await closed;
   };
   onTestFinished(stop);
   const { port: bound } = server.address() as AddressInfo;
   const base = `http://127.0.0.1:${bound}`;
-  return { base, port: bound, lines, connections: () => connections, stop };
+  return { base, port: bound, lines, connections: () => sockets.length, stop };
 }
 
 /** A client that speaks as `node-1`. */

@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import { Agent, request as startRequest } from 'node:https';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -160,4 +162,15 @@ test('engram-ops takes key and authority from the environment, and without eithe
   const keyless = await check({ ENGRAM_CA_FILE: caFile });
   expect(keyless.code).not.toBe(0);
   expect(keyless.text).toMatch(/401|UNAUTHORIZED/);
+});
+
+test('a connection that never begins its handshake does not keep a node from stopping in good order', async () => {
+  const { hostname, port } = new URL(cluster.node(2).url);
+  const silent = connect({ host: hostname, port: Number(port) }).on('error', () => undefined);
+  await once(silent, 'connect');
+  // Connections are accepted in order, so the node has the silent one when it answers on a later one.
+  agent.destroy();
+  expect((await ask(2, 'GET', '/health')).status).toBe(200);
+  expect(await cluster.node(2).end('SIGTERM')).toBe(0);
+  await cluster.node(2).start();
 });
