@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants } from 'node:os';
+import { isatty } from 'node:tty';
 import { programs } from '../layout.ts';
 import type { Chosen } from '../state/select.ts';
 import { childrenOf } from '../visible-pid.ts';
@@ -36,7 +37,8 @@ export async function runInPlace(
     detached: options.apart ?? false,
     env: { ...process.env, ...placeEnvironment(record, folder) },
   });
-  const byTerminal = process.stdin.isTTY && !options.apart;
+  // `process.stdin` would make a pipe non-blocking for the command too, whose reads would then fail.
+  const byTerminal = isatty(0) && !options.apart;
   const forward = (signal: NodeJS.Signals) => {
     // On a terminal, Ctrl-C reaches the whole foreground group, so this process only has to outlive the command.
     if (signal !== 'SIGINT' || !byTerminal) forwardSignal(child.pid, entered, signal);

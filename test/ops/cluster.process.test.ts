@@ -2,6 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { scratchFolder } from '../support/scratch.ts';
 import { createOps, modes, type Ops, root, type Status, type Up } from './support/ops.ts';
 
 describe.each(modes)('a cluster in %s isolation', (mode) => {
@@ -119,6 +120,13 @@ describe.each(modes)('a cluster in %s isolation', (mode) => {
   test('a command that does not exist has exit code 127', async () => {
     expect((await exec('--', 'no-such-command')).code).toBe(127);
     expect((await exec('--node', 'node-1', '--', 'no-such-command')).code).toBe(127);
+  });
+
+  test('a command waits for input that has not come yet', async () => {
+    const pipe = join(await scratchFolder(), 'empty');
+    const waiting = 'ops/bin/engram-ops cluster exec -- timeout 0.5 cat';
+    const ran = await ops.shell(`mkfifo ${pipe}; cd ${root}; ${waiting} 0<>${pipe}`);
+    expect(ran).toMatchObject({ code: 124, err: '' });
   });
 
   test('a command keeps its arguments, its input and both outputs', async () => {
