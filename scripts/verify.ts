@@ -24,7 +24,9 @@ if (hosts !== 'machines')
     'verify: pages that begin with a bare Debian need machines and are left out\n',
   );
 const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
-const { failed: isUnwatched } = await execa({ reject: false })('which', monitoring);
+// Machines bring their own.
+const isUnwatched =
+  hosts !== 'machines' && (await execa({ reject: false })('which', monitoring)).failed;
 if (isUnwatched)
   process.stderr.write(
     'verify: no Prometheus here, so the runbook for the monitoring is left out\n',

@@ -40,6 +40,9 @@ const packages = [
   'procps',
   'ca-certificates',
   'bsdextrautils',
+  'prometheus',
+  'prometheus-alertmanager',
+  'prometheus-blackbox-exporter',
 ];
 
 /** Layers with programs that were not used for this long are removed. No cluster lives longer than a week. */

@@ -10,7 +10,7 @@ rm -rf "$draft"
 trap 'rm -rf "$draft"' EXIT
 mmdebstrap --variant=minbase --include="$packages" \
   --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
-  --dpkgopt='path-exclude=/usr/share/locale/*' \
+  --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/javascript/*' \
   --customize-hook='rm -rf "$1"/var/cache/apt/* "$1"/var/lib/apt/lists/*' \
   "$suite" "$draft" </dev/null
 # Like Debian's cloud images: the user `debian` can log in and use sudo.
@@ -26,6 +26,10 @@ systemctl mask --quiet dev-hugepages.mount sys-fs-fuse-connections.mount systemd
   console-getty.service getty@tty1.service systemd-networkd.service systemd-logind.service \
   dbus-org.freedesktop.login1.service systemd-sysusers.service systemd-tmpfiles-setup-dev.service \
   systemd-update-utmp.service systemd-update-utmp-runlevel.service systemd-journal-flush.service 2>/dev/null || true
+# Only a monitoring host has these programs. It links them to /usr/bin and starts the units; no other page finds them.
+systemctl disable --quiet prometheus prometheus-alertmanager prometheus-blackbox-exporter
+mkdir /usr/lib/monitoring
+mv /usr/bin/prometheus* /usr/bin/promtool /usr/bin/amtool /usr/lib/monitoring
 mkdir -p /etc/systemd/system-generators /etc/systemd/journald.conf.d
 for generator in /usr/lib/systemd/system-generators/*; do
   ln -s /dev/null "/etc/systemd/system-generators/${generator##*/}"

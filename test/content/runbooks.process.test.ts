@@ -121,9 +121,7 @@ function expectGreen({ outcome, totals, runbooks }: RunReport, isolation: Mode |
   expect(totals).toMatchObject({ failed: 0, errored: 0, skipped: 0 });
   expect(totals.runbooks).toBeGreaterThanOrEqual(2);
   expect(totals.assertions).toBeGreaterThan(totals.steps);
-  // Test machines have no Prometheus, so the fixture of the monitoring chooses its own hosts.
-  const chosen = runbooks.filter(({ facts }) => facts?.['MONITORING'] === undefined);
-  const kinds = chosen.flatMap(({ facts }) => facts?.['ISOLATION'] ?? []);
+  const kinds = runbooks.flatMap(({ facts }) => facts?.['ISOLATION'] ?? []);
   expect([...new Set(kinds)]).toEqual([isolation]);
 }
 
