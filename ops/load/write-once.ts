@@ -3,6 +3,7 @@ import type { Answer } from '../http.ts';
 import { call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
 import type { Outcome } from './history.ts';
+import type { RequestLimit } from './request-limit.ts';
 
 export type WriteTarget = { readonly id: string; readonly url: string };
 
@@ -13,6 +14,8 @@ export type Write = {
   readonly targets: readonly WriteTarget[];
   /** Milliseconds for the whole operation. */
   readonly deadline: number;
+  /** Shared by the writes of a load. A node at the limit is left out for a round. */
+  readonly limit?: RequestLimit;
 };
 
 /**
@@ -32,7 +35,7 @@ const longestPause = 2_000;
 
 type Attempt = 'acknowledged' | 'not-applied' | 'maybe-applied' | 'refused';
 
-/** Resolves with the outcome of the write, and the node that acknowledged it or was tried last. */
+/** Resolves with the outcome of the write, and the node that acknowledged it or was tried last; empty if none was. */
 export async function writeOnce(
   write: Write,
 ): Promise<{ readonly outcome: Outcome; readonly node: string }> {
@@ -70,9 +73,9 @@ class Attempts {
     return this.#isDecided;
   }
 
-  /** Resolves when the node has answered; at once if it is still working on an earlier attempt. */
+  /** Resolves when the node has answered; at once if it has an earlier attempt open, or too many others. */
   async start(target: WriteTarget, deadline: number): Promise<void> {
-    if (this.#open.has(target)) return;
+    if (this.#open.has(target) || this.#write.limit?.acquire(target.id) === false) return;
     this.#node = target.id;
     const answered = attemptWrite(this.#write, target, deadline, this.#over.signal).then(
       (attempt) => this.#note(target, attempt),
@@ -100,6 +103,7 @@ class Attempts {
 
   #note(target: WriteTarget, attempt: Attempt): void {
     this.#open.delete(target);
+    this.#write.limit?.release(target.id);
     if (this.#outcome === 'ok' || attempt === 'not-applied') return;
     if (attempt === 'maybe-applied') {
       this.#outcome = 'unknown';
