@@ -52,6 +52,8 @@ test.runIf(hasMachines || hasNamespaces)(
       ENGRAM_OPS_HOME: clusters,
       ENGRAM_TEST_HOSTS: hostsOf[isolation],
       ENGRAM_TEST_REUSE_WHILE: String(process.pid),
+      // The other runs prove these pages without TLS.
+      ENGRAM_TEST_TLS: 'yes',
     };
     const { report, tried } = await record(root, env, {
       ...elsewhere(isolation),
