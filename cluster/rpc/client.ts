@@ -74,7 +74,7 @@ export class PeerClient {
   readonly #lanes = new Map<string, Map<Lane, PeerConnection[]>>();
   /** By base URL. */
   readonly #hosts = new Map<string, string>();
-  /** Shared by all connections: making one takes about as long as a handshake. */
+  /** Shared by all connections, so that the certificates are parsed once. */
   #secureContext: SecureContext | undefined;
 
   constructor(options: PeerClientOptions) {
