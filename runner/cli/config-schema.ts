@@ -27,6 +27,7 @@ const policy = z.union(
   [
     z.enum(['open', 'production']),
     z.strictObject({
+      unclassed: decision.exactOptional(),
       mutating: decision.exactOptional(),
       destructive: decision.exactOptional(),
     }),

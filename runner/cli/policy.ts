@@ -1,18 +1,19 @@
 // Decides which steps may run on a target, by risk class, the target's policy and the caller's `--allow`.
 import type { Plan } from '../model/plan.ts';
-import type { Step, StepRisk } from '../model/runbook.ts';
+import type { Step } from '../model/runbook.ts';
+import { classOf, type StepClass } from '../model/step-class.ts';
 import type { PolicyDecision, TargetConfig } from './runbook-config.ts';
 
 /** Read-only steps are always allowed. */
-export type Policy = Readonly<Record<Exclude<StepRisk, 'read-only'>, PolicyDecision>>;
+export type Policy = Readonly<Record<Exclude<StepClass, 'read-only'>, PolicyDecision>>;
 
 export type AllowedClass = keyof Policy;
 
-export const allowedClasses: readonly AllowedClass[] = ['mutating', 'destructive'];
+export const allowedClasses: readonly AllowedClass[] = ['unclassed', 'mutating', 'destructive'];
 
 const presets: Readonly<Record<'open' | 'production', Policy>> = {
-  open: { mutating: 'run', destructive: 'run' },
-  production: { mutating: 'confirm', destructive: 'refuse' },
+  open: { unclassed: 'run', mutating: 'run', destructive: 'run' },
+  production: { unclassed: 'run', mutating: 'confirm', destructive: 'refuse' },
 };
 
 export function policyOf(policy: TargetConfig['policy'] = 'open'): Policy {
@@ -35,7 +36,7 @@ export function applyPolicy(
   for (const { file, steps } of plans.flatMap(({ phases }) => phases)) {
     for (const step of steps) {
       if (step.skipReason !== undefined) continue;
-      const decision = decide(step.risk, policy, allowed);
+      const decision = decide(step, policy, allowed);
       judged.set(`${file}:${step.span.line}`, { step, file, decision });
     }
   }
@@ -43,10 +44,11 @@ export function applyPolicy(
 }
 
 export function decide(
-  risk: StepRisk,
+  step: Step,
   policy: Policy,
   allowed: readonly AllowedClass[],
 ): PolicyDecision {
+  const risk = classOf(step);
   if (risk === 'read-only') return 'run';
   const decision = policy[risk];
   return decision === 'refuse' && allowed.includes(risk) ? 'confirm' : decision;

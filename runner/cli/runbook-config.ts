@@ -44,6 +44,8 @@ export interface TargetConfig {
 }
 
 export interface PolicyConfig {
+  /** Steps without `risk=` in which no change is recognised. Default: `run`. */
+  readonly unclassed?: PolicyDecision;
   /** Steps that change the target. Default: `run`. */
   readonly mutating?: PolicyDecision;
   /** Steps that destroy something on the target. Default: `run`. */

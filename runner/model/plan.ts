@@ -35,6 +35,8 @@ export interface Plan {
   readonly secrets: readonly string[];
   /** Where the local shells begin. Absent: `caller`. */
   readonly workingFolder?: WorkingFolder;
+  /** Whether the steps act on a system that nothing puts back afterwards. Absent: no. */
+  readonly isLive?: boolean;
   /** If present, the steps run there, without a fixture. */
   readonly target?: PlannedTarget;
 }

@@ -2,8 +2,15 @@ import type { Expectation } from './expectation.ts';
 import type { Parameter } from './parameter.ts';
 import type { SourceSpan } from './source.ts';
 
-/** Effect of a step on the target. Shown on the page; a target's policy may refuse a class. */
-export type StepRisk = 'read-only' | 'mutating' | 'destructive';
+/** Effect of a step on the target, as its page states it. `unknown`: nobody has looked yet. */
+export type StepRisk = 'read-only' | 'mutating' | 'destructive' | 'unknown';
+
+/** A command that is known to change a system. */
+export interface RecognisedChange {
+  readonly risk: 'mutating' | 'destructive';
+  /** For messages, such as `kubectl delete`. */
+  readonly command: string;
+}
 
 /** Interpreter of the code: the page's shell itself, or a child process of it. */
 export type StepLanguage = 'shell' | 'python' | 'node';
@@ -21,7 +28,14 @@ export interface Step {
   readonly codeLine: number;
   /** From the opening to the closing fence line. */
   readonly span: SourceSpan;
+  /** `read-only` also if the page states none. Decisions go by `classOf`, not by this. */
   readonly risk: StepRisk;
+  /** Whether the page says `risk=read-only`. Absent: no. */
+  readonly isMarkedReadOnly?: boolean;
+  /** The gravest change among its commands. Added when the page is loaded, not by the parser. */
+  readonly recognised?: RecognisedChange;
+  /** Whether the page marks the step, outside the section *Drill*, as one that only a drill runs. Absent: no. */
+  readonly isDrillOnly?: boolean;
   /** Time limit for one attempt in milliseconds. Default 60,000. */
   readonly timeoutMs: number;
   /** If present, the step is repeated until all expectations hold or the deadline is reached. */

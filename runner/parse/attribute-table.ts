@@ -23,14 +23,14 @@ const slug = (example: string): Attribute => ({
   expected: `lower-case letters, digits and hyphens, such as \`${example}\``,
 });
 
-const risks = ['read-only', 'mutating', 'destructive'];
+const risks = ['read-only', 'mutating', 'destructive', 'unknown'];
 
 /** Attributes with a value. */
 export const attributes = {
   name: slug('list-nodes'),
   risk: {
     accepts: (value) => risks.includes(value),
-    expected: '`read-only`, `mutating` or `destructive`',
+    expected: '`read-only`, `mutating`, `destructive` or `unknown`',
     choices: risks,
   },
   timeout: wait('90s'),

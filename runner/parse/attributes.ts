@@ -29,6 +29,7 @@ const defaultReadyMs = 30_000;
 export interface StepAttributes {
   readonly name?: string;
   readonly risk: StepRisk;
+  readonly isMarkedReadOnly: boolean;
   readonly timeoutMs: number;
   readonly eventually?: NonNullable<Step['eventually']>;
   readonly stays?: NonNullable<Step['stays']>;
@@ -58,6 +59,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, complain: Complain
   return {
     ...(name !== undefined && { name }),
     risk,
+    isMarkedReadOnly: text('risk') === 'read-only',
     timeoutMs: ms('timeout', defaultTimeoutMs),
     ...(words.has('within') &&
       !isBackground && { eventually: { withinMs: ms('within', 0), everyMs } }),

@@ -190,6 +190,7 @@ export class StepReader {
     const step: Step = {
       title,
       risk,
+      ...(attributes.isMarkedReadOnly && { isMarkedReadOnly: true }),
       timeoutMs,
       ...(eventually && { eventually }),
       ...(stays && { stays }),

@@ -134,6 +134,7 @@ export class Dialogue {
         return { key: '', what: `run${where}` };
       case 'mutating':
         return { key: 'y', what: `run${where}` };
+      case 'unknown':
       case 'destructive':
         // A one-letter step name would clash with other answers.
         return { key: step.id.length === 1 ? `run ${step.id}` : step.id, what: `run${where}` };

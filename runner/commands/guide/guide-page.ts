@@ -63,7 +63,7 @@ export async function guidePage(request: GuideRequest): Promise<number> {
     prose,
     mask: (text) => masker.mask(text),
     ...(target !== undefined && { target: target.name }),
-    policy: ({ risk }) => (target === undefined ? 'run' : decide(risk, target.policy, allow)),
+    policy: (step) => (target === undefined ? 'run' : decide(step, target.policy, allow)),
     usualMs: usualOf(request),
     ...(startAt !== undefined && { startAt }),
     asksAbove: found === undefined,

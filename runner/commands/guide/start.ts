@@ -58,6 +58,6 @@ export async function consent(
       `Unexpected \`--confirm ${confirm}\`, expected the name of the target, \`${target.name}\``,
     );
   }
-  const needs = how.steps.some(({ risk }) => decide(risk, target.policy, allow) === 'confirm');
+  const needs = how.steps.some((step) => decide(step, target.policy, allow) === 'confirm');
   if (needs) await confirmTarget(target.name, how.asking);
 }

@@ -70,10 +70,10 @@ export class PageSession {
   }
 
   /** What happens when the assistant names the step. */
-  decisionFor({ risk }: Step): 'runs' | 'needs approval' | 'refused' {
-    if (risk === 'read-only') return 'runs';
+  decisionFor(step: Step): 'runs' | 'needs approval' | 'refused' {
+    if (step.risk === 'read-only') return 'runs';
     const { target } = this.#of;
-    const decision = target === undefined ? 'confirm' : decide(risk, target.policy, []);
+    const decision = target === undefined ? 'confirm' : decide(step, target.policy, []);
     return decision === 'refuse' ? 'refused' : 'needs approval';
   }
 

@@ -68,7 +68,7 @@ export async function planCommand(
     print(plans, {
       color: wantsColor(io.stdout, io.env),
       valuesOf: (plan) => plannedValues(plan, planning, problems),
-      decide: ({ risk }) => decide(risk, policy, options.allow ?? []),
+      decide: (step) => decide(step, policy, options.allow ?? []),
     }),
   );
   // The plan is printed before the error, because it shows what the missing values are needed for.

@@ -86,6 +86,7 @@ export function riskPaint(risk: StepRisk, colors: Colors): (text: string) => str
       return colors.green;
     case 'mutating':
       return colors.yellow;
+    case 'unknown':
     case 'destructive':
       return (text) => colors.bold(colors.red(text));
   }
