@@ -20,6 +20,7 @@ export type {
 export type { SourceSpan } from './model/source.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
 export { alertSlug, runbookUrlPath } from './parse/alert-slug.ts';
+export { withoutDrillText } from './parse/drill-marks.ts';
 export { fixtureFactsSchema, runbookFactsSchema } from './parse/front-matter.ts';
 export { type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';
 export { planRun } from './plan/plan-run.ts';

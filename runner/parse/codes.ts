@@ -56,6 +56,10 @@ export const parseCodes = {
     'A heading resembles `Setup` or `Teardown` but is spelt differently, so its steps would run at the wrong time.',
     'Name the section exactly `Setup` or `Teardown`, or choose a name that cannot be confused with them.',
   ),
+  'parse/drill-mark': error(
+    'A drill mark is misspelt, misplaced or without its partner, so commands that only a drill may run could reach an operator.',
+    'Put `<!-- drill -->` above the region and `<!-- /drill -->` below it, each on a line of its own and at the same level of a list or quote.',
+  ),
   'parse/unclosed-fence': error(
     'A code block has no closing fence, so it includes the rest of the page.',
     'Close the block with a fence of the same character, at least as long as the opening fence.',

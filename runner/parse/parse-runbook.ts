@@ -6,6 +6,7 @@ import type { SourceSpan } from '../model/source.ts';
 import { readBlockTree } from './block-tree.ts';
 import { listBlocks, type PageBlock } from './blocks.ts';
 import { type Complain, collectDiagnostics } from './complain.ts';
+import { readDrillRegions } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { complainOverlooked } from './overlooked-blocks.ts';
 import { type FrontMatter, locateFact, readFrontMatter } from './read-front-matter.ts';
@@ -40,6 +41,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   const parameters = new Set(facts.runbook?.parameters.map(({ name }) => name));
   const isMarked = facts.runbook?.run === 'marked';
   if (root !== undefined && runs && !isMarked) complainOverlooked(root, source.lines, complain);
+  const drillRegions = root === undefined ? [] : readDrillRegions(root, source.lines, complain);
   return {
     runbook: {
       file: path,
@@ -49,7 +51,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       ...(facts.fixture && { fixture: facts.fixture }),
       sections: readSections(
         blocks,
-        { runs, isMarked, pageTitle: title, parameters, jqProblem },
+        { runs, isMarked, pageTitle: title, parameters, drillRegions, jqProblem },
         complain,
       ),
     },

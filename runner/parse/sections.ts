@@ -3,6 +3,7 @@ import { isDrill } from '../model/run-order.ts';
 import type { Section, SectionRole, Step } from '../model/runbook.ts';
 import type { Heading, PageBlock } from './blocks.ts';
 import type { Complain } from './complain.ts';
+import { isWithin, type LineRange } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { spanInLine } from './source-text.ts';
 import { StepReader } from './steps.ts';
@@ -25,6 +26,7 @@ export function readSections(
     readonly pageTitle: string;
     /** Names of the page's parameters. */
     readonly parameters: ReadonlySet<string>;
+    readonly drillRegions: readonly LineRange[];
     readonly jqProblem?: JqProblem | undefined;
   },
   complain: Complain,
@@ -43,7 +45,9 @@ export function readSections(
       sections.push(current);
     } else if (block.kind === 'table') current.hasTable = true;
     else if (options.runs) {
-      const place = { above: block.above, title, role: current.role, inDrill: isDrill(current) };
+      const inDrill = isDrill(current);
+      const isDrillOnly = !inDrill && isWithin(options.drillRegions, block.fence.line);
+      const place = { above: block.above, title, role: current.role, inDrill, isDrillOnly };
       current.steps.push(...steps.read(block.fence, place));
     } else if (/(?:^|\s)expect(?:\s|$)/.test(block.fence.info)) {
       const { fence } = block;

@@ -25,6 +25,8 @@ export interface FencePlace {
   readonly role: SectionRole;
   /** Whether it is in the section *Drill*. */
   readonly inDrill: boolean;
+  /** Whether it is between drill marks, outside that section. */
+  readonly isDrillOnly: boolean;
 }
 
 /** A step while the page is being parsed. */
@@ -173,7 +175,7 @@ export class StepReader {
   /** Adds the properties that all kinds of steps have in common. */
   #place(
     attributes: StepAttributes,
-    { title, role, inDrill }: FencePlace,
+    { title, role, inDrill, isDrillOnly }: FencePlace,
     fallback: SourceSpan,
     name: string | undefined,
     own: (
@@ -191,6 +193,7 @@ export class StepReader {
       title,
       risk,
       ...(attributes.isMarkedReadOnly && { isMarkedReadOnly: true }),
+      ...(isDrillOnly && { isDrillOnly }),
       timeoutMs,
       ...(eventually && { eventually }),
       ...(stays && { stays }),
