@@ -3,6 +3,7 @@
 #   sh scripts/set-up.sh run     what the programs need
 #   sh scripts/set-up.sh verify  that, and what whole machines need as test hosts, where this system could run them
 #   sh scripts/set-up.sh test    all of that, and what the browser and rule tests need
+# Never enables or starts a service. README.md lists the packages.
 # Does nothing, and says nothing, where everything is there. Speaks on stderr: a command's stdout may be JSON.
 # Runs before anything is installed, hence plain sh.
 set -eu
@@ -49,10 +50,7 @@ fi
 want() {
   consequence=$1
   shift
-  echo "set-up: installing Debian packages: $*" >&2
-  { DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get -q -y update &&
-    DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get -q -y install --no-install-recommends "$@"; } >/dev/null 2>&1 ||
-    echo "set-up: could not install them, so $consequence" >&2
+  sh scripts/setup/install-debian.sh "$@" || echo "set-up: without them, $consequence" >&2
 }
 if [ "$1" != run ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   if [ -w /sys/fs/cgroup ] && unshare --mount --net true 2>/dev/null; then
@@ -90,17 +88,7 @@ if ! command -v apt-get >/dev/null 2>&1; then
   exit 2
 fi
 if [ "$(id -u)" != 0 ]; then
-  echo "set-up: missing packages. Run: sudo apt-get install --no-install-recommends$missing" >&2
+  echo "set-up: missing packages. Run: sudo sh scripts/setup/install-debian.sh$missing" >&2
   exit 2
 fi
-echo "set-up: installing Debian packages:$missing" >&2
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
-# RUNLEVEL=1 keeps a package from starting its service.
-export DEBIAN_FRONTEND=noninteractive RUNLEVEL=1
-apt='apt-get -q -y -o DPkg::Lock::Timeout=300'
-if ! { $apt update && $apt install --no-install-recommends $missing; } >"$log" 2>&1; then
-  tail -n 15 "$log" >&2
-  echo "set-up: could not install:$missing" >&2
-  exit 2
-fi
+exec sh scripts/setup/install-debian.sh $missing
