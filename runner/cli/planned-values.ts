@@ -42,13 +42,3 @@ function sourceOf(
   if (isMissing) return `missing: --param ${name}=${example}`;
   return `captured by ${plan.fixture?.file ?? 'the fixture'}`;
 }
-
-/** Replaces secret values, for output. */
-export function maskParameters({ parameters, secrets }: Plan): Plan['parameters'] {
-  return Object.fromEntries(
-    Object.entries(parameters).map(([name, value]) => [
-      name,
-      secrets.includes(name) ? `[secret ${name}]` : value,
-    ]),
-  );
-}

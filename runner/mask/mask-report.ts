@@ -4,6 +4,7 @@ import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
 import type { Masker } from './masker.ts';
 
+type Values = Readonly<Record<string, string>>;
 type Mask = (text: string) => string;
 
 export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
@@ -18,8 +19,9 @@ export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
 
 export function maskStepReport(report: StepReport, masker: Masker): StepReport {
   if (masker.isEmpty) return report;
-  const mask: Mask = (text) => masker.mask(text);
   const { title, code, stdout, stderr } = report;
+  const inLines = masker.within(stdout ?? '', stderr ?? '');
+  const mask: Mask = (text) => inLines.mask(text);
   return {
     ...report,
     ...maskReason(report, mask),
@@ -42,27 +44,31 @@ export function maskRunbookReport(report: RunbookReport, masker: Masker): Runboo
   };
 }
 
-/** Only for events: the run itself needs the values. */
+/** Only for output: the run itself needs the values. */
 export function maskPlan(plan: Plan, masker: Masker): Plan {
-  if (masker.isEmpty) return plan;
-  const { parameters, target } = plan;
+  const { parameters, target, secrets } = plan;
+  if (secrets.length === 0) return plan;
+  const byName = (values: Values): Values =>
+    Object.fromEntries(
+      Object.entries(maskValues(values, masker)).map(([name, value]) => [
+        name,
+        secrets.includes(name) ? `[secret ${name}]` : value,
+      ]),
+    );
   return {
     ...plan,
-    parameters: maskValues(parameters, masker),
+    parameters: byName(parameters),
     ...(target && {
       target: {
         ...target,
         prefix: target.prefix.map((word) => masker.mask(word)),
-        env: maskValues(target.env, masker),
+        env: byName(target.env),
       },
     }),
   };
 }
 
-export function maskValues(
-  values: Readonly<Record<string, string>>,
-  masker: Masker,
-): Readonly<Record<string, string>> {
+export function maskValues(values: Values, masker: Masker): Values {
   if (masker.isEmpty) return values;
   const masked = Object.entries(values).map(([name, value]) => [name, masker.mask(value)] as const);
   return Object.fromEntries(masked);

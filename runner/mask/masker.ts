@@ -1,49 +1,71 @@
-// Masks secrets in text. Deterministic.
-import { formsOf, type SecretForm, shortestPiece } from './secret-forms.ts';
+// Masks secrets in text. Deterministic, and in time that grows with the text alone.
+import { type Found, findPieces, unmistakableLength } from './find-pieces.ts';
+import { type Needle, needlesOf, wholeNeedlesOf } from './needles.ts';
+import { shortestPiece, spelledOut, textsOf } from './secret-forms.ts';
+import { SubstringIndex } from './substring-index.ts';
 
-interface Pattern {
-  readonly name: string;
-  readonly whole: RegExp;
-  /** Patterns of the single characters, to find truncated secrets. */
-  readonly units: readonly RegExp[];
-}
+type Finder = (text: string) => readonly Found[];
 
-interface Found {
-  readonly name: string;
-  readonly from: number;
-  readonly to: number;
-}
-
-// Follows a value that the runner has truncated.
-const cutMark = '…';
-
-// Longest spelling of one character: text may be truncated inside of it.
-const longestUnit = 12;
+/** Secrets up to this length may consist of little but quotes and blanks, so they are also searched for exactly. */
+const spelledLengthMax = 32;
 
 export class Masker {
   readonly #values = new Map<string, Set<string>>();
-  #patterns: readonly Pattern[] = [];
+  readonly #needles: Needle[] = [];
+  readonly #finders: Finder[] = [];
+  /** Both are made on first use. */
+  #index: SubstringIndex<Needle> | undefined;
+  readonly #labels = new Map<string, string>();
 
-  /** From now on, `value` is masked as the secret `name`. Empty values are ignored. */
+  /** From now on, `value` is masked as the secret `name`, which is empty if it has none. Empty values are ignored. */
   add(name: string, value: string): void {
     const known = this.#values.get(name) ?? new Set();
     if (value === '' || known.has(value)) return;
     this.#values.set(name, known.add(value));
-    this.#patterns = [...this.#patterns, ...formsOf(value).map((form) => compile(name, form))];
+    for (const text of textsOf(value)) {
+      const needles = needlesOf(name, text);
+      this.#needles.push(...needles);
+      const isSparse = text.replaceAll(/[\s"'+\\]/g, '').length < unmistakableLength;
+      if (isSparse || (text === value && text.length <= spelledLengthMax))
+        this.#finders.push(exactly(name, text));
+    }
+    this.#index = undefined;
+    this.#labels.clear();
   }
 
   get isEmpty(): boolean {
-    return this.#patterns.length === 0;
+    return this.#needles.length + this.#finders.length === 0;
+  }
+
+  knows(name: string): boolean {
+    return this.#values.has(name);
+  }
+
+  /**
+   * For text that quotes single lines of these outputs, such as a diff. If a secret is wrapped there, its share of each
+   * line is masked too, however short.
+   */
+  within(...outputs: readonly string[]): Masker {
+    const shares = new Map<string, string>();
+    for (const output of outputs) {
+      for (const { name, from, to } of this.find(output)) {
+        const lines = output.slice(from, to).split('\n');
+        if (lines.length > 1) for (const line of lines) shares.set(line.trim(), name);
+      }
+    }
+    shares.delete('');
+    if (shares.size === 0) return this;
+    const masker = new Masker();
+    masker.#finders.push((text) => this.find(text), tinyShares(shares));
+    for (const [share, name] of shares) masker.#needles.push(...wholeNeedlesOf(name, share));
+    return masker;
   }
 
   /** Positions of secrets in order, without overlaps. */
   find(text: string): readonly Found[] {
-    if (this.#patterns.length === 0 || text === '') return [];
-    const found = this.#patterns.flatMap((pattern) => [
-      ...findWhole(pattern, text),
-      ...findCut(pattern, text),
-    ]);
-    return merge(found);
+    if (this.isEmpty || text === '') return [];
+    this.#index ??= new SubstringIndex(this.#needles);
+    return merge(this.#finders.flatMap((find) => find(text)).concat(findPieces(text, this.#index)));
   }
 
   /** Replaces every form of every secret by `[secret NAME]`. */
@@ -61,57 +83,34 @@ export class Masker {
 
   /** The replacement must not contain a secret itself. */
   #label(name: string): string {
-    const labels = [`[secret ${name}]`, '[secret]', '[masked]'];
-    return labels.find((label) => !this.#holdsSecret(label)) ?? '•••';
-  }
-
-  #holdsSecret(text: string): boolean {
-    return this.#patterns.some((pattern) => findWhole(pattern, text).length > 0);
+    const labels = [...(name === '' ? [] : [`[secret ${name}]`]), '[secret]', '[masked]'];
+    const label =
+      this.#labels.get(name) ?? labels.find((each) => this.find(each).length === 0) ?? '•••';
+    this.#labels.set(name, label);
+    return label;
   }
 }
 
-function compile(name: string, form: SecretForm): Pattern {
-  return {
-    name,
-    whole: new RegExp(form.join(''), 'gu'),
-    units: form.map((unit) => new RegExp(unit, 'yu')),
-  };
+function exactly(name: string, secret: string): Finder {
+  const pattern = spelledOut(secret);
+  return (text) =>
+    Array.from(text.matchAll(pattern), ({ index, 0: match }) => ({
+      name,
+      from: index,
+      to: index + match.length,
+    }));
 }
 
-function findWhole({ name, whole }: Pattern, text: string): readonly Found[] {
-  return [...text.matchAll(whole)]
-    .filter(([match]) => match !== '')
-    .map(({ index, 0: match }) => ({ name, from: index, to: index + match.length }));
-}
-
-/** Finds the remaining beginnings of truncated secrets. */
-function findCut(pattern: Pattern, text: string): readonly Found[] {
-  const found: Found[] = [];
-  for (let cut = text.indexOf(cutMark); cut >= 0; cut = text.indexOf(cutMark, cut + 1)) {
-    const reach = Math.min(cut, pattern.units.length * longestUnit, 4096);
-    for (let from = cut - reach; from <= cut - shortestPiece; from += 1) {
-      if (!endsInside(pattern, text, from, cut)) continue;
-      found.push({ name: pattern.name, from, to: cut });
-      break;
-    }
-  }
-  return found;
-}
-
-/** Whether a secret starts at `from` and is cut off at `cut`. */
-function endsInside({ units }: Pattern, text: string, from: number, cut: number): boolean {
-  let at = from;
-  for (const [index, unit] of units.entries()) {
-    unit.lastIndex = at;
-    if (!unit.test(text) || unit.lastIndex > cut) {
-      // Only an escape sequence can be cut in its middle.
-      const rest = text.slice(at, cut);
-      return index >= shortestPiece && rest.length < longestUnit && /^[\\%&'"]/.test(rest);
-    }
-    at = unit.lastIndex;
-    if (at === cut) return index + 1 >= shortestPiece;
-  }
-  return false;
+/** Shares that are too short to search for count where they are the whole text, or a whole quotation in a message. */
+function tinyShares(shares: ReadonlyMap<string, string>): Finder {
+  const longest = 2 * shortestPiece;
+  const alone = new RegExp(`(?<=^|\`)[ \\t]*([^\\s\`]{1,${longest}})(?=$|\`)`, 'g');
+  return (text) =>
+    [...text.matchAll(alone)].flatMap(({ index, 0: match, 1: share = '' }) => {
+      const name = shares.get(share);
+      const to = index + match.length;
+      return name === undefined ? [] : [{ name, from: to - share.length, to }];
+    });
 }
 
 /** Merges overlapping and adjacent positions. */

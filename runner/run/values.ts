@@ -2,8 +2,10 @@
 
 import type { KeptVariables } from '../execute/kept-variables.ts';
 import { judgeStep } from '../judge/judge-step.ts';
+import { decode } from '../judge/printable.ts';
 import { maskVerdict } from '../mask/mask-report.ts';
-import { Masker } from '../mask/masker.ts';
+import type { Masker } from '../mask/masker.ts';
+import { maskerOf } from '../mask/plan-masker.ts';
 import { mayHoldUnknownSecret, withhold } from '../mask/unknown-secret.ts';
 import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
@@ -16,7 +18,7 @@ type Values = Readonly<Record<string, string>>;
 export class RunValues {
   readonly #plan: Plan;
   /** Masks all output and reports of the run. */
-  readonly masker = new Masker();
+  readonly masker: Masker;
   /** The reason why no step may run with these values. */
   #refusal: string | undefined;
   #fixture: Values = {};
@@ -30,13 +32,12 @@ export class RunValues {
   /** `env`: environment of the shells, which may contain secrets named in the config. */
   constructor(plan: Plan, env: Values) {
     this.#plan = plan;
-    this.#learn(plan.parameters);
+    this.masker = maskerOf(plan, env);
     const own = { ...env, ...plan.target?.env };
     for (const name of plan.secrets) {
       const value = Object.hasOwn(own, name) ? own[name] : undefined;
       if (value === undefined || Object.hasOwn(plan.parameters, name)) continue;
       this.#refusal ??= value === '' ? undefined : refuseShortSecret(name, value);
-      this.masker.add(name, value);
     }
   }
 
@@ -87,7 +88,9 @@ export class RunValues {
     this.#learn(verdict.captured);
     const { captured } = verdict;
     const safe = mayHoldUnknownSecret(step, verdict) ? withhold(verdict) : verdict;
-    return { ...maskVerdict(safe, this.masker), captured };
+    if (this.masker.isEmpty || safe.outcome === 'pass') return safe;
+    const inLines = this.masker.within(decode(observation.stdout), decode(observation.stderr));
+    return { ...maskVerdict(safe, inLines), captured };
   }
 
   #learn(values: Values): void {

@@ -4,8 +4,9 @@ import { exitCodes } from '../../cli/exit-code.ts';
 import { formatPlan } from '../../cli/format-plan.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { onlyPage, openPages, type PageOptions } from '../../cli/open-pages.ts';
-import { maskParameters, plannedValues } from '../../cli/planned-values.ts';
+import { plannedValues } from '../../cli/planned-values.ts';
 import { type AllowedClass, decide, policyOf } from '../../cli/policy.ts';
+import { environmentOf } from '../../cli/prepare-runs.ts';
 import {
   countSeverities,
   onlyErrors,
@@ -21,6 +22,8 @@ import {
 } from '../../cli/select-runs.ts';
 import { resolveTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
+import { maskPlan } from '../../mask/mask-report.ts';
+import { maskerOf } from '../../mask/plan-masker.ts';
 import type { Plan } from '../../model/plan.ts';
 import { planRuns } from '../../plan/plan-run.ts';
 
@@ -64,8 +67,10 @@ export async function planCommand(
   const plans = limitRuns(all, options);
   const policy = target?.policy ?? policyOf('open');
   const print = options.json ? asJson : asText;
+  const env = environmentOf(opened, io);
+  const masked = plans.map((plan) => maskPlan(plan, maskerOf(plan, env)));
   await io.stdout.write(
-    print(plans, {
+    print(masked, {
       color: wantsColor(io.stdout, io.env),
       valuesOf: (plan) => plannedValues(plan, planning, problems),
       decide: (step) => decide(step, policy, options.allow ?? []),
@@ -91,7 +96,6 @@ function asText(plans: readonly Plan[], { color, valuesOf, decide: decideStep }:
 function asJson(plans: readonly Plan[], { valuesOf, decide: decideStep }: Printing): string {
   const shown = plans.map((plan) => ({
     ...plan,
-    parameters: maskParameters(plan),
     values: valuesOf(plan),
     phases: plan.phases.map((phase) => ({
       ...phase,
