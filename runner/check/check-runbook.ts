@@ -1,6 +1,7 @@
 // Lints a parsed page. The rules are in `rules/`.
 import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
+import { tracePage } from './changes/recognise.ts';
 import { type CheckCode, checkCodes } from './codes.ts';
 import type { Rule, Script } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
@@ -14,8 +15,11 @@ import { misplacedTeardown } from './rules/misplaced-teardown.ts';
 import { noStep } from './rules/no-step.ts';
 import { onlyExitCode } from './rules/only-exit-code.ts';
 import { prompt } from './rules/prompt.ts';
+import { repeatedChange } from './rules/repeated-change.ts';
+import { secondShell } from './rules/second-shell.ts';
 import { sections } from './rules/sections.ts';
 import { typedSecret } from './rules/typed-secret.ts';
+import { unclassedChange } from './rules/unclassed-change.ts';
 import { understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
@@ -49,6 +53,9 @@ const rules: readonly Rule[] = [
   allOfNothing,
   unsafeRemoval,
   understatedRisk,
+  unclassedChange,
+  repeatedChange,
+  secondShell,
   unguardedDestruction,
   typedSecret,
   foreignPlaceholder,
@@ -72,7 +79,9 @@ export function checkRunbook(
   { template = defaultTemplate, alerts, rules: chosen = {} }: CheckOptions = {},
 ): readonly Diagnostic[] {
   const lines = source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
-  const page = { runbook, lines, template, scripts: scriptsOf(runbook), ...(alerts && { alerts }) };
+  const scripts = scriptsOf(runbook);
+  const traces = tracePage(runbook).filter(({ step }) => step.skipReason === undefined);
+  const page = { runbook, lines, template, scripts, traces, ...(alerts && { alerts }) };
   const findings = rules.flatMap((rule) => [...rule(page)]);
   return applySilences(findings, lines, (code) => Object.hasOwn(checkCodes, code))
     .flatMap((found): readonly Diagnostic[] => {

@@ -112,8 +112,32 @@ export const checkCodes = {
   'check/understated-risk': {
     severity: 'warning',
     meaning:
-      'A command destroys something, but its step is not marked as destructive, so the policy of a target cannot refuse it.',
+      'A command destroys something, but its step is not marked as destructive. Policies treat the step as destructive, and readers get no warning.',
     fix: 'Add `risk=destructive` to the step, or move the command to a separate step with `risk=destructive`.',
+  },
+  'check/unclassed-change': {
+    severity: 'warning',
+    meaning:
+      'A command is known to change a system, but its step has no `risk`. Policies treat the step as a change, and readers get no warning.',
+    fix: 'Add `risk=mutating` or `risk=destructive`. If the command changes nothing that matters, add `risk=read-only`.',
+  },
+  'check/unknown-risk': {
+    severity: 'warning',
+    meaning: 'A step has `risk=unknown`, which policies treat as destructive.',
+    fix: 'Read the commands, and write `risk=read-only`, `risk=mutating` or `risk=destructive`.',
+  },
+  'check/repeated-change': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'A command is known to change a system, and `within` or `stays` repeats its step, so the change may be made many times.',
+    fix: 'Make the change in a step of its own, and wait in a read-only step below it. If the command changes nothing that matters, add `risk=read-only`.',
+  },
+  'check/second-shell': {
+    severity: 'warning',
+    meaning:
+      'A parameter or a captured value that can be any text becomes part of a command line that another shell reads, as with `ssh`, `sh -c` or `eval`. That shell runs whatever follows a `;` in the value.',
+    fix: 'Give the parameter a `pattern`, `choices` or a narrower type, or quote the value for the second shell with `printf %q`.',
   },
   'check/unguarded-destruction': {
     severity: 'warning',

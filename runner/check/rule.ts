@@ -3,8 +3,10 @@
 import { inRunOrder, leavesBefore } from '../model/run-order.ts';
 import type { Runbook, Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
+import type { FoundChange } from './changes/recognise.ts';
 import type { CheckCode } from './codes.ts';
 import type { ShellCommand } from './shell/commands.ts';
+import type { Traced } from './shell/trace.ts';
 import type { Template } from './template.ts';
 
 export interface CheckedPage {
@@ -14,6 +16,8 @@ export interface CheckedPage {
   readonly template: Template;
   /** Steps that run in a shell, with their parsed commands; without skipped steps. */
   readonly scripts: readonly Script[];
+  /** What each step does, in run order; without skipped steps. */
+  readonly traces: readonly StepTrace[];
   /** Valid alert names for `alerts:`. Absent: any. */
   readonly alerts?: ReadonlySet<string>;
 }
@@ -21,6 +25,12 @@ export interface CheckedPage {
 export interface Script {
   readonly step: Step;
   readonly commands: readonly ShellCommand[];
+}
+
+export interface StepTrace {
+  readonly step: Step;
+  readonly events: readonly Traced[];
+  readonly changes: readonly FoundChange[];
 }
 
 export interface Finding {

@@ -145,13 +145,17 @@ async function readAndCheck(
   source: string,
   rules: CheckOptions,
 ): Promise<CheckedPage> {
-  const [{ parseRunbook }, { checkRunbook }] = await Promise.all([
+  const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }] = await Promise.all([
     import('../parse/parse-runbook.ts'),
     import('../check/check-runbook.ts'),
+    import('../check/changes/recognise.ts'),
   ]);
   const { runbook, diagnostics } = parseRunbook({ path, text: bytes, jqProblem });
   const found = checkRunbook(runbook, source, rules);
-  return { runbook, diagnostics: [...diagnostics, ...found].toSorted(byPlace) };
+  return {
+    runbook: withRecognisedChanges(runbook),
+    diagnostics: [...diagnostics, ...found].toSorted(byPlace),
+  };
 }
 
 function byPlace(a: Diagnostic, b: Diagnostic): number {

@@ -8,9 +8,16 @@ import {
   parse,
   type Redirection,
   type Statement,
+  type TestExpression,
   type Word,
 } from 'unbash';
-import { readAssignment, readWord, type ShellWord, UnreadableShell } from './word.ts';
+import {
+  readAssignment,
+  readHereDocument,
+  readWord,
+  type ShellWord,
+  UnreadableShell,
+} from './word.ts';
 
 export interface ShellLoop {
   readonly kind: 'while' | 'until' | 'for';
@@ -25,6 +32,8 @@ export interface ShellRedirection {
   /** Offset of the operator. */
   readonly start: number;
   readonly target?: ShellWord;
+  /** The text of a here-document. */
+  readonly body?: ShellWord;
 }
 
 export interface ShellCommand {
@@ -35,6 +44,10 @@ export interface ShellCommand {
   readonly redirections: readonly ShellRedirection[];
   readonly isPipedFrom: boolean;
   readonly isPipedTo: boolean;
+  /** The simple command whose output it reads through a pipe. */
+  readonly feeder?: ShellCommand | undefined;
+  /** Name of the function whose definition contains it. */
+  readonly definedIn?: string;
   /** Whether it, or a compound command that contains it, is followed by `&`. */
   readonly isBackground: boolean;
   /** Enclosing loops, outermost first. */
@@ -57,13 +70,10 @@ export function readCommands(source: string): readonly ShellCommand[] {
   return reader.found;
 }
 
-type Context = Pick<ShellCommand, 'isBackground' | 'loops' | 'isCondition'>;
+type Context = Pick<ShellCommand, 'isBackground' | 'loops' | 'isCondition' | 'definedIn'>;
 const outside: Context = { isBackground: false, loops: [], isCondition: false };
 
-interface Pipes {
-  readonly isPipedFrom: boolean;
-  readonly isPipedTo: boolean;
-}
+type Pipes = Pick<ShellCommand, 'isPipedFrom' | 'isPipedTo' | 'feeder'>;
 const alone: Pipes = { isPipedFrom: false, isPipedTo: false };
 
 class Reader {
@@ -82,12 +92,17 @@ class Reader {
     const inner = background ? { ...context, isBackground: true } : context;
     for (const pipeline of command.type === 'AndOr' ? command.commands : [command]) {
       if (pipeline.type !== 'Pipeline') this.#node(pipeline, inner, alone);
-      else
-        for (const [index, node] of pipeline.commands.entries())
-          this.#node(node, inner, {
-            isPipedFrom: index > 0,
-            isPipedTo: index < pipeline.commands.length - 1,
-          });
+      else this.#pipeline(pipeline.commands, inner);
+    }
+  }
+
+  #pipeline(nodes: readonly CommandNode[], context: Context): void {
+    let feeder: ShellCommand | undefined;
+    for (const [index, node] of nodes.entries()) {
+      const place = this.found.length;
+      const isPipedTo = index < nodes.length - 1;
+      this.#node(node, context, { isPipedFrom: index > 0, isPipedTo, feeder });
+      feeder = node.type === 'Command' ? this.found[place] : undefined;
     }
   }
 
@@ -99,14 +114,17 @@ class Reader {
       case 'Redirected': {
         const hasInput = node.redirects.some(({ operator }) => operator.includes('<'));
         this.#compound(node.command, context, pipes.isPipedFrom || hasInput);
-        for (const redirect of node.redirects) this.#redirection(redirect, context);
+        this.#redirections(node.redirects, context);
         return;
       }
       case 'Function':
-      case 'Coproc':
-        if (node.body.type === 'CompoundList') this.script(node.body, context);
-        else this.#node(node.body, context, alone);
+      case 'Coproc': {
+        const inner =
+          node.type === 'Function' ? { ...context, definedIn: node.name.value } : context;
+        if (node.body.type === 'CompoundList') this.script(node.body, inner);
+        else this.#node(node.body, inner, alone);
         return;
+      }
       default:
         this.#compound(node, context, pipes.isPipedFrom);
     }
@@ -151,6 +169,7 @@ class Reader {
           assignments: [],
           redirections: [],
         });
+        if (node.type === 'TestCommand') this.#scriptsIn(operandsOf(node.expression), context);
     }
   }
 
@@ -171,7 +190,7 @@ class Reader {
       else {
         const redirection = this.#readRedirection(part);
         redirections.push(redirection);
-        if (redirection.target !== undefined) inside.push(redirection.target);
+        inside.push(...wordsOf(redirection));
       }
     }
     this.found.push({ ...context, ...pipes, words, assignments, redirections });
@@ -179,9 +198,12 @@ class Reader {
       for (const script of word.scripts) this.script(script, context);
   }
 
-  #redirection(redirect: Redirection, context: Context): void {
-    for (const script of this.#readRedirection(redirect).target?.scripts ?? [])
-      this.script(script, context);
+  /** Those of a compound command are listed as a command without words. */
+  #redirections(redirects: readonly Redirection[], context: Context): void {
+    const redirections = redirects.map((redirect) => this.#readRedirection(redirect));
+    this.found.push({ ...context, ...alone, words: [], assignments: [], redirections });
+    for (const word of redirections.flatMap(wordsOf))
+      for (const script of word.scripts) this.script(script, context);
   }
 
   #readRedirection(redirect: Redirection): ShellRedirection {
@@ -197,7 +219,8 @@ class Reader {
             text: place.value,
             isQuoted: place.quoted,
           };
-    return { operator, start: pos, target };
+    const body = redirect.type === 'HereDoc' && { body: readHereDocument(redirect.body) };
+    return { operator, start: pos, target, ...body };
   }
 
   #scriptsIn(words: readonly Word[], context: Context): void {
@@ -207,6 +230,23 @@ class Reader {
 
   #raw({ pos, end }: { readonly pos: number; readonly end: number }): ShellWord {
     const text = this.#source.slice(pos, end);
-    return { text, start: pos, end, isQuoted: false, variables: [], scripts: [] };
+    return { text, start: pos, end, isQuoted: false, variables: [], expansions: [], scripts: [] };
+  }
+}
+
+function wordsOf({ target, body }: ShellRedirection): readonly ShellWord[] {
+  return [target, body].filter((word) => word !== undefined);
+}
+
+function operandsOf(test: TestExpression): readonly Word[] {
+  switch (test.type) {
+    case 'TestUnary':
+      return [test.operand];
+    case 'TestBinary':
+      return [test.left, test.right];
+    case 'TestLogical':
+      return test.operands.flatMap(operandsOf);
+    default:
+      return operandsOf(test.type === 'TestNot' ? test.operand : test.expression);
   }
 }

@@ -27,6 +27,7 @@ const grammars: Readonly<Record<string, Grammar>> = {
     ],
   },
   docker: { letters: 'eHlpuvw', long: ['--env', '--name', '--user', '--workdir'] },
+  git: { letters: 'Cc' },
   helm: { letters: 'n', long: ['--kube-context', '--namespace'] },
   kubectl: {
     letters: 'cklnosp',
@@ -46,7 +47,7 @@ const grammars: Readonly<Record<string, Grammar>> = {
 };
 
 /** For unknown programs, no option is assumed to take a value. */
-export function optionsOf({ name, args }: Program): Options {
+export function optionsOf({ name, args }: Pick<Program, 'name' | 'args'>): Options {
   const { letters, ...rest } = grammars[name] ?? { letters: '' };
   return readOptions(args, letters, rest);
 }

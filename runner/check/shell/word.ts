@@ -1,5 +1,5 @@
 // A word of shell source without its quotes, as the rules look at it.
-import type { Assignment, ParsedScript, Word, WordPart } from 'unbash';
+import type { Assignment, HereDocBody, ParsedScript, Word, WordPart } from 'unbash';
 
 /** A variable inside a word. */
 export interface ShellVariable {
@@ -11,6 +11,15 @@ export interface ShellVariable {
   readonly endsAt: number;
 }
 
+/** Any `$…` that stands for a value, also `$1` and `$@`. */
+export interface ShellExpansion {
+  readonly name: string;
+  /** Offsets in the word's `text`. */
+  readonly start: number;
+  readonly end: number;
+  readonly isQuoted: boolean;
+}
+
 export interface ShellWord {
   /** Without quotes; expansions are kept as written. */
   readonly text: string;
@@ -19,6 +28,7 @@ export interface ShellWord {
   readonly end: number;
   readonly isQuoted: boolean;
   readonly variables: readonly ShellVariable[];
+  readonly expansions: readonly ShellExpansion[];
   /** Scripts inside the word: `$(…)`, `<(…)` and backticks. */
   readonly scripts: readonly ParsedScript[];
 }
@@ -30,6 +40,14 @@ export function readWord({ text, value, pos, end, parts }: Word): ShellWord {
   const reader = new PartReader();
   if (parts === undefined) reader.plain(text, value);
   else reader.read(parts, false);
+  return reader.word(pos, end);
+}
+
+/** The text of a here-document as one word. */
+export function readHereDocument({ text, parts, pos, end }: HereDocBody): ShellWord {
+  const reader = new PartReader();
+  if (parts === undefined) reader.text = text;
+  else reader.read(parts, true);
   return reader.word(pos, end);
 }
 
@@ -58,6 +76,7 @@ class PartReader {
   text = '';
   #isQuoted = false;
   readonly #variables: ShellVariable[] = [];
+  readonly #expansions: ShellExpansion[] = [];
   readonly #scripts: ParsedScript[] = [];
 
   word(start: number, end: number): ShellWord {
@@ -67,6 +86,7 @@ class PartReader {
       end,
       isQuoted: this.#isQuoted,
       variables: this.#variables,
+      expansions: this.#expansions,
       scripts: this.#scripts,
     };
   }
@@ -99,6 +119,11 @@ class PartReader {
         return;
       default:
         this.text += part.text;
+    }
+    if (part.type === 'SimpleExpansion' || part.type === 'ParameterExpansion') {
+      const name = part.type === 'SimpleExpansion' ? part.text.slice(1) : part.parameter;
+      const end = this.text.length;
+      this.#expansions.push({ name, start: end - part.text.length, end, isQuoted });
     }
     if (part.type === 'SimpleExpansion') this.#variable(part.text.slice(1), isQuoted, false);
     else if (part.type === 'ParameterExpansion')

@@ -24,7 +24,10 @@ function show(command: ShellCommand): string {
 describe('the commands of a script', () => {
   test.each([
     ['curl -s "http://$H:1/x" | jq .a # curl x | y', ['curl␣-s␣http://$H:1/x →', '→ jq␣.a']],
-    ['cat <<EOF | grep x\nsleep 5 `date`\nEOF\nsleep 1', ['cat <<EOF →', '→ grep␣x', 'sleep␣1']],
+    [
+      'cat <<EOF | grep x\nsleep 5 `date`\nEOF\nsleep 1',
+      ['cat <<EOF →', 'date', '→ grep␣x', 'sleep␣1'],
+    ],
     ["cat > f <<'A' && cat <<-B\nx\nA\n\ty\n\tB\necho z", ['cat >f <<A', 'cat <<-B', 'echo␣z']],
     [
       'while ! curl -s x; do sleep 1; done; echo done',
@@ -32,7 +35,15 @@ describe('the commands of a script', () => {
     ],
     [
       'cmd | while read -r x; do echo $x; done > out; while read y; do :; done < f',
-      ['cmd →', 'read␣-r␣x {while<} ?', 'echo␣$x {while<}', 'read␣y {while<} ?', ': {while<}'],
+      [
+        'cmd →',
+        'read␣-r␣x {while<} ?',
+        'echo␣$x {while<}',
+        '>out',
+        'read␣y {while<} ?',
+        ': {while<}',
+        '<f',
+      ],
     ],
     ['( sleep 5; kill 1 ) & wait', ['sleep␣5 &', 'kill␣1 &', 'wait']],
     ['case $x in a|b) rm -rf /x ;; (*) echo hi;; esac', ['rm␣-rf␣/x', 'echo␣hi']],
