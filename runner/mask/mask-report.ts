@@ -1,6 +1,6 @@
 // Masks secrets in reports and events. Fields with a fixed format are left unchanged.
 import type { Plan } from '../model/plan.ts';
-import type { RunbookReport, StepReport } from '../model/report.ts';
+import type { AttemptReport, RunbookReport, StepReport } from '../model/report.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
 import type { Masker } from './masker.ts';
 
@@ -30,8 +30,16 @@ export function maskStepReport(report: StepReport, masker: Masker): StepReport {
     ...(stdout === undefined ? {} : { stdout: mask(stdout) }),
     ...(stderr === undefined ? {} : { stderr: mask(stderr) }),
     mismatches: report.mismatches.map((mismatch) => maskMismatch(mismatch, mask)),
-    attempts: report.attempts.map((attempt) => ({ ...attempt, ...maskReason(attempt, mask) })),
+    attempts: maskAttempts(report.attempts, inLines),
   };
+}
+
+export function maskAttempts(
+  attempts: readonly AttemptReport[],
+  masker: Masker,
+): readonly AttemptReport[] {
+  const mask: Mask = (text) => masker.mask(text);
+  return attempts.map((attempt) => ({ ...attempt, ...maskReason(attempt, mask) }));
 }
 
 /** Repeated at the end of a run, because a secret may become known after a step has printed it. */

@@ -7,7 +7,8 @@ import type { Mismatch, Verdict } from '../model/verdict.ts';
 /** Replaces output that may contain such a secret. */
 export const withheldOutput = '[not shown: may contain a secret]';
 
-const withheldReason = 'Unexpected output, which is not shown because it may contain a secret';
+export const withheldReason =
+  'Unexpected output, which is not shown because it may contain a secret';
 
 /** Placeholders of type `secret` in all expectations. */
 export function secretPlaceholders(step: Step): readonly Placeholder[] {
@@ -16,9 +17,21 @@ export function secretPlaceholders(step: Step): readonly Placeholder[] {
 
 /** Whether the step's output may contain a secret whose value is unknown. */
 export function mayHoldUnknownSecret(step: Step, verdict: Verdict): boolean {
+  if (verdict.isWithheld) return true;
   return secretPlaceholders(step).some(
     ({ capture }) => capture === undefined || !Object.hasOwn(verdict.captured, capture),
   );
+}
+
+/** Whether the code gives the variable a value itself, with `=` or `read`. */
+export function assigns({ code }: Step, name: string): boolean {
+  const assignment = `(?:^|[\\s;&|({])${name}\\+?=`;
+  const reading = `\\b(?:read|printf -v)\\b[^\\n;|<$]{0,80}\\s${name}\\b`;
+  return new RegExp(`${assignment}|${reading}`).test(code);
+}
+
+export function mentions({ code }: Step, name: string): boolean {
+  return new RegExp(`\\b${name}\\b`).test(code);
 }
 
 /** The same verdict without any part of the output. */

@@ -38,4 +38,6 @@ export interface Verdict {
   readonly assertions: number;
   /** Shell variables captured from the output; only if the step passed. */
   readonly captured: Readonly<Record<string, string>>;
+  /** The step may have set a secret whose value could not be read, so its output must not be shown. */
+  readonly isWithheld?: true;
 }

@@ -249,7 +249,7 @@ class RunbookRun {
     }
     const last = new LastAttempts();
     const variables = this.#values.of(phase);
-    const tried = await executeStep(step, {
+    const executed = await executeStep(step, {
       session,
       judge: (judged, observation) => this.#values.judge(phase, judged, last.note(observation)),
       onBackground: (job) => this.#jobs.add(job, phase, session),
@@ -263,6 +263,7 @@ class RunbookRun {
           ...(reason === undefined ? {} : { reason }),
         }),
     });
+    const tried = await this.#values.learnSecrets(step, session, executed);
     const { masker } = this.#values;
     const done = { phase, step, ...last.before(tried), variables, masker };
     const settled: StepResult = (await this.#context.settle?.(done)) ?? { verdict: tried.verdict };

@@ -1,12 +1,21 @@
 // The shell variables of one run from all sources, and the secrets among them.
 
-import type { KeptVariables } from '../execute/kept-variables.ts';
+import { type KeptVariables, readVariables } from '../execute/kept-variables.ts';
+import type { Session } from '../execute/session.ts';
+import type { StepExecution } from '../execute/step-execution.ts';
 import { judgeStep } from '../judge/judge-step.ts';
 import { decode } from '../judge/printable.ts';
-import { maskVerdict } from '../mask/mask-report.ts';
+import { maskAttempts, maskVerdict } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
-import { mayHoldUnknownSecret, withhold } from '../mask/unknown-secret.ts';
+import {
+  assigns,
+  mayHoldUnknownSecret,
+  mentions,
+  withheldReason,
+  withhold,
+} from '../mask/unknown-secret.ts';
+import { nameSecrets, secretValues } from '../mask/unnamed-secrets.ts';
 import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
@@ -86,11 +95,50 @@ export class RunValues {
       await judgeStep(step, observation, this.of(phase)),
     );
     this.#learn(verdict.captured);
-    const { captured } = verdict;
-    const safe = mayHoldUnknownSecret(step, verdict) ? withhold(verdict) : verdict;
-    if (this.masker.isEmpty || safe.outcome === 'pass') return safe;
-    const inLines = this.masker.within(decode(observation.stdout), decode(observation.stderr));
-    return { ...maskVerdict(safe, inLines), captured };
+    const named = verdict.outcome === 'pass' ? nameSecrets(step) : undefined;
+    if (named !== undefined) {
+      const { captured } = await judgeStep(named, observation, this.of(phase));
+      for (const value of secretValues(captured)) this.masker.add('', value);
+    }
+    // The reason of an attempt is shown at once, but the shell can only be asked after the last one.
+    const isRepeated = step.eventually !== undefined || step.stays !== undefined;
+    const isEarly = isRepeated && this.#plan.secrets.some((name) => this.#maySet(step, name));
+    const safe = isEarly || mayHoldUnknownSecret(step, verdict) ? withhold(verdict) : verdict;
+    if (safe.outcome === 'pass') return safe;
+    return maskVerdict(safe, this.#maskerFor(observation));
+  }
+
+  /**
+   * Asks the shell for the secrets after a step, which may have set or loaded one, and masks them in what the step did.
+   * If it may have set one that cannot be read, its output is withheld.
+   */
+  async learnSecrets(step: Step, session: Session, tried: StepExecution): Promise<StepExecution> {
+    const { secrets } = this.#plan;
+    if (secrets.length === 0 || step.language !== 'shell') return tried;
+    const isAside = step.background !== undefined;
+    const read: KeptVariables = isAside ? new Map() : await readVariables(secrets, session);
+    for (const [name, { value }] of read) this.masker.add(name, value);
+    const isUnread = (name: string): boolean =>
+      isAside || session.isLost ? this.#maySet(step, name) : !read.has(name) && assigns(step, name);
+    if (secrets.some(isUnread)) {
+      const attempts = tried.attempts.map((attempt) =>
+        attempt.reason === undefined ? attempt : { ...attempt, reason: withheldReason },
+      );
+      return { ...tried, attempts, verdict: { ...withhold(tried.verdict), isWithheld: true } };
+    }
+    if (tried.verdict.outcome === 'pass' && tried.attempts.length <= 1) return tried;
+    const masker = this.#maskerFor(tried.observation);
+    const attempts = maskAttempts(tried.attempts, masker);
+    return { ...tried, attempts, verdict: maskVerdict(tried.verdict, masker) };
+  }
+
+  /** A step that uses a secret without a value so far may load it from a file. */
+  #maySet(step: Step, name: string): boolean {
+    return assigns(step, name) || (!this.masker.knows(name) && mentions(step, name));
+  }
+
+  #maskerFor({ stdout, stderr }: Observation): Masker {
+    return this.masker.isEmpty ? this.masker : this.masker.within(decode(stdout), decode(stderr));
   }
 
   #learn(values: Values): void {

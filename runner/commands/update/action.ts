@@ -5,12 +5,15 @@ import { type Io, wantsColor } from '../../cli/io.ts';
 import { type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
+import { decode } from '../../judge/printable.ts';
+import type { Masker } from '../../mask/masker.ts';
 import type { Plan } from '../../model/plan.ts';
 import { type PageFile, readPageFile, refuseReadOnly, writePageFile } from './page-file.ts';
 import { formatPage, formatTotals, type PageOutcome } from './print-update.ts';
 import { PageUpdate } from './rewrite/page-update.ts';
 import { runPage } from './run-page.ts';
 import { createUpdateTools } from './update-tools.ts';
+import { withoutSecrets } from './written-secrets.ts';
 
 export interface UpdateCommandOptions extends PrepareOptions {
   /** Also adds samples to steps that have none. Default false. */
@@ -74,11 +77,15 @@ async function updatePage(
     ...(add !== undefined && { adds: add }),
   });
   const context = { env: how.env, signal: io.signal, onStep: () => undefined };
+  const maskers = new Set<Masker>();
   const { refusal } = await runPage(plans, context, async ({ phase, masker, ...tried }) => {
+    maskers.add(masker);
     if (phase.kind.startsWith('fixture-')) return { verdict: tried.verdict };
-    return await update.settle({ ...tried, findSecrets: (text) => masker.find(text) });
+    const { stdout, stderr } = tried.observation;
+    const inLines = masker.within(decode(stdout), decode(stderr));
+    return await update.settle({ ...tried, findSecrets: (text) => inLines.find(text) });
   });
-  const outcome: PageOutcome = {
+  const found: PageOutcome = {
     path: file.path,
     before: file.text,
     after: update.text,
@@ -87,8 +94,10 @@ async function updatePage(
     decisions: update.decisions,
     hints: update.hints,
     outdated: [...update.outdated],
+    ...(refusal !== undefined && { refusal }),
   };
-  if (refusal !== undefined) return { ...outcome, refusal };
+  const outcome = withoutSecrets(found, update.edits, [...maskers]);
+  if (outcome.refusal !== undefined) return outcome;
   const isChanged = outcome.after !== outcome.before;
   if (!how.isWriting || !isChanged || (await writePageFile(file, outcome.after))) return outcome;
   return { ...outcome, refusal: 'The file has changed since it was read; update it again' };

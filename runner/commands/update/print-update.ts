@@ -18,6 +18,8 @@ export interface PageOutcome {
   readonly outdated: readonly string[];
   /** The reason why the page was not changed. */
   readonly refusal?: string;
+  /** For the diff, because the page may contain a secret already. Default: unchanged. */
+  readonly mask?: (text: string) => string;
 }
 
 export function formatPage(page: PageOutcome, color: boolean): string {
@@ -42,11 +44,14 @@ export function formatPage(page: PageOutcome, color: boolean): string {
   return lines.length === 0 ? '' : `${lines.join('\n')}\n\n`;
 }
 
-function formatPatch({ path, before, after }: PageOutcome, color: boolean): string[] {
+function formatPatch(
+  { path, before, after, mask = (text) => text }: PageOutcome,
+  color: boolean,
+): string[] {
   if (before === after) return [];
   const paint = pc.createColors(color);
   // Line ends are invisible, so CR LF must not show up as a difference.
-  const show = (text: string): string => text.replaceAll('\r\n', '\n');
+  const show = (text: string): string => mask(text.replaceAll('\r\n', '\n'));
   const patch = createTwoFilesPatch(path, path, show(before), show(after), '', '', { context: 2 });
   return patch
     .split('\n')

@@ -1,7 +1,6 @@
 // Notes of an update for the page's author: open decisions, and values that may vary.
 import type { Observation } from '../../../model/observation.ts';
 import type { Step } from '../../../model/runbook.ts';
-import { maskText, unnamedSecrets } from './secret-marks.ts';
 import type { FindSecrets, UpdateTools } from './tools.ts';
 import { findVolatile } from './volatile.ts';
 
@@ -31,16 +30,13 @@ export class Notes {
     return [...this.#hints.values()].toSorted((a, b) => a.line - b.line);
   }
 
-  /** Reasons quote the output, so they are only included if all secrets in it are known. */
+  /** Reasons quote the output, so secrets in them are masked. */
   decide(
     step: Step,
     place: { readonly line: number; readonly reason: string },
     findSecrets: FindSecrets,
   ): void {
-    const isSafe = step.expectations.every(
-      (expectation) => unnamedSecrets(expectation).length === 0,
-    );
-    const reason = isSafe ? maskText(place.reason, findSecrets) : withheld;
+    const reason = maskText(place.reason, findSecrets);
     this.#decisions.set(`${place.line} ${reason}`, { line: place.line, step: step.id, reason });
   }
 
@@ -70,4 +66,12 @@ export class Notes {
   }
 }
 
-const withheld = 'The output does not match, and is not shown because it may contain a secret';
+function maskText(text: string, findSecrets: FindSecrets): string {
+  let masked = '';
+  let at = 0;
+  for (const { from, to, name } of findSecrets(text)) {
+    masked += text.slice(at, from) + (name === '' ? '[secret]' : `[secret ${name}]`);
+    at = to;
+  }
+  return masked + text.slice(at);
+}

@@ -1,4 +1,5 @@
 // Collects the edits of one page while its steps run, and the decisions that are left to the author.
+import { secretPlaceholders } from '../../../mask/unknown-secret.ts';
 import type { Expectation } from '../../../model/expectation.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
@@ -7,7 +8,6 @@ import { addSample, hasNoSample } from './add-sample.ts';
 import { type Decision, Notes, type UpdateHint } from './notes.ts';
 import { outline } from './outline.ts';
 import { applyEdits, type Edit, type PageText, readPageText } from './page-text.ts';
-import { nameSecrets, secretValues, unnamedSecrets } from './secret-marks.ts';
 import type { FindSecrets, UpdateTools, Variables } from './tools.ts';
 import { type Sample, type Undecided, updateSample, wouldChange } from './update-sample.ts';
 
@@ -105,6 +105,11 @@ export class PageUpdate {
       this.#decide(seen, seen.step.span.line, firstReason(verdict));
       return { verdict, goesOn: false };
     }
+    if (hidesSecret(seen)) {
+      this.#decide(seen, seen.step.span.line, secretReason);
+      // Later steps may print the secret, which is not known.
+      return { verdict: seen.verdict, goesOn: false };
+    }
     if (!isFresh) {
       this.#decide(
         seen,
@@ -163,7 +168,7 @@ export class PageUpdate {
     const refusal =
       changed === undefined || written?.kind !== sample.kind
         ? 'The output cannot be written here without changing how the page is parsed'
-        : await this.#refuse(seen, { granted: update.granting(written), index }, update.written);
+        : await this.#refuse(seen, update.granting(written));
     if (refusal !== undefined || changed === undefined) {
       const reason = refusal ?? '';
       return decide([...update.undecided, { line: sample.span.line, reason }]);
@@ -182,26 +187,9 @@ export class PageUpdate {
   }
 
   /** The reason why the updated sample must not be written. */
-  async #refuse(
-    seen: StepSeen,
-    { granted, index }: { readonly granted: Sample; readonly index: number },
-    written: readonly string[],
-  ): Promise<string | undefined> {
-    const holds = await this.#judgeAlone(seen.step, nameSecrets(granted), seen);
-    if (holds.outcome !== 'pass') return 'The sample cannot be rewritten so that it holds';
-    const verdicts = [holds];
-    for (const [place, other] of seen.step.expectations.entries()) {
-      if (unnamedSecrets(other).length === 0 || place === index) continue;
-      verdicts.push(await this.#judgeAlone(seen.step, nameSecrets(other), seen));
-    }
-    const text = written.join('\n');
-    const isLeaking = verdicts.some(
-      ({ outcome, captured }) =>
-        outcome !== 'pass' || secretValues(captured).some((value) => text.includes(value)),
-    );
-    return isLeaking
-      ? 'The output may contain the value of `<secret>` in other places, too'
-      : undefined;
+  async #refuse(seen: StepSeen, granted: Sample): Promise<string | undefined> {
+    const { outcome } = await this.#judgeAlone(seen.step, granted, seen);
+    return outcome === 'pass' ? undefined : 'The sample cannot be rewritten so that it holds';
   }
 
   /** Judges the step with the updated samples. */
@@ -220,6 +208,7 @@ export class PageUpdate {
   async #add(seen: StepSeen): Promise<void> {
     const { step } = seen;
     if (!hasNoSample(step) || step.mergesStderr || this.#rewritten.has(`${step.id} added`)) return;
+    if (hidesSecret(seen)) return;
     const added = addSample(step, seen.observation, this.#page, {
       tools: this.#tools,
       variables: seen.variables,
@@ -265,10 +254,19 @@ export class PageUpdate {
     return [...this.#rewritten.keys()].some((key) => key.startsWith(`${id} `));
   }
 
-  #decide({ step, findSecrets }: StepSeen, line: number, reason: string): void {
-    this.#notes.decide(step, { line, reason }, findSecrets);
+  #decide(seen: StepSeen, line: number, reason: string): void {
+    const shown = hidesSecret(seen) ? secretReason : reason;
+    this.#notes.decide(seen.step, { line, reason: shown }, seen.findSecrets);
   }
 }
+
+/** Once a sample does not match, any part of the output may be the secret, or a second one. */
+function hidesSecret({ step, verdict }: StepSeen): boolean {
+  return verdict.isWithheld === true || secretPlaceholders(step).length > 0;
+}
+
+const secretReason =
+  'The step does not hold, and its output is neither shown nor written because it may contain a secret: correct the sample yourself';
 
 function findStep({ sections }: Runbook, id: string): Step | undefined {
   return sections.flatMap(({ steps }) => steps).find((step) => step.id === id);

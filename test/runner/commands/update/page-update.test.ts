@@ -134,15 +134,17 @@ describe('secrets', () => {
     ]);
   });
 
-  test('that only a mark tells are kept from other lines', async () => {
-    const before = sample('text', 'key <secret>', 'a');
-    const safe = await updatePage(before, ['key k-4711\nb\n']);
-    expect(sampleOf(safe.text)).toEqual(['key <secret>', 'b']);
-    const leak = await updatePage(before, ['key k-4711\nk-4711 again\n']);
-    expect(sampleOf(leak.text)).toEqual(['key <secret>', 'a']);
-    expect(leak.decisions).toEqual([
-      '12 look: The output does not match, and is not shown because it may contain a secret',
-    ]);
+  test.for([
+    ['key <secret>', 'Key = k-4711\na\n'],
+    ['key <KEY secret>', 'Key = k-4711\na\n'],
+    ['key <secret>', 'key Bearer k-4711\na\n'],
+    ['key <secret>', 'key k-0815\nrefresh k-4711\n'],
+  ])('keep the output of a step with `%s` off the page: %j', async ([line = '', output = '']) => {
+    const before = sample('text', line, 'a');
+    const { text, decisions } = await updatePage(before, [output]);
+    expect(text).toBe(before);
+    expect(decisions).toEqual([expect.stringContaining('neither shown nor written')]);
+    expect(decisions.join()).not.toContain('4711');
   });
 });
 
