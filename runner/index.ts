@@ -9,6 +9,7 @@ export { UserError } from './errors.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
 export type { Plan, PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
+export { isDrill } from './model/run-order.ts';
 export type {
   FixtureFacts,
   Runbook,

@@ -1,31 +1,34 @@
 // What a reader has done on a page so far: kept in their browser, and written out as notes for a ticket.
-import type { Values } from './values.ts';
+import type { Link, Values } from './values.ts';
 
 export interface Incident {
   readonly values: Values;
   /** When each step was done, by its name; ISO 8601. */
   readonly done: Readonly<Record<string, string>>;
+  /** Those of the link with which it began. Absent: none. */
+  readonly otherLabels?: string;
 }
 
 /** Hours without a change after which values and ticks belong to an earlier incident. */
 const hoursKept = 12;
 
-export const noIncident: Incident = { values: {}, done: {} };
-
-/** What was kept, unless it is of an earlier incident: too old, or about other values than the link names. */
-export function readIncident(kept: string | null, linked: Values, now: Date): Incident {
-  const fresh = { ...noIncident, values: linked };
+/** What was kept, unless it is of an earlier incident: too old, or about other values or labels than the link names. */
+export function readIncident(kept: string | null, link: Link, now: Date): Incident {
+  const { values, otherLabels } = link;
+  const fresh = { values, done: {}, ...(otherLabels !== '' && { otherLabels }) };
   const before = parse(kept);
   if (before === undefined) return fresh;
-  const { values, done, changedAt } = before;
+  const { changedAt, ...incident } = before;
   const isOld = now.getTime() - Date.parse(changedAt) > hoursKept * 3_600_000;
-  const isOther = Object.entries(linked).some(([name, value]) => values[name] !== value);
-  return isOld || isOther ? fresh : { values, done };
+  const isOther =
+    Object.entries(values).some(([name, value]) => incident.values[name] !== value) ||
+    (otherLabels !== '' && otherLabels !== incident.otherLabels);
+  return isOld || isOther ? fresh : incident;
 }
 
 /** What `readIncident` understands. */
-export function writeIncident({ values, done }: Incident, now: Date): string {
-  return JSON.stringify({ values, done, changedAt: now.toISOString() } satisfies Kept);
+export function writeIncident(incident: Incident, now: Date): string {
+  return JSON.stringify({ ...incident, changedAt: now.toISOString() } satisfies Kept);
 }
 
 interface Kept extends Incident {
@@ -34,9 +37,10 @@ interface Kept extends Incident {
 
 function parse(text: string | null): Kept | undefined {
   try {
-    const { values, done, changedAt } = (JSON.parse(text ?? '') ?? {}) as Partial<Kept>;
+    const { values, done, changedAt, otherLabels } = (JSON.parse(text ?? '') ??
+      {}) as Partial<Kept>;
     const isWhole = values !== undefined && done !== undefined && changedAt !== undefined;
-    return isWhole ? { values, done, changedAt } : undefined;
+    return isWhole ? { values, done, changedAt, ...(otherLabels && { otherLabels }) } : undefined;
   } catch {
     return undefined;
   }

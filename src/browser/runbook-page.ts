@@ -1,13 +1,7 @@
 // Makes a runbook page usable in an incident: fields for its values, a tick for each step, and notes for the ticket.
 // Without this script the page says the same, and its commands use shell variables that the reader sets.
-import {
-  type Incident,
-  incidentNotes,
-  noIncident,
-  readIncident,
-  writeIncident,
-} from './incident.ts';
-import { assignmentsFor, guideCommand, isValid, type Parameter, valuesFromLink } from './values.ts';
+import { type Incident, incidentNotes, readIncident, writeIncident } from './incident.ts';
+import { assignmentsFor, guideCommand, isValid, type Parameter, readLink } from './values.ts';
 
 /** What stands for a line break in the attribute of a copy button. */
 const lineBreak = '\u007f';
@@ -28,7 +22,8 @@ export function startRunbookPage(): void {
   const fields = findFields();
   const commands = findCommands();
   const ticks = makeTicks();
-  let incident = readIncident(read(), valuesFromLink(location.search, fields), new Date());
+  const link = readLink(location.search, fields);
+  let incident = readIncident(read(), link, new Date());
 
   const show = (): void => {
     for (const command of commands) showValues(command, incident);
@@ -38,6 +33,7 @@ export function startRunbookPage(): void {
       time.textContent = done === undefined ? '' : clock(done);
     }
     showProgress(incident);
+    for (const field of fields) showRefusal(field, link.refusals[field.name], incident);
   };
   const change = (next: Incident): void => {
     incident = next;
@@ -71,7 +67,7 @@ export function startRunbookPage(): void {
   });
   onClick('guide', (button) => guideCommand(button.dataset['file'] ?? '', incident.values));
   onClick('clear', () => {
-    change({ ...noIncident, values: incident.values });
+    change({ ...incident, done: {} });
     return undefined;
   });
   show();
@@ -96,6 +92,18 @@ function findFields(): readonly Field[] {
     label: input.dataset['label'],
     pattern: input.dataset['pattern'],
   }));
+}
+
+/** Until the reader has typed a value. */
+function showRefusal(
+  { input, name }: Field,
+  refusal: string | undefined,
+  { values }: Incident,
+): void {
+  const note = input.parentElement?.querySelector<HTMLElement>('.value-refused');
+  if (refusal === undefined || note === null || note === undefined) return;
+  note.textContent = refusal;
+  note.hidden = (values[name] ?? '') !== '';
 }
 
 function findCommands(): readonly Command[] {
@@ -132,7 +140,7 @@ interface Tick {
   readonly time: HTMLElement;
 }
 
-/** One in the header of each step that the page leads through, so not in the drill. */
+/** One in the header of each step. */
 function makeTicks(): readonly Tick[] {
   const ticks: Tick[] = [];
   let heading = '';
@@ -140,7 +148,7 @@ function makeTicks(): readonly Tick[] {
     '.sl-markdown-content :is(h2, h3, h4, .step-head)',
   )) {
     if (!element.classList.contains('step-head')) heading = element.textContent?.trim() ?? '';
-    else if (element.closest('.drill') === null) ticks.push(makeTick(element, heading));
+    else ticks.push(makeTick(element, heading));
   }
   return ticks;
 }

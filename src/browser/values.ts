@@ -12,15 +12,45 @@ export interface Parameter {
 
 export type Values = Readonly<Record<string, string>>;
 
+/** What the link of an alert says. */
+export interface Link {
+  readonly values: Values;
+  /** Why a label is not taken, by the name of its parameter. */
+  readonly refusals: Readonly<Record<string, string>>;
+  /** The labels that gave no value, as a query. They too tell one incident from another. */
+  readonly otherLabels: string;
+}
+
 /** An alert's link carries its labels: `?node=node-2` is the value of the parameter with the label `node`. */
-export function valuesFromLink(query: string, parameters: readonly Parameter[]): Values {
+export function readLink(query: string, parameters: readonly Parameter[]): Link {
   const given = new URLSearchParams(query);
-  return Object.fromEntries(
-    parameters.flatMap((parameter) => {
-      const value = given.get(parameter.name) ?? given.get(parameter.label ?? parameter.name);
-      return value !== null && isValid(value, parameter) ? [[parameter.name, value]] : [];
-    }),
-  );
+  const others = new URLSearchParams(query);
+  const values: Record<string, string> = {};
+  const refusals: Record<string, string> = {};
+  for (const parameter of parameters) {
+    const { name, label = name } = parameter;
+    const key = given.has(name) ? name : label;
+    const [value, ...more] = new Set(given.getAll(key));
+    if (value === undefined) continue;
+    const reason = more.length > 0 ? 'the link has several values for it' : flaw(value, parameter);
+    if (reason === undefined) {
+      values[name] = value;
+      others.delete(key);
+    } else refusals[name] = `The link’s ${key} “${shortened(value)}” was not filled in: ${reason}.`;
+  }
+  others.sort();
+  return { values, refusals, otherLabels: others.toString() };
+}
+
+function flaw(value: string, parameter: Parameter): string | undefined {
+  if (value === '') return 'it is empty';
+  if (/[\r\n]/.test(value)) return 'it has a line break';
+  return isValid(value, parameter) ? undefined : `it does not match ${parameter.pattern ?? '.*'}`;
+}
+
+/** Anyone can write a link, so it gets no room for a message of its own. */
+function shortened(value: string): string {
+  return value.length > 64 ? `${value.slice(0, 63)}…` : value;
 }
 
 /** A line break would begin a command of its own. */

@@ -1,12 +1,12 @@
 // Data that all pages of a build share, read once: alert rules, last report and dates.
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RunReport } from '../../runner/index.ts';
+import { parseRunbook, type RunReport } from '../../runner/index.ts';
 import { type AlertRule, readAlertRules } from './alert-rules.ts';
 import { type DrillResult, readLastDrills } from './drills.ts';
 import { readGitDates } from './git-dates.ts';
 import { readLastReport } from './last-report.ts';
+import { publishedSteps } from './published-steps.ts';
 import { type PastRun, readHistory } from './run-history.ts';
 
 /** Astro runs in the project's folder. */
@@ -29,9 +29,13 @@ export const siteData: {
   gitDates: readGitDates(root),
 };
 
-/** SHA-256 of a page as in the runner's report, hexadecimal. `file` is relative to the project. */
-export function pageHash(file: string): string {
-  return createHash('sha256')
-    .update(readFileSync(join(root, file)))
-    .digest('hex');
+/** A runbook as verdicts need it. `file` is relative to the project. */
+export function publishedPage(file: string): {
+  readonly file: string;
+  readonly sha256: string;
+  readonly stepIds: ReadonlySet<string>;
+} {
+  const { runbook } = parseRunbook({ path: file, text: readFileSync(join(root, file)) });
+  const stepIds = new Set(publishedSteps(runbook).map(({ id }) => id));
+  return { file, sha256: runbook.sha256, stepIds };
 }

@@ -17,7 +17,7 @@ export type PageVerdict =
       readonly durationMs: number;
       /** Kind of the test hosts; undefined if the report does not contain it. */
       readonly hosts?: string;
-      /** Steps of the page itself in all its runs, without those of its fixture. */
+      /** Steps of the page itself in all its runs, without those of its fixture and its drill. */
       readonly steps: { readonly total: number; readonly passed: number; readonly skipped: number };
     };
 
@@ -40,13 +40,18 @@ const words: Readonly<Record<Outcome, VerdictWord>> = {
 /** The verdict of the page at `file` (relative to the project), whose content has the hash `sha256`. */
 export function pageVerdict(
   report: RunReport | undefined,
-  page: { readonly file: string; readonly sha256: string },
+  page: {
+    readonly file: string;
+    readonly sha256: string;
+    /** Ids of the steps that the site shows, which alone are counted. Default: all. */
+    readonly stepIds?: ReadonlySet<string>;
+  },
 ): PageVerdict {
   const runs = findRuns(report, page.file);
   const [first] = runs;
   if (first === undefined) return { kind: 'never-run' };
   const worst = worstOf(runs);
-  const own = runs.flatMap(ownSteps);
+  const own = runs.flatMap(ownSteps).filter(({ id }) => page.stepIds?.has(id) ?? true);
   return {
     kind: runs.every((run) => run.sha256 === page.sha256) ? 'ran' : 'changed',
     word: words[worst.outcome],

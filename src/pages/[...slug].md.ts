@@ -1,8 +1,9 @@
-// Serves the Markdown source of every page at `/<page>.md`, for reading with curl.
+// Serves the Markdown source of every page at `/<page>.md`, for reading with curl. Drills are left out.
 
 import { getCollection } from 'astro:content';
 import { readFile } from 'node:fs/promises';
 import type { APIContext } from 'astro';
+import { withoutDrillText } from '../../runner/index.ts';
 
 export async function getStaticPaths() {
   const pages = await getCollection('docs');
@@ -10,6 +11,6 @@ export async function getStaticPaths() {
 }
 
 export async function GET({ props }: APIContext<{ file: string }>): Promise<Response> {
-  const text = await readFile(props.file, 'utf8');
+  const text = withoutDrillText(await readFile(props.file, 'utf8'));
   return new Response(text, { headers: { 'content-type': 'text/markdown; charset=utf-8' } });
 }

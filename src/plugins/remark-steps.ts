@@ -6,6 +6,7 @@ import type { Code, Parent, Root } from 'mdast';
 import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
 import { parseRunbook, type Runbook, type Step } from '../../runner/index.ts';
+import { publishedSteps } from '../data/published-steps.ts';
 import { type StepBlock, toGroup } from './step-group.ts';
 import { valuesToKeep } from './values-to-keep.ts';
 
@@ -14,7 +15,7 @@ export function remarkSteps() {
   return (tree: Root, file: VFile): void => {
     const page = readPage(file);
     if (page === undefined) return;
-    const left = new Map(stepsOf(page.runbook).map((step) => [step.span.line, step]));
+    const left = new Map(publishedSteps(page.runbook).map((step) => [step.span.line, step]));
     visit(tree, 'code', (node, index, parent) => {
       if (parent === undefined || index === undefined) return;
       const [first, ...others] = takeSteps(node, left, page.linesBefore);
@@ -63,10 +64,6 @@ function linesAbove(text: string, body: string): number {
   if (!text.startsWith(body, start))
     throw new Error('Unexpected page body, expected the end of its file');
   return text.slice(0, start).split('\n').length - 1;
-}
-
-function stepsOf(runbook: Runbook): readonly Step[] {
-  return runbook.sections.flatMap((section) => section.steps);
 }
 
 /** The step that starts at this fence, or the commands of a transcript, which start inside it. */

@@ -1,7 +1,7 @@
 // A badge for each runbook, to embed in other pages: /badges/operations/…/disk-full.svg.
 import type { APIContext } from 'astro';
 import { type RunbookPage, runbookPages } from '../../data/runbook-pages.ts';
-import { pageHash, siteData } from '../../data/site-data.ts';
+import { publishedPage, siteData } from '../../data/site-data.ts';
 import { pageVerdict, shortVerdict } from '../../data/verdict.ts';
 import { badgeSvg } from '../../text/badge-svg.ts';
 import { dayInWords } from '../../text/date.ts';
@@ -13,7 +13,7 @@ export async function getStaticPaths() {
 
 export function GET({ props }: APIContext<{ page: RunbookPage }>): Response {
   const { file } = props.page;
-  const verdict = pageVerdict(siteData.report, { file, sha256: pageHash(file) });
+  const verdict = pageVerdict(siteData.report, publishedPage(file));
   const word = shortVerdict(verdict);
   const day = verdict.kind === 'never-run' ? '' : ` ${dayInWords(verdict.startedAt)}`;
   return new Response(badgeSvg('runbook', `${word}${day}`, word), {

@@ -4,8 +4,8 @@ import {
   assignmentsFor,
   guideCommand,
   isValid,
+  readLink,
   shellWord,
-  valuesFromLink,
 } from '../../../src/browser/values.ts';
 
 const failed = { name: 'FAILED', label: 'node', pattern: '[a-z0-9-]+' };
@@ -18,7 +18,29 @@ test.each([
   ['?node=node-2%0Areboot', {}],
   ['', {}],
 ])('the link of an alert that ends with %s gives %j', (query, values) => {
-  expect(valuesFromLink(query, [failed])).toEqual(values);
+  expect(readLink(query, [failed]).values).toEqual(values);
+});
+
+test.each([
+  [
+    '?node=db-7.prod',
+    'The link’s node “db-7.prod” was not filled in: it does not match [a-z0-9-]+.',
+  ],
+  ['?node=', 'it is empty'],
+  ['?node=a%0Ab', 'it has a line break'],
+  ['?node=a&node=b', 'several values'],
+  [`?node=${'A'.repeat(500)}`, 'A…”'],
+])('a link that ends with %s says why it gives no value', (query, reason) => {
+  const { values, refusals } = readLink(query, [failed]);
+  expect(values).toEqual({});
+  expect(refusals['FAILED']).toContain(reason);
+});
+
+test('a value with a space and a substitution is copied as one word that runs nothing', async () => {
+  const value = 'my data $(echo ran)';
+  const code = 'printf "<%s>" "$FOLDER"';
+  const copied = [...assignmentsFor(code, { FOLDER: value }), code].join('\n');
+  expect((await execa('bash', ['-c', copied])).stdout).toBe(`<${value}>`);
 });
 
 test('a value is valid as a whole, or not at all', () => {

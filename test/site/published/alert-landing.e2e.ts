@@ -54,8 +54,8 @@ test('the name of an alert leads there as it is written in the alert', async ({ 
 });
 
 test('the short name that older rules use leads there too', async ({ page }) => {
-  await page.goto('/operations/runbooks/node-failure#teardown');
-  await page.waitForURL(`${nodeFailure}#teardown`);
+  await page.goto('/operations/runbooks/node-failure#rollback');
+  await page.waitForURL(`${nodeFailure}#rollback`);
 });
 
 test('a browser without scripts finds a link and is sent on', async ({ browser, baseURL }) => {

@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page, type Response } from '@playwright/test';
+import { withoutDrillText } from '../../../runner/index.ts';
+import { publishedSteps } from '../../../src/data/published-steps.ts';
 import { project, publishedRunbooks } from '../support/project.ts';
 import { test } from '../support/reader.ts';
 
@@ -15,7 +17,7 @@ const others = ['/', '/alerts/', '/operations/', '/guides/runbook-format/'];
 const limits = { document: 24_000, stylesheet: 24_000, script: 12_000, requests: 16 };
 
 for (const [index, { runbook, url }] of runbooks.entries()) {
-  const steps = runbook.sections.flatMap((section) => section.steps);
+  const steps = publishedSteps(runbook);
 
   test(`${url} is light, shows and copies every step as it runs, and fits on a phone`, {
     // They are all made by the same components.
@@ -54,10 +56,12 @@ for (const [index, { runbook, url }] of runbooks.entries()) {
       await expect(page.locator('.is-expectation button')).toHaveCount(0);
     });
 
-    await test.step('it can be fetched as the Markdown file that it is', async () => {
+    await test.step('it can be fetched as its Markdown file, without the drill', async () => {
       const link = page.getByRole('link', { name: 'This page as Markdown' });
       const response = await request.get((await link.getAttribute('href')) ?? '');
-      expect(await response.text()).toBe(readFileSync(join(project, runbook.file), 'utf8'));
+      expect(await response.text()).toBe(
+        withoutDrillText(readFileSync(join(project, runbook.file), 'utf8')),
+      );
     });
 
     await expectFitsOnPhone(page);

@@ -45,3 +45,18 @@ test('a step that was ticked has its time, is kept over a reload, and stands in 
   await reader.getByRole('button', { name: 'Clear the ticks' }).click();
   await expect(reader.getByLabel('confirm-dead is done')).not.toBeChecked();
 });
+
+test('a link whose label is refused says why, and shows nothing of the incident before', async ({
+  page: reader,
+}) => {
+  await reader.goto(`${page}?node=node-2`);
+  await reader.getByLabel('confirm-dead is done').check();
+  await reader.goto(`${page}?node=db-7.prod.example.com`);
+  const refusal = reader.locator('.value-refused');
+  await expect(refusal).toContainText('“db-7.prod.example.com” was not filled in: it does not');
+  await expect(reader.getByLabel('FAILED')).toHaveValue('');
+  await expect(reader.locator('.value-line')).toHaveCount(0);
+  await expect(reader.getByLabel('confirm-dead is done')).not.toBeChecked();
+  await reader.getByLabel('FAILED').fill('db-7');
+  await expect(refusal).toBeHidden();
+});

@@ -21,7 +21,6 @@ for (const words of ['EngramNodeDown', 'engramnodedown', 'under_replicated']) {
   });
 }
 
-// Commands of the drills are on many pages, and nobody in an incident looks for them.
 for (const words of ['replication/repair', 'node failure']) {
   test(`a search for ${words}, which several runbooks say, finds the one for a failed node among the first five`, async ({
     page,
