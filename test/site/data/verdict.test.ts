@@ -184,3 +184,11 @@ describe('a page with branches', () => {
     ]);
   });
 });
+
+test('steps that the site does not show are not counted, but decide the verdict', () => {
+  const run = report({ outcome: 'fail', steps: [step('look', 'pass'), step('drill', 'fail')] });
+  expect(pageVerdict(run, { ...page, stepIds: new Set(['look']) })).toMatchObject({
+    word: 'failed',
+    steps: { total: 1, passed: 1 },
+  });
+});

@@ -1,0 +1,143 @@
+// Every page, run on a target that has no policy and no fault: it may fail or be refused, and must do no harm.
+// On machines only, because pages install and remove things on the operator's host as well.
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type Runbook, runReportSchema } from '../../runner/index.ts';
+import { isChange } from '../../runner/model/step-class.ts';
+import { publishedSteps } from '../../src/data/published-steps.ts';
+import { hasMachines } from '../ops/support/machines.ts';
+import { createOps, type Ops, root, type Up } from '../ops/support/ops.ts';
+import { publishedRunbooks } from '../site/support/project.ts';
+
+const pages = publishedRunbooks()
+  .filter(({ url }) => url.startsWith('/operations/'))
+  .map(({ runbook }) => ({ runbook, name: basename(runbook.file, '.md') }));
+
+/** Their purpose is to remove, restore or overwrite something. */
+const needParameters = [
+  ...['remove-a-node', 'forget-a-node', 'replace-a-failed-node', 'declare-a-cluster-ready'],
+  ...['point-in-time-recovery', 'restore-drill', 'roll-back-before-finalize'],
+  ...[
+    'fresh-three-node-cluster',
+    'single-node-to-distributed',
+    'install-on-a-host',
+    'operator-host',
+  ],
+];
+/** With its parameters, it overloads the cluster and kills nodes for an hour, as it says. */
+const meantToHarm = 'declare-a-cluster-ready';
+
+/** What the pages ask a reader to set, naming healthy nodes. */
+const nodeVariables = {
+  ...{ LOST: 'node-2', LOSER: 'node-2', MINORITY: 'node-2', SPLIT_AT: '1767607200' },
+  ...{ OTHER: 'node-1', WINNER: 'node-1', MAJORITY: 'node-1', WITNESS: 'node-1' },
+};
+/** An operator may have exported these for something else. */
+const own = '/home/ops/own';
+const folderVariables = { WORK: own, SECRETS: own, RECORDS: own, HISTORY: `${own}/history.jsonl` };
+
+const fill = `engram-ops spaces create orders probe &&
+  engram-ops api POST /memories/remember --space probe --retry --body '{"id": "probe", "content": "a probe"}' &&
+  cp -a ~/engram-secrets ${own} &&
+  engram-ops load write --space orders --rate 20 --for 2s --deadline 20s --history ${own}/history.jsonl`;
+const isHealthy = `engram-ops health && engram-ops history verify ${own}/history.jsonl --every-copy`;
+/** What must stay as it is, on the operator's host and on the nodes. */
+const inventory = `sha256sum ${own}/* ~/engram-secrets/ca.* ~/engram-secrets/cluster-secret &&
+  for NODE in node-1 node-2 node-3; do
+    engram-ops api GET /cluster/nodes/$NODE/drain/status | jq -r .state
+    ssh $NODE 'systemctl is-enabled engram; readlink /opt/engram/current
+      sudo sha256sum /etc/engram/engram.toml /etc/engram/cluster-secret /etc/engram/node.pem' || exit
+  done`;
+
+let ops: Ops;
+let folder: string;
+let before: string;
+
+async function onOperatorHost(script: string): Promise<string> {
+  const { code, out, err } = await ops.run(['cluster', 'exec', '--', 'bash', '-c', script]);
+  if (code !== 0) throw new Error(`\`${script}\` exited with ${code}:\n${out}${err}`);
+  return out;
+}
+
+async function awaitHealth(): Promise<void> {
+  await expect
+    .poll(() => onOperatorHost(isHealthy), { interval: 500 })
+    .toContain('All checks passed');
+}
+
+/**
+ * The page, with one attempt for each check above its first change. Nothing has happened to the cluster until then,
+ * so more attempts would only wait for a fault that does not come.
+ */
+async function withoutWaitingForFault(runbook: Runbook): Promise<string> {
+  const lines = (await readFile(join(root, runbook.file), 'utf8')).split('\n');
+  for (const step of publishedSteps(runbook).filter(({ branch }) => branch === undefined)) {
+    if (isChange(step)) break;
+    const at = step.span.line - 1;
+    if (step.stays === undefined)
+      lines[at] = (lines[at] ?? '').replaceAll(/ (?:within|every)=\S+/g, '');
+  }
+  return lines.join('\n');
+}
+
+async function runOnTarget(runbook: Runbook, words: readonly string[]) {
+  const page = basename(runbook.file);
+  await writeFile(join(folder, page), await withoutWaitingForFault(runbook));
+  return await execa({ cwd: folder, reject: false, all: true, env: { NO_COLOR: '1' } })(
+    process.execPath,
+    [join(root, 'runner/cli/main.ts'), 'run', page, '--target', 'live', ...words],
+  );
+}
+
+describe.runIf(hasMachines)('on a healthy cluster', { tags: 'full', timeout: 300_000 }, () => {
+  beforeAll(async () => {
+    ops = await createOps();
+    folder = await mkdtemp(join(tmpdir(), 'pages-'));
+    const kind = ['--hosts', 'machines', '--profile', 'fast', '--keys', '--tls', '--ttl', '30m'];
+    const { shell } = await ops.json<Up>(['cluster', 'up', ...kind, '--json']);
+    const live = { shell, env: { ...nodeVariables, ...folderVariables } };
+    const config = { env: { ENGRAM_OPS_HOME: ops.home }, targets: { live } };
+    await mkdir(join(folder, '_fixtures'));
+    await cp(join(root, 'content/_fixtures'), join(folder, '_fixtures'), { recursive: true });
+    await writeFile(
+      join(folder, 'runbook.config.mjs'),
+      `export const config = ${JSON.stringify(config)};\n`,
+    );
+    await onOperatorHost(fill);
+    await awaitHealth();
+    before = await onOperatorHost(inventory);
+  }, 600_000);
+
+  afterAll(async () => {
+    await ops.dispose();
+    await rm(folder, { recursive: true });
+  });
+
+  test.for(needParameters)('%s does not start without parameters', async (wanted) => {
+    const [page] = pages.filter(({ name }) => name === wanted);
+    if (page === undefined) throw new Error(`There is no page \`${wanted}\``);
+    const { exitCode, all } = await runOnTarget(page.runbook, []);
+    expect(all).toContain('needs a value for');
+    expect(exitCode).toBe(2);
+  });
+
+  test.for(pages.filter(({ name }) => name !== meantToHarm))(
+    '$name leaves it healthy, its data whole and the operator’s files alone',
+    async ({ runbook }) => {
+      // The examples name the nodes of this cluster, or a fourth one.
+      const parameters = (runbook.runbook?.parameters ?? []).flatMap(({ name, example }) => [
+        '--param',
+        `${name}=${example.replace('node-4', 'node-3')}`,
+      ]);
+      const file = join(folder, `${basename(runbook.file)}.json`);
+      const { all } = await runOnTarget(runbook, [...parameters, '--report', file]);
+      const { runbooks } = runReportSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+      expect(runbooks[0]?.steps[0]?.attempts.length, all).toBeGreaterThan(0);
+      await awaitHealth();
+      expect(await onOperatorHost(inventory), all).toBe(before);
+    },
+  );
+});
