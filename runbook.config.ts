@@ -5,4 +5,8 @@ export const config: RunbookConfig = {
   path: ['ops/bin'],
   alerts: ['deployments/prometheus/*-alerts.yml'],
   docs: 'https://docs.engram.example',
+  targets: {
+    // The cluster that `engram-ops` is configured for on this host.
+    production: { policy: { unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' } },
+  },
 };

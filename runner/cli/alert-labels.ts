@@ -6,30 +6,28 @@ import type { Io } from './io.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/**
- * If a payload contains several firing alerts, returns only the labels with the same value in all of them: any other
- * value would be a guess.
- */
-export function readAlertLabels(file: string, io: Io): Labels {
+/** The labels of each firing alert. */
+export function readAlerts(file: string, io: Io): readonly Labels[] {
   const value = readJson(file, io);
   const list = alertsIn(value);
   if (list === undefined) {
     if (!isObject(value)) throw unexpected(file, 'expected an object');
     // A single alert in the format of the Prometheus and Alertmanager APIs, or just its labels.
-    return toLabels('labels' in value ? value['labels'] : value, file);
+    if (!('labels' in value)) return [toLabels(value, file)];
+    if (isOver(value)) throw unexpected(file, 'expected a firing alert');
+    return [toLabels(value['labels'], file)];
   }
   const alerts = list.map((alert) => {
     if (!isObject(alert)) throw unexpected(file, 'expected objects in `alerts`');
-    const isResolved = alert['status'] === 'resolved' || alert['state'] === 'pending';
-    return { isResolved, labels: toLabels(alert['labels'], file) };
+    return { isResolved: isOver(alert), labels: toLabels(alert['labels'], file) };
   });
   const firing = alerts.filter(({ isResolved }) => !isResolved);
-  const [first, ...others] = firing;
-  if (first === undefined) throw unexpected(file, 'expected at least one firing alert');
-  const agreed = Object.entries(first.labels).filter(([name, text]) =>
-    others.every(({ labels }) => Object.hasOwn(labels, name) && labels[name] === text),
-  );
-  return Object.fromEntries(agreed);
+  if (firing.length === 0) throw unexpected(file, 'expected at least one firing alert');
+  return firing.map(({ labels }) => labels);
+}
+
+function isOver(alert: Readonly<Record<string, unknown>>): boolean {
+  return alert['status'] === 'resolved' || alert['state'] === 'pending';
 }
 
 /** Of a webhook payload, of Alertmanager's API (`/api/v2/alerts`) or of Prometheus's (`/api/v1/alerts`). */

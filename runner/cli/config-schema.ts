@@ -32,7 +32,7 @@ const policy = z.union(
       destructive: decision.exactOptional(),
     }),
   ],
-  'expected `open`, `production`, or an object with `mutating` and `destructive`',
+  'expected `open`, `production`, or an object with `unclassed`, `mutating` and `destructive`',
 );
 
 const target = z.strictObject({

@@ -1,10 +1,15 @@
 // Applies a target's policy to the plans: refuses them, or asks the user to confirm by typing the target's name.
 import { UserError } from '../errors.ts';
+import { maskPlan } from '../mask/mask-report.ts';
 import type { Plan } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
+import { classOf, describeClass } from '../model/step-class.ts';
 import { count } from '../report/format-time.ts';
 import { safeLine } from '../report/safe-lines.ts';
+import { RunValues } from '../run/values.ts';
+import { shellEnvironment } from './environment.ts';
 import type { Io } from './io.ts';
-import { type AllowedClass, applyPolicy, type JudgedStep } from './policy.ts';
+import { type AllowedClass, applyPolicy, classesOf, type JudgedStep } from './policy.ts';
 import type { ResolvedTarget } from './targets.ts';
 
 export interface Consent {
@@ -36,13 +41,29 @@ export async function enforcePolicy(
   const steps = applyPolicy(plans, target.policy, consent.allow);
   const refused = steps.filter(({ decision }) => decision === 'refuse');
   if (refused.length > 0) throw refusal(refused, target);
+  await io.stderr.write(
+    unclassedNote(
+      steps.map(({ step }) => step),
+      target,
+    ),
+  );
   const open = steps.filter(({ decision }) => decision === 'confirm');
   if (open.length === 0 || consent.confirm !== undefined) return true;
-  return await ask(open, target, io);
+  return await ask(open, valuesOf(plans, io), target, io);
 }
 
-function refusal(refused: readonly JudgedStep[], { name }: ResolvedTarget): UserError {
-  const classes = [...new Set(refused.map(({ step }) => step.risk))];
+/** One line if a policy that guards changes lets some of these steps run only because nobody classed them. */
+export function unclassedNote(steps: readonly Step[], target: ResolvedTarget | undefined): string {
+  const { length } = steps.filter(
+    (step) => step.skipReason === undefined && classOf(step) === 'unclassed',
+  );
+  if (target?.trustsByDefault !== true || length === 0) return '';
+  return `note: the policy of \`${target.name}\` lets ${count(length, 'step')} without \`risk=\` run unasked; \`unclassed: 'confirm'\` in the policy would ask\n`;
+}
+
+function refusal(refused: readonly JudgedStep[], { name, policy }: ResolvedTarget): UserError {
+  const all = new Set(refused.flatMap(({ step }) => classesOf(step)));
+  const classes = [...all].filter((stepClass) => policy[stepClass] === 'refuse');
   const flags = classes.map((risk) => `\`--allow ${risk}\``).join(' ');
   return new UserError(
     `The policy of target \`${name}\` refuses ${count(refused.length, `${classes.join(' or ')} step`)}; nothing was run\n${list(refused)}`,
@@ -52,10 +73,13 @@ function refusal(refused: readonly JudgedStep[], { name }: ResolvedTarget): User
 
 async function ask(
   open: readonly JudgedStep[],
+  values: string,
   { name, prefix }: ResolvedTarget,
   io: Io,
 ): Promise<boolean> {
-  const what = `${count(open.length, 'step')} of this run ${open.length === 1 ? 'changes' : 'change'} target \`${name}\``;
+  const isSure = open.every(({ step }) => classOf(step) !== 'unclassed');
+  const verb = isSure ? `change${open.length === 1 ? 's' : ''}` : 'may change';
+  const what = `${count(open.length, 'step')} of this run ${verb} target \`${name}\``;
   if (!io.stdin.isTerminal || !io.stderr.isTerminal || io.env['CI']) {
     throw new UserError(
       `Confirmation required: pass \`--confirm ${name}\`. ${what}; nothing was run\n${list(open)}`,
@@ -63,7 +87,7 @@ async function ask(
     );
   }
   const where = prefix.length === 0 ? '' : ` (${safeLine(prefix.join(' '))})`;
-  await io.stderr.write(`${what}${where}:\n${list(open)}\nType \`${name}\` to run: `);
+  await io.stderr.write(`${what}${where}:\n${list(open)}\n${values}Type \`${name}\` to run: `);
   const typed = await io.stdin.readLine(io.signal);
   if (io.signal.aborted) {
     await io.stderr.write('\n');
@@ -77,6 +101,18 @@ async function ask(
 
 function list(steps: readonly JudgedStep[]): string {
   return steps
-    .map(({ step, file }) => `  ${file}:${step.span.line}  ${step.id}  ${step.risk}`)
+    .map(
+      ({ step, file }) =>
+        `  ${file}:${step.span.line}  ${step.id}  ${safeLine(describeClass(step))}`,
+    )
     .join('\n');
+}
+
+/** Whoever confirms sees what the steps will act on. */
+function valuesOf(plans: readonly Plan[], io: Io): string {
+  const env = shellEnvironment(io.env, { path: [], env: {} });
+  const lines = plans
+    .flatMap((plan) => Object.entries(maskPlan(plan, new RunValues(plan, env).masker).parameters))
+    .map(([name, value]) => `  ${name}=${safeLine(value)}\n`);
+  return lines.length === 0 ? '' : `with\n${[...new Set(lines)].join('')}`;
 }

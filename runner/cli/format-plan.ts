@@ -2,9 +2,11 @@
 import pc from 'picocolors';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
+import { classOf, describeClass } from '../model/step-class.ts';
 import { describeExpectation } from '../report/describe-expectation.ts';
 import { formatTime } from '../report/format-time.ts';
 import { safeLine, safeLines } from '../report/safe-lines.ts';
+import { describeLeftOut } from './left-out.ts';
 import type { PlannedValue } from './planned-values.ts';
 import type { PolicyDecision } from './runbook-config.ts';
 
@@ -29,6 +31,8 @@ export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boo
     dim(`  at most ${formatTime(plan.timeoutMs)} for the steps${placeOf(plan)}`),
     ...formatValues(values, dim),
   ];
+  const leftOut = describeLeftOut(plan);
+  if (leftOut !== undefined) lines.push(dim(`  ${leftOut}`));
   for (const phase of plan.phases) {
     lines.push('', `${bold(phaseTitles[phase.kind])}  ${dim(phase.file)}`);
     for (const step of phase.steps) lines.push(...formatStep(step, phase.file, { decide, dim }));
@@ -79,8 +83,8 @@ function formatStep(
 
 function riskOf(step: Step, decide: PlanFacts['decide']): string {
   const decision = decide(step);
-  if (decision === 'run') return step.risk;
-  return `${step.risk} (${decision === 'confirm' ? 'needs confirmation' : 'refused'})`;
+  if (decision === 'run') return classOf(step) === 'unclassed' ? step.risk : describeClass(step);
+  return `${describeClass(step)} (${decision === 'confirm' ? 'needs confirmation' : 'refused'})`;
 }
 
 function timesOf({ timeoutMs, eventually, stays, background }: Step): string {

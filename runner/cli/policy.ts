@@ -16,8 +16,17 @@ const presets: Readonly<Record<'open' | 'production', Policy>> = {
   production: { unclassed: 'run', mutating: 'confirm', destructive: 'refuse' },
 };
 
+const strictness: readonly PolicyDecision[] = ['run', 'confirm', 'refuse'];
+
+function strictest(...decisions: readonly PolicyDecision[]): PolicyDecision {
+  return strictness.findLast((decision) => decisions.includes(decision)) ?? 'run';
+}
+
+/** A class without a decision gets that of the class below it, and destruction is never freer than a change. */
 export function policyOf(policy: TargetConfig['policy'] = 'open'): Policy {
-  return typeof policy === 'string' ? presets[policy] : { ...presets.open, ...policy };
+  if (typeof policy === 'string') return presets[policy];
+  const { unclassed = 'run', mutating = unclassed, destructive = mutating } = policy;
+  return { unclassed, mutating, destructive: strictest(mutating, destructive) };
 }
 
 export interface JudgedStep {
@@ -48,8 +57,18 @@ export function decide(
   policy: Policy,
   allowed: readonly AllowedClass[],
 ): PolicyDecision {
-  const risk = classOf(step);
-  if (risk === 'read-only') return 'run';
-  const decision = policy[risk];
-  return decision === 'refuse' && allowed.includes(risk) ? 'confirm' : decision;
+  return strictest(
+    ...classesOf(step).map((name) =>
+      policy[name] === 'refuse' && allowed.includes(name) ? 'confirm' : policy[name],
+    ),
+  );
+}
+
+/** The classes whose decisions apply. A step that nobody classed stays one when a change is recognised in it. */
+export function classesOf(step: Step): readonly AllowedClass[] {
+  const stepClass = classOf(step);
+  if (stepClass === 'read-only') return [];
+  return step.risk === 'read-only' && stepClass !== 'unclassed'
+    ? [stepClass, 'unclassed']
+    : [stepClass];
 }

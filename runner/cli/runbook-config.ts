@@ -46,9 +46,9 @@ export interface TargetConfig {
 export interface PolicyConfig {
   /** Steps without `risk=` in which no change is recognised. Default: `run`. */
   readonly unclassed?: PolicyDecision;
-  /** Steps that change the target. Default: `run`. */
+  /** Steps that change the target. Default: as `unclassed`. */
   readonly mutating?: PolicyDecision;
-  /** Steps that destroy something on the target. Default: `run`. */
+  /** Steps that destroy something on the target. Never freer than `mutating`, which is the default. */
   readonly destructive?: PolicyDecision;
 }
 

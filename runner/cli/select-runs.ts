@@ -1,13 +1,17 @@
 // Selects the runs to execute from the loaded pages, according to the caller's options.
 import { NothingToDo, UserError } from '../errors.ts';
-import type { Plan } from '../model/plan.ts';
+import type { Plan, PlannedTarget } from '../model/plan.ts';
+import { rollbackSteps } from '../model/run-order.ts';
 import type { PlanProblem } from '../plan/parameters.ts';
 import { undeclaredParameters } from '../plan/parameters.ts';
 import { type PlanOptions, planRuns } from '../plan/plan-run.ts';
+import { settersOf, unsetVariables } from '../plan/unset-variables.ts';
 import { count } from '../report/format-time.ts';
-import { readAlertLabels } from './alert-labels.ts';
+import { readAlerts } from './alert-labels.ts';
+import { agreedLabels, alertNotes } from './alert-values.ts';
 import type { Io } from './io.ts';
 import { readFailedRuns, runKey } from './last-run.ts';
+import { leftOutNotes } from './left-out.ts';
 import type { LoadedPage } from './load-pages.ts';
 import type { OpenedPages } from './open-pages.ts';
 import {
@@ -43,6 +47,8 @@ export interface PlanningOptions {
   readonly alert?: string;
   /** Run the drill on a target too: it causes the failure that the page fixes. */
   readonly drill?: boolean;
+  /** Run the pages' Rollback on a target, instead of their other steps. */
+  readonly rollback?: boolean;
 }
 
 interface Candidate {
@@ -69,10 +75,13 @@ export async function selectRuns(
 ): Promise<SelectedRuns> {
   const runbooks = findRunbooks(opened, paths);
   const planning = planningOptions(opened, options, { target, io });
-  refuseUndeclared(runbooks, options);
+  refuseUndeclared(runbooks, options, target !== undefined);
+  refuseIdleRollback(runbooks, options, target);
   const candidates = runbooks.flatMap(({ runbook, fixture }) => {
     const { plans, problems } = planRuns(runbook, fixture, planning);
-    return plans.map((plan): Candidate => ({ plan, problems }));
+    return plans.map(
+      (plan): Candidate => ({ plan, problems: [...problems, ...unsetVariables(plan)] }),
+    );
   });
   const left = select(candidates, await filtersOf(options, candidates, io), 'run');
   // Only for the remaining runs: pages that do not run need no parameters.
@@ -80,13 +89,34 @@ export async function selectRuns(
   if (options.keepsOthers !== true || ready.length === 0)
     refuseProblems(left.flatMap(({ problems }) => problems));
   const plans = (ready.length === 0 ? left : ready).map(({ plan }) => plan);
-  return {
-    plans:
-      options.step === undefined || plans.length === 0
-        ? plans
-        : [limitToOneStep(plans, options.step)],
-    lacking: lackingPages(left),
-  };
+  const limited =
+    options.step === undefined || plans.length === 0
+      ? plans
+      : [limitToOneStep(plans, options.step)];
+  const notes = leftOutNotes(limited) + alertNotes(limited, planning);
+  if (notes !== '') await io.stderr.write(notes);
+  return { plans: limited, lacking: lackingPages(left) };
+}
+
+/** On a fixture Rollback runs anyway, and a page without one would run nothing but its Setup. */
+export function refuseIdleRollback(
+  pages: readonly LoadedPage[],
+  { rollback, branch, drill }: PlanningOptions & Pick<SelectionOptions, 'branch'>,
+  target: ResolvedTarget | undefined,
+): void {
+  if (rollback !== true) return;
+  if (target === undefined)
+    throw new UserError('`--rollback` needs `--target`: a test runs Rollback after the steps');
+  if (drill === true || (branch ?? noBranch) !== noBranch)
+    throw new UserError(
+      `Unexpected \`--rollback\` with \`${drill ? '--drill' : '--branch'}\`, expected one of them`,
+    );
+  const file = pages.find(({ runbook }) => rollbackSteps(runbook).length === 0)?.runbook.file;
+  if (file === undefined) return;
+  throw new UserError(
+    `\`${file}\` has no step of its main path below a heading \`Rollback\``,
+    `\`runbook plan ${file}\` lists its steps and branches`,
+  );
 }
 
 /** One for each page, not for each of its branches. */
@@ -101,19 +131,24 @@ function lackingPages(candidates: readonly Candidate[]): readonly WrongPage[] {
 
 /** Options for the planning phase from config, target and caller. */
 export function planningOptions(
-  { settings }: OpenedPages,
-  { param = {}, alert, drill }: PlanningOptions,
+  { settings, pages }: OpenedPages,
+  { param = {}, alert, drill, rollback }: PlanningOptions,
   { target, io }: { readonly target: ResolvedTarget | undefined; readonly io: Io },
 ): PlanOptions {
-  const labels = alert === undefined ? {} : readAlertLabels(alert, io);
+  const runbooks = pages.map(({ runbook }) => runbook);
   return {
     given: param,
-    labels,
+    ...(alert !== undefined && { labels: agreedLabels(readAlerts(alert, io), runbooks, param) }),
     ...(drill && { drill }),
+    ...(rollback && { rollback }),
     secrets: [...(settings.config.secrets ?? []), ...(target?.secrets ?? [])],
     ...(settings.config.folder && { workingFolder: settings.config.folder }),
-    ...(target && { target: { name: target.name, prefix: target.prefix, env: target.env } }),
+    ...(target && { target: plannedTarget(target) }),
   };
+}
+
+function plannedTarget({ name, prefix, env, policy }: ResolvedTarget): PlannedTarget {
+  return { name, prefix, env, ...(policy.unclassed !== 'run' && { guardsUnclassed: true }) };
 }
 
 /** A fixture given as an argument is an error; fixtures in a folder are skipped. */
@@ -146,7 +181,7 @@ async function filtersOf(
   if (tag !== undefined) filters.push(tagFilter(tag, candidates, tagsOf));
   if (skipTag !== undefined) filters.push(skipTagFilter(skipTag, candidates, tagsOf));
   if (files !== undefined) filters.push(filesFilter(files, ({ plan }) => plan));
-  if (branch !== undefined) filters.push(branchFilter(branch, ({ plan }) => plan));
+  filters.push(...branchFilters(branch, candidates, ({ plan }) => plan));
   if (failed) {
     const runs = await readFailedRuns(report, io);
     filters.push({
@@ -164,14 +199,16 @@ function keyOf({ plan: { runbook, branch } }: Candidate, cwd: string): string {
   return runKey({ file: runbook.file, ...(branch !== undefined && { branch }) }, cwd);
 }
 
-/** A parameter that no page declares is probably misspelt, so it is an error. */
+/** A parameter that no page declares is probably misspelt. A live run also takes the variables that steps set. */
 export function refuseUndeclared(
   pages: readonly LoadedPage[],
   { param = {} }: PlanningOptions,
+  isLive = false,
 ): void {
+  const setters = isLive ? pages.map(({ runbook }) => settersOf(runbook)) : [];
   const [name] = undeclaredParameters(
     pages.map(({ runbook }) => runbook),
-    Object.keys(param),
+    Object.keys(param).filter((given) => !setters.some((names) => names.has(given))),
   );
   if (name === undefined) return;
   const file = pages.length === 1 ? pages[0]?.runbook.file : undefined;
@@ -199,17 +236,25 @@ export function limitRuns(
   plans: readonly Plan[],
   { branch, step }: Pick<SelectionOptions, 'branch' | 'step'>,
 ): readonly Plan[] {
-  const left =
-    branch === undefined ? plans : select(plans, [branchFilter(branch, (plan) => plan)], 'run');
+  const left = select(
+    plans,
+    branchFilters(branch, plans, (plan) => plan),
+    'run',
+  );
   return step === undefined ? left : [limitToStep(left, step)];
 }
 
-function branchFilter<T>(branch: string, planOf: (item: T) => Plan): Filter<T> {
+/** On a live system a branch runs only if it is named: it would repeat the steps above it, and often undo them. */
+function branchFilters<T>(
+  branch: string | undefined,
+  items: readonly T[],
+  planOf: (item: T) => Plan,
+): readonly Filter<T>[] {
+  const hasLiveBranch = items.map(planOf).some((plan) => plan.isLive && plan.branch !== undefined);
+  if (branch === undefined && !hasLiveBranch) return [];
   const wanted = branch === noBranch ? undefined : branch;
-  return {
-    name: `--branch ${branch}`,
-    apply: (left) => left.filter((item) => planOf(item).branch === wanted),
-  };
+  const name = branch === undefined ? '--target without --branch' : `--branch ${branch}`;
+  return [{ name, apply: (left) => left.filter((item) => planOf(item).branch === wanted) }];
 }
 
 function filesFilter<T>(files: ReadonlySet<string>, planOf: (item: T) => Plan): Filter<T> {

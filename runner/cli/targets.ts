@@ -8,6 +8,8 @@ import type { RunbookConfig } from './runbook-config.ts';
 
 export interface ResolvedTarget extends PlannedTarget {
   readonly policy: Policy;
+  /** The policy guards changes, and the config does not say what becomes of steps that nobody classed. */
+  readonly trustsByDefault: boolean;
   /** Environment variables whose values are masked. */
   readonly secrets: readonly string[];
 }
@@ -24,7 +26,16 @@ export function resolveTarget(
   const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (found === undefined) throw unknownTarget(name, Object.keys(targets));
   const { shell, env = {}, secrets = [], policy } = found;
-  return { name, prefix: splitPrefix(shell, name), env, secrets, policy: policyOf(policy) };
+  const decisions = policyOf(policy);
+  const isStated = typeof policy === 'object' && policy.unclassed !== undefined;
+  return {
+    name,
+    prefix: splitPrefix(shell, name),
+    env,
+    secrets,
+    policy: decisions,
+    trustsByDefault: !isStated && decisions.destructive !== 'run',
+  };
 }
 
 function splitPrefix(shell: string | undefined, name: string): readonly string[] {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
+import { backgroundMark } from './background-mark.ts';
 import { quoteForBash } from './quote.ts';
 import type { Session } from './session.ts';
 import { emptyObservation } from './shell-session.ts';
@@ -15,9 +16,6 @@ export interface BackgroundJob {
   /** Value of its mark, and name of its folder in the session's scratch folder. */
   readonly id: string;
 }
-
-/** Environment variable that every process of the job carries. */
-export const backgroundMark = 'RB_BACKGROUND';
 
 /**
  * Forked twice, so that the page's own `wait`, `jobs` and `$!` do not see it. It stays in the shell's process group and

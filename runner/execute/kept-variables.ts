@@ -9,14 +9,8 @@ export interface KeptVariable {
 
 export type KeptVariables = ReadonlyMap<string, KeptVariable>;
 
-const assignment = /(?:^|[\s;&|({])([A-Za-z_]\w*)\+?=/g;
 /** Milliseconds. Takes less than one, but for a slow connection. */
 const limitMs = 10_000;
-
-/** Names that the code may have set. It may be wrong about quotes and here-documents, since unset names are left out. */
-export function assignedNames(code: string): readonly string[] {
-  return [...new Set([...code.matchAll(assignment)].flatMap(([, name]) => name ?? []))];
-}
 
 /** Empty if the shell does not answer. */
 export async function readVariables(

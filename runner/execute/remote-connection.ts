@@ -6,10 +6,13 @@ import { MarkerScanner } from './marker-scanner.ts';
 import { readMissingProgram } from './missing-program.ts';
 import { endProcessGroup } from './process-group.ts';
 import { agentScript, type RemoteNames, remoteMark } from './remote-prelude.ts';
-import type { ShellOptions } from './shell-process.ts';
+import { type ShellOptions, shellEnvironment } from './shell-process.ts';
 
 /** Without `folder`, because the runner cannot access a folder on the target. */
-export type RemoteOptions = Omit<ShellOptions, 'folder'>;
+export type RemoteOptions = Omit<ShellOptions, 'folder'> & {
+  /** What the steps start may outlive the shell. Default: no. */
+  readonly isLive?: boolean;
+};
 
 /** A marker that has arrived on both streams, so all output before it has arrived too. */
 export interface RemoteMark {
@@ -59,7 +62,8 @@ export class RemoteConnection {
     });
     const [command = 'bash', ...rest] = [...options.prefix, 'bash', '--norc', '--noprofile', '-s'];
     this.#child = spawn(command, rest, {
-      env: { ...options.env, RB_SESSION: options.runId },
+      env: shellEnvironment(options),
+      ...(options.prefix.length === 0 && options.cwd !== undefined && { cwd: options.cwd }),
       stdio: ['pipe', 'pipe', 'pipe'],
       detached: true,
     });

@@ -8,6 +8,7 @@
 //
 // Descriptors of the page's shell, as locally: 20 gate, 21 and 22 the steps' output and error, 26 lifeline.
 // Descriptors of the agent: 24 and 25 those two pipes, 28 the gate, 29 the lifeline.
+import { endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
 import { missingProgramTrap } from './missing-program.ts';
 import { markByte } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
@@ -20,18 +21,22 @@ export interface RemoteNames {
   readonly runId: string;
   /** Milliseconds between TERM and KILL. */
   readonly graceMs: number;
+  /** What the steps start may outlive the page's shell. Default: no. */
+  readonly isLive?: boolean;
 }
 
 /** Bash expression for the session's folder on the target. */
 export const remoteScratch = '"$__rb_d"';
 
 /** Markers contain after the nonce: `R VERSION` (ready), `D CODE` (step done), `X CODE` (page's shell exited). */
-export function agentScript({ nonce, runId, graceMs }: RemoteNames): string {
+export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNames): string {
   const mark = `\\036${nonce}`;
   const isolated = '28>&- 29>&-';
   const clean = ['BASH_ENV', 'ENV', 'SHELLOPTS', 'BASHOPTS', 'POSIXLY_CORRECT'];
   const unset = clean.map((name) => `-u ${name}`).join(' ');
   const pauses = Math.ceil(graceMs / 50);
+  // Whoever cleans up after a run ends the processes that have its id.
+  const sessionId = isLive ? `live-${runId}` : runId;
   return `${[
     // Only the end of its input ends the agent. Signals are not ignored, because the page's shell would inherit that.
     'trap : HUP INT QUIT TERM PIPE',
@@ -45,11 +50,12 @@ export function agentScript({ nonce, runId, graceMs }: RemoteNames): string {
     `( exec 24>&- 25>&- ${isolated} </dev/null; exec cat <"$__rb_d/o" ) & __rb_c=$!`,
     `( exec 24>&- 25>&- ${isolated} </dev/null; exec cat <"$__rb_d/e" >&2 ) & __rb_c="$__rb_c $!"`,
     'exec >/dev/null 2>&1',
-    `builtin printf %s ${quoteForBash(pageShellPrelude(mark, runId))} >"$__rb_d/script"`,
+    `builtin printf %s ${quoteForBash(pageShellPrelude(mark, sessionId, isLive))} >"$__rb_d/script"`,
+    ...(isLive ? [`builtin printf %s ${quoteForBash(sortMembers)} >"$__rb_d/sort"`] : []),
     // Job control gives the page's shell its own process group and the default signal handlers.
     'set -m',
     '( set -m; exec 30<"$__rb_d/l"',
-    `  command env ${unset} __rb_d="$__rb_d" bash --norc --noprofile -s <"$__rb_d/script" 24>&- 25>&- 30<&- &`,
+    `  command env ${unset} RB_SESSION=${quoteForBash(sessionId)} __rb_d="$__rb_d" bash --norc --noprofile -s <"$__rb_d/script" 24>&- 25>&- 30<&- &`,
     '  builtin printf %s $! >"$__rb_d/pid"',
     '  wait $!; __rb_x=$?',
     `  builtin printf '${mark} X\\n' >&25; builtin printf '${mark} X %s\\n' $__rb_x >&24`,
@@ -59,6 +65,15 @@ export function agentScript({ nonce, runId, graceMs }: RemoteNames): string {
     'set +m',
     // Requests. The gate works with single bytes, as in the local shell.
     '__rb_s() { builtin printf %s "$2" >>"$__rb_d/script"; builtin printf %s "$1" >&28; }',
+    isLive ? lastingRequests(pauses) : endGroupRequest(pauses),
+    // At the end of the input, for any reason, everything is ended and removed.
+    `trap '__rb_k; ${isLive ? '__rb_o; ' : ''}kill -KILL -- -$__rb_w; kill -KILL $__rb_c; command rm -rf -- "$__rb_d"' EXIT`,
+  ].join('\n')}\n`;
+}
+
+/** Defines `__rb_k`, which ends the whole group. */
+function endGroupRequest(pauses: number): string {
+  return [
     // Whether a process group has a member that is not a zombie. Zombies may remain for a while if init is slow.
     '__rb_l() { kill -0 -- -$1 || return; [[ -e /proc/self/stat ]] || return 0; local f s',
     '  for f in /proc/[0-9]*/stat; do builtin read -r s <$f || continue; s=(${s##*\\) })',
@@ -67,9 +82,7 @@ export function agentScript({ nonce, runId, graceMs }: RemoteNames): string {
     '  kill -TERM -- -$b; kill -CONT -- -$b',
     `  for ((i = 0; i < ${pauses}; i++)); do __rb_l $b || return; command sleep 0.05; done`,
     '  kill -KILL -- -$b; }',
-    // At the end of the input, for any reason, everything is ended and removed.
-    `trap '__rb_k; kill -KILL -- -$__rb_w; kill -KILL $__rb_c; command rm -rf -- "$__rb_d"' EXIT`,
-  ].join('\n')}\n`;
+  ].join('\n');
 }
 
 /** Lets the page's shell execute one more line of its script. */
@@ -83,12 +96,12 @@ export const againRequest = '__rb_s a\n';
 /** Ends the page's shell and its whole process group with TERM, then KILL. */
 export const killRequest = '__rb_k\n';
 
-function pageShellPrelude(mark: string, runId: string): string {
+function pageShellPrelude(mark: string, runId: string, isLive: boolean): string {
   return [
     'exec 20<"$__rb_d/g" 21>"$__rb_d/o" 22>"$__rb_d/e" 26<"$__rb_d/l"',
     'exec >/dev/null 2>&1',
     // Kills the group if the agent dies. Forked twice, so that `wait`, `jobs` and `$!` in a step do not see it.
-    "( ( trap '' HUP INT QUIT TERM; exec 20<&- 21>&- 22>&- </dev/null; builtin read -r -n1 -u26 || builtin kill -KILL 0 ) & )",
+    `( ( trap '' HUP INT QUIT TERM; exec 20<&- 21>&- 22>&- </dev/null; builtin read -r -n1 -u26 || ${isLive ? endWithoutAgent : 'builtin kill -KILL 0'} ) & )`,
     'exec 26<&-',
     `builtin export -n __rb_d; builtin export RB_SESSION=${quoteForBash(runId)}`,
     'shopt -s expand_aliases; set -o pipefail',

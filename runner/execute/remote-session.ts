@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import type { Ending, Observation } from '../model/observation.ts';
 
 import { startDeadline } from './deadline.ts';
+import { type Lifetime, lifetimeRequest } from './lasting-processes.ts';
 import { assignText, exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
 import { graceDefaultMs } from './process-group.ts';
 import { randomWord } from './random-word.ts';
@@ -49,7 +50,8 @@ export class RemoteSession implements Session {
   /** Starts the process immediately, so that the shell starts while the caller prepares the run. */
   constructor(options: RemoteOptions) {
     this.#options = options;
-    const names = { nonce: randomWord(), runId: options.runId, graceMs: this.#graceMs };
+    const { runId, isLive = false } = options;
+    const names = { nonce: randomWord(), runId, graceMs: this.#graceMs, isLive };
     this.#connection = new RemoteConnection(options, names, (mark) => this.#onMark(mark));
     this.#start = this.#waitUntilReady();
     void this.#connection.ended.then((exitCode) => this.#onEnd(exitCode));
@@ -94,7 +96,12 @@ export class RemoteSession implements Session {
     });
   }
 
-  /** Ends the page's shell, its process group, the agent and the connection. Nothing remains on the target. */
+  settleProcesses(lifetime: Lifetime): void {
+    if (this.#options.isLive === true && !this.isLost)
+      this.#connection.send(lifetimeRequest(lifetime));
+  }
+
+  /** Ends the page's shell, its process group, the agent and the connection. Only lasting processes remain. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
@@ -107,6 +114,7 @@ export class RemoteSession implements Session {
   async #close(): Promise<void> {
     const failure = await this.#start;
     if (failure === undefined && this.#lostBecause === undefined) {
+      this.settleProcesses('lasting');
       const endingAtLimit = { kind: 'deadline', limit: 'attempt', limitMs: this.#graceMs } as const;
       await this.run({ code: '', line: 0, mode: 'once', limitMs: this.#graceMs, endingAtLimit });
     }

@@ -1,5 +1,6 @@
 // Interface of the shell that runs the steps, local or remote.
 import type { Observation } from '../model/observation.ts';
+import type { Lifetime } from './lasting-processes.ts';
 import type { Attempt } from './shell-session.ts';
 
 export interface Session {
@@ -19,6 +20,8 @@ export interface Session {
   assign(variables: Readonly<Record<string, string>>): void;
   /** Runs one attempt until it has ended. Never rejects because of what the commands do. */
   run(attempt: Attempt): Promise<Observation>;
-  /** Ends the shell and all processes in its group. */
+  /** Gives the processes that have started since the last call their lifetime. Only a live shell lets any last. */
+  settleProcesses?(lifetime: Lifetime): void;
+  /** Ends the shell and all processes in its group, but for the lasting ones. */
   close(): Promise<void>;
 }

@@ -151,7 +151,9 @@ export class ShellProcess {
   }
 }
 
-function shellEnvironment(options: ShellOptions): Record<string, string> {
+export function shellEnvironment(
+  options: Pick<ShellOptions, 'env' | 'runId'>,
+): Record<string, string> {
   const env: Record<string, string> = { ...options.env, RB_SESSION: options.runId };
   for (const name of hostileVariables) delete env[name];
   return env;

@@ -1,4 +1,5 @@
 import type { Runbook, Step } from './runbook.ts';
+import { classOf, isChange } from './step-class.ts';
 
 /** Steps that run in the same shell. */
 export interface PlannedPhase {
@@ -37,6 +38,8 @@ export interface Plan {
   readonly workingFolder?: WorkingFolder;
   /** Whether the steps act on a system that nothing puts back afterwards. Absent: no. */
   readonly isLive?: boolean;
+  /** Parts of the page that a test would run, and this live run does not. Absent: none. */
+  readonly leftOut?: readonly LeftOut[];
   /** If present, the steps run there, without a fixture. */
   readonly target?: PlannedTarget;
 }
@@ -48,4 +51,18 @@ export interface PlannedTarget {
   readonly prefix: readonly string[];
   /** Environment variables of the shell. */
   readonly env: Readonly<Record<string, string>>;
+  /** Whether its policy asks for, or refuses, steps that nobody classed. Absent: no. */
+  readonly guardsUnclassed?: boolean;
+}
+
+export interface LeftOut {
+  /** `teardown`: that of the drill. `repetition`: the steps run, but once. */
+  readonly kind: 'drill' | 'teardown' | 'rollback' | 'branch' | 'repetition';
+  readonly steps: readonly string[];
+  readonly branch?: string;
+}
+
+/** Whether the run must treat the step as a change. */
+export function mayChange(step: Step, { target }: Plan): boolean {
+  return isChange(step) || (target?.guardsUnclassed === true && classOf(step) === 'unclassed');
 }

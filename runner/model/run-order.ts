@@ -1,9 +1,32 @@
 // The order in which sections run: page order, except for setup, teardown and the drill.
-import type { Section, SectionRole, Step } from './runbook.ts';
+import type { Runbook, Section, SectionRole, Step } from './runbook.ts';
 
 /** Whether the section simulates the failure that the page is about, for training. */
 export function isDrill({ title }: Pick<Section, 'title'>): boolean {
   return title === 'Drill';
+}
+
+/** The steps of the section *Drill*, and those that the page marks as the drill's. */
+export function drillSteps({ sections }: Pick<Runbook, 'sections'>): readonly Step[] {
+  return sections.flatMap((section) =>
+    section.steps.filter(({ isDrillOnly }) => isDrill(section) || isDrillOnly === true),
+  );
+}
+
+/** Not *Roll back the release*, which is what some pages are for. */
+const rollbackTitle = /^(?:\d+[.)] )?roll[ -]?back(?: (?:procedure|plan|steps))?(?:$|:| \()/i;
+
+/** The steps below a heading *Rollback*, which undo the others. Those of a branch run when the branch does. */
+export function rollbackSteps(page: Pick<Runbook, 'title' | 'sections'>): readonly Step[] {
+  return page.sections.flatMap(({ role, title, steps }) =>
+    steps.filter(
+      (step) =>
+        role === 'body' &&
+        step.branch === undefined &&
+        (rollbackTitle.test(title) ||
+          (step.title !== page.title && rollbackTitle.test(step.title))),
+    ),
+  );
 }
 
 /**

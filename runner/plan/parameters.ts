@@ -1,8 +1,8 @@
 // Resolves and validates the values of a page's parameters.
 import type { Parameter } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
-import { isDrill } from '../model/run-order.ts';
-import type { Runbook, Section } from '../model/runbook.ts';
+import { drillSteps } from '../model/run-order.ts';
+import type { Runbook, Step } from '../model/runbook.ts';
 
 /** A usage error, as a message and a hint. */
 export interface PlanProblem {
@@ -72,17 +72,17 @@ function ownValue(values: Readonly<Record<string, string>>, name: string): strin
 }
 
 function capturedBySetup(fixture: Runbook | undefined): readonly string[] {
-  return capturedIn((fixture?.sections ?? []).filter(({ role }) => role === 'setup'));
+  const setup = (fixture?.sections ?? []).filter(({ role }) => role === 'setup');
+  return capturedIn(setup.flatMap(({ steps }) => steps));
 }
 
 /** The drill causes the failure, so it can capture the values that the steps need. */
-function capturedByDrill({ sections }: Runbook): readonly string[] {
-  return capturedIn(sections.filter(isDrill));
+function capturedByDrill(runbook: Runbook): readonly string[] {
+  return capturedIn(drillSteps(runbook));
 }
 
-function capturedIn(sections: readonly Section[]): readonly string[] {
-  return sections
-    .flatMap(({ steps }) => steps)
+function capturedIn(steps: readonly Step[]): readonly string[] {
+  return steps
     .filter(({ skipReason }) => skipReason === undefined)
     .flatMap(({ captures }) => captures);
 }

@@ -1,10 +1,12 @@
 // Creates the plans of a page's runs from the runbook and its fixture.
-import type { Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
+import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
 import { inRunOrder, isDrill } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
-import { branchesOf, type PathThrough, pathThrough } from './branches.ts';
+import { branchesOf, pathThrough } from './branches.ts';
+import { type Course, liveCourse } from './live-steps.ts';
 import { type PlanProblem, settleParameters } from './parameters.ts';
 import { secretNames } from './secrets.ts';
+import { settersOf } from './unset-variables.ts';
 
 export interface PlanOptions {
   /** Parameter values given by the caller, with the highest precedence. Default: none. */
@@ -13,8 +15,10 @@ export interface PlanOptions {
   readonly labels?: Readonly<Record<string, string>>;
   /** Target to use instead of the page's fixture. Default: the fixture, or the local shell. */
   readonly target?: PlannedTarget;
-  /** Whether the section *Drill* runs. Default: not on a named target, where the failure is real. */
+  /** Whether the drill runs. Default: not on a named target, where the failure is real. Without it the run is live. */
   readonly drill?: boolean;
+  /** A live run executes the page's Rollback instead of its other steps. Default: it leaves Rollback out. */
+  readonly rollback?: boolean;
   /** Additional variables whose values are masked, from config and target. Default: none. */
   readonly secrets?: readonly string[];
   /** Where the local shells begin. Default: `caller`. */
@@ -40,7 +44,9 @@ export function planRuns(
     options,
   );
   const main = planRun(runbook, fixture, options);
-  const branches = branchesOf(runbook).map((branch) => planRun(runbook, fixture, options, branch));
+  const branches = branchesOf(withDrill(runbook, options)).map((branch) =>
+    planRun(runbook, fixture, options, branch),
+  );
   const hasMainPath = branches.length === 0 || main.phases.some(({ kind }) => kind === 'steps');
   return { plans: hasMainPath ? [main, ...branches] : branches, problems };
 }
@@ -59,25 +65,58 @@ export function planRun(
     throw new Error(`Cannot plan \`${page.file}\` without a \`runbook\` key`);
   const runbook = withDrill(page, options);
   const around = usedFixture(fixture, options);
-  const takes = pathThrough(stepsOf(runbook, ['setup', 'body']), branch);
+  const isLive = options.target !== undefined || options.drill === false;
+  const { steps, teardown, leftOut } = courseOf(page, { ...options, isLive }, branch);
   const phases: readonly PlannedPhase[] = [
-    phase('fixture-setup', around, ['setup']),
+    { kind: 'fixture-setup', file: around?.file ?? '', steps: stepsOf(around, ['setup']) },
     // Setup of the page runs in the same shell as its steps, so that they can use its definitions.
-    phase('steps', runbook, ['setup', 'body'], takes),
-    phase('teardown', runbook, ['teardown']),
-    phase('fixture-teardown', around, ['teardown']),
+    { kind: 'steps', file: page.file, steps },
+    { kind: 'teardown', file: page.file, steps: teardown },
+    { kind: 'fixture-teardown', file: around?.file ?? '', steps: stepsOf(around, ['teardown']) },
   ];
   return {
     runbook: page,
     ...(around && { fixture: around }),
-    phases: phases.filter(({ steps }) => steps.length > 0),
+    phases: phases.filter((phase) => phase.steps.length > 0),
     timeoutMs: page.runbook.timeoutMs,
     ...(branch === undefined ? {} : { branch }),
-    parameters: settleParameters(runbook, around, options).values,
+    parameters: {
+      ...(isLive && givenVariables(page, options)),
+      ...settleParameters(runbook, around, options).values,
+    },
     secrets: secretNames(runbook, around, options.secrets ?? []),
     ...(options.workingFolder && { workingFolder: options.workingFolder }),
+    ...(isLive && { isLive }),
+    ...(leftOut.length > 0 && { leftOut }),
     ...(options.target && { target: options.target }),
   };
+}
+
+function courseOf(
+  page: Runbook,
+  options: PlanOptions & { readonly isLive: boolean },
+  branch: string | undefined,
+): Course & { readonly leftOut: readonly LeftOut[] } {
+  const all = stepsOf(page, ['setup', 'body']);
+  const course = {
+    steps: all.filter(pathThrough(all, branch)),
+    teardown: stepsOf(page, ['teardown']),
+  };
+  if (!options.isLive) return { ...course, leftOut: [] };
+  const asked = { drill: options.drill === true, rollback: options.rollback === true };
+  const live = liveCourse(page, course, asked);
+  if (branch !== undefined) return live;
+  const branches = branchesOf(withDrill(page, options)).map((name): LeftOut => {
+    const steps = all.filter((step) => step.branch?.name === name).map(({ id }) => id);
+    return { kind: 'branch', branch: name, steps };
+  });
+  return { ...live, leftOut: [...live.leftOut, ...branches] };
+}
+
+/** The caller may stand in for a step that is left out, and set its variables. */
+function givenVariables(page: Runbook, { given = {} }: PlanOptions): Plan['parameters'] {
+  const setters = settersOf(page);
+  return Object.fromEntries(Object.entries(given).filter(([name]) => setters.has(name)));
 }
 
 /** The page, without its drill if that does not run. */
@@ -86,21 +125,15 @@ export function withDrill(
   { target, drill = target === undefined }: PlanOptions,
 ): Runbook {
   if (drill) return runbook;
-  return { ...runbook, sections: runbook.sections.filter((section) => !isDrill(section)) };
+  const sections = runbook.sections
+    .filter((section) => !isDrill(section))
+    .map((section) => ({ ...section, steps: section.steps.filter((step) => !step.isDrillOnly) }));
+  return { ...runbook, sections };
 }
 
 /** A named target already exists, so no fixture is needed. */
 function usedFixture(fixture: Runbook | undefined, { target }: PlanOptions): Runbook | undefined {
   return target === undefined ? fixture : undefined;
-}
-
-function phase(
-  kind: PlannedPhase['kind'],
-  page: Runbook | undefined,
-  roles: readonly SectionRole[],
-  takes: PathThrough = () => true,
-): PlannedPhase {
-  return { kind, file: page?.file ?? '', steps: stepsOf(page, roles).filter(takes) };
 }
 
 /** In run order. */

@@ -1,6 +1,7 @@
 // Tracks the background steps of a run: whether they are still running when the page ends, and how they ended.
 import { type BackgroundFailure, findFailure } from '../execute/background.ts';
-import { type BackgroundJob, backgroundMark } from '../execute/background-shell.ts';
+import { backgroundMark } from '../execute/background-mark.ts';
+import type { BackgroundJob } from '../execute/background-shell.ts';
 import { endProcesses, graceDefaultMs } from '../execute/process-group.ts';
 import { findByEnvironment } from '../execute/process-table.ts';
 import type { Session } from '../execute/session.ts';

@@ -4,6 +4,7 @@ import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport } from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
+import type { HeldBack } from './step-gate.ts';
 
 export interface RunbookContext {
   /** Environment variables of every shell. */
@@ -23,4 +24,6 @@ export interface RunbookResult {
   readonly report: RunbookReport;
   /** Version of bash in the local shell; empty if none was started. */
   readonly bash: string;
+  /** Present if the hook went on after a step that did not hold, and the run stopped at a change. */
+  readonly heldBack?: HeldBack;
 }

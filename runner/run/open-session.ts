@@ -13,6 +13,8 @@ export interface ShellPlace {
   readonly env: Readonly<Record<string, string>>;
   /** The target is known to share neither files nor extra file descriptors with the runner. */
   readonly isRemote: boolean;
+  /** What the steps start outlives the shell. */
+  readonly isLive: boolean;
 }
 
 /** A string is the reason why the phase has no shell. */
@@ -23,9 +25,9 @@ export function placeOf(
 ): ShellPlace | string {
   if (plan.target !== undefined) {
     const { prefix, env } = plan.target;
-    return { prefix, env, isRemote: prefix.length > 0 };
+    return { prefix, env, isRemote: prefix.length > 0, isLive: true };
   }
-  const local = { prefix: [], env: {}, isRemote: false };
+  const local = { prefix: [], env: {}, isRemote: false, isLive: plan.isLive === true };
   const name = plan.fixture?.fixture?.shell;
   if (name === undefined || phase.kind.startsWith('fixture-')) return local;
   const line = captured[name];
@@ -52,18 +54,19 @@ export interface SessionOptions {
 
 /** Starts the process immediately; `start` resolves when the shell is ready. */
 export async function openSession(
-  { prefix, env, isRemote }: ShellPlace,
+  { prefix, env, isRemote, isLive }: ShellPlace,
   { folder, number, ...options }: SessionOptions,
 ): Promise<Session> {
   const merged = { ...options.env, ...env };
   const all = { ...merged, KUBECONFIG: await ownKubeConfig(merged, `${folder}/kube`) };
-  if (!isRemote) {
+  // Only the agent of a remote session tells lasting processes from others, so a live shell has one on this host too.
+  if (!isRemote && !isLive) {
     const local = { ...options, folder: `${folder}/shell-${number}`, prefix, env: all };
     const session = new ShellSession(local);
     if (prefix.length === 0 || !(await session.isElsewhere())) return session;
     await session.close();
   }
-  const session = new RemoteSession({ ...options, prefix, env: all });
+  const session = new RemoteSession({ ...options, prefix, env: all, isLive });
   // A prefix such as `ssh host` does not pass on environment variables.
   session.export(env);
   return session;

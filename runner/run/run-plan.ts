@@ -3,13 +3,15 @@
 import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { endEscapedProcesses, noteBystanders } from '../execute/escaped-processes.ts';
 import { executeStep } from '../execute/execute-step.ts';
-import { assignedNames, readVariables } from '../execute/kept-variables.ts';
+import { readVariables } from '../execute/kept-variables.ts';
 import { createRunFolder, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
 import type { Session } from '../execute/session.ts';
 import { maskPlan, maskRunbookReport, maskStepReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
+import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
+import { assignedNames } from '../model/step-variables.ts';
 import { isReservedVariable } from '../parse/reserved-variables.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
 import { BackgroundJobs } from './background-jobs.ts';
@@ -23,10 +25,11 @@ import {
   runControlled,
   type StepController,
 } from './step-controller.ts';
-import { reportExecution, reportNotRun } from './step-report.ts';
+import { type HeldBack, type StepEnd, StepGate } from './step-gate.ts';
+import { reportExecution, reportFailedJob, reportNotRun } from './step-report.ts';
+import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
 import { RunValues } from './values.ts';
-import { WaitingSteps } from './waiting-steps.ts';
 
 /** Emits all events of the run except the last one, `runbook-finished`: the caller may run the plan again. */
 export async function runPlan(plan: Plan, context: RunbookContext): Promise<RunbookResult> {
@@ -50,6 +53,7 @@ class RunbookRun {
   readonly #sessions: RunSessions;
   #facts: Pick<RunbookReport, 'facts'> = {};
   #hasSetUpStarted = false;
+  #heldBack: HeldBack | undefined;
   readonly #bystanders = noteBystanders();
 
   constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {
@@ -91,7 +95,11 @@ class RunbookRun {
       steps: this.#reports,
     };
     const report = maskRunbookReport(unmasked, this.#values.masker);
-    return { report: { ...report, ...this.#facts }, bash: this.#sessions.bash };
+    return {
+      report: { ...report, ...this.#facts },
+      bash: this.#sessions.bash,
+      ...(this.#heldBack && { heldBack: this.#heldBack }),
+    };
   }
 
   /** Ends all open shells. */
@@ -139,47 +147,39 @@ class RunbookRun {
     const limitMs = this.#plan.timeoutMs;
     const runbookLimit =
       phase.kind === 'steps' ? { endsAt: startedAt + limitMs, limitMs } : undefined;
-    const keepsGoing = this.#context.keepGoing === true && phase.kind === 'steps';
-    const waiting = new WaitingSteps();
-    let stoppedAt: Step | undefined;
+    const gate = new StepGate(
+      this.#plan,
+      this.#context.keepGoing === true && phase.kind === 'steps',
+    );
     for (const step of phase.steps) {
-      const cause = keepsGoing ? waiting.find(step) : stoppedAt;
-      if (cause !== undefined) {
-        this.#finish(this.#notRun(phase, step, 'skip', `Step \`${cause.id}\` did not pass`));
-        if (keepsGoing) waiting.add(step, false);
-        continue;
-      }
-      const { report, goesOn } = await this.#runStep(phase, step, session, runbookLimit);
-      if (!isBad(report) || goesOn) continue;
-      stoppedAt ??= step;
-      waiting.add(step, typeof session === 'string' || session.isLost);
+      // A background step that has failed since it was ready is a check that does not hold.
+      for (const job of gate.isAtStake(step) ? await this.#checkJobs() : [])
+        gate.note(job, { hasHeld: false, goesOn: false, isShellLost: false });
+      const reason = gate.reasonToSkip(step);
+      if (reason === undefined)
+        gate.note(step, await this.#runStep(phase, step, session, runbookLimit));
+      else this.#finish(this.#notRun(phase, step, 'skip', reason));
     }
+    this.#heldBack ??= gate.heldBack;
     if (phase.kind !== 'steps') return;
     await this.#checkJobs();
     if (typeof session !== 'string') await this.#sessions.close(session);
   }
 
-  /** A background step that has failed since it was ready is reported as failed. */
-  async #checkJobs(): Promise<void> {
-    for (const { phase, step, observation, reason } of await this.#jobs.findFailures()) {
+  /** Reports the background steps that have failed since they were ready, and returns them. */
+  async #checkJobs(): Promise<readonly Step[]> {
+    const failures = await this.#jobs.findFailures();
+    for (const failure of failures) {
       const index = this.#reports.findIndex(
-        (each) => each.phase === phase.kind && each.id === step.id,
+        ({ phase, id }) => phase === failure.phase.kind && id === failure.step.id,
       );
       const earlier = this.#reports[index];
       if (earlier?.outcome !== 'pass') continue;
-      const { attempts, durationMs, assertions } = earlier;
-      const verdict = {
-        outcome: 'fail',
-        reason,
-        mismatches: [],
-        assertions,
-        captured: {},
-      } as const;
-      const execution = { verdict, observation, attempts, durationMs };
-      const report = reportExecution(phase, step, execution, this.#values.masker);
+      const report = reportFailedJob(failure, earlier, this.#values.masker);
       this.#reports[index] = report;
       this.#context.emit({ kind: 'step-revised', report });
     }
+    return failures.map(({ step }) => step);
   }
 
   /** Runs every step. If one ends its shell, the next one gets a new shell. */
@@ -208,7 +208,11 @@ class RunbookRun {
     };
     const skip = (step: Step, reason: string): StepReport =>
       this.#notRun(phase, step, 'skip', reason);
-    await runControlled(phase, lead, { run, skip }, (report) => this.#finish(report));
+    const guarded: StepController = async (turn) => {
+      const reason = this.#reasonNotToTearDown(phase, turn.step);
+      return reason === undefined ? await lead(turn) : { kind: 'skip', reason };
+    };
+    await runControlled(phase, guarded, { run, skip }, (report) => this.#finish(report));
     if (phase.kind === 'steps') await this.#checkJobs();
     if (typeof session !== 'string') await this.#sessions.close(session);
   }
@@ -218,18 +222,28 @@ class RunbookRun {
     step: Step,
     session: Session | string,
     runbookLimit: RunbookLimit | undefined,
-  ): Promise<{ readonly report: StepReport; readonly goesOn: boolean }> {
-    if (step.skipReason !== undefined) {
-      const report = this.#notRun(phase, step, 'skip', step.skipReason);
-      this.#finish(report);
-      return { report, goesOn: true };
+  ): Promise<StepEnd> {
+    const skipReason = step.skipReason ?? this.#reasonNotToTearDown(phase, step);
+    if (skipReason !== undefined) {
+      this.#finish(this.#notRun(phase, step, 'skip', skipReason));
+      return { hasHeld: true, goesOn: true, isShellLost: false };
     }
     // Teardown is not interrupted by signals; it has its own deadlines.
     const signal = isTeardown(phase) ? undefined : this.#context.signal;
     const limits = { signal, runbookLimit };
-    const { report, goesOn = false } = await this.#execute(phase, step, session, limits);
+    const { report, ...end } = await this.#execute(phase, step, session, limits);
     this.#finish(report);
-    return { report, goesOn };
+    return end;
+  }
+
+  #reasonNotToTearDown(phase: PlannedPhase, step: Step): string | undefined {
+    if (phase.kind !== 'teardown') return undefined;
+    return reasonNotToTearDown(step, this.#plan, {
+      reports: this.#reports,
+      values: this.#values.of(phase),
+      kept: this.#values.keptFor(phase),
+      inherited: this.#context.env,
+    });
   }
 
   async #execute(
@@ -241,13 +255,14 @@ class RunbookRun {
       readonly runbookLimit?: RunbookLimit | undefined;
       readonly keepsOutput?: boolean;
     },
-  ): Promise<RanStep & Pick<StepResult, 'goesOn'>> {
+  ): Promise<RanStep & StepEnd> {
     this.#context.emit({ kind: 'step-started', step, file: phase.file });
     if (typeof session === 'string') {
       const report = this.#notRun(phase, step, 'error', session);
-      return { report, captured: {}, isShellLost: true };
+      return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
     }
     const last = new LastAttempts();
+    session.settleProcesses?.('lasting');
     const variables = this.#values.of(phase);
     const executed = await executeStep(step, {
       session,
@@ -264,17 +279,26 @@ class RunbookRun {
         }),
     });
     const tried = await this.#values.learnSecrets(step, session, executed);
+    const isOfDrill = drillSteps(this.#plan.runbook).some(({ id }) => id === step.id);
+    session.settleProcesses?.(isOfDrill ? 'passing' : 'lasting');
     const { masker } = this.#values;
     const done = { phase, step, ...last.before(tried), variables, masker };
     const settled: StepResult = (await this.#context.settle?.(done)) ?? { verdict: tried.verdict };
-    const { verdict, goesOn = false } = settled;
+    const { verdict } = settled;
+    const goesOn = settled.goesOn === true || verdict.outcome === 'pass';
     const execution = { ...tried, verdict };
     const { captured } = verdict;
     this.#values.take(phase, captured);
     session.export(captured);
     await this.#keepVariables(phase, step, session);
     const report = reportExecution(phase, step, execution, masker, options.keepsOutput);
-    return { report, captured, isShellLost: session.isLost, goesOn };
+    return {
+      report,
+      captured,
+      isShellLost: session.isLost,
+      goesOn,
+      hasHeld: tried.verdict.outcome === 'pass',
+    };
   }
 
   /** For the Teardown that belongs to the phase, if there is one. */

@@ -2,7 +2,7 @@
 
 import { maskPlan } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
-import type { Plan } from '../model/plan.ts';
+import { mayChange, type Plan } from '../model/plan.ts';
 import type { RunbookReport } from '../model/report.ts';
 import { type Outcome, worstOutcome } from '../model/verdict.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
@@ -20,9 +20,11 @@ export async function runWithRetries(
   const bad: RunbookReport[] = [];
   for (;;) {
     const result = await runPlan(plan, context);
-    const { report } = result;
-    const mayTryAgain = bad.length < retries && !context.signal.aborted;
-    if (isBad(report.outcome) && mayTryAgain) {
+    const wantsRetry =
+      isBad(result.report.outcome) && bad.length < retries && !context.signal.aborted;
+    const change = wantsRetry ? lastingChange(plan, result.report) : undefined;
+    const report = change === undefined ? result.report : notRetried(result.report, change);
+    if (wantsRetry && change === undefined) {
       bad.push(report);
       context.emit({ kind: 'runbook-retried', report, retry: bad.length });
       continue;
@@ -31,6 +33,24 @@ export async function runWithRetries(
     context.emit({ kind: 'runbook-finished', report: done.report });
     return done;
   }
+}
+
+/** The id of a change that has begun, and that another run would make a second time. */
+function lastingChange(plan: Plan, { steps }: RunbookReport): string | undefined {
+  const startsAfresh =
+    plan.fixture !== undefined ||
+    plan.workingFolder === 'new' ||
+    plan.phases.some(({ kind }) => kind === 'teardown');
+  if (plan.isLive !== true && startsAfresh) return undefined;
+  const begun = new Set(steps.flatMap(({ id, outcome }) => (outcome === 'skip' ? [] : id)));
+  return plan.phases
+    .flatMap((phase) => phase.steps)
+    .find((step) => begun.has(step.id) && mayChange(step, plan))?.id;
+}
+
+function notRetried(report: RunbookReport, change: string): RunbookReport {
+  const why = `not retried, because that would repeat the change \`${change}\``;
+  return { ...report, reason: report.reason === undefined ? why : `${report.reason}; ${why}` };
 }
 
 function withHistory(last: RunbookReport, bad: readonly RunbookReport[]): RunbookReport {

@@ -1,4 +1,5 @@
 // Creates the report of one step.
+import type { BackgroundFailure } from '../execute/background.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
 import { decode, printableStart } from '../judge/printable.ts';
 import { maskStepReport } from '../mask/mask-report.ts';
@@ -8,6 +9,7 @@ import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Outcome } from '../model/verdict.ts';
+import type { RunningJob } from './background-jobs.ts';
 
 /** Limit per stream in bytes: enough to understand a failure, and small enough for a web page. */
 const reportedBytesMax = 64 * 1024;
@@ -74,4 +76,14 @@ function describeStep(
 function outcomeIn(phase: PlannedPhase, outcome: Outcome): Outcome {
   const isFixture = phase.kind === 'fixture-setup' || phase.kind === 'fixture-teardown';
   return isFixture && outcome === 'fail' ? 'error' : outcome;
+}
+
+/** Replaces the report of a background step that passed, and has failed since. */
+export function reportFailedJob(
+  { phase, step, observation, reason }: RunningJob & BackgroundFailure,
+  { attempts, durationMs, assertions }: StepReport,
+  masker: Masker,
+): StepReport {
+  const verdict = { outcome: 'fail', reason, mismatches: [], assertions, captured: {} } as const;
+  return reportExecution(phase, step, { verdict, observation, attempts, durationMs }, masker);
 }

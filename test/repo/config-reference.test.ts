@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { runbookConfigSchema } from '../../runner/cli/config-schema.ts';
-import { decide, policyOf } from '../../runner/cli/policy.ts';
+import { allowedClasses, policyOf } from '../../runner/cli/policy.ts';
 
 const page = readFileSync(
   resolve(import.meta.dirname, '../../content/reference/runbook-config.md'),
@@ -36,9 +36,7 @@ test('the keys of a target are those of its page', () => {
 
 test('the policies are those of the page', () => {
   const rows = (['open', 'production'] as const).map((name) => {
-    const cells = (['mutating', 'destructive'] as const).map(
-      (risk) => `\`${decide(risk, policyOf(name), [])}\``,
-    );
+    const cells = allowedClasses.map((stepClass) => `\`${policyOf(name)[stepClass]}\``);
     return `| \`${name}\` | ${cells.join(' | ')} |`;
   });
   expect(rows.filter((row) => !page.includes(`\n${row}\n`))).toEqual([]);

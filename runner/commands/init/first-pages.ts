@@ -34,7 +34,7 @@ Run the commands as a user who may write to the log folder.
 
 ### List the logs
 
-\`\`\`bash name=list-logs
+\`\`\`bash name=list-logs risk=read-only
 ls "$LOGS"
 \`\`\`
 
@@ -46,7 +46,7 @@ app.log.2
 
 ### Count the rotated logs
 
-\`\`\`bash name=count-rotated
+\`\`\`bash name=count-rotated risk=read-only
 find "$LOGS" -name 'app.log.*' | wc -l | tr -d ' '
 \`\`\`
 
@@ -69,7 +69,7 @@ mkdir -p "$LOGS/archive" && mv "$LOGS"/app.log.* "$LOGS/archive/"
 
 The archive contains as many logs as you counted, and the current log is still in its place.
 
-\`\`\`bash name=verify
+\`\`\`bash name=verify risk=read-only
 ls "$LOGS" && find "$LOGS/archive" -name 'app.log.*' | wc -l | tr -d ' '
 \`\`\`
 
@@ -128,14 +128,18 @@ export const firstConfig: FirstFile = {
   path: 'runbook.config.mjs',
   text: `// Settings for all runbooks of this repository. Every key is optional.
 
+// What may run on a target. A step without \`risk=\` is unclassed: nobody has said that it changes nothing.
+const policy = /** @type {const} */ ({ unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' });
+
 /** @type {import('${packageName}').RunbookConfig} */
 export const config = {
   // Each run starts in an empty folder, so that pages cannot affect each other or this repository.
   folder: 'new',
-  // Other places where the pages can run: \`runbook run PAGE --target staging --param LOGS=/var/log/app\`.
+  // Other places where the pages can run: \`runbook run PAGE --target production --param LOGS=/var/log/app\`.
   targets: {
-    // staging: { shell: 'ssh ops@staging' },
-    // production: { shell: 'ssh ops@bastion', policy: 'production' },
+    // This host. To reach another one, add a command such as \`shell: 'ssh ops@bastion'\`.
+    production: { policy },
+    // staging: { shell: 'ssh ops@staging', policy },
   },
 };
 `,

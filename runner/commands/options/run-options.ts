@@ -22,7 +22,7 @@ export const stepOption = [
 
 export const branchOption = [
   '--branch <name>',
-  'select only this branch of the pages, or `none` for only their main paths',
+  'select only this branch of the pages, or `none` for only their main paths, as is the default on a target',
 ] as const;
 
 export const jobsOption = [
@@ -79,7 +79,8 @@ export function addPlace(command: Command): Command {
     .option(
       '--drill',
       'also run the Drill section on a target; it causes the problem that the page solves',
-    );
+    )
+    .option('--rollback', 'on a target, run the Rollback section instead of the other steps');
 }
 
 export function addConsent(command: Command): Command {
@@ -96,7 +97,11 @@ export function addCourse(command: Command): Command {
       'number of runbooks to run in parallel, or `auto` for as many as this host can handle, longest first (default: 1)',
       jobs,
     )
-    .option('--retry <n>', 'retry runbooks that did not pass, up to n times', wholeNumber(0))
+    .option(
+      '--retry <n>',
+      'retry runbooks that did not pass, up to n times; outside a fixture, only before their first change',
+      wholeNumber(0),
+    )
     .option('--fail-on-flaky', 'exit with 1 if a runbook passed only after a retry')
     .option('--bail', 'start no more runbooks after the first that does not pass')
     .option(

@@ -17,6 +17,7 @@ import {
   limitRuns,
   type PlanningOptions,
   planningOptions,
+  refuseIdleRollback,
   refuseProblems,
   refuseUndeclared,
 } from '../../cli/select-runs.ts';
@@ -26,6 +27,7 @@ import { maskPlan } from '../../mask/mask-report.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { Plan } from '../../model/plan.ts';
 import { planRuns } from '../../plan/plan-run.ts';
+import { unsetVariables } from '../../plan/unset-variables.ts';
 
 export interface PlanCommandOptions extends PageOptions, PlanningOptions {
   readonly json: boolean;
@@ -61,7 +63,8 @@ export async function planCommand(
       'reference pages never run, and fixtures run only with their runbooks',
     );
   }
-  refuseUndeclared([page], options);
+  refuseUndeclared([page], options, target !== undefined);
+  refuseIdleRollback([page], options, target);
   const planning = planningOptions(opened, options, { target, io });
   const { plans: all, problems } = planRuns(page.runbook, page.fixture, planning);
   const plans = limitRuns(all, options);
@@ -77,7 +80,7 @@ export async function planCommand(
     }),
   );
   // The plan is printed before the error, because it shows what the missing values are needed for.
-  refuseProblems(problems);
+  refuseProblems([...problems, ...plans.flatMap(unsetVariables)]);
   return exitCodes.pass;
 }
 

@@ -35,6 +35,8 @@ export async function runCommand(
     prepareReports(choices, options, io),
   );
   if (typeof prepared === 'number') return prepared;
+  if ((options.retry ?? 0) > 0 && prepared.plans.some(({ isLive: live }) => live))
+    await io.stderr.write('note: on a target, `--retry` repeats no run that has begun a change\n');
   const report = await runPlans(prepared, choices, options, io);
   // A partial run is not recorded: `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);

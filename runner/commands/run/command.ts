@@ -24,6 +24,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ['runbook run content --jobs auto', 'all runbooks, as fast as this host can run them'],
         ['runbook run content --failed', 'what did not pass last time'],
         ['runbook run disk.md --target staging', 'on a target from the config'],
+        ['runbook run disk.md --target staging --rollback', 'undo it there'],
         ['runbook run content --report report.json', 'text on the terminal, JSON in a file'],
         [
           'runbook run content --reporter junit:report.xml',

@@ -78,7 +78,7 @@ async function updatePage(
   });
   const context = { env: how.env, signal: io.signal, onStep: () => undefined };
   const maskers = new Set<Masker>();
-  const { refusal } = await runPage(plans, context, async ({ phase, masker, ...tried }) => {
+  const ran = await runPage(plans, context, async ({ phase, masker, ...tried }) => {
     maskers.add(masker);
     if (phase.kind.startsWith('fixture-')) return { verdict: tried.verdict };
     const { stdout, stderr } = tried.observation;
@@ -94,7 +94,7 @@ async function updatePage(
     decisions: update.decisions,
     hints: update.hints,
     outdated: [...update.outdated],
-    ...(refusal !== undefined && { refusal }),
+    ...(ran.refusal !== undefined && { refusal: ran.refusal, isHeldBack: ran.isHeldBack === true }),
   };
   const outcome = withoutSecrets(found, update.edits, [...maskers]);
   if (outcome.refusal !== undefined) return outcome;
@@ -105,8 +105,10 @@ async function updatePage(
 
 function endOf(outcomes: readonly PageOutcome[], { check }: UpdateCommandOptions, io: Io): number {
   if (io.signal.aborted) return exitCodes.interrupted;
-  if (outcomes.some(({ refusal }) => refusal !== undefined)) return exitCodes.error;
-  if (outcomes.some(({ decisions }) => decisions.length > 0)) return exitCodes.fail;
+  if (outcomes.some(({ refusal, isHeldBack }) => refusal !== undefined && !isHeldBack))
+    return exitCodes.error;
+  if (outcomes.some(({ decisions, isHeldBack }) => decisions.length > 0 || isHeldBack))
+    return exitCodes.fail;
   const wouldChange = outcomes.some(({ before, after }) => before !== after);
   return check === true && wouldChange ? exitCodes.fail : exitCodes.pass;
 }

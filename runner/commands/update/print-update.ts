@@ -20,6 +20,8 @@ export interface PageOutcome {
   readonly refusal?: string;
   /** For the diff, because the page may contain a secret already. Default: unchanged. */
   readonly mask?: (text: string) => string;
+  /** Whether that reason is a check that did not hold above a change. */
+  readonly isHeldBack?: boolean;
 }
 
 export function formatPage(page: PageOutcome, color: boolean): string {

@@ -84,7 +84,7 @@ async function runGood(
   how: { readonly paths: readonly string[]; readonly options: RoundOptions },
   io: Io,
 ): Promise<RunReport | undefined> {
-  const { step, branch, param, alert, jobs, retry, bail } = how.options;
+  const { step, branch, param, alert, drill, rollback, jobs, retry, bail } = how.options;
   const target = resolveTarget(how.options.target, opened.settings.config);
   const files = new Set(good.map(({ runbook }) => runbook.file));
   const selection = {
@@ -93,6 +93,8 @@ async function runGood(
     ...(branch !== undefined && { branch }),
     ...(param !== undefined && { param }),
     ...(alert !== undefined && { alert }),
+    ...(drill !== undefined && { drill }),
+    ...(rollback !== undefined && { rollback }),
   };
   const { plans } = await selectRuns(opened, how.paths, selection, { target, io });
   if (target !== undefined && !(await enforcePolicy(plans, target, consentOf({}), io)))

@@ -10,11 +10,11 @@ const step = (attributes: string, code: string): string =>
   `\`\`\`bash ${attributes}\n${code}\n\`\`\`\n\n${none}`;
 const body = [
   '## Steps\n\n',
-  step('name=look', 'touch looked'),
+  step('name=look risk=read-only', 'touch looked'),
   step('name=drain risk=mutating', 'touch drained'),
   step('name=wipe risk=destructive', 'touch wiped'),
   step('name=burn risk=destructive skip="never in a test"', 'touch burnt'),
-  step('name=verify', '! ls burnt 2>/dev/null'),
+  step('name=verify risk=read-only', '! ls burnt 2>/dev/null'),
 ].join('');
 const config = `export const config = {
   template: [],
@@ -28,7 +28,7 @@ const config = `export const config = {
 `;
 const files = {
   'a.md': page(body),
-  'read-only.md': page(step('name=look', 'touch looked')),
+  'read-only.md': page(step('name=look risk=read-only', 'touch looked')),
   'runbook.config.mjs': config,
 };
 const traces = (folder: string): readonly string[] =>
@@ -53,7 +53,7 @@ hint: to run it, pass \`--allow destructive\` and confirm the run
   test.each([
     [
       ['--target', 'staging'],
-      '`--confirm staging`. 1 step of this run changes target `staging`; nothing was run\n  a.md:19  drain  mutating',
+      '`--confirm staging`. 2 steps of this run change target `staging`; nothing was run\n  a.md:19  drain  mutating\n  a.md:26  wipe  destructive',
     ],
     [
       ['--target', 'production', '--allow', 'destructive'],
@@ -129,7 +129,7 @@ hint: to run it, pass \`--allow destructive\` and confirm the run
     ],
     [
       ['--target', 'open', '--allow', 'everything'],
-      "option '--allow <class>' argument 'everything' is invalid. Allowed choices are mutating, destructive.\nhint: `runbook run --help` shows the arguments and options",
+      "option '--allow <class>' argument 'everything' is invalid. Allowed choices are unclassed, mutating, destructive.\nhint: `runbook run --help` shows the arguments and options",
     ],
   ])('%j is refused', async (args, message) => {
     const folder = await scratchFolder(files);

@@ -1,0 +1,53 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
+// Shell code for a live system, where a service that a step has started must outlive the page's shell.
+//
+// All processes of the steps share one process group, so the agent notes after each step which of them exist. The file
+// `lasting` lists those that stay, and `passing` those of a drill. Ending the shell ends the group's other members: the
+// shell itself, the step that is running, `background` steps, and the processes of the drill.
+import { backgroundMark } from './background-mark.ts';
+
+/** `lasting`: the processes outlive the shell. `passing`: they end with it. */
+export type Lifetime = 'lasting' | 'passing';
+
+/** `__rb_v GROUP` sets `__rb_vs` to the members that end, and `__rb_vn` to those that no list accounts for. */
+export const sortMembers = [
+  '__rb_v() { local f s p up=() is=(); __rb_vs=; __rb_vn=',
+  '  if [[ -e /proc/self/stat ]]; then for f in /proc/[0-9]*; do builtin read -r s <$f/stat || continue; s=(${s##*\\) })',
+  '    [[ ${s[2]} == "$1" && ${s[0]} != Z ]] && up[${f#/proc/}]=${s[1]}; done',
+  '  else while builtin read -r -a s; do [[ ${s[2]} == "$1" && ${s[3]} != Z* ]] && up[${s[0]}]=${s[1]}',
+  '    done < <(command ps -A -o pid= -o ppid= -o pgid= -o stat=); fi',
+  '  for p in $(<"$__rb_d/lasting"); do is[p]=stays; done',
+  '  for f in "$__rb_d/passing" "$__rb_d"/job-*/pid; do for p in $(<"$f"); do is[p]=ends; done; done',
+  '  for p in "${!up[@]}"; do',
+  `    while builtin read -r -d '' s; do [[ $s == ${backgroundMark}=job-* && -d $__rb_d/\${s#*=} ]] && is[p]=ends; done </proc/$p/environ`,
+  '    s=; for ((f = p; f > 0; f = ${up[f]:-0})); do s+=${is[f]}; done',
+  '    [[ $s == *stays* && $s != *ends* ]] || __rb_vs+=" $p"; [[ $s || $p == "$1" ]] || __rb_vn+=" $p"',
+  '  done; [[ $__rb_vs ]]; }',
+].join('\n');
+
+/** Defines the agent's `__rb_n` and `__rb_k`. `pauses`: how often to wait 50 ms between TERM and KILL. */
+export function lastingRequests(pauses: number): string {
+  return [
+    ': >"$__rb_d/lasting"; : >"$__rb_d/passing"',
+    sortMembers,
+    '__rb_n() { __rb_v "$(<"$__rb_d/pid")"; builtin echo $__rb_vn >>"$__rb_d/$1"; }',
+    '__rb_k() { local b i; b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
+    // A step that has ended the shell itself was not stopped by anybody.
+    '  kill -0 $b || __rb_n lasting',
+    '  __rb_v $b || return; kill -TERM $__rb_vs; kill -CONT $__rb_vs',
+    `  for ((i = 0; i < ${pauses}; i++)); do __rb_v $b || return; command sleep 0.05; done`,
+    '  for i in 1 2 3; do __rb_v $b || return; kill -KILL $__rb_vs; done; }',
+    // What stays may still write to the output of its step. It would get SIGPIPE without a reader.
+    '__rb_o() { local f; set -m; for f in o e; do exec 31<"$__rb_d/$f"',
+    "  ( trap '' HUP; exec <&31 24>&- 25>&- 28>&- 29>&- 31<&-; exec -c cat ) & done; }",
+  ].join('\n');
+}
+
+/** For the watchdog of the page's shell, when the agent has died. It is a member of the group itself. */
+export const endWithoutAgent =
+  '{ builtin eval "$(<"$__rb_d/sort")"; __rb_v $$; for __rb_x in $__rb_vs; do [[ $__rb_x == "$BASHPID" ]] || builtin kill -KILL $__rb_x; done; }';
+
+/** Gives the processes that have started since the last request their lifetime. */
+export function lifetimeRequest(lifetime: Lifetime): string {
+  return `__rb_n ${lifetime}\n`;
+}

@@ -1,0 +1,32 @@
+// On a live system, Teardown cleans up only what this run has made.
+import type { KeptVariables } from '../execute/kept-variables.ts';
+import type { Plan } from '../model/plan.ts';
+import type { StepReport } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
+import { namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
+
+export interface RunState {
+  readonly reports: readonly StepReport[];
+  /** Parameters and captures. */
+  readonly values: Readonly<Record<string, string>>;
+  /** Read from the shell of the steps, which may have inherited them. */
+  readonly kept: KeptVariables;
+  readonly inherited: Readonly<Record<string, string>>;
+}
+
+/** Why a step of Teardown must not run: `rm -r "$WORK"` would take a `WORK` that the caller happens to export. */
+export function reasonNotToTearDown(step: Step, plan: Plan, run: RunState): string | undefined {
+  if (plan.isLive !== true) return undefined;
+  const all = plan.runbook.sections.flatMap(({ steps }) => steps);
+  const passed = new Set(run.reports.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : [])));
+  for (const { name } of variablesUsedBy(step)) {
+    const setters = all.filter((other) => namesSetBy(other).includes(name));
+    const [first] = setters;
+    if (first === undefined || setters.some(({ id }) => id === step.id || passed.has(id))) continue;
+    const kept = run.kept.get(name)?.value;
+    if (Object.hasOwn(run.values, name) || (kept !== undefined && kept !== run.inherited[name]))
+      continue;
+    return `Nothing to clean up: step \`${first.id}\` has not set \`${name}\` in this run`;
+  }
+  return undefined;
+}

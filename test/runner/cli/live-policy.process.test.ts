@@ -1,0 +1,57 @@
+// Unknown is not harmless: what a policy makes of steps that nobody classed, and of policies that name one class.
+import { expect, test } from 'vitest';
+import { check, effect, fence, livePage } from './live-page.ts';
+import { page } from './run-cli.ts';
+
+const recognised = fence('bash', 'echo ran >>effects; rm -rf spool');
+const destroying = (attributes: string): string =>
+  fence(`bash ${attributes}`, 'echo ran >>effects; false && kubectl delete namespace shop; true');
+
+test.each([
+  ['a recognised change', 'production', recognised, 'Confirmation required'],
+  ['recognised destruction', 'production', destroying(''), 'destructive (kubectl delete)'],
+  ['understated destruction', 'production', destroying('risk=mutating'), 'refuses 1 destructive'],
+  ['`risk=unknown`', 'production', effect('ran', 'risk=unknown'), 'refuses 1 destructive'],
+  ['destruction', 'half', effect('ran', 'risk=destructive'), 'refuses 1 destructive'],
+  ['destruction', 'upside', effect('ran', 'risk=destructive'), 'Confirmation required'],
+  ['an unclassed step', 'wary', effect('ran', ''), 'may change target `wary`'],
+  ['a change', 'wary', effect('ran'), 'Confirmation required'],
+  ['an unclassed step', 'strict', effect('ran', ''), '`--allow unclassed`'],
+  ['a recognised change', 'strict', recognised, '`--allow unclassed`'],
+])('%s does not run unasked on the target `%s`', async (_, target, step, said) => {
+  const { runbook } = await livePage(`## Steps\n\n${step}`);
+  expect(await runbook(`run a.md --target ${target}`)).toMatchObject({
+    exitCode: 2,
+    effects: [],
+    stderr: expect.stringContaining(said),
+  });
+});
+
+test('the author’s `risk=read-only` outranks what is recognised', async () => {
+  const { runbook } = await livePage(`## Steps\n\n${destroying('risk=read-only')}`);
+  expect(await runbook('run a.md --target strict')).toMatchObject({
+    exitCode: 0,
+    effects: ['ran'],
+  });
+});
+
+test('a policy that says nothing of unclassed steps runs them, and tells so in one line', async () => {
+  const { runbook } = await livePage(`## Steps\n\n${effect('ran', '')}`);
+  const { exitCode, effects, stderr } = await runbook('run a.md --target production');
+  expect({ exitCode, effects }).toEqual({ exitCode: 0, effects: ['ran'] });
+  expect(stderr.split('\n').filter((line) => line.includes('unclassed'))).toHaveLength(1);
+  expect((await runbook('run a.md --target here')).stderr).not.toContain('unclassed');
+});
+
+test('a refused step in a second page, or in a named branch, keeps everything from running', async () => {
+  const first = `## Steps\n\n${effect('first')}${check('verify', 'done')}`;
+  const { runbook } = await livePage(first + effect('wipe', 'risk=destructive branch=lost'), '', {
+    'b.md': page(`## Steps\n\n${effect('second', 'risk=destructive')}`),
+  });
+  for (const what of ['a.md b.md', 'a.md --branch lost']) {
+    expect(await runbook(`run ${what} --target production --confirm production`)).toMatchObject({
+      exitCode: 2,
+      effects: [],
+    });
+  }
+});
