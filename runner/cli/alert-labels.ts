@@ -33,10 +33,9 @@ function isOver(alert: Readonly<Record<string, unknown>>): boolean {
 /** Of a webhook payload, of Alertmanager's API (`/api/v2/alerts`) or of Prometheus's (`/api/v1/alerts`). */
 function alertsIn(value: unknown): readonly unknown[] | undefined {
   if (Array.isArray(value)) return value;
-  if (!isObject(value)) return undefined;
-  const { alerts, data } = value;
-  if (Array.isArray(alerts)) return alerts;
-  return isObject(data) ? alertsIn(data) : undefined;
+  for (let inner = value; isObject(inner); inner = inner['data'])
+    if (Array.isArray(inner['alerts'])) return inner['alerts'];
+  return undefined;
 }
 
 function readJson(file: string, io: Io): unknown {

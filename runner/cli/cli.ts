@@ -8,6 +8,21 @@ import { version } from './version.ts';
 
 /** `argv` without the program's name. Never throws: unexpected errors are printed as bugs. */
 export async function cli(argv: readonly string[], io: Io): Promise<number> {
+  const hasReports =
+    ['run', 'merge'].includes(argv[0] ?? '') && argv.some((word) => word.startsWith('--report'));
+  if (!hasReports) return await execute(argv, io);
+  const { findOldReports, removeOldReports } = await import('./old-reports.ts');
+  const old = findOldReports(argv, io.cwd);
+  const exitCode = await execute(argv, io);
+  try {
+    if (exitCode !== exitCodes.pass) removeOldReports(old);
+  } catch (error) {
+    await reportError(error, io);
+  }
+  return exitCode;
+}
+
+async function execute(argv: readonly string[], io: Io): Promise<number> {
   let exitCode: number = exitCodes.pass;
   const program = createProgram(io, {
     version,

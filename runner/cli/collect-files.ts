@@ -96,7 +96,7 @@ function walk(folder: string, cwd: string): string[] {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) {
       if (!isLeftOut(entry.name)) {
-        pages.push(...walk(path, cwd));
+        for (const page of walk(path, cwd)) pages.push(page);
       }
     } else if (entry.isFile() || kindOf(resolve(cwd, path)) === 'file') {
       // Links to folders are not followed, because they may be circular.

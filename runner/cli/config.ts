@@ -1,9 +1,11 @@
 // Loads `runbook.config.ts`, the settings of a repository for all its runbooks.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { UserError } from '../errors.ts';
+import { isUserError, UserError } from '../errors.ts';
+import { findRepository } from './repository.ts';
 import type { RunbookConfig } from './runbook-config.ts';
+import { decodeUtf8 } from './utf-8.ts';
 
 export interface LoadedConfig {
   readonly config: RunbookConfig;
@@ -59,13 +61,18 @@ export function findConfig(cwd: string): string | undefined {
   return undefined;
 }
 
+/** Every place where `findConfig` looks. */
+export function configPaths(cwd: string): readonly string[] {
+  return searchedFolders(cwd).flatMap((folder) =>
+    configFileNames.map((name) => join(folder, name)),
+  );
+}
+
 function searchedFolders(cwd: string): readonly string[] {
-  const folders: string[] = [];
-  for (let folder = cwd; ; folder = dirname(folder)) {
-    folders.push(folder);
-    if (existsSync(join(folder, '.git'))) return folders;
-    if (dirname(folder) === folder) return [cwd];
-  }
+  const root = findRepository(cwd) ?? cwd;
+  const folders = [cwd];
+  for (let folder = cwd; folder !== root; folder = dirname(folder)) folders.push(dirname(folder));
+  return folders;
 }
 
 async function importConfig(
@@ -91,8 +98,11 @@ async function importModule(
   const url = pathToFileURL(path);
   if (version !== undefined) url.searchParams.set('version', version);
   try {
+    // Node would replace what is not UTF-8, in paths and values too.
+    decodeUtf8(readFileSync(path), name);
     return (await import(url.href)) as Record<string, unknown>;
   } catch (error) {
+    if (isUserError(error)) throw error;
     const reason = error instanceof Error ? error.message : String(error);
     const { code } = error as NodeJS.ErrnoException;
     throw new UserError(

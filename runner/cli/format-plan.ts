@@ -35,7 +35,8 @@ export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boo
   if (leftOut !== undefined) lines.push(dim(`  ${leftOut}`));
   for (const phase of plan.phases) {
     lines.push('', `${bold(phaseTitles[phase.kind])}  ${dim(phase.file)}`);
-    for (const step of phase.steps) lines.push(...formatStep(step, phase.file, { decide, dim }));
+    for (const step of phase.steps)
+      lines.push(formatStep(step, phase.file, { decide, dim }).join('\n'));
   }
   return `${lines.join('\n')}\n`;
 }

@@ -7,7 +7,9 @@ import type { ReportOptions } from '../report/reporter.ts';
 import { reporters } from '../report/reporters.ts';
 import { createEventQueue } from '../run/event-queue.ts';
 import { type Io, isLive, wantsColor } from './io.ts';
+import { removeReports } from './old-reports.ts';
 import type { ReporterChoice } from './reporter-option.ts';
+import { annotationRoot } from './repository.ts';
 import { writeReport } from './write-report.ts';
 
 /** Resolves when all reporters have finished and every file is written. */
@@ -16,6 +18,7 @@ export async function reportRun(
   choices: readonly ReporterChoice[],
   io: Io,
 ): Promise<RunReport> {
+  removeReports(choices, io.cwd);
   const queues = choices.map(() => createEventQueue<RunEvent>());
   let failure: { readonly error: unknown } | undefined;
   const readers = choices.map(async (choice, index) => {
@@ -60,13 +63,11 @@ async function runReporter(
 }
 
 function optionsFor({ stdout, env, cwd }: Io): ReportOptions {
-  const root = env['GITHUB_WORKSPACE'];
-  const below = root ? relative(root, cwd) : '';
   return {
     color: wantsColor(stdout, env),
     live: isLive(stdout, env),
     columns: stdout.columns,
     token: randomWord(),
-    folder: below.startsWith('..') ? '' : below,
+    folder: relative(annotationRoot({ cwd, env }), cwd),
   };
 }

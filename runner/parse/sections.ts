@@ -48,7 +48,7 @@ export function readSections(
       const inDrill = isDrill(current);
       const isDrillOnly = !inDrill && isWithin(options.drillRegions, block.fence.line);
       const place = { above: block.above, title, role: current.role, inDrill, isDrillOnly };
-      current.steps.push(...steps.read(block.fence, place));
+      for (const step of steps.read(block.fence, place)) current.steps.push(step);
     } else if (/(?:^|\s)expect(?:\s|$)/.test(block.fence.info)) {
       const { fence } = block;
       complain(

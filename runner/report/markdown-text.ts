@@ -25,7 +25,7 @@ export function htmlText(text: string): string {
 /** Uses a longer fence than any sequence of backticks in the text. */
 export function fenced(lines: readonly string[], language: string): readonly string[] {
   const rows = lines.flatMap((line) => line.match(/`+/g) ?? []);
-  const fence = '`'.repeat(Math.max(3, ...rows.map((row) => row.length + 1)));
+  const fence = '`'.repeat(rows.reduce((most, row) => Math.max(most, row.length + 1), 3));
   return [`${fence}${language}`, ...lines, fence];
 }
 

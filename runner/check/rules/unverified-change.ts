@@ -10,6 +10,8 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Fin
       (step) => step.risk === 'read-only' && saysWhatComesOut(step),
     );
     for (const step of steps.slice(lastLook + 1)) {
+      // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
+      if (step.risk === 'unknown') continue;
       if (step.risk === 'read-only' || step.skipReason !== undefined) continue;
       yield {
         code: 'check/unverified-change',

@@ -1,5 +1,6 @@
 // `runbook check`: reports all problems of the pages without running them.
 
+import { relative, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../cli/open-pages.ts';
@@ -9,8 +10,10 @@ import {
   printDiagnostics,
   summarize,
 } from '../../cli/print-diagnostics.ts';
+import { annotationRoot, isOutside } from '../../cli/repository.ts';
 import { version } from '../../cli/version.ts';
 import { UserError } from '../../errors.ts';
+import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { CheckDocument } from '../../report/check-schema.ts';
 import { toSarif } from '../../report/sarif.ts';
 
@@ -43,7 +46,7 @@ export async function checkCommand(
     await io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   } else if (options.sarif) {
     const { docs } = settings.config;
-    const sarif = toSarif(diagnostics, { version, kinds: diagnosticKinds, docs });
+    const sarif = toSarif(fromRoot(diagnostics, io), { version, kinds: diagnosticKinds, docs });
     await io.stdout.write(`${JSON.stringify(sarif, null, 2)}\n`);
   } else {
     await printDiagnostics(diagnostics, sources, {
@@ -57,4 +60,13 @@ export async function checkCommand(
   }
   const bad = options.strict ? errors + warnings : errors;
   return bad > 0 ? exitCodes.usage : exitCodes.pass;
+}
+
+/** Code scanning looks for files from the root of the repository. */
+function fromRoot(diagnostics: readonly Diagnostic[], io: Io): readonly Diagnostic[] {
+  const root = annotationRoot(io);
+  return diagnostics.map((diagnostic) => {
+    const file = relative(root, resolve(io.cwd, diagnostic.file));
+    return isOutside(file) ? diagnostic : { ...diagnostic, file };
+  });
 }

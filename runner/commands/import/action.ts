@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
+import { decodeUtf8 } from '../../cli/utf-8.ts';
 import { UserError } from '../../errors.ts';
 import { count } from '../../report/format-time.ts';
 import { fromCram } from './from-cram.ts';
@@ -54,11 +55,7 @@ function read(file: string, cwd: string): string {
   } catch (error) {
     throw new UserError(`\`${file}\` could not be read (${(error as NodeJS.ErrnoException).code})`);
   }
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes).replaceAll(/\r\n?/g, '\n');
-  } catch {
-    throw new UserError(`Unexpected byte in \`${file}\`, expected UTF-8`);
-  }
+  return decodeUtf8(bytes, file).replaceAll(/\r\n?/g, '\n');
 }
 
 /** Never overwrites a page: it may have been edited since. */

@@ -26,7 +26,7 @@ export function fromCram(source: string, name: string): ImportedPage {
     }
     const { exchange, next } = readExchange(lines, index, notes);
     if (body.at(-1) !== '' && body.length > 0) body.push('');
-    body.push(...transcript(exchange), '');
+    for (const text of [...transcript(exchange), '']) body.push(text);
     steps++;
     index = next;
   }

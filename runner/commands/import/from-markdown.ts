@@ -11,10 +11,12 @@ import {
   quoteYaml,
   step,
   transcript,
+  unknownRisk,
 } from './page.ts';
 import { areRunmeWords, readRunmeWords } from './runme-words.ts';
 
 interface Block {
+  readonly indent: string;
   readonly fence: string;
   readonly language: string;
   readonly info: string;
@@ -28,6 +30,7 @@ interface Converted {
   readonly steps: number;
 }
 
+const scrut = /^(?:scrut|testcase)$/;
 const shells = /^(?:sh|bash|shell|zsh|console|shell-session|shellsession|terminal)$/;
 
 /** Languages besides shells that runme executes. */
@@ -43,34 +46,63 @@ export function fromMarkdown(source: string, name: string): ImportedPage {
   for (const [index, line] of lines.slice(0, offset).entries())
     if (settings.test(line))
       notes.push({ line: index + 1, message: `\`${line}\` has no counterpart` });
+  const parts = splitBlocks(rest, offset);
+  const isScrut = parts.some((part) => typeof part !== 'string' && scrut.test(part.language));
   const body: string[] = [];
   let steps = 0;
+  for (const part of parts) {
+    if (typeof part === 'string') {
+      body.push(part);
+      continue;
+    }
+    const isProse = isScrut && !scrut.test(part.language);
+    const converted = isProse ? leaveOut(part, notes) : convert(part, notes);
+    for (const line of converted.lines) body.push(line === '' ? line : part.indent + line);
+    steps += converted.steps;
+  }
+  return { text: `${[...facts.lines, ...body].join('\n').trimEnd()}\n`, steps, notes };
+}
+
+/** Fenced blocks, and the lines between them. `offset`: number of lines above `rest`. */
+function splitBlocks(rest: readonly string[], offset: number): readonly (string | Block)[] {
+  const parts: (string | Block)[] = [];
   for (let index = 0; index < rest.length; ) {
     const [, indent = '', fence, language = '', info = ''] =
       /^( *)(`{3,}|~{3,})[ \t]*([^\s{`]*)([^`]*)$/.exec(rest[index] ?? '') ?? [];
     if (fence === undefined) {
-      body.push(rest[index] ?? '');
+      parts.push(rest[index] ?? '');
       index++;
       continue;
     }
     const closing = new RegExp(`^ {0,${indent.length + 3}}${fence}+\\s*$`);
-    const end = rest.findIndex((line, at) => at > index && closing.test(line));
-    const last = end < 0 ? rest.length : end;
+    let last = index + 1;
+    while (last < rest.length && !closing.test(rest[last] ?? '')) last++;
     const margin = new RegExp(`^ {0,${indent.length}}`);
     const content = rest.slice(index + 1, last).map((line) => line.replace(margin, ''));
-    const block = { fence, language, info, content, line: offset + index + 1 };
-    const converted = convert(block, notes);
-    body.push(...converted.lines.map((line) => (line === '' ? line : indent + line)));
-    steps += converted.steps;
+    parts.push({ indent, fence, language, info, content, line: offset + index + 1 });
     index = last + 1;
   }
-  return { text: `${[...facts.lines, ...body].join('\n').trimEnd()}\n`, steps, notes };
+  return parts;
+}
+
+/** scrut runs only its own blocks. All others are examples, whatever their language. */
+function leaveOut(block: Block, notes: ImportNote[]): Converted {
+  const { fence, language, content, line } = block;
+  if (!shells.test(language)) return unchanged(block);
+  notes.push({ line, message: `scrut does not run this \`${language}\` block, so it is skipped` });
+  const isTranscript = content.find((text) => text.trim() !== '')?.startsWith('$ ') === true;
+  const words = `${isTranscript ? 'console' : 'bash'} skip="not run by scrut" ${unknownRisk}`;
+  return { lines: [fence + words, ...content, fence], steps: 1 };
+}
+
+function unchanged({ fence, language, info, content }: Block): Converted {
+  return { lines: [`${fence}${language}${info}`, ...content, fence], steps: 0 };
 }
 
 function convert(block: Block, notes: ImportNote[]): Converted {
   const { language, content, info, line } = block;
   const first = content.find((line) => line.trim() !== '' && !line.startsWith('#')) ?? '';
-  if (language === 'scrut' || language === 'testcase') {
+  if (scrut.test(language)) {
     if (info.trim() !== '') notes.push({ line, message: `\`${info.trim()}\` has no counterpart` });
     notes.push(...harnessNotes(content, line + 1));
     return fromTranscript(block, notes, { read: readExpectedLine, write: step });
@@ -86,7 +118,7 @@ function convert(block: Block, notes: ImportNote[]): Converted {
       write: transcript,
     });
   if (shells.test(language)) return fromRunme(block, notes);
-  return { lines: [`${block.fence}${language}${block.info}`, ...content, block.fence], steps: 0 };
+  return unchanged(block);
 }
 
 /** One block for each command, so that each has its own exit code. */
@@ -128,7 +160,11 @@ function fromTranscript(
 function fromRunme({ fence, info, content, line }: Block, notes: ImportNote[]): Converted {
   const { words, lost } = readRunmeWords(info);
   for (const message of lost) notes.push({ line, message });
-  return { lines: [`${fence}${['bash', ...words].join(' ')}`, ...content, fence], steps: 1 };
+  const risk = /(?:^|\s)(risk=(?:read-only|mutating|destructive))(?:\s|$)/.exec(info)?.[1];
+  return {
+    lines: [`${fence}${['bash', ...words, risk ?? unknownRisk].join(' ')}`, ...content, fence],
+    steps: 1,
+  };
 }
 
 function trimEnd(lines: readonly string[]): readonly string[] {

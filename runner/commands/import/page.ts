@@ -22,10 +22,13 @@ export interface Exchange {
   readonly name?: string;
 }
 
+/** No other tool says what a command may change. Policies treat such a step as destructive. */
+export const unknownRisk = 'risk=unknown';
+
 /** Standard output and standard error come together, as in a transcript. */
 export function transcript({ code, output, exitCode, name }: Exchange): readonly string[] {
   const fence = longerFence([...code, ...output]);
-  const words = ['console', ...(name === undefined ? [] : [`name=${name}`])];
+  const words = ['console', ...(name === undefined ? [] : [`name=${name}`]), unknownRisk];
   if (exitCode !== 0) words.push(`exit=${exitCode}`);
   return [
     `${fence}${words.join(' ')}`,
@@ -39,7 +42,7 @@ export function transcript({ code, output, exitCode, name }: Exchange): readonly
 export function step({ code, output, exitCode }: Exchange): readonly string[] {
   const fence = longerFence([...code, ...output]);
   return [
-    `${fence}bash${exitCode === 0 ? '' : ` exit=${exitCode}`}`,
+    `${fence}bash ${unknownRisk}${exitCode === 0 ? '' : ` exit=${exitCode}`}`,
     ...code,
     fence,
     '',
@@ -51,7 +54,8 @@ export function step({ code, output, exitCode }: Exchange): readonly string[] {
 }
 
 export function longerFence(lines: readonly string[]): string {
-  const longest = Math.max(2, ...lines.map((line) => /^\s*(`+)/.exec(line)?.[1]?.length ?? 0));
+  const runs = lines.map((line) => /^\s*(`+)/.exec(line)?.[1]?.length ?? 0);
+  const longest = runs.reduce((most, run) => Math.max(most, run), 2);
   return '`'.repeat(longest + 1);
 }
 
@@ -79,7 +83,7 @@ export const factLines: readonly string[] = [
 export const factsNote: ImportNote = {
   line: 1,
   message:
-    'the page has the defaults `risk: medium` and `duration: 10m`: correct them, and add the prerequisites and the rollback',
+    'the page has the defaults `risk: medium` and `duration: 10m`: correct them, add the prerequisites and the rollback, and replace each `risk=unknown` with the risk of its step',
 };
 
 export function quoteYaml(text: string): string {

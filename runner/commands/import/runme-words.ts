@@ -32,7 +32,7 @@ export function readRunmeWords(info: string): RunmeWords {
     const reason = reasonsToSkip.get(key);
     if (key === 'name') words.set('name', slug(value));
     else if (reason !== undefined && value === 'true') words.set('skip', `"${reason}"`);
-    else if (!looks.has(key) && value !== 'false')
+    else if (!looks.has(key) && value !== 'false' && key !== 'risk')
       lost.push(`\`${key}=${value}\` has no counterpart`);
     if (key === 'background' && value === 'true')
       lost.push(

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import {
   CodeLens,
   createConnection,
+  type Diagnostic,
   DiagnosticSeverity,
   type InitializeResult,
   ProposedFeatures,
@@ -15,8 +16,9 @@ import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import type { SourceSpan } from '../../model/source.ts';
 import { complete } from './complete.ts';
+import { ConfigState } from './config-state.ts';
 import { describeVerdict, LastVerdicts } from './last-verdicts.ts';
-import { PageReader, stepsOf } from './page-reader.ts';
+import { PageReader, type ReadPage, stepsOf } from './page-reader.ts';
 
 const capabilities: InitializeResult['capabilities'] = {
   textDocumentSync: TextDocumentSyncKind.Full,
@@ -29,12 +31,17 @@ export function lspCommand(io: Io): Promise<number> {
   const connection = createConnection(ProposedFeatures.all, process.stdin, process.stdout);
   const documents = new TextDocuments(TextDocument);
   let root = io.cwd;
-  let pages = new PageReader(root);
+  let config = new ConfigState(root);
+  let pages = new PageReader(config);
   let verdicts = new LastVerdicts(root);
   connection.onInitialize(({ workspaceFolders, rootUri }) => {
     const folder = workspaceFolders?.[0]?.uri ?? rootUri;
     if (folder) root = fileURLToPath(folder);
-    pages = new PageReader(root);
+    config = new ConfigState(root);
+    pages = new PageReader(config);
+    config.watch(() => {
+      for (const document of documents.all()) void show({ document });
+    });
     verdicts = new LastVerdicts(root);
     return { capabilities, serverInfo: { name: 'runbook' } };
   });
@@ -42,20 +49,10 @@ export function lspCommand(io: Io): Promise<number> {
     uri.startsWith('file:') ? relative(root, fileURLToPath(uri)) : uri;
   const show = async ({ document }: { readonly document: TextDocument }): Promise<void> => {
     const { uri, version } = document;
-    const { diagnostics } = await pages.read(nameOf(uri), document.getText());
+    const page = await pages.read(nameOf(uri), document.getText());
     // A newer text is on its way, with diagnostics of its own.
     if (documents.get(uri)?.version !== version) return;
-    await connection.sendDiagnostics({
-      uri,
-      version,
-      diagnostics: diagnostics.map(({ code, severity, message, hint, span }) => ({
-        code,
-        source: 'runbook',
-        severity: severity === 'error' ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning,
-        message: hint === undefined ? message : `${message}\n${hint}`,
-        range: rangeOf(span),
-      })),
-    });
+    await connection.sendDiagnostics({ uri, version, diagnostics: diagnosticsOf(page) });
   };
   documents.onDidChangeContent((event) => void show(event));
   documents.onDidClose(({ document: { uri } }) =>
@@ -97,6 +94,24 @@ export function lspCommand(io: Io): Promise<number> {
     connection.onExit(() => resolve(exitCodes.pass));
     process.stdin.once('end', () => resolve(exitCodes.pass));
   });
+}
+
+function diagnosticsOf({ obstacles, diagnostics }: ReadPage): Diagnostic[] {
+  return [
+    ...obstacles.map((message) => ({
+      source: 'runbook',
+      severity: DiagnosticSeverity.Error,
+      message,
+      range: rangeOf({ line: 1, column: 1, endLine: 2, endColumn: 1 }),
+    })),
+    ...diagnostics.map(({ code, severity, message, hint, span }) => ({
+      code,
+      source: 'runbook',
+      severity: severity === 'error' ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning,
+      message: hint === undefined ? message : `${message}\n${hint}`,
+      range: rangeOf(span),
+    })),
+  ];
 }
 
 /** Lines and columns count from 0 there. */

@@ -1,52 +1,65 @@
 // Reads a page as the editor holds it, with the settings of its repository.
 import { type CheckOptions, checkRunbook } from '../../check/check-runbook.ts';
-import { loadConfig } from '../../cli/config.ts';
+import type { RunbookConfig } from '../../cli/runbook-config.ts';
+import { isHostTrouble } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { parseRunbook } from '../../parse/parse-runbook.ts';
+import type { ConfigState, CurrentConfig } from './config-state.ts';
 
 export interface ReadPage {
   readonly runbook: Runbook;
   readonly diagnostics: readonly Diagnostic[];
+  /** What keeps the page from being checked as `check` would: the config, or the host. */
+  readonly obstacles: readonly string[];
 }
 
 export class PageReader {
-  readonly #root: string;
-  #options: Promise<CheckOptions> | undefined;
-  #last: { readonly key: string; readonly page: ReadPage } | undefined;
+  readonly #config: ConfigState;
+  #last:
+    | { readonly key: string; readonly settings: CurrentConfig; readonly page: ReadPage }
+    | undefined;
 
-  constructor(root: string) {
-    this.#root = root;
+  constructor(config: ConfigState) {
+    this.#config = config;
   }
 
-  /** The text of the last call is not read again. */
+  /** The text of the last call is not read again, unless the config has changed. */
   async read(path: string, text: string): Promise<ReadPage> {
     const key = `${path}\0${text}`;
-    if (this.#last?.key === key) return this.#last.page;
-    this.#options ??= this.#loadOptions();
-    const { runbook, diagnostics } = parseRunbook({ path, text, jqProblem });
-    const found = checkRunbook(runbook, text, await this.#options);
-    const page = { runbook, diagnostics: [...diagnostics, ...found] };
-    this.#last = { key, page };
+    const settings = await this.#config.current();
+    if (this.#last?.key === key && this.#last.settings === settings) return this.#last.page;
+    const { config, problem } = settings;
+    const obstacles = problem === undefined ? [] : [problem];
+    const { runbook, diagnostics } = parse(path, text, obstacles);
+    // With the defaults, rules that the config turns off would be reported.
+    const found = problem === undefined ? checkRunbook(runbook, text, optionsOf(config)) : [];
+    const page = { runbook, diagnostics: [...diagnostics, ...found], obstacles };
+    this.#last = { key, settings, page };
     return page;
   }
+}
 
-  /** A config that cannot be loaded is reported by `check`; the page is read without it. */
-  async #loadOptions(): Promise<CheckOptions> {
-    const { config } = await loadConfig(undefined, this.#root).catch(
-      () => ({ config: {} }) as const,
-    );
-    const { template, rules }: Awaited<ReturnType<typeof loadConfig>>['config'] = config;
-    return {
-      ...(template && {
-        template: template.map((section) =>
-          typeof section === 'string' ? { title: section } : section,
-        ),
-      }),
-      ...(rules && { rules }),
-    };
+function parse(path: string, text: string, obstacles: string[]): ReturnType<typeof parseRunbook> {
+  try {
+    return parseRunbook({ path, text, jqProblem });
+  } catch (error) {
+    if (!isHostTrouble(error)) throw error;
+    obstacles.push(error.message);
+    return parseRunbook({ path, text });
   }
+}
+
+function optionsOf({ template, rules }: RunbookConfig): CheckOptions {
+  return {
+    ...(template && {
+      template: template.map((section) =>
+        typeof section === 'string' ? { title: section } : section,
+      ),
+    }),
+    ...(rules && { rules }),
+  };
 }
 
 export function stepsOf({ sections }: Runbook): readonly Step[] {

@@ -11,7 +11,8 @@ import {
   type ReportingOptions,
 } from '../../cli/report-choices.ts';
 import { reportRun } from '../../cli/report-run.ts';
-import { UserError } from '../../errors.ts';
+import { decodeUtf8 } from '../../cli/utf-8.ts';
+import { isUserError, UserError } from '../../errors.ts';
 import type { RunReport } from '../../model/report.ts';
 import { mergeReports } from '../../run/merge-reports.ts';
 
@@ -62,8 +63,9 @@ async function readPart(file: string, io: Io): Promise<Part> {
 
 function readText(file: string, io: Io): string {
   try {
-    return readFileSync(resolve(io.cwd, file), 'utf8');
+    return decodeUtf8(readFileSync(resolve(io.cwd, file)), file);
   } catch (error) {
+    if (isUserError(error)) throw error;
     const { code } = error as NodeJS.ErrnoException;
     throw new UserError(`The report \`${file}\` could not be read (${code})`, undefined, {
       cause: error,

@@ -11,5 +11,7 @@ export type JqAnswer =
   | { readonly kind: 'result'; readonly yielded: number; readonly others: readonly string[] }
   /** The filter failed on this input. */
   | { readonly kind: 'error'; readonly reason: string }
+  /** The host does not let jq start, whatever the question. */
+  | { readonly kind: 'unavailable'; readonly reason: string }
   /** Timeout, or jq itself crashed: the result is unknown. */
   | { readonly kind: 'crash'; readonly reason: string };

@@ -1,10 +1,9 @@
 // Runs jq in a worker thread, so that an endless filter cannot block the runner and the caller can wait synchronously.
-// Loaded when the first page with a `jq expect` block is read or judged.
-import { type MessagePort, workerData } from 'node:worker_threads';
+// Loaded when the first page with a `jq expect` block is read or judged. As a process of its own, it answers one question.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { isMainThread, type MessagePort, workerData } from 'node:worker_threads';
 import createJq from 'jq-wasm/dist/build/jq.js';
 import type { JqAnswer, JqQuestion } from './jq-question.ts';
-
-const { port, flag } = workerData as { readonly port: MessagePort; readonly flag: Int32Array };
 
 // jq-wasm reads its input byte by byte with `slice(1)`, which copies the rest each time. A megabyte would take minutes.
 class Bytes extends Uint8Array {
@@ -83,36 +82,42 @@ async function compileProblem(filter: string): Promise<string | undefined> {
   }
 }
 
-function reply(message?: JqAnswer): void {
-  if (message !== undefined) port.postMessage(message);
-  Atomics.store(flag, 0, 1);
-  Atomics.notify(flag, 0);
-}
-
-/** The reason why jq cannot be used. */
-let broken: string | undefined;
-
-port.on('message', async (question: JqQuestion) => {
-  try {
-    reply(broken === undefined ? await answer(question) : { kind: 'crash', reason: broken });
-  } catch (error) {
-    // `halt_error` is a normal error. Running out of memory or stack breaks this jq instance.
-    const isBroken = error instanceof WebAssembly.RuntimeError;
-    reply(
-      isBroken ? { kind: 'crash', reason: 'out of memory' } : { kind: 'error', reason: say(error) },
-    );
-  }
-});
-
 function say(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-// Signals that the thread is ready.
-raw('', '.', []).then(
-  () => reply(),
-  (error: unknown) => {
-    broken = say(error);
-    reply();
-  },
-);
+/** Resolves with the reason why jq cannot be used, if there is one. */
+const started = raw('', '.', []).then(() => undefined, say);
+
+async function answerSafely(question: JqQuestion): Promise<JqAnswer> {
+  const reason = await started;
+  if (reason !== undefined) return { kind: 'unavailable', reason };
+  try {
+    return await answer(question);
+  } catch (error) {
+    // `halt_error` is a normal error. Running out of memory or stack breaks this jq instance.
+    return error instanceof WebAssembly.RuntimeError
+      ? { kind: 'crash', reason: 'out of memory' }
+      : { kind: 'error', reason: say(error) };
+  }
+}
+
+function serve({ port, flag }: { readonly port: MessagePort; readonly flag: Int32Array }): void {
+  const notify = (): void => {
+    Atomics.store(flag, 0, 1);
+    Atomics.notify(flag, 0);
+  };
+  port.on('message', async (question: JqQuestion) => {
+    port.postMessage(await answerSafely(question));
+    notify();
+  });
+  // Signals that the thread is ready.
+  void started.then(notify);
+}
+
+if (isMainThread) {
+  // Standard output belongs to jq.
+  void answerSafely(JSON.parse(readFileSync(0, 'utf8'))).then((result) =>
+    writeFileSync(3, JSON.stringify(result)),
+  );
+} else serve(workerData);

@@ -1,5 +1,6 @@
 // Calls jq synchronously, so that judging stays a pure function.
 import type { MessagePort, Worker } from 'node:worker_threads';
+import { HostTrouble } from '../../errors.ts';
 import type { JqAnswer, JqQuestion } from './jq-question.ts';
 
 /** Path of the worker in the bundle; not defined when running from the sources. */
@@ -10,15 +11,18 @@ const answerMs = 5000;
 /** Timeout for anything on a busy host, such as the start of the worker. */
 const startMs = 30_000;
 
-/** jq's error message for an invalid filter; undefined if it is valid. */
+/** jq's error message for an invalid filter; undefined if it is valid. Throws if the host does not let jq start. */
 export function jqProblem(filter: string): string | undefined {
   const answer = ask({ filter });
+  if (answer.kind === 'unavailable')
+    throw new HostTrouble('Cannot check jq filters', new Error(answer.reason));
   return answer.kind === 'no-filter' || answer.kind === 'crash' ? answer.reason : undefined;
 }
 
 /** Runs a filter on a JSON document, without access to the environment, files or further input. */
-export function runJq(filter: string, json: string): JqAnswer {
-  return ask({ filter, json });
+export function runJq(filter: string, json: string): Exclude<JqAnswer, { kind: 'unavailable' }> {
+  const answer = ask({ filter, json });
+  return answer.kind === 'unavailable' ? { ...answer, kind: 'crash' } : answer;
 }
 
 interface Thread {
@@ -30,16 +34,60 @@ interface Thread {
 
 let thread: Thread | undefined;
 
+let needsProcess = false;
+
 function ask(question: JqQuestion): JqAnswer {
+  if (needsProcess) return askProcess(question);
+  const answer = askThread(question);
+  needsProcess = answer.kind === 'unavailable' && /memory/i.test(answer.reason);
+  return needsProcess ? askProcess(question) : answer;
+}
+
+/**
+ * Older versions of Node reserve 10 GB of addresses for WebAssembly, which a host may not allow. The option that prevents
+ * it applies to a whole process.
+ */
+function askProcess(question: JqQuestion): JqAnswer {
+  const { spawnSync } = process.getBuiltinModule('node:child_process');
+  const { fileURLToPath } = process.getBuiltinModule('node:url');
+  const { output, error } = spawnSync(
+    process.execPath,
+    ['--disable-wasm-trap-handler', fileURLToPath(workerFile())],
+    {
+      input: JSON.stringify(question),
+      stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
+      env: {},
+      timeout: startMs,
+      killSignal: 'SIGKILL',
+      maxBuffer: Number.POSITIVE_INFINITY,
+    },
+  );
+  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT')
+    return { kind: 'crash', reason: `no answer within ${startMs / 1000}s` };
+  const text = output?.[3]?.toString() ?? '';
+  const answer = text === '' ? undefined : (JSON.parse(text) as JqAnswer);
+  if (answer !== undefined && answer.kind !== 'unavailable') return answer;
+  const reason =
+    "the host's limit on memory does not let jq start: raise it (`ulimit -v` or `LimitAS=` of systemd)";
+  return { kind: 'unavailable', reason };
+}
+
+function workerFile(): URL {
+  const file = typeof RUNBOOK_JQ_WORKER === 'undefined' ? './jq-worker.ts' : RUNBOOK_JQ_WORKER;
+  return new URL(file, import.meta.url);
+}
+
+function askThread(question: JqQuestion): JqAnswer {
   thread ??= start();
   if (thread === undefined)
-    return { kind: 'crash', reason: `jq did not start within ${startMs / 1000}s` };
+    return { kind: 'unavailable', reason: `jq did not start within ${startMs / 1000}s` };
   const { worker, port, flag, receive } = thread;
   Atomics.store(flag, 0, 0);
   port.postMessage(question);
   waitForAnswer(flag);
   const answer = receive(port)?.message as JqAnswer | undefined;
-  if (answer !== undefined && answer.kind !== 'crash') return answer;
+  if (answer !== undefined && answer.kind !== 'crash' && answer.kind !== 'unavailable')
+    return answer;
   // After a timeout or a crash the worker cannot be reused.
   thread = undefined;
   void worker.terminate();
@@ -63,10 +111,11 @@ function waitForAnswer(flag: Int32Array): void {
 function start(): Thread | undefined {
   const { MessageChannel, receiveMessageOnPort, Worker } =
     process.getBuiltinModule('node:worker_threads');
-  const file = typeof RUNBOOK_JQ_WORKER === 'undefined' ? './jq-worker.ts' : RUNBOOK_JQ_WORKER;
   const { port1, port2 } = new MessageChannel();
   const flag = new Int32Array(new SharedArrayBuffer(4));
-  const worker = new Worker(new URL(file, import.meta.url), {
+  const worker = new Worker(workerFile(), {
+    // Failing to reserve the default, which is many times as much, would end the whole process.
+    resourceLimits: { codeRangeSizeMb: 16 },
     workerData: { port: port2, flag },
     transferList: [port2],
     env: {},

@@ -37,7 +37,7 @@ export function matchJq(expectation: JqExpectation, output: Uint8Array): MatchRe
 function explain(
   expectation: JqExpectation,
   filter: Filter,
-  answer: Exclude<JqAnswer, { kind: 'crash' | 'no-filter' }>,
+  answer: Exclude<JqAnswer, { kind: 'crash' | 'no-filter' | 'unavailable' }>,
 ): Mismatch | undefined {
   const problem = describe(answer);
   if (problem === undefined) return undefined;

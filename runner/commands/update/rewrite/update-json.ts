@@ -176,7 +176,7 @@ class JsonWriter implements JsonUpdate {
       }
       if (action.kind !== 'drop') index += 1;
     }
-    this.edits.push(...edits.finish());
+    for (const edit of edits.finish()) this.edits.push(edit);
   }
 
   #alignItems(

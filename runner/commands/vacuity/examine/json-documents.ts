@@ -80,7 +80,7 @@ export function* namedMembers(tree: JsonTree, words: Words): Generator<CounterTe
   const meant = objects
     .toSorted((a, b) => countNamed(b.value, words) - countNamed(a.value, words))
     .slice(0, objectsMax);
-  const most = Math.max(0, ...meant.map(({ sets }) => sets.length));
+  const most = meant.reduce((longest, { sets }) => Math.max(longest, sets.length), 0);
   for (let index = 0; index < most; index += 1) {
     for (const { path, value, sets } of meant) {
       const set = sets[index];

@@ -69,6 +69,7 @@ test('cram, scrut and runme files run as pages', async () => {
     'sizes.md:11: `t* (glob+)` became `...`, which matches any lines',
     '',
   ]);
+  expect(await runCli(folder, ['check', 'pages'])).toMatchObject({ exitCode: 0 });
   const run = await runCli(folder, ['run', 'pages', '--json']);
   const { runbooks } = JSON.parse(run.stdout);
   const verdicts = runbooks.map(

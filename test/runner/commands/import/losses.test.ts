@@ -12,7 +12,7 @@ test.for([
   ['sh {"excludeFromRunAll":"true","interactive":"true"}', 'dropdb shop'],
 ] as const)('a block that runme leaves out is skipped: %s', ([info, content]) => {
   expect(fromMarkdown(block(info, content), 'page').text).toMatch(
-    /^~~~bash skip="[^"]+"\ndropdb shop\n~~~$/m,
+    /^~~~bash skip="[^"]+" risk=unknown\ndropdb shop\n~~~$/m,
   );
 });
 
@@ -21,7 +21,7 @@ test('a block in a list is converted where it stands', () => {
     '1. Ask:\n\n   ```sh\n   $ date \\\n     -u\n   now\n   ```\n',
     'page',
   );
-  expect(text).toContain('   ```console\n   $ date \\\n   >   -u\n   now\n   ```\n');
+  expect(text).toContain('   ```console risk=unknown\n   $ date \\\n   >   -u\n   now\n   ```\n');
 });
 
 test.for([
@@ -42,4 +42,31 @@ test('empty lines in the output of a cram test stay', () => {
 test('escapes become their characters, unless these are control characters', () => {
   expect(readExpectedLine(String.raw`\x41\tC:\\temp (esc)`)).toEqual({ text: 'A\tC:\\temp' });
   expect(readExpectedLine(String.raw`ring\a (esc)`).note).toContain('control characters');
+});
+
+test.for([
+  ['bash', 'dropdb shop'],
+  ['console', '$ dropdb shop'],
+] as const)('a `%s` block that scrut never ran is skipped, with a note', ([language, content]) => {
+  const { text, notes } = fromMarkdown(block(language, content) + block('scrut', '$ true'), 'page');
+  expect(text).toContain(`~~~${language} skip="not run by scrut" risk=unknown\n${content}\n`);
+  expect(notes.slice(1)).toEqual([
+    { line: 1, message: `scrut does not run this \`${language}\` block, so it is skipped` },
+  ]);
+});
+
+test('the risk of a step is unknown unless its source states it', () => {
+  expect(fromCram('  $ true\n', 'page').text).toContain('```console risk=unknown\n');
+  const blocks = [block('scrut', '$ true'), block('sh', 'ls'), block('sh risk=read-only', 'ls')];
+  expect(blocks.map((source) => /bash (.*)/.exec(fromMarkdown(source, 'page').text)?.[1])).toEqual([
+    'risk=unknown',
+    'risk=unknown',
+    'risk=read-only',
+  ]);
+});
+
+test('an output of any length is imported', () => {
+  const lines = '  x\n'.repeat(200_000);
+  expect(fromCram(`  $ yes\n${lines}`, 'page').steps).toBe(1);
+  expect(fromMarkdown(block('scrut', `$ yes\n${lines}`), 'page').steps).toBe(1);
 });

@@ -1,5 +1,6 @@
 // An editor, played over the protocol.
 import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
@@ -33,7 +34,7 @@ async function openEditor(folder: string) {
   return { editor, exit };
 }
 
-type Shown = { readonly diagnostics: readonly { code: string; range: unknown }[] };
+type Shown = { readonly diagnostics: readonly { code: string; message: string; range: unknown }[] };
 
 test('diagnostics follow the text, and attributes, placeholders and the last verdict are there', async () => {
   const folder = await scratchFolder({
@@ -96,4 +97,23 @@ test('diagnostics follow the text, and attributes, placeholders and the last ver
   await editor.sendRequest('shutdown');
   await editor.sendNotification('exit');
   expect(await exit).toBe(0);
+});
+
+test('an error in the config is shown, and every change of the config takes effect', async () => {
+  const folder = await scratchFolder({ 'runbook.config.mjs': 'export const config = {' });
+  const { editor } = await openEditor(folder);
+  let shown = 'nothing';
+  editor.onNotification('textDocument/publishDiagnostics', ({ diagnostics }: Shown) => {
+    shown = diagnostics.map(({ message }) => message).join();
+  });
+  const uri = pathToFileURL(join(folder, 'a.md')).href;
+  const valid = page('## Steps\n\n```bash\necho 4\n```\n\n```text expect\n4\n```\n');
+  await editor.sendNotification('textDocument/didOpen', {
+    textDocument: { uri, languageId: 'markdown', version: 1, text: valid },
+  });
+  await expect.poll(() => shown).toContain('`runbook.config.mjs` could not be loaded');
+  writeFileSync(join(folder, 'runbook.config.mjs'), noTemplate);
+  await expect.poll(() => shown).toBe('');
+  writeFileSync(join(folder, 'runbook.config.mjs'), noTemplate.replace('[]', "['Aftermath']"));
+  await expect.poll(() => shown).toContain('Aftermath');
 });
