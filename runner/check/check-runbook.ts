@@ -24,6 +24,7 @@ import { understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
 import { unknownAlert } from './rules/unknown-alert.ts';
+import { unreachableCommand } from './rules/unreachable-command.ts';
 import { unsafeRemoval } from './rules/unsafe-removal.ts';
 import { unseenBranch } from './rules/unseen-branch.ts';
 import { unseenChange } from './rules/unseen-change.ts';
@@ -50,6 +51,7 @@ const rules: readonly Rule[] = [
   interactive,
   undetectedFailure,
   lostFailure,
+  unreachableCommand,
   allOfNothing,
   unsafeRemoval,
   understatedRisk,

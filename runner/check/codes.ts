@@ -40,7 +40,7 @@ export const checkCodes = {
     severity: 'warning',
     isOverlooked: true,
     meaning:
-      'Steps are below a heading such as *Clean up* or `### Teardown`. They run like any other step, so they do not run after a failure.',
+      'Steps are below a heading such as *Clean up* or `### Teardown`, or a bold line that looks like one. They run like any other step, so they do not run after a failure.',
     fix: 'Put the steps in a separate section with the heading `## Teardown`.',
   },
   'check/needless-silence': {
@@ -97,6 +97,12 @@ export const checkCodes = {
     meaning:
       '`|| break` ends a loop with exit code 0. Without a sample of the output, the step passes even if a command in it failed.',
     fix: 'Put the loop in parentheses and write `|| exit` instead: the step then ends with the exit code of the command that failed.',
+  },
+  'check/unreachable-command': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning: 'A command stands after `exit` or `exec`, so the step passes without running it.',
+    fix: 'Remove the `exit`, or the commands after it.',
   },
   'check/all-of-nothing': {
     severity: 'warning',

@@ -8,6 +8,7 @@ import { executeBackground } from './background.ts';
 import { Repetition, type Tried } from './repetition.ts';
 import { type Attempt, emptyObservation } from './shell-session.ts';
 import { findSyntaxProblem } from './shell-syntax.ts';
+import { withMissingStarts } from './started-programs.ts';
 import { shellTextOf } from './step-code.ts';
 import type { StepContext, StepExecution } from './step-execution.ts';
 
@@ -33,7 +34,8 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
     const attemptAt = performance.now();
     const mode = isRepeated ? (attempts.length === 0 ? 'repeatable' : 'again') : 'once';
     const beginBy = repetition.beginBy;
-    const observation = await context.session.run(attemptOf(step, mode, beginBy, context));
+    const ran = await context.session.run(attemptOf(step, mode, beginBy, context));
+    const observation = isRepeated ? ran : await withMissingStarts(step, ran, context);
     const tried = { observation, verdict: await context.judge(step, observation) };
     attempts.push(report(tried, startedAt, attemptAt));
     if (isRepeated) context.onAttempt(attempts.length, tried.verdict.reason);

@@ -1,9 +1,8 @@
 // The child process started by a target's prefix: writes requests to it, and reads the two streams of the page's shell.
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { MissingProgram } from '../model/observation.ts';
 import { Capture, type Captured } from './capture.ts';
+import { FailureLog, type Failures } from './failed-commands.ts';
 import { MarkerScanner } from './marker-scanner.ts';
-import { readMissingProgram } from './missing-program.ts';
 import { endProcessGroup } from './process-group.ts';
 import { agentScript, type RemoteNames, remoteMark } from './remote-prelude.ts';
 import { type ShellOptions, shellEnvironment } from './shell-process.ts';
@@ -21,7 +20,7 @@ export interface RemoteMark {
   readonly word: string;
   readonly stdout: Captured;
   readonly stderr: Captured;
-  readonly missing?: MissingProgram;
+  readonly failures?: Failures;
 }
 
 const kinds: Readonly<Record<string, RemoteMark['kind']>> = { R: 'ready', D: 'done', X: 'exited' };
@@ -37,7 +36,7 @@ export class RemoteConnection {
   /** Marker that has arrived on one stream while the other one is pending. */
   #outputMark: { readonly rest: string; readonly taken: Captured } | undefined;
   #errorMark: Captured | undefined;
-  #missing: MissingProgram | undefined;
+  readonly #failures = new FailureLog();
   #spawnError: string | undefined;
   /** Settles when the connection has ended, with the exit code if there is one. */
   readonly ended: Promise<number | null>;
@@ -48,11 +47,7 @@ export class RemoteConnection {
     this.#stderr = new Capture(options.keptBytes);
     const mark = remoteMark(names.nonce);
     const output = new MarkerScanner(mark, this.#stdout, (rest) => {
-      const missing = readMissingProgram(rest);
-      if (missing !== undefined) {
-        this.#missing ??= missing;
-        return;
-      }
+      if (this.#failures.read(rest)) return;
       this.#outputMark = { rest: rest.trim(), taken: this.#stdout.take() };
       this.#pair();
     });
@@ -124,9 +119,7 @@ export class RemoteConnection {
     this.#errorMark = undefined;
     const [letter = '', word = ''] = output.rest.split(' ');
     const kind = kinds[letter];
-    const missing = this.#missing;
-    this.#missing = undefined;
-    if (kind !== undefined)
-      this.#onMark({ kind, word, stdout: output.taken, stderr, ...(missing && { missing }) });
+    const failures = this.#failures.take();
+    if (kind !== undefined) this.#onMark({ kind, word, stdout: output.taken, stderr, failures });
   }
 }

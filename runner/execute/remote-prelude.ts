@@ -9,7 +9,7 @@
 // Descriptors of the page's shell, as locally: 20 gate, 21 and 22 the steps' output and error, 26 lifeline.
 // Descriptors of the agent: 24 and 25 those two pipes, 28 the gate, 29 the lifeline.
 import { endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
-import { missingProgramTrap } from './missing-program.ts';
+import { failureTraps } from './failed-commands.ts';
 import { markByte } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
 import { agentFolder } from './run-folder.ts';
@@ -109,7 +109,7 @@ function pageShellPrelude(mark: string, runId: string, isLive: boolean): string 
     '__rb_p() { [[ $- == *e* ]] || return $__rb_r; }',
     `__rb_m() { __rb_r=$1; builtin printf '${mark} D\\n' >&22; builtin printf '${mark} D %s\\n' "$1" >&21; }`,
     '__rb_g() { builtin read -r -n1 -u20 __rb_x || builtin exit; }',
-    missingProgramTrap(mark),
+    failureTraps(mark),
     `builtin printf '${mark} R\\n' >&22; builtin printf '${mark} R %s\\n' "$BASH_VERSION" >&21`,
     // bash sizes its read buffer by the initial size of the file.
     `__rb_g ${'#'.repeat(8192)}\n`,

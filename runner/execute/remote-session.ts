@@ -229,13 +229,13 @@ export class RemoteSession implements Session {
   #finish(
     step: InFlight,
     ending: Ending,
-    { stdout, stderr, missing }: Pick<RemoteMark, 'stdout' | 'stderr' | 'missing'>,
+    { stdout, stderr, failures }: Pick<RemoteMark, 'stdout' | 'stderr' | 'failures'>,
   ): void {
     step.callOff();
     this.#inFlight = undefined;
     step.resolve({
       ending,
-      ...(missing && { missing }),
+      ...failures,
       stdout: stdout.bytes,
       stderr: stderr.bytes,
       droppedStdoutBytes: stdout.dropped,

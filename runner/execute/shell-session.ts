@@ -275,10 +275,9 @@ export class ShellSession {
     this.#inFlight = undefined;
     const stdout = this.#streams.takeOutput();
     const stderr = this.#streams.takeError();
-    const missing = this.#streams.takeMissing();
     step.resolve({
       ending,
-      ...(missing && { missing }),
+      ...this.#streams.takeFailures(),
       stdout: stdout.bytes,
       stderr: stderr.bytes,
       droppedStdoutBytes: stdout.dropped,

@@ -1,10 +1,9 @@
 // The runner's ends of a shell's two output pipes.
 import { closeSync, constants, openSync, readSync, unlinkSync } from 'node:fs';
 import { Socket } from 'node:net';
-import type { MissingProgram } from '../model/observation.ts';
 import { Capture, type Captured } from './capture.ts';
+import { FailureLog, type Failures } from './failed-commands.ts';
 import { MarkerScanner } from './marker-scanner.ts';
-import { readMissingProgram } from './missing-program.ts';
 import { markByte } from './prelude.ts';
 
 // A background process may print forever, so after the shell's exit only the current content of the pipes is read.
@@ -17,7 +16,7 @@ export class ShellStreams {
   readonly #stdout: Capture;
   readonly #stderr: Capture;
   readonly #scanner: MarkerScanner;
-  #missing: MissingProgram | undefined;
+  readonly #failures = new FailureLog();
   #output: Pipe | undefined;
   #error: Pipe | undefined;
 
@@ -27,11 +26,7 @@ export class ShellStreams {
     this.#stdout = new Capture(keptBytes);
     this.#stderr = new Capture(keptBytes);
     this.#scanner = new MarkerScanner(mark, this.#stdout, (rest) => {
-      const missing = readMissingProgram(rest);
-      if (missing !== undefined) {
-        this.#missing ??= missing;
-        return;
-      }
+      if (this.#failures.read(rest)) return;
       const [exitCode, hasError] = rest.trim().split(' ');
       // Standard error was written before the marker, so it is in the pipe already and needs no marker of its own.
       if (hasError === '1') this.#error?.readWhatIsThere();
@@ -53,11 +48,9 @@ export class ShellStreams {
     return this.#stderr.take();
   }
 
-  /** The first program that did not run since the last call. */
-  takeMissing(): MissingProgram | undefined {
-    const missing = this.#missing;
-    this.#missing = undefined;
-    return missing;
+  /** The commands that failed since the last call. */
+  takeFailures(): Failures {
+    return this.#failures.take();
   }
 
   /** Resolves when the remaining output of a dead shell has been read. It is in the kernel's buffers already. */

@@ -15,6 +15,7 @@ import type { Variables } from './matchers/placeholder.ts';
 import { matchRegex } from './matchers/regex.ts';
 import { matchText } from './matchers/text.ts';
 import { findNegatedMissing } from './negated-program.ts';
+import { findPassedOver } from './passed-over.ts';
 import { quoteValue } from './printable.ts';
 
 /** Reasons are checked in this order: deadline, interruption, no shell, output limit, and then the expectations. */
@@ -60,8 +61,12 @@ function compare(
   const failures = [...mismatches.map(({ message }) => message), ...captured.conflicts];
   const unjudged = results.flatMap((result) => result.unjudged ?? []);
   const assertions = ordered.length;
-  if (failures.length + unjudged.length === 0)
-    return { outcome: 'pass', mismatches, assertions, captured: captured.values };
+  if (failures.length + unjudged.length === 0) {
+    const { failure, warnings } = findPassedOver(step, observation);
+    if (failure !== undefined) return { ...withoutComparison('fail', failure), assertions };
+    const named = warnings.length > 0 && { warnings };
+    return { outcome: 'pass', mismatches, assertions, captured: captured.values, ...named };
+  }
   return {
     outcome: failures.length > 0 ? 'fail' : 'error',
     reason: [...failures, ...unjudged].join('; '),

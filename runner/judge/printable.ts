@@ -49,6 +49,6 @@ function spellOut(text: string): string {
 
 /** Formats a value for a message: one line, in backticks, truncated. */
 export function quoteValue(text: string, limit = 120): string {
-  const line = escapeControls(text).replaceAll('\n', '\\n');
+  const line = escapeControls(text).replaceAll('\n', '\\n').replaceAll('\t', '\\t');
   return `\`${line.length > limit ? `${line.slice(0, limit)}…` : line}\``;
 }

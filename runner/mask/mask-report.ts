@@ -26,6 +26,7 @@ export function maskStepReport(report: StepReport, masker: Masker): StepReport {
     ...report,
     ...maskReason(report, mask),
     title: mask(title),
+    ...(report.warnings && { warnings: report.warnings.map(mask) }),
     ...(code === undefined ? {} : { code: mask(code) }),
     ...(stdout === undefined ? {} : { stdout: mask(stdout) }),
     ...(stderr === undefined ? {} : { stderr: mask(stderr) }),

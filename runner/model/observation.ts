@@ -28,11 +28,24 @@ export interface MissingProgram {
   readonly line: number;
 }
 
+/** A command that ended with an exit code other than 0. */
+export interface FailedCommand {
+  /** `context`: `cd` or `.`. `not-found`: its program is missing; only these are also seen in conditions. */
+  readonly kind: 'context' | 'not-found' | 'other';
+  readonly exitCode: number;
+  /** Line in the Markdown file. */
+  readonly line: number;
+  /** Grows with each function and subshell around the command. */
+  readonly depth: number;
+}
+
 /** Result of one attempt, before it is judged. */
 export interface Observation {
   readonly ending: Ending;
   /** The first one, if any. Commands in conditions do not count, because the page expects that they may be missing. */
   readonly missing?: MissingProgram | undefined;
+  /** In order, including the last command of the step. Absent: none. */
+  readonly failed?: readonly FailedCommand[];
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
   /** Bytes beyond the capture limit, which were dropped, per stream. */

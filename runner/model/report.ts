@@ -22,6 +22,8 @@ export interface StepReport {
   readonly reason?: string;
   readonly durationMs: number;
   readonly assertions: number;
+  /** What went wrong although the step passed, one sentence each. With them comes `stderr`. Absent: nothing. */
+  readonly warnings?: readonly string[];
   /** The executed commands. Only for steps that did not pass. */
   readonly code?: string;
   readonly mismatches: readonly Mismatch[];
@@ -47,6 +49,8 @@ export interface RunbookReport {
   readonly durationMs: number;
   /** What its fixture captured about the place where it ran. Absent: nothing, or an older release wrote the report. */
   readonly facts?: Readonly<Record<string, string>>;
+  /** Number of blocks that `run: marked` left out. Absent: none. */
+  readonly unmarkedBlocks?: number;
   /** Only for the main path of a page that passed. */
   readonly estimate?: Estimate;
   readonly steps: readonly StepReport[];

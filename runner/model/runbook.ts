@@ -128,4 +128,6 @@ export interface Runbook {
   readonly runbook?: RunbookFacts;
   readonly fixture?: FixtureFacts;
   readonly sections: readonly Section[];
+  /** Number of blocks that `run: marked` leaves out. Absent: none. */
+  readonly unmarkedBlocks?: number;
 }

@@ -34,6 +34,8 @@ export interface Verdict {
   /** The reason for the outcome, for display; absent if the step passed. */
   readonly reason?: string;
   readonly mismatches: readonly Mismatch[];
+  /** What went wrong although the step passed, one sentence each. Absent: nothing. */
+  readonly warnings?: readonly string[];
   /** Number of evaluated expectations. */
   readonly assertions: number;
   /** Shell variables captured from the output; only if the step passed. */

@@ -72,6 +72,13 @@ export const parseCodes = {
     'A code block looks like a step or an expectation, but Markdown does not recognise it: it is inside HTML, indented too far, or written in the syntax of a site generator.',
     'Write it as a fenced block with an empty line above it, indented as far as the text around it. If it must not run, add `skip="the reason"`.',
   ),
+  'parse/unmarked-step': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'On a page with `run: marked`, a block without the word `run` has attributes of a step, or is in Setup or Teardown. It does not run.',
+    fix: 'Add `run`. If the block must not run, give the reason with `skip="…"`.',
+  },
   'parse/swallowed-block': error(
     'A fence is inside another block whose closing fence is missing, too short or indented too far, so that block would include the blocks and the text below.',
     'Close the block above. To show a fence inside a block, use a longer fence for the outer block, such as four backticks.',

@@ -5,8 +5,16 @@ import type { Complain } from './complain.ts';
 import { looksLikeShell } from './language.ts';
 import { spanInLine } from './source-text.ts';
 
-/** For pages that run. `lines` are those of the whole file. */
-export function complainOverlooked(root: Root, lines: readonly string[], complain: Complain): void {
+/** For pages that run. `lines` are those of the whole file. `isMarked`: only blocks with the word `run` count. */
+export function complainOverlooked(
+  root: Root,
+  lines: readonly string[],
+  isMarked: boolean,
+  report: Complain,
+): void {
+  const complain: Complain = (code, span, ...texts) => {
+    if (!isMarked || /\srun(?:\s|$)/.test(lines[span.line - 1] ?? '')) report(code, span, ...texts);
+  };
   const kinds = kindsOfLines(root, lines, complain);
   lines.forEach((line, index) => {
     const kind = kinds[index];

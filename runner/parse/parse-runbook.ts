@@ -40,7 +40,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   const runs = facts.runbook !== undefined || facts.fixture !== undefined;
   const parameters = new Set(facts.runbook?.parameters.map(({ name }) => name));
   const isMarked = facts.runbook?.run === 'marked';
-  if (root !== undefined && runs && !isMarked) complainOverlooked(root, source.lines, complain);
+  if (root !== undefined && runs) complainOverlooked(root, source.lines, isMarked, complain);
   const drillRegions = root === undefined ? [] : readDrillRegions(root, source.lines, complain);
   return {
     runbook: {
@@ -49,7 +49,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       sha256: source.sha256,
       ...(facts.runbook && { runbook: facts.runbook }),
       ...(facts.fixture && { fixture: facts.fixture }),
-      sections: readSections(
+      ...readSections(
         blocks,
         { runs, isMarked, pageTitle: title, parameters, drillRegions, jqProblem },
         complain,

@@ -1,12 +1,13 @@
 // Splits a page into sections at its level-2 headings.
 import { isDrill } from '../model/run-order.ts';
-import type { Section, SectionRole, Step } from '../model/runbook.ts';
+import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
 import type { Heading, PageBlock } from './blocks.ts';
 import type { Complain } from './complain.ts';
 import { isWithin, type LineRange } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { spanInLine } from './source-text.ts';
 import { StepReader } from './steps.ts';
+import { isLeftOut } from './unmarked-blocks.ts';
 
 interface OpenSection {
   readonly title: string;
@@ -30,11 +31,12 @@ export function readSections(
     readonly jqProblem?: JqProblem | undefined;
   },
   complain: Complain,
-): readonly Section[] {
+): Pick<Runbook, 'sections' | 'unmarkedBlocks'> {
   const steps = new StepReader(complain, options);
   const top = openSection('', 1, 'body');
   const sections: OpenSection[] = [];
   let current = top;
+  let unmarkedBlocks = 0;
   let title = options.pageTitle;
   for (const block of blocks) {
     if (block.kind === 'heading') {
@@ -45,6 +47,7 @@ export function readSections(
       sections.push(current);
     } else if (block.kind === 'table') current.hasTable = true;
     else if (options.runs) {
+      if (options.isMarked && isLeftOut(block.fence, current.role, complain)) unmarkedBlocks++;
       const inDrill = isDrill(current);
       const isDrillOnly = !inDrill && isWithin(options.drillRegions, block.fence.line);
       const place = { above: block.above, title, role: current.role, inDrill, isDrillOnly };
@@ -61,7 +64,13 @@ export function readSections(
   }
   steps.finish(options.parameters);
   const all = top.steps.length > 0 ? [top, ...sections] : sections;
-  return all.map(({ hasTable, ...section }) => ({ ...section, ...(hasTable && { hasTable }) }));
+  return {
+    sections: all.map(({ hasTable, ...section }) => ({
+      ...section,
+      ...(hasTable && { hasTable }),
+    })),
+    ...(unmarkedBlocks > 0 && { unmarkedBlocks }),
+  };
 }
 
 function openSection(title: string, line: number, role: SectionRole): OpenSection {

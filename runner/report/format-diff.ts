@@ -47,5 +47,16 @@ function isShown(diff: readonly DiffLine[], index: number): boolean {
 /** `-` is expected, `+` is the actual output. */
 export function diffText({ kind, text }: DiffLine, limits: TextLimits = screenLimits): string {
   const marks = { same: '  ', missing: '- ', unexpected: '+ ', note: '' } as const;
-  return `${marks[kind]}${shortenLine(safeLine(text), limits.lineLength)}`;
+  const line = kind === 'missing' || kind === 'unexpected' ? withBlanksShown(text) : text;
+  return `${marks[kind]}${shortenLine(safeLine(line), limits.lineLength)}`;
+}
+
+/** A tab looks like any number of spaces, and so do other blanks. */
+function withBlanksShown(text: string): string {
+  return text
+    .replaceAll('\t', '\\t')
+    .replaceAll(
+      /[\u00a0\u2000-\u200b\u202f\u2060\ufeff]/g,
+      (blank) => `\\u{${blank.charCodeAt(0).toString(16)}}`,
+    );
 }

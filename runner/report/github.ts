@@ -9,7 +9,7 @@ import { flakyLines, hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
-import { formatTrouble, type Paint } from './step-trouble.ts';
+import { formatTrouble, type Paint, warningsOf } from './step-trouble.ts';
 import { formatSummary, mark } from './summary.ts';
 import { annotation, endGroup, group, inert } from './workflow-command.ts';
 
@@ -92,5 +92,15 @@ function annotations(runbook: RunbookReport, folder: string): readonly string[] 
         shortenLines(found.details.split('\n'), annotationLimits).join('\n'),
       ),
     );
-  return [...warnings, ...errors];
+  const passedOver = runbook.steps
+    .filter((step) => step.warnings !== undefined)
+    .map((step) => {
+      const where = {
+        file: place(step.file),
+        line: step.line,
+        title: `${page}: ${stepName(step)}`,
+      };
+      return annotation('warning', where, warningsOf(step).join('\n'));
+    });
+  return [...warnings, ...passedOver, ...errors];
 }

@@ -6,6 +6,7 @@ import { type ReportedCase, reportedCases } from './cases.ts';
 import { flakyLines, runbookName } from './name.ts';
 import { safeLines } from './safe-lines.ts';
 import { fileLimits, shortenLines } from './shorten.ts';
+import { warningsOf } from './step-trouble.ts';
 import { type XmlElement, xmlDocument } from './xml.ts';
 
 export async function* junit(events: AsyncIterable<RunEvent>): AsyncIterable<string> {
@@ -119,12 +120,16 @@ function verdict({ outcome, message, details, step }: ReportedCase): readonly Xm
   }
 }
 
-function streams({ attempts, stdout = '', stderr = '' }: StepReport): readonly XmlElement[] {
+function streams(step: StepReport): readonly XmlElement[] {
+  const { attempts, stdout = '', stderr = '' } = step;
   const out = stdout.trim() === '' ? [] : shortenLines(safeLines(stdout), fileLimits);
   const err = stderr.trim() === '' ? [] : shortenLines(safeLines(stderr), fileLimits);
   const timeline = formatAttempts(attempts);
   const gap = timeline.length > 0 && out.length > 0 ? [''] : [];
-  return [...output('system-out', [...timeline, ...gap, ...out]), ...output('system-err', err)];
+  return [
+    ...output('system-out', [...timeline, ...gap, ...out]),
+    ...output('system-err', [...warningsOf(step), ...err]),
+  ];
 }
 
 function output(name: string, lines: readonly string[]): readonly XmlElement[] {

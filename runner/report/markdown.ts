@@ -8,6 +8,7 @@ import { type ReportedCase, reportedCases } from './cases.ts';
 import { count, formatTime } from './format-time.ts';
 import { fenced, htmlText, markdownText } from './markdown-text.ts';
 import { flakyLines, runbookName } from './name.ts';
+import { leftOutLines, warningLines } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
 
@@ -41,6 +42,8 @@ function summary(report: RunReport): string {
     ...runbookTable(report),
     ...flakyList(report),
     ...skipTable(report),
+    ...lineList('Left out', leftOutLines(report)),
+    ...lineList('Warnings', warningLines(report)),
   ];
   let size = Buffer.byteLength(blocks.join('\n\n'));
   const shown = troubles.filter((block) => {
@@ -123,6 +126,11 @@ function flakyList({ runbooks }: RunReport): readonly string[] {
       flakyLines(runbook).slice(1).map(markdownText).join('<br>'),
     ]);
   return rows.length === 0 ? [] : ['### Flaky', table(['Runbook', 'Before it passed'], rows)];
+}
+
+function lineList(heading: string, lines: readonly string[]): readonly string[] {
+  const rows = lines.map((line) => [markdownText(line)]);
+  return rows.length === 0 ? [] : [`### ${heading}`, table(['Where and what'], rows)];
 }
 
 function skipTable({ skipReasons }: RunReport): readonly string[] {

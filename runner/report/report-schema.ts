@@ -52,6 +52,12 @@ const step = z.object({
   reason: reason.exactOptional(),
   durationMs: time,
   assertions: counter.describe('Number of expectations that were compared.'),
+  warnings: z
+    .array(z.string())
+    .describe(
+      'What went wrong although the step passed, such as a command that failed before the last one. With them comes stderr.',
+    )
+    .exactOptional(),
   code: z.string().describe('The commands. Present for steps that did not pass.').exactOptional(),
   mismatches: z.array(mismatch),
   attempts: z.array(attempt).describe('Only repeated steps have more than one.'),
@@ -103,6 +109,9 @@ const runbook = z.object({
   facts: z
     .record(z.string(), z.string())
     .describe('Facts about the environment of the run that the fixture captured.')
+    .exactOptional(),
+  unmarkedBlocks: counter
+    .describe('Number of blocks that `run: marked` left out. Absent: none.')
     .exactOptional(),
   estimate: estimate.exactOptional(),
   steps: z.array(step),

@@ -15,13 +15,14 @@ const commandLines = 12;
 /** Maximum length of a message, which may quote output. */
 const messageLength = 1000;
 
-/** For a terminal or a log. Empty for a step that passed or was skipped. Wraps sentences at `width`. */
+/** For a terminal or a log. Empty for a step that passed without a warning or was skipped. Wraps sentences at `width`. */
 export function formatTrouble(
   report: StepReport,
   paint: Paint,
   width = Number.POSITIVE_INFINITY,
 ): readonly string[] {
-  if (report.outcome === 'pass' || report.outcome === 'skip') return [];
+  if (report.outcome === 'skip') return [];
+  if (report.outcome === 'pass') return formatWarnings(report, paint, width);
   // Such a difference contains the complete output already.
   const isShown = report.mismatches.some(
     ({ expectation, diff }) => /^(text|regex)$/.test(expectation) && diff.length > 0,
@@ -35,6 +36,20 @@ export function formatTrouble(
     ...troubleBlocks(report, { paint, limits: screenLimits, indent: '  ', width }),
     ...besides,
   ]);
+}
+
+function formatWarnings(report: StepReport, paint: Paint, width: number): Block {
+  const warnings = warningsOf(report);
+  if (warnings.length === 0) return [];
+  return [
+    ...warnings.flatMap((text) => wrapText(text, width).map((part) => paint.yellow(part))),
+    ...formatStream('stderr', report.stderr, screenLimits).map((line) => paint.dim(line)),
+  ];
+}
+
+/** One line each, beginning with `warning:`. */
+export function warningsOf({ warnings = [] }: StepReport): readonly string[] {
+  return warnings.map((text) => `warning: ${shortenLine(safeLine(text), messageLength)}`);
 }
 
 /** Without streams and attempts, for formats that have separate fields for them. */

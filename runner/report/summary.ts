@@ -3,6 +3,7 @@ import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName } from './name.ts';
+import { leftOutLines, warningLines } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
 import { type Paint, troubleLine, troubleMessage } from './step-trouble.ts';
@@ -36,6 +37,8 @@ export function formatSummary(
     formatLedger(report, paint),
     ...list('flaky', formatFlaky(report, paint)),
     ...list('skipped', formatSkipped(report)),
+    ...list('left out', leftOutLines(report)),
+    ...list('warning', warningLines(report)),
     ...list('estimate', formatEstimates(report, paint)),
     ...formatLongest(report, paint),
     ...(facts.length === 0 ? [] : [dim(`  ${safeLine(facts.join(', '))}`)]),

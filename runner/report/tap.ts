@@ -7,6 +7,7 @@ import { type ReportedCase, reportedCases } from './cases.ts';
 import { flakyLines, runbookName } from './name.ts';
 import { safeLine, safeLines } from './safe-lines.ts';
 import { fileLimits, shortenLine, shortenLines } from './shorten.ts';
+import { warningsOf } from './step-trouble.ts';
 
 export async function* tap(events: AsyncIterable<RunEvent>): AsyncIterable<string> {
   let number = 0;
@@ -53,7 +54,9 @@ function point(found: ReportedCase, number: number): readonly string[] {
   const directive =
     outcome === 'skip' ? ` # SKIP ${description(message)}` : ` # time=${durationMs.toFixed(3)}ms`;
   const line = `${result(outcome)} ${number} - ${description(name)}${directive}`;
-  if (outcome === 'pass' || outcome === 'skip') return [line];
+  const warnings = found.step === undefined ? [] : warningsOf(found.step);
+  if (outcome === 'pass' || outcome === 'skip')
+    return [line, ...warnings.map((text) => comment(text).trimEnd())];
   return [line, ...diagnostic(found).map((text) => `  ${text}`)];
 }
 

@@ -75,7 +75,7 @@ class RunbookRun {
     for (const phase of this.#plan.phases) await this.#runPhase(phase);
     await this.close();
     const notes = await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
-    const { file, title, sha256 } = this.#plan.runbook;
+    const { file, title, sha256, unmarkedBlocks } = this.#plan.runbook;
     const reason = [firstReason(this.#reports), ...notes]
       .filter((text) => text !== undefined)
       .join('; ');
@@ -87,6 +87,7 @@ class RunbookRun {
       ...(branch === undefined ? {} : { branch }),
       title,
       sha256,
+      ...(unmarkedBlocks && { unmarkedBlocks }),
       outcome,
       ...(reason === '' ? {} : { reason }),
       startedAt,

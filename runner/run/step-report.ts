@@ -24,7 +24,7 @@ export function reportExecution(
 ): StepReport {
   const { verdict, observation, attempts, durationMs } = execution;
   const outcome = outcomeIn(phase, verdict.outcome);
-  const { mismatches, assertions, reason } = verdict;
+  const { mismatches, assertions, reason, warnings } = verdict;
   const base = {
     ...describeStep(phase, step),
     outcome,
@@ -32,11 +32,14 @@ export function reportExecution(
     assertions,
     mismatches,
     attempts,
+    ...(warnings && { warnings }),
   };
-  if (outcome === 'pass' && !keepsOutput) return maskStepReport(base, masker);
+  const isBrief = outcome === 'pass' && !keepsOutput;
+  if (isBrief && warnings === undefined) return maskStepReport(base, masker);
   const isWithheld = mayHoldUnknownSecret(step, verdict);
   const show = (bytes: Uint8Array): string =>
     isWithheld && bytes.length > 0 ? withheldOutput : showOutput(bytes, masker);
+  if (isBrief) return maskStepReport({ ...base, stderr: show(observation.stderr) }, masker);
   const report = {
     ...base,
     ...(reason === undefined ? {} : { reason }),

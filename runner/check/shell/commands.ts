@@ -46,6 +46,8 @@ export interface ShellCommand {
   readonly isPipedTo: boolean;
   /** The simple command whose output it reads through a pipe. */
   readonly feeder?: ShellCommand | undefined;
+  /** Offset of the next statement, if the command is a statement of its own and always runs before that one. */
+  readonly followedAt?: number;
   /** Name of the function whose definition contains it. */
   readonly definedIn?: string;
   /** Whether it, or a compound command that contains it, is followed by `&`. */
@@ -73,7 +75,7 @@ export function readCommands(source: string): readonly ShellCommand[] {
 type Context = Pick<ShellCommand, 'isBackground' | 'loops' | 'isCondition' | 'definedIn'>;
 const outside: Context = { isBackground: false, loops: [], isCondition: false };
 
-type Pipes = Pick<ShellCommand, 'isPipedFrom' | 'isPipedTo' | 'feeder'>;
+type Pipes = Pick<ShellCommand, 'isPipedFrom' | 'isPipedTo' | 'feeder' | 'followedAt'>;
 const alone: Pipes = { isPipedFrom: false, isPipedTo: false };
 
 class Reader {
@@ -85,7 +87,13 @@ class Reader {
   }
 
   script({ commands }: Pick<ParsedScript, 'commands'>, context: Context): void {
-    for (const statement of commands) this.#statement(statement, context);
+    for (const [index, statement] of commands.entries()) {
+      const { command, background } = statement;
+      const next = commands[index + 1];
+      if (command.type === 'Command' && !background && next !== undefined)
+        this.#simple(command, context, { ...alone, followedAt: next.pos });
+      else this.#statement(statement, context);
+    }
   }
 
   #statement({ command, background }: Statement, context: Context): void {

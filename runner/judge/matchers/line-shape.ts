@@ -5,11 +5,21 @@ import { resolveOperand, type Variables } from './placeholder.ts';
 
 export type PiecesLine = Extract<TextLine, { kind: 'pieces' }>;
 
-/** `value`: the placeholder only accepts this text. */
-export type Piece = { readonly placeholder?: Placeholder; readonly value?: string };
+export interface Piece {
+  readonly placeholder?: Placeholder;
+  /** The placeholder only accepts this text. */
+  readonly value?: string;
+  /** The literal text after a `<bytes>`. */
+  readonly textAfter?: string;
+}
 
 export function toPieces(expected: PiecesLine, variables: Variables): readonly Piece[] {
-  return trimLastPiece(expected.pieces).map((piece) => fixKnownValue(piece, variables));
+  return trimLastPiece(expected.pieces).map((piece, index, pieces) => {
+    const known = fixKnownValue(piece, variables);
+    const next = pieces[index + 1];
+    const mayTakeUnit = known.placeholder?.type === 'bytes' && typeof next === 'string';
+    return mayTakeUnit ? { ...known, textAfter: next } : known;
+  });
 }
 
 /**
@@ -59,7 +69,12 @@ export function fixedEnd(piece: Piece, line: string, from: number): number | und
     return line.startsWith(piece.value, from) ? from + piece.value.length : undefined;
   }
   const type = piece.placeholder?.type ?? 'any';
-  return isFreeType(type) ? undefined : endOfToken(type, line, from);
+  const end = isFreeType(type) ? undefined : endOfToken(type, line, from);
+  const { textAfter = '' } = piece;
+  if (end === undefined || textAfter.length < 2 || line.startsWith(textAfter, end)) return end;
+  // In `<bytes> B free`, the page itself spells out what would be the value's unit.
+  const blank = line.slice(from, end).indexOf(' ');
+  return blank > 0 && line.startsWith(textAfter, from + blank) ? from + blank : end;
 }
 
 export function isFree(piece: Piece): boolean {

@@ -13,6 +13,11 @@ describe('exit=failure', () => {
       { exitCode: 127 },
       'fail: Unexpected exit code `127` (command not found), expected a failure that the program itself reports',
     ],
+    [
+      '126, for a file that cannot be executed',
+      { exitCode: 126 },
+      'fail: Unexpected exit code `126` (not executable), expected a failure that the program itself reports',
+    ],
     ['0', { exitCode: 0 }, 'fail: Unexpected exit code `0`, expected any but `0`'],
     [
       'a death by signal',

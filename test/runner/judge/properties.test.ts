@@ -47,6 +47,12 @@ test('text produced from an expectation matches it', async () => {
   );
 });
 
+test('a size leaves its unit to the text after it, but never to another placeholder', () => {
+  expect(judge(expectText([mark('bytes'), ' B世a']), '0 B世a').outcome).toBe('pass');
+  expect(judge(expectText([mark('bytes'), ' MB free']), '5 MB free').outcome).toBe('pass');
+  expect(judge(expectText([mark('bytes'), ' ', mark('word')]), '5 GiB').outcome).toBe('fail');
+});
+
 test('any lines may stand for any lines', async () => {
   await fc.assert(
     fc.property(
