@@ -8,8 +8,9 @@
 //
 // Descriptors of the page's shell, as locally: 20 gate, 21 and 22 the steps' output and error, 26 lifeline.
 // Descriptors of the agent: 24 and 25 those two pipes, 28 the gate, 29 the lifeline.
-import { endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
+
 import { failureTraps } from './failed-commands.ts';
+import { endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
 import { markByte } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
 import { agentFolder } from './run-folder.ts';

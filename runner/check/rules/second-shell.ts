@@ -37,13 +37,17 @@ export function* secondShell({ runbook, traces, lines }: CheckedPage): Iterable<
 /** Variables whose values may contain the shell's own punctuation. */
 function openValues({ runbook, sections }: Runbook): ReadonlyMap<string, 'parameter' | 'capture'> {
   const open = new Map<string, 'parameter' | 'capture'>();
-  for (const parameter of runbook?.parameters ?? [])
+  const parameters = runbook?.parameters ?? [];
+  for (const parameter of parameters)
     if (allowsCommands(parameter)) open.set(parameter.name, 'parameter');
   const placeholders = sections
     .flatMap(({ steps }) => steps)
     .flatMap(({ expectations }) => expectations.flatMap(placeholdersOf));
-  for (const { capture, type } of placeholders)
-    if (capture !== undefined && isOfType(type, 'a;b')) open.set(capture, 'capture');
+  for (const { capture, type } of placeholders) {
+    // A drill captures parameters, which a real run is given.
+    if (capture === undefined || parameters.some(({ name }) => name === capture)) continue;
+    if (isOfType(type, 'a;b')) open.set(capture, 'capture');
+  }
   return open;
 }
 
