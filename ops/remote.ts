@@ -51,7 +51,7 @@ export function remoteOn(node: string, environment: NodeJS.ProcessEnv): Remote {
       const script = `set -e
 mkdir -p "$(dirname "$1")"
 [ ! -e "$1" ] || cp -p "$1" "$1.new"
-cat > "$1.new"
+tee "$1.new" > /dev/null
 mv "$1.new" "$1"`;
       await does(
         `sudo sh -c ${quoteWord(script)} sh ${config}`,

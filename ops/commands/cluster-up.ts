@@ -50,6 +50,9 @@ const isolationOf = {
   loopback: 'loopback',
 } as const satisfies Readonly<Record<string, Isolation>>;
 
+const loopbackWarning =
+  'engram-ops: on loopback, nodes are not kept apart from this machine: a command on a node can change your files. Only `sudo` is guarded: it refuses paths outside the node\n';
+
 const mostNodes = 100;
 const mostSpaces = 1_000;
 /** Milliseconds. Timers do not support much longer delays. */
@@ -85,6 +88,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
       hint: 'add `--hosts machines`',
     });
   const monitoring = readMonitoring(options, isolation);
+  if (isolation === 'loopback') process.stderr.write(loopbackWarning);
   const base = isolation === 'machine' ? await provideBase() : undefined;
   const secrets = options.keys ? await makeSecrets() : undefined;
   const { profile, start, tls = false } = options;
@@ -101,7 +105,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   }));
   const started = Math.round(performance.now() - began);
   const shell = operatorPrefix(ready.record, folder, process.cwd()).map(quoteWord).join(' ');
-  if (options.json) printJson(asJson(ready.record, ready.nodes, shell, started));
+  if (options.json) printJson({ ...asJson(ready.record, ready.nodes, shell, started), folder });
   else print(asText(ready.record, ready.nodes, started));
 }
 

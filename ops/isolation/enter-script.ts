@@ -3,7 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { nodeFiles } from '../layout.ts';
 import type { ClusterRecord } from '../state/record.ts';
 import { quoteWord } from '../words.ts';
-import { becomeRoot, hostEnvironment, hostPrograms, nodeEnvironment } from './place.ts';
+import {
+  becomeRoot,
+  hostEnvironment,
+  hostPrograms,
+  nodeEnvironment,
+  withoutMounting,
+} from './place.ts';
 
 /** `hostPid`: first process of the host, as seen from the operator's environment; undefined in loopback mode. */
 export function writeEnterScripts(
@@ -22,12 +28,13 @@ export function writeEnterScripts(
       : [`nsenter --target ${hostPid} --preserve-credentials --net --uts --pid ${views} --`];
   writeScript(files.enter, [
     ...inside(`--user --mount=/proc/${hostPid}/fd/7`),
+    ...(hostPid === undefined ? [] : [withoutMounting]),
     'env -u ENGRAM_OPS_SUDO',
     ...(hostPid === undefined ? [] : ['--chdir="$PWD"']),
     ...[...assignments({ ...environment, USER: 'root' }), path],
   ]);
   const { ENGRAM_OPS_HOST, CURL_HOME } = environment;
-  const sudo = hostPid === undefined ? undefined : `${becomeRoot} --mount=/proc/1/fd/7`;
+  const sudo = hostPid === undefined ? undefined : becomeRoot;
   writeScript(files.login, [
     ...inside('--user=/proc/1/fd/9 --mount'),
     'env -i',

@@ -9,8 +9,9 @@ import { clusterFiles, nodeFiles, programs } from '../layout.ts';
 import type { ClusterRecord, HostRecord } from '../state/record.ts';
 import { PipeLauncher } from '../supervisor/launcher.ts';
 import { NodeHost } from '../supervisor/node-host.ts';
+import { readLogSince } from '../supervisor/node-log.ts';
 import { writeEnterScripts } from './enter-script.ts';
-import { launcherEnvironment } from './place.ts';
+import { launcherEnvironment, protectedView } from './place.ts';
 
 const prefixBits = 24;
 /** Milliseconds for a host to start. */
@@ -39,6 +40,8 @@ export async function createNamespaceHosts(
 function createHost(record: ClusterRecord, folder: string, { id, address }: HostRecord) {
   const files = nodeFiles(folder, id);
   const words = [
+    protectedView,
+    'unshare',
     '--net',
     '--uts',
     '--mount',
@@ -48,17 +51,17 @@ function createHost(record: ClusterRecord, folder: string, { id, address }: Host
     'sh',
     programs.host,
   ];
-  const child = spawn('unshare', [...words, id, `${address}/${prefixBits}`, programs.launch], {
+  const child = spawn('nsenter', [...words, id, `${address}/${prefixBits}`, programs.launch], {
     env: launcherEnvironment(record, folder, id),
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const launcher = new PipeLauncher(child);
   const host = new NodeHost(id, launcher, files.log);
-  return { host, launcher, pid: hostPid(host) };
+  return { host, launcher, pid: hostPid(host, folder) };
 }
 
 /** Pid of the host's first process, as it reports it. */
-function hostPid(host: NodeHost): Promise<number> {
+function hostPid(host: NodeHost, folder: string): Promise<number> {
   const { promise, resolve, reject } = Promise.withResolvers<number>();
   host.onLine((line) => {
     const pid = /^@host (\d+)$/.exec(line)?.[1];
@@ -68,6 +71,7 @@ function hostPid(host: NodeHost): Promise<number> {
     if (host.gone === undefined) return;
     reject(
       new Failure('could-not', `The host of \`${host.id}\` did not come up: ${host.gone}`, {
+        details: readLogSince(clusterFiles(folder).supervisorLog, 0),
         hint: 'try `--isolation loopback`',
       }),
     );

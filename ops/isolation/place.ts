@@ -8,8 +8,14 @@ import { type ClusterRecord, type Isolation, usesTls } from '../state/record.ts'
 /** Where the operator's machine has those files of the cluster's state folder that `engram-ops` needs. */
 export const doorFolder = '/run/engram-ops';
 
-/** Command prefix that leads from the namespace of an ordinary user to that of root; see users.sh. */
-export const becomeRoot = 'nsenter --user=/proc/1/ns/user --preserve-credentials';
+/** Option of nsenter for root's view of the files, in the place and on a node's host; see protect.sh. */
+export const protectedView = '--mount=/proc/1/fd/7';
+
+/** Command prefix after which root cannot undo the mounts that protect the real host. */
+export const withoutMounting = 'setpriv --bounding-set=-sys_admin';
+
+/** Command prefix that leads from the namespaces of an ordinary user to those of root; see users.sh. */
+export const becomeRoot = `nsenter --user=/proc/1/ns/user --preserve-credentials ${protectedView} ${withoutMounting}`;
 
 /** Command prefix on a machine: like a fresh login, without the caller's environment. It can be followed by variables. */
 export const asOperator = [

@@ -2,11 +2,13 @@
 
 import { execFile } from 'node:child_process';
 import { programs } from '../layout.ts';
+import { withoutMounting } from './place.ts';
 
 /** The steps that a cluster needs, run in a temporary namespace. */
 const trial = [
   'mount -t proc proc /proc',
   'mount --bind /etc/hosts /etc/hosts',
+  `${withoutMounting} true`,
   'ip link add bridge0 type bridge',
   'ip link add pair0 type veth peer name pair1',
 ].join(' && ');

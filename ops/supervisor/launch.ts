@@ -2,7 +2,7 @@
 // even by `kill -9`, the supervisor notices the closed stdin and ends the cluster.
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Failure } from '../failure.ts';
@@ -88,7 +88,12 @@ export function hasEnded(keeper: ProcessIdentity, deadline: number): Promise<boo
   return waitUntil(() => !isAlive(keeper), { deadline, every: 5 });
 }
 
-function spawnSupervisor(folder: string, { record: { isolation }, owner }: Order): ChildProcess {
+function spawnSupervisor(folder: string, order: Order): ChildProcess {
+  const { owner } = order;
+  const { isolation } = order.record;
+  // The operator's sudo may restart Prometheus, which writes there.
+  const samples = order.monitoring?.samples;
+  if (samples !== undefined) mkdirSync(samples, { recursive: true });
   const owned = owner === undefined ? [] : [openOwner(owner)];
   const files = clusterFiles(folder);
   writeFileSync(files.hosts, '');
@@ -99,7 +104,15 @@ function spawnSupervisor(folder: string, { record: { isolation }, owner }: Order
   const flags = ['--net', '--mount', '--pid', '--fork', '--kill-child', 'sh'];
   const words = {
     machine: ['unshare', ...flags, programs.machinesPlace, folder, ...supervisor],
-    namespace: ['sh', programs.users, ...flags, programs.place, folder, ...supervisor],
+    namespace: [
+      'sh',
+      programs.users,
+      ...flags,
+      programs.place,
+      folder,
+      samples ?? '',
+      ...supervisor,
+    ],
     loopback: supervisor,
   }[isolation];
   const [program = '', ...rest] = words;

@@ -69,7 +69,7 @@ async function benchMove(cluster: BenchCluster): Promise<void> {
 
 async function benchBackup(cluster: BenchCluster): Promise<void> {
   const { ops, on, folder } = cluster;
-  const place = join(folder, 'bench-backup');
+  const place = join(folder, 'share', 'bench-backup');
   const rate = (ms: number, count: number = keys): string =>
     `${ms.toFixed(0)} ms, ${Math.round((count / ms) * 1_000)} memories/s`;
   const timed = async <T>(work: () => Promise<T>): Promise<[number, T]> => {

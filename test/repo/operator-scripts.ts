@@ -197,7 +197,7 @@ export const cases: readonly Case[] = [
   {
     says: 'a backup is taken, exported by every node, verified, and may go only when it is old',
     words:
-      'engram-backup.sh full --destination "file://$FILES/backups" --keep-last 1 --older-than 1d',
+      'engram-backup.sh full --destination file:///mnt/backups --keep-last 1 --older-than 1d',
     code: 0,
     last: /^The backup snap_\w+ is whole$/,
   },
@@ -216,7 +216,7 @@ export const cases: readonly Case[] = [
   },
   {
     says: 'the copies in its snapshot are equal',
-    first: 'ID=$(ls "$FILES/backups");',
+    first: 'ID=$(ls "$ENGRAM_OPS_HOME/engram/share");',
     words: 'validate_backup_consistency.sh --snapshot "$ID"',
     code: 0,
     last: 'PASS',
@@ -230,7 +230,7 @@ export const cases: readonly Case[] = [
   },
   {
     says: 'a backup that cannot be written is none, and says on which node',
-    words: 'engram-backup.sh full --destination "file://$FILES/before.json/backups"',
+    words: 'engram-backup.sh full --destination file:///etc/engram/engram.toml/backups',
     code: 1,
     last: /^snap_\w+ is complete on node-1, node-2, node-3$/,
     error: 'node-1 did not export snap_',
@@ -251,7 +251,7 @@ export const cases: readonly Case[] = [
   },
   {
     says: 'half a rule for pruning is refused before anything is done',
-    words: 'engram-backup.sh full --destination "file://$FILES/backups" --keep-last 1',
+    words: 'engram-backup.sh full --destination file:///mnt/backups --keep-last 1',
     code: 2,
     last: '',
     error: 'Expected both `--keep-last` and `--older-than`',
