@@ -1,6 +1,6 @@
 // Parses the arguments, runs the command and determines the exit code.
 import { CommanderError } from 'commander';
-import { bugExitCode, describeFailure, exitCodes, Failure } from './failure.ts';
+import { bugExitCode, describeFailure, exitCodes, Failure, refusedByDisk } from './failure.ts';
 import { createProgram } from './program.ts';
 import { applySettings } from './settings.ts';
 
@@ -14,7 +14,7 @@ export async function runCli(words: readonly string[]): Promise<number> {
     await program.parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
-    return explain(error, words.includes('--json'));
+    return explain(refusedByDisk(error) ?? error, words.includes('--json'));
   }
 }
 

@@ -52,3 +52,21 @@ export function describeReason(error: unknown): string {
   if (error instanceof Failure) return error.message;
   throw error;
 }
+
+const diskRefusals: Readonly<Record<string, readonly [reason: string, hint: string]>> = {
+  ENOSPC: ['the disk is full', 'free some space'],
+  EDQUOT: ['your disk quota is used up', 'free some space'],
+  EROFS: ['the file system is read-only', 'choose another folder'],
+  EACCES: ['permission denied', 'choose another folder, or change its permissions'],
+};
+
+/** An error of the file system that is no bug wherever it occurs. Undefined for any other error. */
+export function refusedByDisk(error: unknown): Failure | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const { code = '', path } = error as NodeJS.ErrnoException;
+  const refusal = diskRefusals[code];
+  if (refusal === undefined || (code === 'EACCES' && path === undefined)) return undefined;
+  const [reason, hint] = refusal;
+  const what = path === undefined ? 'write a file' : `use \`${path}\``;
+  return new Failure('could-not', `Could not ${what}: ${reason}`, { hint });
+}

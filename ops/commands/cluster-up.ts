@@ -11,6 +11,7 @@ import { dim, print, printJson, table } from '../output.ts';
 import { readRelease } from '../releases.ts';
 import { claimCluster } from '../state/claim.ts';
 import { createHome } from '../state/home.ts';
+import { withRoomIn } from '../state/no-room.ts';
 import { identifyProcess, pidView } from '../state/process.ts';
 import type { ClusterRecord, Isolation, Profile } from '../state/record.ts';
 import { sweep } from '../state/sweep.ts';
@@ -79,10 +80,8 @@ export async function clusterUp(options: UpOptions): Promise<void> {
       'Unexpected --installed without --no-start: the nodes could not start',
     );
   const home = createHome();
-  const isolation = await decideIsolation(
-    hosts === 'auto' ? options.isolation : isolationOf[hosts],
-    home,
-  );
+  const wish = hosts === 'auto' ? options.isolation : isolationOf[hosts];
+  const isolation = await decideIsolation(wish, home);
   if (installed !== 'all' && isolation !== 'machine')
     throw new Failure('could-not', 'Only machines can be without Engram', {
       hint: 'add `--hosts machines`',
@@ -120,8 +119,10 @@ async function startCluster(
   if (reused !== undefined) return reused;
   return await interruptible(async (interrupted) => {
     sweep(home);
-    const { folder, record } = claimCluster(home, name, (free) => orderFor(free).record);
-    return { folder, ready: await launchSupervisor(folder, { ...order, record }, interrupted) };
+    return await withRoomIn(home, async () => {
+      const { folder, record } = claimCluster(home, name, (free) => orderFor(free).record);
+      return { folder, ready: await launchSupervisor(folder, { ...order, record }, interrupted) };
+    });
   });
 }
 

@@ -1,6 +1,6 @@
 // Reserves a cluster name. Renaming a prepared, non-empty folder to an existing name fails, so only one command can get
 // a name, and a folder without a record never becomes visible.
-import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../failure.ts';
 import { markKept } from './move-away.ts';
@@ -36,10 +36,11 @@ export function claimCluster(
 
 function tryClaim(home: string, record: ClusterRecord): boolean {
   const draft = join(home, `.claim-${process.pid}-${record.name}`);
-  mkdirSync(draft, { recursive: true, mode: 0o700 });
-  writeRecord(draft, record);
-  markKept(draft);
+  // Not `recursive`, with which Node reports every failure as a missing folder.
+  if (!existsSync(draft)) mkdirSync(draft, { mode: 0o700 });
   try {
+    writeRecord(draft, record);
+    markKept(draft);
     renameSync(draft, join(home, record.name));
     return true;
   } catch (error) {
