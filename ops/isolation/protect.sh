@@ -21,7 +21,7 @@ ln -s fd/2 "$dev/stderr"
 # Tells the stand-in for sudo that it need not guard.
 : >"$dev/host-is-protected"
 # The state folder may be in /dev/shm.
-[ ! -d /dev/shm ] || mount --rbind /dev/shm "$dev/shm"
+[ ! -d /dev/shm ] || mount --bind /dev/shm "$dev/shm"
 mount --no-mtab --move "$dev" /dev
 
 for folder; do mount --bind "$folder" "$folder"; done
@@ -30,16 +30,19 @@ find /run -type s ! -path "$1/*" 2>/dev/null | while read -r socket; do
   mount --bind /dev/null "$socket" 2>/dev/null || [ ! -S "$socket" ]
 done
 
+# is_reachable ID PATH: a mount may be hidden below another one, or in a folder that the caller cannot enter.
+is_reachable() {
+  grep -q "^mnt_id:[[:space:]]*$1\$" /proc/self/fdinfo/0 <"$2"
+} 2>/dev/null
 # The table is read first, because it changes.
 mounts=$(cat /proc/self/mountinfo)
-while read -r _ _ _ _ point options _; do
+while read -r id _ _ _ point options _; do
   case $options in ro*) continue ;; esac
   # A blank in a path is \040 here.
   case $point in *\\*) point=$(printf '%s\n' "$point" | sed 's/\\/\\0/g') && point=$(printf %b "$point") ;; esac
   # Processes need their files in /proc.
   [ "$point" != /proc ] || continue
-  # A mount may be hidden below another one, or in a folder that the caller cannot enter.
-  mount --no-mtab -o "remount,bind,ro${options#rw}" "$point" 2>/dev/null || ! mountpoint -q "$point" ||
+  mount --no-mtab -o "remount,bind,ro${options#rw}" "$point" 2>/dev/null || ! is_reachable "$id" "$point" ||
     { echo "Could not make $point read-only" >&2; exit 1; }
 done <<MOUNTS
 $mounts
