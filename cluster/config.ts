@@ -15,6 +15,7 @@ import { composeTimers, type Timers } from './config/timers.ts';
 import { type KeyWithoutEffect, keysWithoutEffect } from './config/without-effect.ts';
 import { StartError, sentenceOf } from './errors.ts';
 import type { LogLevel } from './io/logger.ts';
+import { decodeUtf8 } from './io/utf8.ts';
 import { formatAddress, parseAddress } from './net/address.ts';
 import {
   defaultLimits,
@@ -118,11 +119,13 @@ export async function loadConfig(sources: ConfigSources): Promise<NodeConfig> {
 }
 
 export async function readConfigFile(path: string): Promise<ConfigFile> {
-  const text = await readFile(path, 'utf8').catch((cause: unknown) => {
-    throw new StartError(`Cannot read the configuration \`${path}\`: ${sentenceOf(cause)}.`, {
-      cause,
+  const text = await readFile(path)
+    .then(decodeUtf8)
+    .catch((cause: unknown) => {
+      throw new StartError(`Cannot read the configuration \`${path}\`: ${sentenceOf(cause)}.`, {
+        cause,
+      });
     });
-  });
   return parseConfigFile(text, path);
 }
 

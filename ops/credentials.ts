@@ -1,6 +1,7 @@
 // Authentication of client and server: an API key and a CA file, both configured through environment variables.
 import { readFileSync } from 'node:fs';
 import type { Agent } from 'node:https';
+import { decodeUtf8 } from '../cluster/contract/functions.ts';
 import { Failure } from './failure.ts';
 
 /** What a client needs to talk to the nodes: its headers, and the certificates that it trusts. */
@@ -51,7 +52,7 @@ function trusted(): { readonly ca?: string } {
 
 function readNamed(variable: string, path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeUtf8(readFileSync(path));
   } catch (error) {
     throw new Failure('usage', `Cannot read ${variable} \`${path}\`: ${(error as Error).message}`);
   }

@@ -45,7 +45,19 @@ export function remoteOn(node: string, environment: NodeJS.ProcessEnv): Remote {
   return {
     tries,
     does,
-    readConfig: () => does(`cat ${config}`, 'did not return its configuration'),
+    readConfig: async () => {
+      const text = await does(`cat ${config}`, 'did not return its configuration');
+      // What was lost in decoding would be written to another host.
+      if (!text.includes('\uFFFD') && !text.includes('\0')) return text;
+      const found = text.includes('\0') ? 'UTF-16' : 'Latin-1 or another encoding';
+      throw new Failure(
+        'check-failed',
+        `The configuration of ${node} is ${found}, expected UTF-8`,
+        {
+          hint: 'convert it with `iconv -t utf-8`',
+        },
+      );
+    },
     writeConfig: async (text) => {
       // Root owns the file and its folder.
       const script = `set -e

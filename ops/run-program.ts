@@ -31,11 +31,11 @@ export function runProgram(
   let out = '';
   let err = '';
   let firstAt: number | undefined;
-  child.stdout.on('data', (part: Buffer) => {
+  child.stdout.setEncoding('utf8').on('data', (part: string) => {
     firstAt ??= Date.now();
-    out += part.toString('utf8');
+    out += part;
   });
-  child.stderr.on('data', (part: Buffer) => (err += part.toString('utf8')));
+  child.stderr.setEncoding('utf8').on('data', (part: string) => (err += part));
   child.once('error', (error: NodeJS.ErrnoException) =>
     resolve({ code: 127, out, err: error.message, firstAt: Date.now() }),
   );

@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { parseEnv } from 'node:util';
+import { decodeUtf8, parseEnvFile } from '../cluster/contract/functions.ts';
 import { Failure } from './failure.ts';
 
 /** The supported variables and their descriptions. */
@@ -74,21 +74,23 @@ export function writeSetting(
 
 function readFile(file: string): Readonly<Record<string, string | undefined>> {
   try {
-    return parseEnv(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
+    return parseEnvFile(decodeUtf8(readFileSync(file)));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return {};
     // The machine's file may be readable by root only. Commands of other users then ignore it.
     if (code === 'EACCES' && file === machineFile) return {};
     throw new Failure('usage', `Cannot read the settings in \`${file}\`: ${message}`, {
-      hint: 'make it readable for you, or remove it',
+      hint: code === undefined ? undefined : 'make it readable for you, or remove it',
     });
   }
 }
 
 function quote(text: string): string {
   if (/^[\w.,:/@%+=-]*$/.test(text)) return text;
-  const mark = ['"', "'", '`'].find((candidate) => !text.includes(candidate));
+  // Between double quotes, `\n` would be read as a line break.
+  const marks = text.includes('\\n') ? ["'", '`'] : ['"', "'", '`'];
+  const mark = marks.find((candidate) => !text.includes(candidate));
   if (mark !== undefined && !text.includes('\n')) return `${mark}${text}${mark}`;
   throw new Failure(
     'usage',

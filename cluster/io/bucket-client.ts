@@ -1,8 +1,9 @@
 /** The client of an object storage: everything that it needs comes from the standard AWS environment. */
 import { readFileSync } from 'node:fs';
-import { parseEnv } from 'node:util';
 import { S3Client } from '@aws-sdk/client-s3';
 import { getProfileName, loadSharedConfigFiles } from '@smithy/core/config';
+import { parseEnvFile } from './env-file.ts';
+import { decodeUtf8 } from './utf8.ts';
 
 type Environment = Record<string, string | undefined>;
 
@@ -33,16 +34,22 @@ export async function createBucketClient(): Promise<S3Client> {
 
 /** Puts the AWS variables of `text` into the environment that are not there. */
 export function addSettings(env: Environment, text: string): void {
-  for (const [name, value] of Object.entries(parseEnv(text)))
+  for (const [name, value] of Object.entries(parseEnvFile(text)))
     if (name.startsWith('AWS_')) env[name] ??= value;
 }
 
 function readSettings(): string {
+  let bytes: Buffer;
   try {
-    return readFileSync(settingsFile, 'utf8');
+    bytes = readFileSync(settingsFile);
   } catch {
     // Most hosts have none, and without credentials the first request says so.
     return '';
+  }
+  try {
+    return decodeUtf8(bytes);
+  } catch (cause) {
+    throw new Error(`Cannot read \`${settingsFile}\`: ${(cause as Error).message}`, { cause });
   }
 }
 

@@ -1,5 +1,6 @@
 /** Files that hold secrets: for their owner alone, replaced whole. */
 import { chmod, open, readFile, rename, stat, unlink } from 'node:fs/promises';
+import { decodeUtf8 } from './utf8.ts';
 
 /** The text of a file. Rejects if others than its owner may change it: then it proves nothing. */
 export async function readPrivateFile(path: string): Promise<string> {
@@ -9,7 +10,7 @@ export async function readPrivateFile(path: string): Promise<string> {
       `users other than its owner can change \`${path}\` (mode ${(mode & 0o777).toString(8)}); run \`chmod 600 ${path}\``,
     );
   }
-  return await readFile(path, 'utf8');
+  return decodeUtf8(await readFile(path));
 }
 
 /** Others than the owner may read the file. */

@@ -1,5 +1,6 @@
 // `api METHOD PATH`: like `curl`, with address, key and certificate filled in.
 import { readFileSync } from 'node:fs';
+import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import { Failure } from '../failure.ts';
 import { type Answer, type Call, call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
@@ -152,7 +153,7 @@ function readBody(given: string): unknown {
   const isFile = given === '-' || given.startsWith('@');
   const file = given === '-' ? 0 : given.slice(1);
   try {
-    return JSON.parse(isFile ? readFileSync(file, 'utf8') : given);
+    return JSON.parse(isFile ? decodeUtf8(readFileSync(file)) : given);
   } catch (error) {
     throw new Failure('usage', `Unexpected --body, expected JSON: ${(error as Error).message}`, {
       hint: `write it as \`--body '{"id": "notes"}'\`, or \`--body @FILE\``,

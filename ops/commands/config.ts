@@ -1,7 +1,7 @@
 // `config show`, `config set` and `config unset`.
-import { readFileSync } from 'node:fs';
 import { print, printJson, table } from '../output.ts';
 import { readSettings, type SettingName, writeSetting } from '../settings.ts';
+import { readTextFile } from '../text-file.ts';
 
 export function configShow(options: { readonly json?: boolean }): number {
   const found = [...readSettings(process.env)].map(([name, { value, from }]) => ({
@@ -24,7 +24,7 @@ export function configShow(options: { readonly json?: boolean }): number {
 
 export function configSet(name: SettingName, value: string | undefined): number {
   // Read from stdin, because a key on the command line would end up in the shell's history.
-  const text = value === '-' ? readFileSync(0, 'utf8').trim() : value;
+  const text = value === '-' ? readTextFile('-', 'the value in').trim() : value;
   const file = writeSetting(process.env, name, text);
   print(`${name} is ${value === undefined ? 'no longer set' : 'set'} in ${file}`);
   return 0;

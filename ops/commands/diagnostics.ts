@@ -1,5 +1,6 @@
 // `diagnostics` and `consistency check`: the state of a cluster, and whether its data is complete. Read-only.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import type { ResponseOf } from '../../cluster/contract.ts';
 import { type Check, report, verdictOf } from '../check-list.ts';
 import { type Baseline, compareBaseline, parseBaseline } from '../diagnostics/baseline.ts';
@@ -115,7 +116,7 @@ async function figuresOf({ node, url }: Target): Promise<NodeFigures> {
 function readBaseline(path: string): Baseline {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = decodeUtf8(readFileSync(path));
   } catch (error) {
     throw new Failure(
       'usage',

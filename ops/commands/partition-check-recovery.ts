@@ -1,6 +1,7 @@
 // `partition check-recovery`: checks after a partition has healed that every acknowledged write exists and all copies
 // are equal. Exit code 1 if not, 3 if that cannot be determined.
 import { readFileSync } from 'node:fs';
+import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import type { ResponseOf } from '../../cluster/contract.ts';
 import { Failure } from '../failure.ts';
 import { examine, type Nodes, type Verdict } from '../load/examine.ts';
@@ -113,7 +114,7 @@ function describe(checks: readonly Check[], failed: number): string {
 function readBaseline(path: string): Convergence {
   const hint = 'pass a file with the output of `engram-ops convergence status --json`';
   try {
-    const found = JSON.parse(readFileSync(path, 'utf8')) as Partial<Convergence>;
+    const found = JSON.parse(decodeUtf8(readFileSync(path))) as Partial<Convergence>;
     if (Array.isArray(found.per_space) && found.per_space.length > 0) return found as Convergence;
   } catch (error) {
     throw new Failure(

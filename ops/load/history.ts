@@ -1,5 +1,6 @@
 // The history of a load: one JSON line per finished operation.
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import { Failure } from '../failure.ts';
 
 /**
@@ -78,7 +79,9 @@ export function openHistory(path: string): HistoryWriter {
 export function readHistory(path: string): readonly Operation[] {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    const bytes = readFileSync(path);
+    // The incomplete line may end in the middle of a character.
+    text = decodeUtf8(bytes.subarray(0, bytes.lastIndexOf('\n') + 1));
   } catch (error) {
     throw new Failure(
       'usage',

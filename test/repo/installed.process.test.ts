@@ -112,6 +112,11 @@ describe.each([
     expect(await run('runbook', 'run', 'page.md')).toContain('✓ 1 passed');
     expect(await run('runbook', 'explain', 'runbook-format')).toContain('# The runbook format');
     expect(await run('engram', '--version')).toMatch(/^engram \d/);
+    // Node 20 itself loses the setting below a line of blanks.
+    await writeFile(join(there, 'engram-ops.env'), 'CLUSTER_NODES=a\n  \nENGRAM_CA_FILE=ca.pem\n');
+    const settings = { cwd: there, extendEnv: false, env: { ...env, XDG_CONFIG_HOME: there } };
+    const shown = await execa('npx', ['--no', '--', 'engram-ops', 'config', 'show'], settings);
+    expect(shown.stdout).toContain('ca.pem');
     onTestFinished(async () => {
       await run('engram-ops', 'cluster', 'down').catch(() => undefined);
     });
