@@ -6,7 +6,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { countBrowserTests, type PlaywrightReport } from './test/browser-tests.ts';
-import { type Count, summary } from './test/count.ts';
+import { type Count, countLeftOut, type Marks, summary } from './test/count.ts';
 
 interface VitestReport {
   numPassedTests: number;
@@ -15,7 +15,7 @@ interface VitestReport {
     name: string;
     status: string;
     message: string;
-    assertionResults: { fullName: string; status: string; failureMessages: string[] }[];
+    assertionResults: ({ fullName: string; status: string; failureMessages: string[] } & Marks)[];
   }[];
 }
 
@@ -55,6 +55,10 @@ async function vitest(): Promise<Count> {
   return {
     passed: report.numPassedTests,
     failed: Math.max(report.numFailedTests, failures.length),
+    leftOut: countLeftOut(
+      report.testResults.flatMap((result) => result.assertionResults),
+      chosen.full,
+    ),
     failures,
   };
 }
@@ -92,11 +96,14 @@ const counts = [await vitest()];
 if (filters.length === 0) counts.push(await browser());
 const passed = counts.reduce((sum, count) => sum + count.passed, 0);
 const failed = counts.reduce((sum, count) => sum + count.failed, 0);
+const leftOut = counts.reduce((sum, count) => sum + (count.leftOut ?? 0), 0);
 const failures = counts.flatMap((count) => count.failures);
 if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`);
-if (passed + failed === 0 && !chosen.full)
+if (passed + failed + leftOut === 0 && !chosen.full)
   console.log(
     `\nNo test of these belongs to every change: npm run test:full -- ${filters.join(' ')}`,
   );
-console.log(`\n${passed} passed, ${failed} failed`);
+console.log(
+  `\n${passed} passed, ${failed} failed, ${leftOut} left out for lack of machines or namespaces`,
+);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;

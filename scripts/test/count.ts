@@ -4,8 +4,22 @@ import { stripVTControlCharacters } from 'node:util';
 export interface Count {
   passed: number;
   failed: number;
+  /** Tests that this system has no machines or namespaces for. */
+  leftOut?: number;
   /** The failures with a few lines each, for the end of a long log. */
   failures: string[];
+}
+
+/** What vitest reports of a test about why it did not run. */
+export interface Marks {
+  tags?: readonly string[];
+  meta?: { lacksHosts?: boolean };
+}
+
+/** How many tests of this run were left out for lack of hosts. Those of the full run are not part of any other. */
+export function countLeftOut(tests: readonly Marks[], isFull: boolean): number {
+  return tests.filter(({ meta, tags }) => meta?.lacksHosts && (isFull || !tags?.includes('full')))
+    .length;
 }
 
 /** Lines shown of a failure's message: a failed step prints its position first and its output last. */

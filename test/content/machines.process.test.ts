@@ -3,7 +3,7 @@ import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { hasMachines } from '../ops/support/machines.ts';
+import { needsMachines } from '../ops/support/machines.ts';
 import { createOps, root } from '../ops/support/ops.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
@@ -77,7 +77,7 @@ async function begunWith(installed: string): Promise<readonly (readonly string[]
   return [relevant(operator.out), relevant(node.out)];
 }
 
-describe.runIf(hasMachines)('on machines', { tags: 'full', timeout: 10 * minutes }, () => {
+describe('on machines', { ...needsMachines, tags: 'full', timeout: 10 * minutes }, () => {
   test('the page about the operator’s host leaves what other pages find', async () => {
     const page = 'distributed-deployment/operator-host';
     expect(await leftBy(page)).toEqual(await begunWith('operator'));

@@ -8,8 +8,8 @@ import { readRecord } from '../../ops/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
 import type { AttemptedStep } from '../../runner/run/after-step.ts';
-import { hasMachines } from '../ops/support/machines.ts';
-import { hasNamespaces, type Mode, root } from '../ops/support/ops.ts';
+import { hasMachines, needsMachines } from '../ops/support/machines.ts';
+import { hasNamespaces, type Mode, needsHosts, root } from '../ops/support/ops.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -31,7 +31,7 @@ test('the main path of every runbook passes, and leaves nothing', { timeout: dea
   expectAllPass(hasNamespaces ? 'namespace' : 'loopback', [...anywhere, '--branch', 'none']),
 );
 
-test.runIf(hasMachines)('two runbooks pass on Debian machines', { timeout: deadlineMs }, () =>
+test('two runbooks pass on Debian machines', { ...needsMachines, timeout: deadlineMs }, () =>
   expectAllPass('machine', [...onMachines, '--branch', 'none']),
 );
 
@@ -41,29 +41,29 @@ test(
   () => expectAllPass('loopback', anywhere),
 );
 
-test.runIf(hasMachines || hasNamespaces)(
-  'every runbook passes on the best hosts that this system has, and fails for every lie about what comes out',
-  { timeout: deadlineMs, tags: 'full' },
-  async () => {
-    const isolation = hasMachines ? 'machine' : 'namespace';
-    const clusters = join(await scratchFolder(), 'clusters');
-    const env = {
-      ...currentEnvironment(),
-      ENGRAM_OPS_HOME: clusters,
-      ENGRAM_TEST_HOSTS: hostsOf[isolation],
-      ENGRAM_TEST_REUSE_WHILE: String(process.pid),
-      // The other runs prove these pages without TLS.
-      ENGRAM_TEST_TLS: 'yes',
-    };
-    const { report, tried } = await record(root, env, {
-      ...elsewhere(isolation),
-      signal: AbortSignal.timeout(deadlineMs),
-    });
-    expectGreen(report, isolation);
-    await expectNoClusterIn(clusters);
-    await expectEveryLieIsSeen(tried);
-  },
-);
+test('every runbook passes on the best hosts that this system has, and fails for every lie about what comes out', {
+  ...needsHosts(hasMachines || hasNamespaces),
+  timeout: deadlineMs,
+  tags: 'full',
+}, async () => {
+  const isolation = hasMachines ? 'machine' : 'namespace';
+  const clusters = join(await scratchFolder(), 'clusters');
+  const env = {
+    ...currentEnvironment(),
+    ENGRAM_OPS_HOME: clusters,
+    ENGRAM_TEST_HOSTS: hostsOf[isolation],
+    ENGRAM_TEST_REUSE_WHILE: String(process.pid),
+    // The other runs prove these pages without TLS.
+    ENGRAM_TEST_TLS: 'yes',
+  };
+  const { report, tried } = await record(root, env, {
+    ...elsewhere(isolation),
+    signal: AbortSignal.timeout(deadlineMs),
+  });
+  expectGreen(report, isolation);
+  await expectNoClusterIn(clusters);
+  await expectEveryLieIsSeen(tried);
+});
 
 /** Pages that begin with a bare Debian are left out where there is none. */
 function elsewhere(isolation: Mode | 'machine'): { readonly skipTag?: readonly string[] } {

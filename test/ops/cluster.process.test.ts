@@ -1,11 +1,11 @@
 // A cluster in each of the two kinds of isolation, seen from outside and from the operator's place.
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
-import { createOps, modes, type Ops, root, type Status, type Up } from './support/ops.ts';
+import { createOps, describeInModes, type Ops, root, type Status, type Up } from './support/ops.ts';
 
-describe.each(modes)('a cluster in %s isolation', (mode) => {
+describeInModes('a cluster in %s isolation', (mode) => {
   let ops: Ops;
   let up: Up;
   const exec = (...words: string[]) => ops.run(['cluster', 'exec', ...words]);

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { createOps, hasNamespaces, type Mode, type Ops, root } from './support/ops.ts';
+import { createOps, type Mode, needsNamespaces, type Ops, root } from './support/ops.ts';
 
 let ops: Ops;
 let said: string;
@@ -58,7 +58,7 @@ const rightful = `ssh node-1 'set -e
   sudo ln -sfn releases/0.2.0 /opt/engram/current
   sudo cat /var/lib/engram/copy; echo mine > own; cat own' && ssh node-2 cat /mnt/backups/note`;
 
-describe.runIf(hasNamespaces)('in namespaces', () => {
+describe('in namespaces', needsNamespaces, () => {
   useCluster('namespace');
   const scripts = [
     ...withSudo,

@@ -1,9 +1,9 @@
 // However a cluster ends, nothing of it is left.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../support/wait-until.ts';
-import { createOps, hasNamespaces, modes, type Ops, type Up } from './support/ops.ts';
+import { createOps, describeInModes, needsNamespaces, type Ops, type Up } from './support/ops.ts';
 
 const fast = ['--profile', 'fast', '--nodes', '3', '--json'];
 
@@ -17,7 +17,7 @@ async function keeperOf(ops: Ops, name: string): Promise<number> {
   return JSON.parse(await readFile(join(ops.home, name, 'cluster.json'), 'utf8')).keeper.pid;
 }
 
-describe.each(modes)('in %s isolation', (mode) => {
+describeInModes('in %s isolation', (mode) => {
   const up = ['cluster', 'up', '--isolation', mode, ...fast];
 
   test('down leaves nothing', async () => {
@@ -193,19 +193,18 @@ describe.each(modes)('in %s isolation', (mode) => {
   });
 });
 
-test.runIf(hasNamespaces)(
-  'a namespace cluster and a loopback cluster run side by side',
-  { tags: 'full' },
-  async () => {
-    const ops = await freshOps();
-    const [one, two] = await Promise.all(
-      ['namespace', 'loopback'].map((mode) =>
-        ops.json<Up>(['cluster', 'up', '--isolation', mode, '--name', mode, ...fast]),
-      ),
-    );
-    expect([one?.isolation, two?.isolation]).toEqual(['namespace', 'loopback']);
-  },
-);
+test('a namespace cluster and a loopback cluster run side by side', {
+  ...needsNamespaces,
+  tags: 'full',
+}, async () => {
+  const ops = await freshOps();
+  const [one, two] = await Promise.all(
+    ['namespace', 'loopback'].map((mode) =>
+      ops.json<Up>(['cluster', 'up', '--isolation', mode, '--name', mode, ...fast]),
+    ),
+  );
+  expect([one?.isolation, two?.isolation]).toEqual(['namespace', 'loopback']);
+});
 
 test('homes do not see each other', { tags: 'full' }, async () => {
   const [one, two] = [await freshOps(), await freshOps()];

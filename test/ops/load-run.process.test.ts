@@ -2,9 +2,9 @@
 // A mixed load on a cluster of processes, and its history.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
-import { createOps, modes, type Ops, type Up } from './support/ops.ts';
+import { createOps, describeInModes, type Ops, type Up } from './support/ops.ts';
 
 type Summary = {
   readonly verdict: string;
@@ -21,7 +21,7 @@ type Summary = {
 
 const lastJson = <T>(text: string): T => JSON.parse(text.trim().split('\n').at(-1) ?? '');
 
-describe.each(modes)('a mixed load in %s isolation', (mode) => {
+describeInModes('a mixed load in %s isolation', (mode) => {
   let ops: Ops;
   const run = (...more: string[]) => [
     ...['load', 'run', '--rate', '400', '--for', '1s', '--warm-up', '200ms'],

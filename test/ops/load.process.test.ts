@@ -1,10 +1,10 @@
 // Load, its history, and the health check, on clusters of both kinds.
 import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
 import { waitUntil } from '../support/wait-until.ts';
-import { createOps, modes, type Ops, type Status, type Up } from './support/ops.ts';
+import { createOps, describeInModes, type Ops, type Status, type Up } from './support/ops.ts';
 
 type Summary = {
   attempted: number;
@@ -30,7 +30,7 @@ async function acknowledged(history: string): Promise<number> {
   return text.split('\n').filter((line) => line.includes('"outcome":"ok"')).length;
 }
 
-describe.each(modes)('load in %s isolation', (mode) => {
+describeInModes('load in %s isolation', (mode) => {
   let ops: Ops;
   const write = (history: string, ...more: string[]) => [
     'load',

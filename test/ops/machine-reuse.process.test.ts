@@ -1,7 +1,7 @@
 // Machines that serve one cluster after the other: the second finds nothing of the first.
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { hasMachines } from './support/machines.ts';
+import { needsMachines } from './support/machines.ts';
 import { createOps } from './support/ops.ts';
 
 async function createSite() {
@@ -40,7 +40,7 @@ engram-ops api GET /cluster/spaces | grep -o left-space | uniq`;
 
 const full = { tags: 'full' };
 
-describe.runIf(hasMachines)('machines that are used again', () => {
+describe('machines that are used again', needsMachines, () => {
   test('have no files, processes, packet filters, log lines or data of the cluster before', async () => {
     const { ops, up, down, boot, operator, phases } = await createSite();
     await up('--keys', '--tls', '--version', '0.2.0');

@@ -3,13 +3,13 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../support/wait-until.ts';
-import { hasMachines } from './support/machines.ts';
+import { needsMachines } from './support/machines.ts';
 import { createOps, type Ops } from './support/ops.ts';
 
 const three = ['--nodes', '3', '--profile', 'fast', '--keys', '--tls'];
 const onMachines = { ENGRAM_TEST_HOSTS: 'machines' };
 
-describe.runIf(hasMachines)('on machines', { tags: 'full' }, () => {
+describe('on machines', { ...needsMachines, tags: 'full' }, () => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps(onMachines);
@@ -91,28 +91,27 @@ const commands = [
   'for _ in 1 2 3 4 5 6; do ssh node-2 sudo systemctl restart engram || echo refused; done',
 ];
 
-test.runIf(hasMachines)(
-  '`kill -9` of the supervisor leaves no machine, and the next command nothing at all',
-  { tags: 'full' },
-  async () => {
-    const ops = await createOps(onMachines);
-    onTestFinished(() => ops.dispose());
-    await ops.json(['cluster', 'up', '--nodes', '1', '--json']);
-    const record = JSON.parse(await readFile(join(ops.home, 'engram', 'cluster.json'), 'utf8'));
-    const groups = async () =>
-      (await Promise.all(['', 'systemd', 'unified'].map(groupsIn)))
-        .flat()
-        .filter((name) => name.startsWith(`engram-${record.keeper.pid}-`));
-    expect(await groups()).not.toEqual([]);
-    process.kill(record.keeper.pid, 'SIGKILL');
-    await waitUntil(async () => (await ops.processes()).length === 0, 20_000, 'all to be gone');
-    const isSwept = async () => {
-      await ops.run(['cluster', 'list']);
-      return (await readdir(ops.home)).length + (await groups()).length === 0;
-    };
-    await waitUntil(isSwept, 20_000, 'folders and control groups to be gone');
-  },
-);
+test('`kill -9` of the supervisor leaves no machine, and the next command nothing at all', {
+  ...needsMachines,
+  tags: 'full',
+}, async () => {
+  const ops = await createOps(onMachines);
+  onTestFinished(() => ops.dispose());
+  await ops.json(['cluster', 'up', '--nodes', '1', '--json']);
+  const record = JSON.parse(await readFile(join(ops.home, 'engram', 'cluster.json'), 'utf8'));
+  const groups = async () =>
+    (await Promise.all(['', 'systemd', 'unified'].map(groupsIn)))
+      .flat()
+      .filter((name) => name.startsWith(`engram-${record.keeper.pid}-`));
+  expect(await groups()).not.toEqual([]);
+  process.kill(record.keeper.pid, 'SIGKILL');
+  await waitUntil(async () => (await ops.processes()).length === 0, 20_000, 'all to be gone');
+  const isSwept = async () => {
+    await ops.run(['cluster', 'list']);
+    return (await readdir(ops.home)).length + (await groups()).length === 0;
+  };
+  await waitUntil(isSwept, 20_000, 'folders and control groups to be gone');
+});
 
 async function groupsIn(tree: string): Promise<readonly string[]> {
   return await readdir(join('/sys/fs/cgroup', tree)).catch(() => []);

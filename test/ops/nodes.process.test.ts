@@ -1,11 +1,11 @@
 // The verbs on single nodes, by engram-ops and by the stand-ins of ssh, systemctl, journalctl and sudo.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitUntil } from '../support/wait-until.ts';
-import { createOps, modes, type Ops, type Ran, type Status } from './support/ops.ts';
+import { createOps, describeInModes, type Ops, type Ran, type Status } from './support/ops.ts';
 
-describe.each(modes)('nodes in %s isolation', (mode) => {
+describeInModes('nodes in %s isolation', (mode) => {
   let ops: Ops;
   const node = (...words: string[]): Promise<Ran> => ops.run(['node', ...words]);
   const place = (script: string, input?: string): Promise<Ran> =>

@@ -1,9 +1,9 @@
 // What an operator asks when a copy is missing, late or silent: `swim ping` and `replication …`.
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitUntil } from '../support/wait-until.ts';
-import { createOps, modes, type Ops } from './support/ops.ts';
+import { createOps, describeInModes, type Ops } from './support/ops.ts';
 
-describe.each(modes)('copies and pings in %s isolation', (mode) => {
+describeInModes('copies and pings in %s isolation', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps();

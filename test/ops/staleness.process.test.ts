@@ -2,18 +2,18 @@
 import { existsSync } from 'node:fs';
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readHistory, readsOf } from '../../ops/load/history.ts';
 import { judgeStaleness, type Staleness } from '../../ops/load/staleness.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { waitUntil } from '../support/wait-until.ts';
-import { createOps, modes, type Ops, type Up } from './support/ops.ts';
+import { createOps, describeInModes, type Ops, type Up } from './support/ops.ts';
 
 type Verdict = { readonly lost: number; readonly staleness: Staleness };
 
 const lastJson = <T>(text: string): T => JSON.parse(text.trim().split('\n').at(-1) ?? '');
 
-describe.each(modes)('reads in %s isolation', (mode) => {
+describeInModes('reads in %s isolation', (mode) => {
   let ops: Ops;
   const write = (history: string, ...more: string[]) => [
     ...['load', 'write', '--space', 'space-0', '--rate', '50', '--history', history, ...more],

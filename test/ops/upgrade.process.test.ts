@@ -2,11 +2,11 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { releases } from '../../cluster/contract.ts';
 import { knownReleases } from '../../ops/releases.ts';
 import { waitUntil } from '../support/wait-until.ts';
-import { createOps, modes, type Ops } from './support/ops.ts';
+import { createOps, describeInModes, type Ops } from './support/ops.ts';
 
 const folder = join(import.meta.dirname, '../../ops/releases');
 
@@ -21,7 +21,7 @@ test('every release of the cluster can be installed, and its checksum is the pub
   }
 });
 
-describe.each(modes)('an upgrade in %s isolation', (mode) => {
+describeInModes('an upgrade in %s isolation', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps();

@@ -1,9 +1,9 @@
 // @module-tag full
 // Adding a node as one command, in both ways to keep nodes apart.
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createOps, modes, type Ops } from '../support/ops.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createOps, describeInModes, type Ops } from '../support/ops.ts';
 
-describe.each(modes)('on %s hosts', (mode) => {
+describeInModes('on %s hosts', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps({ ENGRAM_ISOLATION: mode });

@@ -1,9 +1,17 @@
 // Faults of the network, in both kinds of isolation: the same names, the same effect.
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { createOps, modes, type Ops, type Status, type Up } from '../support/ops.ts';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import {
+  createOps,
+  describeInModes,
+  hasNamespaces,
+  needsNamespaces,
+  type Ops,
+  type Status,
+  type Up,
+} from '../support/ops.ts';
 import { type Listed, nodeStates, sees } from './live.ts';
 
-describe.each(modes)('the network in %s isolation', (mode) => {
+describeInModes('the network in %s isolation', (mode) => {
   let ops: Ops;
   let up: Up;
   const fault = (...words: string[]) => ops.run(['fault', ...words]);
@@ -105,8 +113,9 @@ describe.each(modes)('the network in %s isolation', (mode) => {
     await expect.poll(() => write('node-2')).toBe('201');
   });
 
-  test.runIf(mode === 'namespace')(
+  test.runIf(mode === 'namespace' || !hasNamespaces)(
     'a delay is on its link in its direction, for connections of both ends',
+    needsNamespaces,
     async () => {
       const total = async (from: string, to: string): Promise<number> => {
         const words = ['cluster', 'exec', '--node', from, '--', 'curl', '-s', '-o', '/dev/null'];

@@ -1,5 +1,7 @@
 // Whole Debian machines as test hosts: where this system can run them.
 import { tmpdir } from 'node:os';
 import { whyNoMachines } from '../../../ops/machines/probe.ts';
+import { needsHosts } from './ops.ts';
 
 export const hasMachines = (await whyNoMachines(tmpdir())) === undefined;
+export const needsMachines = needsHosts(hasMachines);

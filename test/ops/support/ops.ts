@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { expect } from 'vitest';
+import { describe, expect } from 'vitest';
 import { isFull } from '../../support/scope.ts';
 import { waitUntil } from '../../support/wait-until.ts';
 
@@ -16,13 +16,28 @@ const program = join(root, 'ops/bin/engram-ops');
 const trial = spawnSync('unshare', ['--user', '--map-root-user', '--net', 'true']);
 export const hasNamespaces = trial.status === 0;
 
+/** Options of a test that is left out without certain hosts. The last line of `npm test` counts such tests. */
+export function needsHosts(areHere: boolean) {
+  return areHere ? {} : { skip: true, meta: { lacksHosts: true } };
+}
+export const needsNamespaces = needsHosts(hasNamespaces);
+
+declare module 'vitest' {
+  interface TaskMeta {
+    lacksHosts?: boolean;
+  }
+}
+
 export type Mode = 'namespace' | 'loopback';
-/** Ways to keep nodes apart that this run tries: all that this machine allows, or only the usual one. */
-export const modes: readonly Mode[] = hasNamespaces
-  ? isFull
-    ? ['namespace', 'loopback']
-    : ['namespace']
-  : ['loopback'];
+
+/** A suite for both ways to keep nodes apart in the full run, otherwise for the best one here. `%s` is the mode. */
+export function describeInModes(name: string, suite: (mode: Mode) => void): void {
+  const best = hasNamespaces ? 'namespace' : 'loopback';
+  for (const mode of isFull ? (['namespace', 'loopback'] as const) : ([best] as const))
+    describe(name.replace('%s', mode), mode === 'namespace' ? needsNamespaces : {}, () =>
+      suite(mode),
+    );
+}
 
 export type Ran = { readonly code: number | undefined; readonly out: string; readonly err: string };
 

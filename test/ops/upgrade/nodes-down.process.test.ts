@@ -1,11 +1,11 @@
 // @module-tag full
 // An upgrade that is run again after nodes have ended in the middle of it, in both kinds of isolation.
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createOps, modes, type Ops } from '../support/ops.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createOps, describeInModes, type Ops } from '../support/ops.ts';
 
 const toTarget = ['upgrade', 'run', '--to', '0.2.0', '--within', '90s'];
 
-describe.each(modes)('an upgrade in %s isolation whose nodes are down', (mode) => {
+describeInModes('an upgrade in %s isolation whose nodes are down', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps();

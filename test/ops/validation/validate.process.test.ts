@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../../ops/validation/report.ts';
 import { explain, stateOf } from '../../../ops/validation/verdict.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { createOps, hasNamespaces, root, type Up } from '../support/ops.ts';
+import { createOps, needsNamespaces, root, type Up } from '../support/ops.ts';
 
 async function start(options: readonly string[], env = {}) {
   const folder = await scratchFolder();
@@ -86,17 +86,17 @@ test('a primary that acknowledges writes on its own fails the validation', {
   expect(await item('conflicting-writes')).toContain('Writes acknowledged by the old primary');
 });
 
-test.runIf(hasNamespaces)(
-  'monitoring, backup and operations pass on a sound cluster',
-  { tags: 'full', timeout: 300_000 },
-  async () => {
-    const { validate } = await start(
-      '--keys --monitoring --spare 1 --version 0.2.0 --spaces 6'.split(' '),
-    );
-    const { code, out, err } = await validate(
-      '--only monitoring,backup,add-node,remove-node,rolling-upgrade --fault-for 1s --spare node-4 --upgrade-to 0.3.0 --backup-destination file:///mnt/backups',
-    );
-    expect(code, out + err).toBe(0);
-    expect(out.match(/^passed/gm)).toHaveLength(7);
-  },
-);
+test('monitoring, backup and operations pass on a sound cluster', {
+  ...needsNamespaces,
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
+  const { validate } = await start(
+    '--keys --monitoring --spare 1 --version 0.2.0 --spaces 6'.split(' '),
+  );
+  const { code, out, err } = await validate(
+    '--only monitoring,backup,add-node,remove-node,rolling-upgrade --fault-for 1s --spare node-4 --upgrade-to 0.3.0 --backup-destination file:///mnt/backups',
+  );
+  expect(code, out + err).toBe(0);
+  expect(out.match(/^passed/gm)).toHaveLength(7);
+});
