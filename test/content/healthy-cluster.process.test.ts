@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Runbook, runReportSchema } from '../../runner/index.ts';
 import { isChange } from '../../runner/model/step-class.ts';
 import { publishedSteps } from '../../src/data/published-steps.ts';
-import { hasMachines } from '../ops/support/machines.ts';
+import { needsMachines } from '../ops/support/machines.ts';
 import { createOps, type Ops, root, type Up } from '../ops/support/ops.ts';
 import { publishedRunbooks } from '../site/support/project.ts';
 
@@ -92,7 +92,7 @@ async function runOnTarget(runbook: Runbook, words: readonly string[]) {
   );
 }
 
-describe.runIf(hasMachines)('on a healthy cluster', { tags: 'full', timeout: 300_000 }, () => {
+describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_000 }, () => {
   beforeAll(async () => {
     ops = await createOps();
     folder = await mkdtemp(join(tmpdir(), 'pages-'));

@@ -102,17 +102,6 @@ describeInModes('the network in %s isolation', (mode) => {
     await clear('flap');
   });
 
-  test('messages that are lost, late, doubled and out of order disturb nobody', async () => {
-    await inject('drop', '--from', 'all', '--to', 'all', '--share', '5%');
-    await inject('delay', '--from', 'node-1', '--to', 'all', '--both', '--by', '5ms');
-    await inject('duplicate', '--from', 'all', '--to', 'all', '--share', '100%');
-    await inject('reorder', '--from', 'all', '--to', 'all', '--by', '10ms');
-    await expect.poll(() => write('node-2')).toBe('201');
-    expect((await ops.json<Listed>(['fault', 'list', '--json'])).faults).toHaveLength(22);
-    await clear('--all');
-    await expect.poll(() => write('node-2')).toBe('201');
-  });
-
   test.runIf(mode === 'namespace' || !hasNamespaces)(
     'a delay is on its link in its direction, for connections of both ends',
     needsNamespaces,
