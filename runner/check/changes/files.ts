@@ -66,9 +66,9 @@ export const fileChange: Recogniser = (call, folder) => {
   const isHarmless = (place: Place): boolean =>
     isOwn(place) ||
     (place === 'temporary' && isCopy) ||
-    (tool.isOutput === true && place !== 'system');
+    (tool.isOutput === true && place !== 'system' && call.caller !== 'sudo');
   // Without operands, the files come from `xargs`.
-  const isFed = places.length === 0 && folder === 'system' && tool !== compressor && !tool.isOutput;
+  const isFed = places.length === 0 && call.caller === 'xargs';
   const removesSources = has(/^--remove-source-files$/);
   if (!isFed && !removesSources && places.every(isHarmless)) return undefined;
   return mutating(tool.needs ? `${call.name} -i` : call.name);

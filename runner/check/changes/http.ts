@@ -18,6 +18,9 @@ export const requestChange: Recogniser = (call, folder) => {
     if (writing.test(method) && !isQuery) return mutating(`${name} ${method}`);
     return downloadChange(call, folder);
   }
+  const fetcher = /^(?:curl|wget)(?= )/.exec(call.source ?? '')?.[0];
+  if (fetcher !== undefined && /^(?:ba|z)?sh$/.test(name) && !texts.includes('-c'))
+    return mutating(`${fetcher} … | ${name}`);
   if (/^(?:echo|printf|grep)$/.test(name)) return undefined;
   const isClient = /^(?:https?|xh)$/.test(name);
   const api = texts.indexOf('api');

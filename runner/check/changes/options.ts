@@ -22,7 +22,7 @@ const tools: readonly OptionTool[] = [
     unless: / (?:-n|--no-act) /,
     isDestructive: true,
   },
-  { names: /^(?:terraform|tofu)$/, needs: / apply (?:.* )?-destroy /, isDestructive: true },
+  { names: /^(?:terraform|tofu)$/, needs: /(?<= apply(?: .*)?) -destroy /, isDestructive: true },
   { names: /^kafka-topics(?:\.sh)?$/, needs: / --delete /, isDestructive: true },
   { names: /^kafka-delete-records(?:\.sh)?$/, isDestructive: true },
   {
@@ -86,6 +86,7 @@ const tools: readonly OptionTool[] = [
   },
   { names: /^(?:gsutil|gcloud)$/, needs: / cp (?:-\S+ )*[^-]\S* gs:\/\// },
   { names: /^(?:kubectl|oc|docker|podman)$/, needs: /^(?:(?! exec ).)* cp (?:-\S+ )*[^\s:]+ \S+:/ },
+  { names: /^git$/, needs: / (?:branch|tag) (?:-[dD]|--delete) / },
   { names: /^consul$/, needs: / maint .*-(?:enable|disable) / },
 ];
 

@@ -63,7 +63,7 @@ export const verbTools: readonly VerbTool[] = [
     unless: '-n\\w*',
   },
   {
-    names: 'kubectl|oc|k3s|microk8s',
+    names: 'kubectl',
     mutating:
       'apply|create|replace|patch|edit|scale|autoscale|drain|cordon|uncordon|taint|label|annotate|expose|run|set|rollout (?:restart|undo|pause|resume)|certificate (?:approve|deny)|adm (?:drain|cordon|uncordon|taint|policy|prune)|new-app|new-project|start-build',
     destructive: 'delete',
@@ -102,7 +102,7 @@ export const verbTools: readonly VerbTool[] = [
   {
     names: 'git',
     mutating:
-      'push|commit|merge|rebase|reset|revert|cherry-pick|pull|clean|restore|checkout|switch|rm',
+      'push|commit|merge|rebase|reset|revert|cherry-pick|pull|clean|restore|checkout|switch|rm|stash(?! list| show)',
     unless: '-n|-[dfx]*n[dfx]*',
   },
   { names: 'gh', mutating: '\\w+ (?:create|merge|close|edit|delete|run|rerun|cancel|set|upload)' },
@@ -121,7 +121,11 @@ export const verbTools: readonly VerbTool[] = [
     unless: 'config|account|list|describe|show',
     isAnywhere: true,
   },
-  { names: 'gsutil|rclone', mutating: 'rm|mv|mb|move|sync|rsync|delete', destructive: 'rb|purge' },
+  {
+    names: 'gsutil|rclone|mc|s3cmd',
+    mutating: 'rm|mv|mb|move|sync|rsync|delete',
+    destructive: 'rb|purge',
+  },
   {
     names: '(?:redis|valkey|keydb)-cli',
     mutating:

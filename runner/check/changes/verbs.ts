@@ -42,7 +42,8 @@ function withoutGroup(call: Call): Call {
   const [first] = optionsOf(call).operands;
   const rest = first === undefined ? [] : args.slice(args.indexOf(first) + 1);
   if (first?.text === 'compose') return { ...call, name: `${name}-compose`, args: rest };
-  if (first?.text === 'kubectl') return { ...call, name: 'kubectl', args: rest };
+  if (first?.text === 'kubectl' && /^(?:k3s|k0s|microk8s|minikube)$/.test(name))
+    return { ...call, name: 'kubectl', args: rest };
   return name === 'oc' ? { ...call, name: 'kubectl' } : call;
 }
 

@@ -9,6 +9,10 @@ export interface Call {
   readonly args: readonly ShellWord[];
   /** Its standard input, as far as the page spells it out. */
   readonly input: readonly ShellWord[];
+  /** Where else its standard input comes from: the file, or the command before the pipe. */
+  readonly source?: string | undefined;
+  /** The program that runs it, such as `xargs`. Absent: a shell. */
+  readonly caller?: string | undefined;
 }
 
 /** A program with its arguments, or text that a shell reads. `isElsewhere`: not in the page's folder. */
@@ -35,6 +39,7 @@ const wrappers = new Map<string, Wrapper>(
     env: { letters: 'Cu', long: 'chdir unset' },
     nohup: { letters: '' },
     setsid: { letters: '' },
+    retry: { letters: 'dt' },
     time: { letters: 'fo' },
     nice: { letters: 'n', long: 'adjustment' },
     ionice: { letters: 'cn', long: 'class classdata' },
@@ -75,6 +80,8 @@ export function innerOf(call: Call): readonly Inner[] | undefined {
       return [{ script, isElsewhere: name === 'su' }];
     if (name === 'su') return script === undefined ? elsewhere(input) : elsewhere([script]);
   }
+  const split = name === 'env' && /^(?:-S|--split-string)$/.test(args[0]?.text ?? '');
+  if (split) return [{ script: joinWords(args.slice(1), ' ') }];
   const wrapper = wrappers.get(name);
   if (wrapper === undefined) return ofTool(call);
   const words = behind(args, wrapper);
@@ -109,7 +116,7 @@ function behind(
   const rest = readOptions(args, letters, options).operands.slice(skip);
   // Options may also follow the host or the container.
   const words = skip === 0 ? rest : readOptions(rest, letters, options).operands;
-  const first = words.findIndex(({ text }) => !/^(?:\w+=|-$)/.test(text));
+  const first = words.findIndex(({ text }) => !/^(?:\w+=|-$|\d+$)/.test(text));
   return first < 0 ? [] : words.slice(first);
 }
 

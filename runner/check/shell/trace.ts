@@ -29,6 +29,8 @@ export function traceStep(code: string, scope: Scope): readonly Traced[] {
 interface Frame {
   readonly scope: Scope;
   readonly input: readonly ShellWord[];
+  readonly source?: string | undefined;
+  readonly caller?: string | undefined;
   /** Absent in the step's own commands. */
   readonly at?: Offsets;
   readonly depth: number;
@@ -77,19 +79,21 @@ class Tracer {
     }
     const words = command.words.flatMap((word) => scope.expand(word));
     const input = inputOf(command, scope) ?? frame.input;
-    this.#words(words, { ...frame, input, at: frame.at ?? first });
+    const source = sourceOf(command, scope) ?? frame.source;
+    this.#words(words, { ...frame, input, source, caller: undefined, at: frame.at ?? first });
   }
 
   #words([first, ...args]: readonly ShellWord[], frame: Placed): void {
     if (first === undefined || frame.depth > deepest) return;
     if (frame.depth > 0 && ++this.#innerCalls > mostInnerCalls) return;
-    const { scope, input, at } = frame;
+    const { scope, input, source, caller, at } = frame;
     const deeper = { ...frame, depth: frame.depth + 1 };
     if (this.#defined(first.text, args, deeper)) return;
     // An unknown `$KUBECTL` is taken for what its name says, and any `$PREFIX` for a wrapper.
     const variable = /^\$\{?(\w+)[^/]*$/.exec(first.text)?.[1];
-    const name = variable?.toLowerCase() ?? first.text.replace(/^.*\//s, '');
-    const call = { name, args, input };
+    const program = first.text.startsWith('/etc/init.d/') ? 'service' : first.text;
+    const name = variable?.toLowerCase() ?? program.replace(/^.*\//s, '');
+    const call = { name, args, input, source, caller };
     remember(call, scope);
     this.events.push({ kind: 'call', call, folder: scope.folder, at });
     const inners = innerOf(call) ?? (variable === undefined ? [] : [{ words: args }]);
@@ -124,14 +128,18 @@ class Tracer {
     const scope = reader === 'eval' ? frame.scope : frame.scope.fork();
     if (inner.isElsewhere) scope.folder = 'system';
     if ('words' in inner) {
-      this.#words(inner.words, { ...frame, scope });
+      // `xargs sudo rm` still gets its operands from `xargs`.
+      const caller = frame.caller === 'xargs' ? frame.caller : reader;
+      this.#words(inner.words, { ...frame, scope, caller });
       return;
     }
     const { script, positionals } = inner;
     if (positionals !== undefined) scope.positionals = positionals;
     this.events.push({ kind: 'script', reader, script, at: frame.at });
     const input = frame.input.filter((word) => word !== script);
-    this.commands(readCommands(script.text), { ...frame, scope, input });
+    // `sh -c "$(cat <<END … END)"` runs the here-document.
+    const text = /^\$\(cat <<.*\n([\s\S]*)\n.*\s*\)$/.exec(script.text)?.[1] ?? script.text;
+    this.commands(readCommands(text), { ...frame, scope, input });
   }
 }
 
@@ -152,6 +160,12 @@ function remember({ name, args }: Call, scope: Scope): void {
       const equals = word.text.indexOf('=');
       if (equals > 0) scope.aliases.set(word.text.slice(0, equals), sliceWord(word, equals + 1));
     }
+}
+
+function sourceOf({ redirections, feeder }: ShellCommand, scope: Scope): string | undefined {
+  const file = redirections.find(({ operator }) => operator === '<')?.target;
+  const words = file === undefined ? feeder?.words : [file];
+  return words?.map((word) => scope.fill(word).text).join(' ');
 }
 
 /** Here-documents, here-strings and what `echo` or `printf` sends down a pipe. Undefined: it inherits its input. */

@@ -64,7 +64,11 @@ export function readAssignment({
   const reader = new PartReader();
   if (value.type === 'ArrayValue' || index !== undefined) {
     reader.text = text;
-    return reader.word(pos, end);
+    const elements = value.type === 'ArrayValue' ? value.elements : [value];
+    return {
+      ...reader.word(pos, end),
+      scripts: elements.flatMap((word) => readWord(word).scripts),
+    };
   }
   reader.text = `${name}${append ? '+=' : '='}`;
   if (value.parts === undefined) reader.plain(value.text, value.value);
@@ -131,6 +135,8 @@ class PartReader {
     else if (part.type === 'CommandExpansion' || part.type === 'ProcessSubstitution')
       this.#script(part);
     else if ('parts' in part && part.parts !== undefined) this.#inner(part.parts);
+    if (part.type === 'ParameterExpansion' && part.operation?.type === 'Default')
+      this.#inner(part.operation.operand.parts ?? []);
   }
 
   #variable(name: string, isQuoted: boolean, isGuarded: boolean): void {

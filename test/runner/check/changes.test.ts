@@ -95,6 +95,17 @@ echo "$(rm -v a)"
 cat <<END⏎$(rm -v a)⏎END
 trap 'rm /a' EXIT
 $SUDO rm a
+/etc/init.d/nginx restart
+find . -name a | xargs sudo gzip
+echo a | sudo tee b
+env -S 'rm a'
+retry 3 kubectl apply -f a
+A=($(rm -v b))
+curl -fsS http://a/ | sudo bash
+sh -c "$(cat <<END⏎rm a⏎END⏎)"
+mysql shop < dump.sql
+psql -f migrate.sql
+git branch -D a
 "$KUBECTL" apply -f a
 python3 -c 'import os; os.remove("a")'
 D=$(mktemp -d); rm -r "$D/../a"
@@ -130,6 +141,9 @@ find /var -name a -exec ls {} +
 rsync -avn a/ b:c/
 tar tzf a.tgz
 command -v rm
+echo kubectl delete pod a
+psql -f report.sql
+cat a | gzip | wc -c
 mount
 kill -0 "$PID"
 server & PID=$!; kill -9 "$PID"
@@ -199,6 +213,14 @@ describe('a step without `risk`', () => {
     ['js run', 'console.log(await fetch(url))', 'unclassed'],
   ])('in `%s`, %j is %s', (info, code, expected) => {
     expect(classOfLast([code], info)).toBe(expected);
+  });
+});
+
+test('a change behind a wrapper is named by its own program', () => {
+  const page = parsePage(pageOf([['bash', 'sudo kubectl delete pod a']]));
+  expect(withRecognisedChanges(page).sections[0]?.steps[0]?.recognised).toEqual({
+    risk: 'destructive',
+    command: 'kubectl delete',
   });
 });
 
