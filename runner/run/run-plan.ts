@@ -17,6 +17,7 @@ import { LastAttempts, type StepResult } from './after-step.ts';
 import { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { estimateOfRun } from './estimate.ts';
+import { LedShell } from './led-shell.ts';
 import { firstReason, isBad, outcomeOf, reasonToSkip } from './outcome.ts';
 import { RunSessions } from './sessions.ts';
 import {
@@ -195,17 +196,13 @@ class RunbookRun {
 
   /** If a step ends its shell, the next one gets a new shell. */
   async #runLed(phase: PlannedPhase, lead: StepController): Promise<void> {
-    let session = await this.#sessions.open(phase);
-    const run = async (
-      step: Step,
-      { variables = {}, signal }: RunStepOptions,
-    ): Promise<RanStep> => {
-      session = await this.#sessions.renewIfLost(phase, session);
-      this.#values.take(phase, variables);
-      if (typeof session !== 'string') session.export(variables);
+    const [sessions, values] = [this.#sessions, this.#values];
+    const checkJobs = () => this.#checkJobs();
+    const shell = await LedShell.open({ phase, sessions, values, checkJobs });
+    const run = (step: Step, { variables = {}, signal }: RunStepOptions): Promise<RanStep> => {
       const signals = [this.#context.signal, ...(signal === undefined ? [] : [signal])];
       const limits = { signal: AbortSignal.any(signals), keepsOutput: true };
-      return await this.#execute(phase, step, session, limits);
+      return shell.run(step, variables, (session) => this.#execute(phase, step, session, limits));
     };
     const skip = (step: Step, reason: string): StepReport =>
       this.#notRun(phase, step, 'skip', reason);
@@ -213,9 +210,9 @@ class RunbookRun {
       const reason = this.#reasonNotToTearDown(phase, turn.step);
       return reason === undefined ? await lead(turn) : { kind: 'skip', reason };
     };
-    await runControlled(phase, guarded, { run, skip }, (report) => this.#finish(report));
-    if (phase.kind === 'steps') await this.#checkJobs();
-    if (typeof session !== 'string') await this.#sessions.close(session);
+    const steps = { run, skip, inspect: shell.inspect, mask: shell.mask };
+    await runControlled(phase, guarded, steps, (report) => this.#finish(report));
+    await shell.close();
   }
 
   async #runStep(

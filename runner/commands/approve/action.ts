@@ -3,6 +3,7 @@ import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import { UserError } from '../../errors.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import { briefingLines } from '../guide/page/briefing.ts';
 import { approve, readRequest } from '../mcp/approvals.ts';
 
 export async function approveCommand(id: string, io: Io): Promise<number> {
@@ -12,16 +13,21 @@ export async function approveCommand(id: string, io: Io): Promise<number> {
       'no option can answer the prompt',
     );
   const { request, text } = readRequest(id, io.cwd);
-  const { page, title, step, risk, target, code, values } = request;
+  const { page, title, step, target, code } = request;
+  const kind = safeLine(request.class ?? request.risk);
+  // Next to the question, where a long step cannot push them off the screen.
+  const notes = briefingLines({ values: {}, above: request.above, warnings: request.warnings });
   await io.stderr.write(
     [
-      `An assistant wants to run a ${risk} step on \`${safeLine(target)}\`:`,
+      `An assistant wants to run ${kind.startsWith('un') ? 'an' : 'a'} ${kind} step on \`${safeLine(target)}\`:`,
       '',
-      `  ${safeLine(title)}  ${safeLine(page)}  step ${step}`,
-      ...Object.entries(values).map(([name, value]) => `  ${name}=${safeLine(value)}`),
+      `  ${safeLine(title)}  ${safeLine(page)}  step ${safeLine(step)}`,
+      ...briefingLines({ ...request, above: [], warnings: [] }),
       '',
       ...safeLines(code).map((line) => `    ${line}`),
       '',
+      ...notes,
+      ...(notes.length === 0 ? [] : ['']),
       `Type \`${safeLine(target)}\` to let it run once: `,
     ].join('\n'),
   );

@@ -9,6 +9,7 @@ import { removeStaleRuns } from '../../execute/run-folder.ts';
 import { guidePage } from './guide-page.ts';
 import type { GuideCommandOptions } from './guide-request.ts';
 import { LeftAtStart } from './questions.ts';
+import { refuseEmptyRollback } from './rollback.ts';
 
 export async function guideCommand(
   path: string,
@@ -26,6 +27,7 @@ export async function guideCommand(
       'reference pages never run, and fixtures run only with their runbooks',
     );
   }
+  if (options.rollback === true) refuseEmptyRollback(runbook);
   await removeStaleRuns();
   const terminal = await io.stdin.openTerminal(io.signal);
   try {
@@ -46,11 +48,16 @@ function refuseWithoutTerminal(path: string, io: Io): void {
   );
 }
 
-function refuseContradictions({ fixture, target, resume }: GuideCommandOptions): void {
+function refuseContradictions({ fixture, target, resume, rollback }: GuideCommandOptions): void {
   if (fixture !== true) return;
   if (target !== undefined) {
     throw new UserError(
       `Unexpected \`--target ${target}\` with \`--fixture\`, expected only one of them`,
+    );
+  }
+  if (rollback === true) {
+    throw new UserError(
+      '`--rollback` does not work with `--fixture`: a practice run takes Rollback after the steps',
     );
   }
   if (resume === true) {

@@ -17,8 +17,15 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
     .option('--fixture', 'practise on the page’s fixture')
     .option('--from <name>', 'start at this step')
     .option('--resume', 'resume the newest unfinished journal of the page')
+    .option(
+      '--rollback',
+      'go through the section Rollback instead of the steps; with `--resume`, on the values of the newest journal',
+    )
     .option('--journal <file>', 'journal file (default: a new file in `.runbook/journal/`)')
-    .option('--yes-read-only', 'run read-only steps without asking')
+    .option(
+      '--yes-read-only',
+      'run steps without asking if they are not known to change anything and the policy lets them run',
+    )
     .option(...configOption)
     .addHelpText(
       'after',
@@ -26,6 +33,7 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
         ['runbook guide disk-full.md', 'in the local shell'],
         ['runbook guide disk-full.md --target prod', 'on a target from the config'],
         ['runbook guide disk-full.md --resume', 'after an interruption'],
+        ['runbook guide disk-full.md --rollback --resume', 'undo the last run'],
         ['runbook guide disk-full.md --fixture', 'for training'],
       ]),
     )

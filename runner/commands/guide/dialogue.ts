@@ -2,7 +2,10 @@
 
 import type { StepReport } from '../../model/report.ts';
 import type { Section, Step } from '../../model/runbook.ts';
+import { classOf, isChange } from '../../model/step-class.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import type { Brief } from './briefer.ts';
+import { briefingLines } from './page/briefing.ts';
 import { type Choice, fullOutputLines, promptLines } from './page/screens.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { Answer } from './terminal.ts';
@@ -10,6 +13,8 @@ import { wrapText } from './wrap-text.ts';
 
 export type Gate =
   | { readonly kind: 'run' }
+  /** The user has set a variable, so the question is another one. */
+  | { readonly kind: 'changed' }
   | { readonly kind: 'skip'; readonly reason: string }
   | { readonly kind: 'quit' };
 
@@ -26,8 +31,6 @@ export class Dialogue {
   readonly #skippedSections = new Map<Section, string>();
   /** Report of the last step that ran. */
   output: StepReport | undefined;
-  /** Steps that did not pass and were left in that state. */
-  readonly unproved: string[] = [];
 
   constructor(options: SessionOptions) {
     this.#options = options;
@@ -40,10 +43,21 @@ export class Dialogue {
   }
 
   /** Prompts until there is a valid answer. `isAgain`: the user has already chosen to retry. */
-  async mayRun(step: Step, isAgain: boolean): Promise<Gate> {
-    const { yesReadOnly } = this.#options;
-    if (step.risk === 'read-only' && (yesReadOnly || isAgain)) return { kind: 'run' };
-    return await this.#untilLeaving({ kind: 'quit' }, () => this.#gate(step));
+  async mayRun(
+    step: Step,
+    brief: Brief,
+    { isAgain, mustAsk }: { readonly isAgain: boolean; readonly mustAsk: boolean },
+  ): Promise<Gate> {
+    const isAgreed = (this.#options.yesReadOnly || isAgain) && !mustAsk;
+    if (isAgreed && !this.#needsConsent(step)) return { kind: 'run' };
+    const isQuiet = classOf(step) === 'read-only' && !brief.isSurprising;
+    const lines = briefingLines(isQuiet ? { ...brief, above: [], warnings: [] } : brief);
+    const { yellow } = this.#options.look().colors;
+    const shown = lines.flatMap((line) =>
+      line.startsWith('!') ? this.wrapped(line).map((part) => yellow(part)) : [line],
+    );
+    await this.#say(...shown, ...(shown.length === 0 ? [] : ['']));
+    return await this.#untilLeaving({ kind: 'quit' }, () => this.#gate(step, brief));
   }
 
   async afterFailure(step: Step): Promise<AfterFailure> {
@@ -96,12 +110,18 @@ export class Dialogue {
     });
   }
 
-  async #gate(step: Step): Promise<Gate> {
+  #needsConsent(step: Step): boolean {
+    return isChange(step) || this.#options.policy(step) !== 'run';
+  }
+
+  async #gate(step: Step, { missing }: Brief): Promise<Gate> {
     const rest = this.#restOfSection(step);
-    const decision = this.#options.policy(step);
-    const isRefused = decision === 'refuse';
-    if (isRefused) await this.#tellRefusal(step);
-    const isDestructive = step.risk === 'destructive' && !isRefused;
+    const isForbidden = this.#options.policy(step) === 'refuse';
+    const isLacking = missing.length > 0 && this.#needsConsent(step);
+    if (isForbidden) await this.#tellRefusal(step);
+    else if (isLacking) await this.#say(`To run it, first set ${missing.join(', ')} with \`v\`.`);
+    const isRefused = isForbidden || isLacking;
+    const isDestructive = classOf(step) === 'destructive' && !isRefused;
     const run = this.#runChoice(step);
     if (isDestructive) await this.#say(`This step is destructive. To run it, type \`${run.key}\`.`);
     const choices: Choice[] = [
@@ -115,6 +135,7 @@ export class Dialogue {
     for (;;) {
       const key = await this.#choose(choices, run.key === 'y' ? { n: 's' } : {});
       if (key === run.key) return { kind: 'run' };
+      if (key === 'v') return { kind: 'changed' };
       const reason = await this.#reason();
       if (reason === undefined) continue;
       const skipped = key === 'k' ? rest : [step];
@@ -129,25 +150,19 @@ export class Dialogue {
   #runChoice(step: Step): Choice {
     const { target } = this.#options;
     const where = target === undefined ? '' : ` on ${target}`;
-    switch (step.risk) {
-      case 'read-only':
-        return { key: '', what: `run${where}` };
-      case 'mutating':
-        return { key: 'y', what: `run${where}` };
-      case 'unknown':
-      case 'destructive':
-        // A one-letter step name would clash with other answers.
-        return { key: step.id.length === 1 ? `run ${step.id}` : step.id, what: `run${where}` };
-    }
+    const what = `run${where}`;
+    if (classOf(step) !== 'destructive') return { key: this.#needsConsent(step) ? 'y' : '', what };
+    // A one-letter step name would clash with other answers.
+    return { key: step.id.length === 1 ? `run ${step.id}` : step.id, what };
   }
 
   async #tellRefusal(step: Step): Promise<void> {
     const { target } = this.#options;
-    const text = `The policy of \`${target}\` refuses ${step.risk} steps. To run them anyway, use \`--allow ${step.risk}\`.`;
+    const text = `The policy of \`${target}\` refuses ${classOf(step)} steps. To run them anyway, use \`--allow ${classOf(step)}\`.`;
     await this.#say(...this.wrapped(text));
   }
 
-  /** Handles `output`, `variable` and similar answers itself and returns any other. `others`: aliases. */
+  /** Handles `output` and similar answers itself; returns any other, and `v` once a variable is set. `others`: aliases. */
   async #choose(
     choices: readonly Choice[],
     others: Readonly<Record<string, string>> = {},
@@ -159,8 +174,9 @@ export class Dialogue {
       if (!choices.some((choice) => choice.key === key)) await this.#tellUnknown(typed, choices);
       else if (key === 'q') throw new Leaving();
       else if (key === 'o') await this.#showOutput();
-      else if (key === 'v') await this.#setVariable();
-      else if (key === 't') {
+      else if (key === 'v') {
+        if (await this.#setVariable()) return key;
+      } else if (key === 't') {
         await this.#say(...this.#options.prose(look()).troubleshooting, '');
       } else return key;
     }
@@ -186,23 +202,24 @@ export class Dialogue {
     return reason === '' ? undefined : reason;
   }
 
-  async #setVariable(): Promise<void> {
+  async #setVariable(): Promise<boolean> {
     const { variables } = this.#options;
     const { dim } = this.#options.look().colors;
     await this.#say(...variables.describe().map((text) => dim(`    ${safeLine(text)}`)));
     const typed = await this.#ask('Name (press Enter to go back) › ');
     const [, name, given] = /^([A-Za-z_]\w*)(?:=(.*))?$/.exec(typed) ?? [];
-    if (typed === '') return;
+    if (typed === '') return false;
     if (name === undefined) {
       await this.#say(
         `Unexpected name \`${safeLine(typed)}\`, expected letters, digits and \`_\`.`,
       );
-      return;
+      return false;
     }
     const value = given ?? (await this.#askForValue(name, 'Value'));
     const refusal = variables.refuse(name, value);
     if (refusal !== undefined) await this.#say(...this.wrapped(`${refusal}.`));
     else variables.set(name, value);
+    return refusal === undefined;
   }
 
   /** Later steps may need the variables that a skipped step would have captured. */
@@ -238,14 +255,18 @@ export class Dialogue {
   }
 
   #sectionOf(step: Step): Section | undefined {
-    return this.#options.runbook.sections.find(({ steps }) => steps.includes(step));
+    return this.#options.runbook.sections.find(({ steps }) =>
+      steps.some(({ id }) => id === step.id),
+    );
   }
 
   /** This step and the remaining ones of its section. */
   #restOfSection(step: Step): readonly Step[] {
     const { steps } = this.#options;
     const own = this.#sectionOf(step)?.steps ?? [];
-    return steps.slice(steps.indexOf(step)).filter((other) => own.includes(other));
+    return steps
+      .slice(steps.indexOf(step))
+      .filter((other) => own.some(({ id }) => id === other.id));
   }
 
   async #say(...lines: readonly string[]): Promise<void> {

@@ -5,22 +5,42 @@ import { readProcess } from '../../execute/process-table.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import { journalsOf, openJournal, type StoredJournal } from './journal-file.ts';
+import { isSamePlace, journalsOf, openJournal, type StoredJournal } from './journal-file.ts';
 import { describeChanges, type Progress, readProgress } from './page/resume.ts';
+import { standingsOf } from './page/standing.ts';
 import { type Asking, askYesOrNo, LeftAtStart } from './questions.ts';
 import { stepDigests } from './step-digests.ts';
 
 export interface Found {
   readonly path: string;
   readonly progress: Progress;
+  /** A new run of Rollback starts from this journal: it takes the variables, and writes a journal of its own. */
+  readonly isUndone: boolean;
+  /** A journal in which steps of Rollback have run since this one was last written. */
+  readonly rolledBackIn?: string;
 }
 
-/** The named file, or the newest incomplete journal of this page. */
-export function findJournal(runbook: Runbook, named: string | undefined, cwd: string): Found {
-  const stored = named === undefined ? newestOpen(runbook, cwd) : openJournal(named, cwd);
+export interface Wanted {
+  /** From `--journal`. */
+  readonly named: string | undefined;
+  readonly isRollback: boolean;
+  readonly place: string;
+}
+
+/** The named file, or the newest incomplete journal of this page. For Rollback, a complete main path will do too. */
+export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Found {
+  const { named, isRollback } = wanted;
+  const stored = named === undefined ? newestOpen(runbook, wanted, cwd) : openJournal(named, cwd);
   const progress = readProgress(stored.entries);
   const { path } = stored;
-  if (progress.isComplete) {
+  const isOfRollback = progress.started.rollback === true;
+  if (isOfRollback && !isRollback)
+    throw new UserError(
+      `The journal \`${path}\` is of a rollback`,
+      'add `--rollback` to resume it',
+    );
+  const isUndone = isRollback && !isOfRollback;
+  if (progress.isComplete && !isUndone) {
     throw new UserError(
       `The journal \`${path}\` is complete, so there is nothing to resume`,
       `\`runbook journal ${path}\` prints it`,
@@ -32,14 +52,35 @@ export function findJournal(runbook: Runbook, named: string | undefined, cwd: st
     );
   }
   refuseIfWritten(progress, path);
-  return { path, progress };
+  const rolledBackIn = isRollback ? undefined : rollbackSince(stored, runbook, cwd);
+  return { path, progress, isUndone, ...(rolledBackIn !== undefined && { rolledBackIn }) };
 }
 
-function newestOpen({ file }: Runbook, cwd: string): StoredJournal {
-  const found = journalsOf(file, cwd).find(({ entries }) => {
+function rollbackSince(stored: StoredJournal, { file }: Runbook, cwd: string): string | undefined {
+  const { target } = readProgress(stored.entries).started;
+  const lastAt = ({ entries }: StoredJournal): string => entries.at(-1)?.at ?? '';
+  return journalsOf(file, cwd).find((other) => {
+    const { started } = readProgress(other.entries);
+    const isSince = lastAt(other) > lastAt(stored) && isSamePlace(started.target, target);
+    return started.rollback === true && hasRun(other.entries) && isSince;
+  })?.path;
+}
+
+function hasRun(entries: StoredJournal['entries']): boolean {
+  return [...standingsOf(entries).values()].some(({ begunAt }) => begunAt.length > 0);
+}
+
+/** One of this target if there is any. */
+function newestOpen({ file }: Runbook, { isRollback, place }: Wanted, cwd: string): StoredJournal {
+  const open = journalsOf(file, cwd).filter(({ entries }) => {
     const { isComplete, started } = readProgress(entries);
-    return !isComplete && !started.practice;
+    if (started.practice) return false;
+    // A run that was left before its first step has nothing to undo, and no values.
+    if (isRollback && !hasRun(entries)) return false;
+    return started.rollback === true ? isRollback && !isComplete : isRollback || !isComplete;
   });
+  const found =
+    open.find(({ entries }) => isSamePlace(readProgress(entries).started.target, place)) ?? open[0];
   if (found !== undefined) return found;
   throw new UserError(
     `There is no unfinished journal of \`${file}\` to resume`,
@@ -60,12 +101,14 @@ function refuseIfWritten({ witness }: Progress, path: string): void {
 
 /** Lists the page's changes since then, and asks whether to continue. */
 export async function acceptChanges(
-  { progress, path }: Found,
+  { progress, path, isUndone }: Found,
   { runbook, steps }: { readonly runbook: Runbook; readonly steps: readonly Step[] },
   asking: Asking,
 ): Promise<void> {
   if (progress.sha256 === runbook.sha256) return;
-  const changes = describeChanges(progress.started.steps, stepDigests(steps), progress.done);
+  const changes = isUndone
+    ? ['Rollback may not fit what the steps did then']
+    : describeChanges(progress.started.steps, stepDigests(steps), progress.done);
   const shown = changes.slice(0, 10).map((change) => `  • ${safeLine(change)}`);
   const rest = changes.length - shown.length;
   const list = [

@@ -2,10 +2,15 @@
 
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
+import type { Step } from '../../model/runbook.ts';
+import { isChange } from '../../model/step-class.ts';
+import { type Outcome, worstOutcome } from '../../model/verdict.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
+import { type Standing, standingsOf } from './page/standing.ts';
+import { stepsToUndo } from './rollback.ts';
 import type { GuideSession } from './session.ts';
 import { wrapText } from './wrap-text.ts';
 
@@ -26,6 +31,7 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
     journal.write({ kind: 'ended', how: isGone ? 'interrupted' : 'quit' });
     journal.close();
     await tellHowToResume(request, session.leftAt, journal.path);
+    await tellHowToRollBack(request, journal);
     return exitCodes.interrupted;
   }
   journal.write({ kind: 'ended', how: broken === undefined ? 'completed' : 'interrupted' });
@@ -37,8 +43,70 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
     return exitCodes.error;
   }
   const epilogue = end.epilogue.length === 0 ? [] : [...end.epilogue, ''];
-  await request.terminal.print(`${[...epilogue, ...summary(report, request)].join('\n')}\n`);
-  return exitCodeOf(report);
+  const own = report.steps.filter(({ phase }) => !phase.startsWith('fixture-'));
+  const results = resultsOf(own, journal);
+  await request.terminal.print(`${[...epilogue, ...summary(results, request)].join('\n')}\n`);
+  await tellHowToRollBack(request, journal);
+  const around = report.steps.filter((step) => !own.includes(step) && step.outcome !== 'pass');
+  const hasRun = own.some(({ id, phase }) => phase === 'steps' && hasVerdict(results, id));
+  return exitCodeOf([...results, ...around], hasRun);
+}
+
+/** For a journal whose process was killed after the last step, but before the final entry. */
+export async function endJournal(
+  request: GuideRequest,
+  journal: JournalWriter,
+  steps: readonly Step[],
+): Promise<number> {
+  journal.write({ kind: 'ended', how: 'completed' });
+  journal.close();
+  const results = resultsOf(steps, journal);
+  const first = 'Every step of the page was run or skipped: there is nothing to resume.';
+  await request.terminal.print(`${[first, ...summary(results, request)].join('\n')}\n`);
+  return exitCodeOf(
+    results,
+    steps.some(({ id }) => hasVerdict(results, id)),
+  );
+}
+
+interface Result {
+  readonly id: string;
+  readonly outcome: Outcome;
+  readonly reason?: string | undefined;
+}
+
+/** From the whole journal, whichever process ran the step. */
+function resultsOf(steps: readonly { id: string }[], journal: JournalWriter): readonly Result[] {
+  const standings = standingsOf(journal.entries);
+  return steps.map(({ id }) => {
+    const { outcome = 'skip', reason, excuse }: Partial<Standing> = standings.get(id) ?? {};
+    if (outcome !== 'unknown') return { id, outcome, reason };
+    if (excuse !== undefined) return { id, outcome: 'skip' };
+    return { id, outcome: 'error', reason: 'It was started, but its result is unknown' };
+  });
+}
+
+function hasVerdict(results: readonly Result[], step: string): boolean {
+  return results.some(({ id, outcome }) => id === step && outcome !== 'skip');
+}
+
+async function tellHowToRollBack(request: GuideRequest, journal: JournalWriter): Promise<void> {
+  const { runbook, options, terminal } = request;
+  if (options.fixture === true || options.rollback === true) return;
+  const standings = standingsOf(journal.entries);
+  const hasChanged = runbook.sections
+    .flatMap(({ steps }) => steps)
+    .some((step) => isChange(step) && standings.get(step.id)?.begunAt[0] !== undefined);
+  if (!hasChanged || stepsToUndo(runbook).length === 0) return;
+  const command = `${resumeCommand(request, journal.path)} --rollback`;
+  await terminal.print(`\nTo undo the changes with the section Rollback:\n\n    ${command}\n`);
+}
+
+function resumeCommand({ runbook, options }: GuideRequest, journal: string): string {
+  const place = options.target === undefined ? '' : ` --target ${options.target}`;
+  const file = options.journal === undefined ? '' : ` --journal ${journal}`;
+  const part = options.rollback === true ? ' --rollback' : '';
+  return `runbook guide ${runbook.file}${place}${file} --resume${part}`;
 }
 
 function isBrokenFixture({ phase, outcome }: StepReport): boolean {
@@ -46,10 +114,11 @@ function isBrokenFixture({ phase, outcome }: StepReport): boolean {
 }
 
 async function tellHowToResume(
-  { runbook, options, terminal }: GuideRequest,
+  request: GuideRequest,
   step: string | undefined,
   journal: string,
 ): Promise<void> {
+  const { runbook, options, terminal } = request;
   const where = step === undefined ? 'before the first step' : `at step \`${step}\``;
   const say = (text: string): readonly string[] => wrapText(text, terminal.columns);
   if (options.fixture === true) {
@@ -57,8 +126,6 @@ async function tellHowToResume(
     await terminal.print(`\n${say(text).join('\n')}\n`);
     return;
   }
-  const place = options.target === undefined ? '' : ` --target ${options.target}`;
-  const file = options.journal === undefined ? '' : ` --journal ${journal}`;
   const hasTeardown = runbook.sections.some(
     ({ role, steps }) => role === 'teardown' && steps.length > 0,
   );
@@ -67,13 +134,12 @@ async function tellHowToResume(
     '',
     ...say(`Quit ${where}. Completed steps are not undone.${teardown} To continue:`),
     '',
-    `    runbook guide ${runbook.file}${place}${file} --resume`,
+    `    ${resumeCommand(request, journal)}`,
   ];
   await terminal.print(`${lines.join('\n')}\n`);
 }
 
-function summary({ steps, outcome }: RunbookReport, { terminal }: GuideRequest): readonly string[] {
-  const own = steps.filter(({ phase }) => !phase.startsWith('fixture-'));
+function summary(own: readonly Result[], { terminal }: GuideRequest): readonly string[] {
   const of = (wanted: StepReport['outcome'], words: string): readonly string[] => {
     const size = own.filter((step) => step.outcome === wanted).length;
     return size === 0 ? [] : [`${size} ${words}`];
@@ -86,12 +152,14 @@ function summary({ steps, outcome }: RunbookReport, { terminal }: GuideRequest):
   ];
   const bad = own
     .filter((step) => step.outcome === 'fail' || step.outcome === 'error')
-    .map(({ id, reason = outcome }) => `• ${id}: ${safeLine(reason)}`);
+    .map(({ id, outcome, reason = outcome }) => `• ${id}: ${safeLine(reason)}`);
   const lines = [`End of the page: of ${count(own.length, 'step')}, ${parts.join(', ')}.`, ...bad];
   return lines.flatMap((line) => wrapText(line, terminal.columns));
 }
 
-function exitCodeOf({ outcome }: RunbookReport): number {
+/** Without a step that ran, the end is no success. */
+function exitCodeOf(results: readonly Result[], hasRun: boolean): number {
+  const outcome = worstOutcome(results.map((result) => result.outcome));
   if (outcome === 'fail') return exitCodes.fail;
-  return outcome === 'error' ? exitCodes.error : exitCodes.pass;
+  return outcome === 'error' || !hasRun ? exitCodes.error : exitCodes.pass;
 }

@@ -8,28 +8,43 @@ import {
   readdirSync,
   readFileSync,
   writeFileSync,
-  writeSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { UserError } from '../../errors.ts';
+import { HostTrouble, UserError } from '../../errors.ts';
 import type { JournalEntry, NewEntry } from './page/journal-entry.ts';
 import { readJournal } from './page/journal-schema.ts';
+import { readProgress } from './page/resume.ts';
 
 export class JournalWriter {
   /** As given by the caller, or relative to the working directory. */
   readonly path: string;
   readonly #descriptor: number;
+  readonly #entries: JournalEntry[];
 
-  constructor(path: string, descriptor: number) {
+  constructor(path: string, descriptor: number, entries: readonly JournalEntry[] = []) {
     this.path = path;
     this.#descriptor = descriptor;
+    this.#entries = [...entries];
   }
 
-  /** Creates a file that only this user can read. */
-  static create(path: string, cwd: string): JournalWriter {
+  /** All of the file, also those of earlier processes. */
+  get entries(): readonly JournalEntry[] {
+    return this.#entries;
+  }
+
+  /** Creates a file that only this user can read. `hint`: what to do if that is not possible. */
+  static create(path: string, cwd: string, hint = otherPlace): JournalWriter {
     const absolute = resolve(cwd, path);
-    makeFolder(dirname(absolute));
-    const writer = new JournalWriter(path, open(absolute, 'wx', path));
+    try {
+      makeFolder(dirname(absolute));
+    } catch (error) {
+      const { message } = new HostTrouble(
+        `Cannot make the folder of the journal \`${path}\``,
+        error,
+      );
+      throw new UserError(message, hint);
+    }
+    const writer = new JournalWriter(path, open(absolute, 'wx', path, hint));
     syncFolder(dirname(absolute));
     return writer;
   }
@@ -37,18 +52,30 @@ export class JournalWriter {
   /** Appends to an existing file. First removes an incomplete last line. */
   static reopen(path: string, cwd: string): JournalWriter {
     const absolute = resolve(cwd, path);
-    const descriptor = open(absolute, 'r+', path);
+    const descriptor = open(absolute, 'r+', path, aCopy);
     const whole = readFileSync(absolute).lastIndexOf('\n') + 1;
     ftruncateSync(descriptor, whole);
     closeSync(descriptor);
-    return new JournalWriter(path, open(absolute, 'a', path));
+    return new JournalWriter(
+      path,
+      open(absolute, 'a', path, aCopy),
+      openJournal(path, cwd).entries,
+    );
   }
 
   /** The entry is on disk when this returns. */
   write(entry: NewEntry): void {
-    const line = `${JSON.stringify({ at: new Date().toISOString(), ...entry })}\n`;
-    writeSync(this.#descriptor, line);
-    fsyncSync(this.#descriptor);
+    const stamped = { at: new Date().toISOString(), ...entry };
+    try {
+      writeFileSync(this.#descriptor, `${JSON.stringify(stamped)}\n`);
+      fsyncSync(this.#descriptor);
+    } catch (error) {
+      throw new HostTrouble(
+        `Cannot write the journal \`${this.path}\`, so the run ends here`,
+        error,
+      );
+    }
+    this.#entries.push(stamped);
   }
 
   close(): void {
@@ -56,6 +83,8 @@ export class JournalWriter {
   }
 }
 
+const otherPlace = 'use `--journal FILE` to write it in another place';
+const aCopy = 'copy it to a place where you can write, and name the copy with `--journal FILE`';
 const stateFolder = '.runbook';
 const journalFolder = join(stateFolder, 'journal');
 
@@ -79,17 +108,49 @@ export interface StoredJournal {
 export function journalsOf(page: string, cwd: string): readonly StoredJournal[] {
   return fileNames(cwd)
     .filter((name) => name.includes(`-${slugOf(page)}`))
-    .toSorted()
-    .toReversed()
     .flatMap((name) => {
       const path = join(journalFolder, name);
-      const read = readJournal(readFileSync(join(cwd, path), 'utf8'));
+      const read = readJournal(readIfPossible(join(cwd, path)));
       if (read.kind === 'damaged') return [];
       const [started] = read.entries;
       const isOfPage =
         started?.kind === 'started' && resolve(cwd, started.page) === resolve(cwd, page);
       return isOfPage ? [{ path, entries: read.entries }] : [];
-    });
+    })
+    .toSorted((one, other) => startOf(other) - startOf(one));
+}
+
+function startOf({ entries }: StoredJournal): number {
+  return Date.parse(entries[0]?.at ?? '');
+}
+
+/** Milliseconds for which a run counts as part of the same incident. */
+const recentMs = 24 * 60 * 60_000;
+
+/** The other real runs of this page on the same target that are recent or unfinished, newest first. */
+export function otherRunsOf(page: string, own: JournalWriter, cwd: string): StoredJournal[] {
+  const [mine] = own.entries;
+  if (mine?.kind !== 'started' || mine.practice) return [];
+  return journalsOf(page, cwd).filter(({ path, entries }) => {
+    const { started, isComplete } = readProgress(entries);
+    if (resolve(cwd, path) === resolve(cwd, own.path) || started.practice) return false;
+    const isRecent = Date.now() - Date.parse(entries.at(-1)?.at ?? '') < recentMs;
+    return isSamePlace(started.target, mine.target) && (isRecent || !isComplete);
+  });
+}
+
+/** `guide` and `mcp` have different names for the local shell. */
+export function isSamePlace(one: string, other: string): boolean {
+  return one === other || [one, other].every((name) => name === 'local' || name === 'local shell');
+}
+
+/** Empty for a file of another user, or a folder. */
+function readIfPossible(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 export function openJournal(path: string, cwd: string): StoredJournal {
@@ -127,7 +188,7 @@ function makeFolder(folder: string): void {
   }
 }
 
-function open(absolute: string, flags: string, path: string): number {
+function open(absolute: string, flags: string, path: string, hint: string): number {
   try {
     return openSync(absolute, flags, 0o600);
   } catch (error) {
@@ -136,7 +197,10 @@ function open(absolute: string, flags: string, path: string): number {
       code === 'EEXIST'
         ? 'expected a new file: to continue an existing journal, add `--resume`'
         : `expected to write it (${code})`;
-    throw new UserError(`Unexpected path \`${path}\` of the journal, ${wanted}`);
+    throw new UserError(
+      `Unexpected path \`${path}\` of the journal, ${wanted}`,
+      code === 'EEXIST' ? undefined : hint,
+    );
   }
 }
 

@@ -2,68 +2,83 @@
 import { hostname } from 'node:os';
 import type { Io } from '../../cli/io.ts';
 import { readProcess } from '../../execute/process-table.ts';
+import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { count } from '../../report/format-time.ts';
+import { safeLine } from '../../report/safe-lines.ts';
+import { targetDigest } from './accept-resume.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
-import type { Witness } from './page/journal-entry.ts';
+import { describeParts } from './page/briefing.ts';
+import type { NewEntry, Witness } from './page/journal-entry.ts';
 import { type Look, openingLines } from './page/screens.ts';
 import { stepDigests } from './step-digests.ts';
 import { wrapText } from './wrap-text.ts';
 
 export interface Opening {
+  readonly plan: Plan;
   readonly place: string;
   readonly steps: readonly Step[];
   readonly journal: JournalWriter;
   readonly startAt: string | undefined;
-  /** The journal to resume, if any. */
+  /** The journal to resume or to roll back, if any. */
   readonly found: Found | undefined;
 }
 
 export function writeOpening(
   { runbook, options, io }: GuideRequest,
-  { place, steps, journal, startAt, found }: Opening,
+  { plan, place, steps, journal, startAt, found }: Opening,
 ): void {
-  const { file, title, sha256 } = runbook;
-  const [first] = steps;
-  if (found !== undefined) {
-    const step = startAt ?? first?.id ?? '';
-    journal.write({ kind: 'resumed', ...witness(io), step, sha256 });
+  const witness = witnessOf(plan, io);
+  if (found === undefined || found.isUndone) {
+    const kind = { isPractice: options.fixture === true, isRollback: options.rollback === true };
+    journal.write(startedEntry(plan, witness, { place, steps, ...kind }));
     return;
   }
-  journal.write({
+  const step = startAt ?? steps[0]?.id ?? '';
+  journal.write({ kind: 'resumed', ...witness, step, sha256: runbook.sha256 });
+}
+
+export function startedEntry(
+  { runbook: { file, title, sha256 } }: Plan,
+  witness: Witness,
+  run: Pick<Opening, 'place' | 'steps'> & Readonly<Record<'isPractice' | 'isRollback', boolean>>,
+): NewEntry {
+  return {
     kind: 'started',
     schema: 1,
-    ...witness(io),
+    ...witness,
     page: file,
     title,
     sha256,
-    target: place,
-    practice: options.fixture === true,
-    steps: stepDigests(steps),
-  });
+    target: run.place,
+    practice: run.isPractice,
+    ...(run.isRollback && { rollback: true }),
+    steps: stepDigests(run.steps),
+  };
 }
 
-function witness({ env }: Io): Witness {
+export function witnessOf(plan: Plan, { env }: Io): Witness {
   return {
     who: env['USER'] ?? env['LOGNAME'] ?? `uid ${process.getuid?.()}`,
     host: hostname(),
     pid: process.pid,
     processStartedAt: readProcess(process.pid)?.startedAt ?? '',
+    targetDigest: targetDigest(plan),
   };
 }
 
 export async function tellOpening(
   { runbook, options, terminal }: GuideRequest,
-  { place, steps, journal, startAt, found }: Opening,
+  { place, steps, journal, found }: Opening,
   look: Look,
 ): Promise<void> {
   const opening = { runbook, steps: steps.length, place, journal: journal.path };
-  const notes =
-    found === undefined
-      ? [options.fixture === true ? practice : quiet]
-      : resumedNotes(found, startAt);
+  const notes = [
+    ...(options.rollback === true ? ['This run takes the section Rollback, not the steps.'] : []),
+    ...(found === undefined ? [options.fixture ? practice : quiet] : resumedNotes(found)),
+  ];
   await terminal.print(
     `${[...openingLines(opening, look), '', ...notes.flatMap((note) => wrapText(note, look.width)), ''].join('\n')}\n`,
   );
@@ -73,13 +88,21 @@ const quiet = 'Nothing runs without your answer.';
 const practice =
   'This is a practice run. The fixture starts now and is removed at the end. You are asked before each step, as in an incident.';
 
-function resumedNotes(
-  { progress: { done, inFlight } }: Found,
-  startAt: string | undefined,
-): readonly string[] {
+function resumedNotes({
+  path,
+  isUndone,
+  progress: { done, inFlight, lost, directory },
+}: Found): readonly string[] {
+  const gone = describeParts(lost);
+  const origin = isUndone
+    ? `The values are those of \`${path}\`.`
+    : `${count(done.size, 'step')} of this run ${done.size === 1 ? 'is' : 'are'} done.`;
+  const place = directory === undefined || isUndone ? 'the initial one' : `\`${directory}\``;
   return [
-    `${count(done.size, 'step')} of this run ${done.size === 1 ? 'is' : 'are'} done. The shell is new: variables are set again, the working directory is the initial one, and functions and background jobs are lost.`,
-    ...(inFlight !== undefined && inFlight === startAt
+    safeLine(
+      `${origin} The shell is new: parameters and captured values are set again, and the working directory is ${place}. Lost: ${gone && `${gone}, `}shell options, aliases, traps and background jobs.`,
+    ),
+    ...(inFlight !== undefined
       ? [`Step \`${inFlight}\` was started, but its result is unknown.`]
       : []),
   ];

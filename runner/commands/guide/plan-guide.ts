@@ -1,5 +1,6 @@
 // Creates the plan of a guided run, and asks for missing values.
 
+import { alertNotes } from '../../cli/alert-values.ts';
 import { planningOptions, refuseUndeclared } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
@@ -27,20 +28,32 @@ export async function planGuide(
   { opened, runbook, fixture, options, io }: GuideRequest,
   { target, found, asking }: PlanningStart,
 ): Promise<Plan> {
-  refuseUndeclared(opened.pages, options);
+  refuseUndeclared(opened.pages, options, options.fixture !== true);
   const around = options.fixture === true ? fixture : undefined;
   const base = await planningOptions(opened, options, { target, io });
+  const parameters = runbook.runbook?.parameters ?? [];
+  const { labels = {} } = base;
+  const fromAlert = parameters.flatMap(({ name, label }) =>
+    label !== undefined && Object.hasOwn(labels, label) ? [[name, labels[label] ?? '']] : [],
+  );
+  // What the caller says now wins over the journal; `acceptDifferences` then asks about it.
+  const stated: Values = {
+    ...found?.progress.variables,
+    ...Object.fromEntries(fromAlert),
+    ...base.given,
+  };
   const known: PlanOptions = {
     ...base,
     // On a target the incident is real, so the drill only runs with a fixture.
     drill: around !== undefined,
-    given: { ...found?.progress.variables, ...base.given },
+    given: stated,
   };
-  const given = { ...known.given, ...(await askForMissing(runbook, around, known, asking)) };
-  const plan = planRun(runbook, around, { ...known, given });
-  const restored = { ...found?.progress.variables, ...plan.parameters };
-  const secrets = await askForSecrets(found, restored, asking);
-  return { ...plan, timeoutMs: unlimitedMs, parameters: { ...restored, ...secrets } };
+  const given = { ...stated, ...(await askForMissing(runbook, around, known, asking)) };
+  const secrets = await askForSecrets(found, given, asking);
+  const plan = planRun(runbook, around, { ...known, given: { ...given, ...secrets } });
+  await asking.terminal.print(alertNotes([plan], { ...known, given }));
+  const restored = { ...found?.progress.variables, ...plan.parameters, ...secrets };
+  return { ...plan, timeoutMs: unlimitedMs, parameters: restored };
 }
 
 /** An invalid value on the command line is a usage error; missing values are asked for. */
@@ -62,7 +75,7 @@ async function askForMissing(
   return asked;
 }
 
-/** Secret captures are not in the journal, so they are asked for again. */
+/** Secrets, and values that contain one, are not in the journal, so they are asked for again. */
 async function askForSecrets(
   found: Found | undefined,
   known: Values,

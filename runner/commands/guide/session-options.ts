@@ -2,9 +2,10 @@
 
 import type { PolicyDecision } from '../../cli/runbook-config.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
-import type { JournalWriter } from './journal-file.ts';
+import type { Briefer } from './briefer.ts';
 import type { PageProse } from './page/page-prose.ts';
 import type { Look } from './page/screens.ts';
+import type { RunRecord } from './run-record.ts';
 import type { Terminal } from './terminal.ts';
 import type { Variables } from './variables.ts';
 
@@ -13,13 +14,12 @@ export interface SessionOptions {
   /** Steps to offer, in run order. */
   readonly steps: readonly Step[];
   readonly terminal: Terminal;
-  readonly journal: JournalWriter;
+  readonly record: RunRecord;
+  readonly briefer: Briefer;
   readonly variables: Variables;
   /** Style for the current width of the terminal. */
   readonly look: () => Look;
   readonly prose: (look: Look) => PageProse;
-  /** Masks secrets. */
-  readonly mask: (text: string) => string;
   /** Name of the target for the prompts; absent for the local shell. */
   readonly target?: string;
   readonly policy: (step: Step) => PolicyDecision;
@@ -27,9 +27,11 @@ export interface SessionOptions {
   readonly usualMs: (step: Step) => number | undefined;
   /** First step to run. Default: the first step. */
   readonly startAt?: string;
+  /** Whether the steps are those of Setup and Rollback, so that the text between them does not apply. */
+  readonly isRollback: boolean;
   /** Whether to ask for the values that steps before `startAt` would have captured. */
   readonly asksAbove: boolean;
-  /** Run read-only steps without a prompt. */
+  /** Run steps without a prompt if Enter would run them. */
   readonly yesReadOnly: boolean;
   /** Whether the last line can be overwritten. */
   readonly isLive: boolean;

@@ -4,12 +4,13 @@ import type { RunEvent } from '../../model/event.ts';
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { formatTime } from '../../report/format-time.ts';
+import { safeLine } from '../../report/safe-lines.ts';
 import { formatTrouble } from '../../report/step-trouble.ts';
 import type { RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
-import { Dialogue } from './dialogue.ts';
+import type { Brief } from './briefer.ts';
+import { Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
 import { type Look, outputLines, stepLines } from './page/screens.ts';
-import { shortenOutput } from './page/shorten.ts';
 import type { SessionOptions } from './session-options.ts';
 
 type AfterRun = 'retry' | 'leave' | 'quit';
@@ -18,6 +19,8 @@ export class GuideSession {
   readonly #options: SessionOptions;
   readonly #dialogue: Dialogue;
   #isUnderWay = false;
+  /** The last step that the run has offered. */
+  #offered: string | undefined;
   #live: LiveLine | undefined;
   /** The step at which the user quit, if so. */
   leftAt: string | undefined;
@@ -30,6 +33,7 @@ export class GuideSession {
   /** Handles one step, from its description to the decision about the next one. */
   readonly lead = async (turn: StepTurn): Promise<StepDecision> => {
     const { step } = turn;
+    this.#offered = step.id;
     if (this.leftAt !== undefined) return { kind: 'stop', reason: 'Quit before this step' };
     if (this.#options.signal.aborted) return this.#leave(step);
     if (this.#isBeforeStart(step))
@@ -56,6 +60,7 @@ export class GuideSession {
       this.#live?.note(`attempt ${event.attempt}: ${event.reason}`);
     }
     if (event.kind === 'step-revised') this.#revise(event.report);
+    if (event.kind === 'step-finished') this.#tellLeftOut(event.report);
     if (event.kind !== 'step-finished' || !event.report.phase.startsWith('fixture-')) return;
     const { report } = event;
     const isUp = report.phase === 'fixture-setup' ? 'fixture' : 'fixture, taken down';
@@ -63,13 +68,18 @@ export class GuideSession {
     void this.#say(line, ...formatTrouble(report, colors));
   };
 
+  /** The run itself leaves out a step of Teardown whose variables this process does not have. */
+  #tellLeftOut({ id, phase, reason = '' }: StepReport): void {
+    if (phase !== 'teardown' || id === this.#offered || this.leftAt !== undefined) return;
+    void this.#say(...this.#dialogue.wrapped(`Step \`${id}\` is left out. ${reason}.`), '');
+  }
+
   /** A background step failed after it was reported as passed: corrects screen and journal. */
   #revise(report: StepReport): void {
     const step = this.#options.steps.find(({ id }) => id === report.id);
     if (step === undefined) return;
     const { colors } = this.#options.look();
-    this.#options.journal.write({ kind: 'finished', ...this.#facts(step, report) });
-    this.#dialogue.unproved.push(`${step.id}: ${report.reason ?? report.outcome}`);
+    this.#options.record.finish(step, report);
     const line = `${mark(report, colors)} ${step.id} does not hold after all`;
     const trouble = formatTrouble(report, colors).map((text) => `  ${text}`.trimEnd());
     void this.#say(line, ...trouble, '');
@@ -86,7 +96,7 @@ export class GuideSession {
     const { step } = turn;
     let choice: 'run' | 'retry' = 'run';
     for (;;) {
-      const gate = await this.#dialogue.mayRun(step, choice === 'retry');
+      const gate = await this.#agree(turn, choice === 'retry');
       if (gate.kind === 'quit') return this.#leave(step);
       if (gate.kind === 'skip') {
         this.#decide(step, 'skip', gate.reason);
@@ -95,11 +105,40 @@ export class GuideSession {
       const { report } = await this.#run(turn, choice);
       if (this.#options.signal.aborted) return this.#leave(step);
       if (report.outcome === 'pass') return { kind: 'go-on' };
-      const after = await this.#afterFailure(step, report);
+      const after = await this.#afterFailure(step);
       if (after === 'quit') return this.#leave(step);
       if (after === 'leave') return { kind: 'go-on' };
       choice = 'retry';
     }
+  }
+
+  /** An answer holds for the state that was shown with the question. If that has changed since, asks again. */
+  async #agree(turn: StepTurn, isAgain: boolean): Promise<Exclude<Gate, { kind: 'changed' }>> {
+    let brief = await this.#brief(turn, false);
+    let mustAsk = false;
+    for (;;) {
+      mustAsk ||= brief.isSurprising;
+      const gate = await this.#dialogue.mayRun(turn.step, brief, { isAgain, mustAsk });
+      if (gate.kind === 'quit' || gate.kind === 'skip') return gate;
+      const stop = new AbortController();
+      const now = await this.#brief(turn, true, stop);
+      const isWanted = gate.kind === 'run' && !stop.signal.aborted;
+      if (isWanted && now.state === brief.state) return gate;
+      if (isWanted) await this.#say(...this.#dialogue.wrapped(askedAgain));
+      mustAsk = true;
+      brief = now;
+    }
+  }
+
+  /** Ctrl-C aborts `stop`: a slow connection leaves time to think again. */
+  async #brief(turn: StepTurn, probes: boolean, stop?: AbortController): Promise<Brief> {
+    const { briefer, terminal } = this.#options;
+    const brief = await terminal.duringWork(
+      () => briefer.brief(turn, probes),
+      () => stop?.abort(),
+    );
+    if (brief.news !== undefined) await this.#say(...this.#dialogue.wrapped(safeLine(brief.news)));
+    return brief;
   }
 
   async #present(step: Step): Promise<void> {
@@ -107,7 +146,9 @@ export class GuideSession {
     const look = this.#options.look();
     const prose = this.#options.prose(look);
     const { line } = step.span;
-    const isFirst = !this.#isUnderWay && this.#options.startAt !== undefined;
+    const isFirst = this.#options.isRollback
+      ? steps[steps.indexOf(step) - 1]?.title !== step.title
+      : !this.#isUnderWay && this.#options.startAt !== undefined;
     const text = isFirst ? prose.directlyBefore(line) : prose.before(line);
     this.#isUnderWay = true;
     const usual = usualMs(step);
@@ -124,43 +165,22 @@ export class GuideSession {
     await this.#say(...text, ...(text.length === 0 ? [] : ['']), ...card, '');
   }
 
-  async #run({ step, run }: StepTurn, choice: 'run' | 'retry'): Promise<RanStep> {
-    const { terminal, variables, journal, isLive } = this.#options;
-    this.#decide(step, choice);
+  async #run(turn: StepTurn, choice: 'run' | 'retry'): Promise<RanStep> {
+    const { terminal, record, isLive } = this.#options;
     const stop = new AbortController();
     const { colors } = this.#options.look();
     const live = new LiveLine(terminal, { isLive, dim: colors.dim });
     this.#live = live;
-    const ran = await terminal.duringWork(
-      () => run({ variables: variables.takePending(), signal: stop.signal }),
-      () => stop.abort(),
-    );
-    live.end();
+    const ran = await terminal
+      .duringWork(
+        () => record.run(turn, choice, stop.signal),
+        () => stop.abort(),
+      )
+      .finally(() => live.end());
     this.#live = undefined;
-    const { report, captured } = ran;
-    this.#dialogue.output = report;
-    for (const [name, value] of Object.entries(captured)) variables.note(name, value, 'capture');
-    journal.write({ kind: 'finished', ...this.#facts(step, report) });
-    await this.#reportStep(step, ran);
+    this.#dialogue.output = ran.report;
+    await this.#reportStep(turn.step, ran);
     return ran;
-  }
-
-  #facts(step: Step, report: StepReport) {
-    const { mask } = this.#options;
-    const { id, title, risk, code } = step;
-    const { outcome, reason, durationMs, stdout = '', stderr = '' } = report;
-    return {
-      step: id,
-      line: step.span.line,
-      title,
-      risk,
-      code,
-      outcome,
-      ...(reason !== undefined && { reason: mask(reason) }),
-      durationMs: Math.round(durationMs),
-      stdout: shortenOutput(mask(stdout)),
-      stderr: shortenOutput(mask(stderr)),
-    };
   }
 
   /** Shows the verdict with its details. */
@@ -183,12 +203,9 @@ export class GuideSession {
     await this.#dialogue.tellFailure(step);
   }
 
-  async #afterFailure(step: Step, report: StepReport): Promise<AfterRun> {
+  async #afterFailure(step: Step): Promise<AfterRun> {
     const answer = await this.#dialogue.afterFailure(step);
-    if (answer.kind === 'leave') {
-      this.#decide(step, 'leave', answer.reason);
-      this.#dialogue.unproved.push(`${step.id}: ${report.reason ?? report.outcome}`);
-    }
+    if (answer.kind === 'leave') this.#decide(step, 'leave', answer.reason);
     return answer.kind;
   }
 
@@ -205,9 +222,7 @@ export class GuideSession {
   }
 
   #decide(step: Step, choice: 'run' | 'retry' | 'skip' | 'leave' | 'quit', reason?: string): void {
-    const { journal, mask } = this.#options;
-    const why = reason === undefined ? {} : { reason: mask(reason) };
-    journal.write({ kind: 'decided', step: step.id, line: step.span.line, choice, ...why });
+    this.#options.record.decide(step, choice, reason);
   }
 
   async #say(...lines: readonly string[]): Promise<void> {
@@ -216,7 +231,8 @@ export class GuideSession {
 }
 
 const lostShell =
-  'The shell of this step has ended. The next step gets a new one: variables named on this page are set again, the working directory is the initial one, and functions and background jobs are lost.';
+  'The shell of this step has ended. The next step gets a new one, without what this step set in it.';
+const askedAgain = 'The step has not run, because its shell or its values have changed.';
 
 const verdicts = {
   pass: 'holds',

@@ -7,6 +7,7 @@ import type { Step } from '../../model/runbook.ts';
 import { closestWord } from '../../parse/closest-word.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideCommandOptions, GuideRequest } from './guide-request.ts';
+import { isSamePlace } from './journal-file.ts';
 import { firstOpenStep } from './page/resume.ts';
 import { type Asking, confirmTarget } from './questions.ts';
 
@@ -21,20 +22,23 @@ export function placeName(
 
 export function refuseOtherTarget({ path, progress }: Found, place: string): void {
   const before = progress.started.target;
-  if (before === place) return;
+  if (isSamePlace(before, place)) return;
   throw new UserError(
     `The journal \`${path}\` is for \`${before}\`, not for \`${place}\``,
-    before === 'local shell' ? 'omit `--target`' : `to resume it, use \`--target ${before}\``,
+    isSamePlace(before, 'local shell')
+      ? 'omit `--target`'
+      : `to resume it, use \`--target ${before}\``,
   );
 }
 
+/** Undefined: the first of the page. Null: the journal has no step left. */
 export function firstStep(
   steps: readonly Step[],
   { from }: GuideCommandOptions,
   found: Found | undefined,
-): string | undefined {
+): string | undefined | null {
   const order = steps.map(({ id }) => id);
-  if (from === undefined) return found && (firstOpenStep(order, found.progress) ?? 'end');
+  if (from === undefined) return found && (firstOpenStep(order, found.progress) ?? null);
   if (order.includes(from)) return from;
   const closest = closestWord(from, order);
   throw new UserError(
@@ -58,6 +62,8 @@ export async function consent(
       `Unexpected \`--confirm ${confirm}\`, expected the name of the target, \`${target.name}\``,
     );
   }
-  const needs = how.steps.some((step) => decide(step, target.policy, allow) === 'confirm');
+  const needs = how.steps.some(
+    (step) => step.skipReason === undefined && decide(step, target.policy, allow) === 'confirm',
+  );
   if (needs) await confirmTarget(target.name, how.asking);
 }

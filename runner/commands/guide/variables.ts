@@ -12,12 +12,36 @@ export class Variables {
   readonly #masker: Masker;
   readonly #values = new Map<string, string>();
   #pending: Record<string, string> = {};
+  #maskOfRun: ((text: string) => string) | undefined;
+  #onSet: ((name: string) => void) | undefined;
 
   /** Adds all secrets to `masker`. */
   constructor(plan: Plan, journal: JournalWriter, masker: Masker) {
     this.#plan = plan;
     this.#journal = journal;
     this.#masker = masker;
+  }
+
+  mask(text: string): string {
+    return this.#masker.mask(this.#maskOfRun?.(text) ?? text);
+  }
+
+  /** The run also knows the secrets that steps have set. */
+  maskAlso(mask: (text: string) => string): void {
+    this.#maskOfRun = mask;
+  }
+
+  /** Calls `listener` whenever the user sets a variable. */
+  onSet(listener: (name: string) => void): void {
+    this.#onSet = listener;
+  }
+
+  /** Follows what a step has assigned to the variables that are known here. */
+  overwrite(assigned: ReadonlyMap<string, string | undefined>): void {
+    for (const [name, value] of assigned) {
+      if (value === undefined) this.#values.delete(name);
+      else if (this.has(name)) this.restore({ [name]: value });
+    }
   }
 
   isSecret(name: string): boolean {
@@ -29,7 +53,7 @@ export class Variables {
     const isNew = this.#values.get(name) !== value;
     this.restore({ [name]: value });
     if (!isNew) return;
-    const shown = this.isSecret(name) ? {} : { value: this.#masker.mask(value) };
+    const shown = this.isSecret(name) ? {} : { value: this.mask(value) };
     this.#journal.write({ kind: 'variable', name, ...shown, source });
   }
 
@@ -45,6 +69,7 @@ export class Variables {
   set(name: string, value: string): void {
     this.note(name, value, 'operator');
     this.#pending[name] = value;
+    this.#onSet?.(name);
   }
 
   /** The reason why the value is invalid, as a sentence; undefined if it is valid. */
@@ -71,7 +96,15 @@ export class Variables {
     return [...this.#values].map(([name, value]) => `${name}=${this.shown(name, value)}`);
   }
 
+  /** Those of the variables that are no secrets. */
+  shownOf(names: readonly string[]): Readonly<Record<string, string>> {
+    const known = [...this.#values].filter(
+      ([name]) => names.includes(name) && !this.isSecret(name),
+    );
+    return Object.fromEntries(known.map(([name, value]) => [name, this.mask(value)]));
+  }
+
   shown(name: string, value: string): string {
-    return this.isSecret(name) ? `[secret ${name}]` : this.#masker.mask(value);
+    return this.isSecret(name) ? `[secret ${name}]` : this.mask(value);
   }
 }

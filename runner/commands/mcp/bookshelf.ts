@@ -4,6 +4,7 @@ import type { LoadedPage } from '../../cli/load-pages.ts';
 import { type OpenedPages, openPages, type PageOptions } from '../../cli/open-pages.ts';
 import { UserError } from '../../errors.ts';
 import type { Runbook, RunbookFacts } from '../../model/runbook.ts';
+import { withoutDrillText } from '../../parse/drill-marks.ts';
 
 export interface FoundPage {
   readonly page: string;
@@ -55,7 +56,7 @@ export class Bookshelf {
       .split(/[^\p{L}\p{N}]+/u)
       .filter((word) => word.length > 2);
     const score = (runbook: Runbook): number => {
-      const text = (opened.sources.get(runbook.file) ?? '').toLowerCase();
+      const text = textOf(opened, runbook).toLowerCase();
       const title = runbook.title.toLowerCase();
       return wanted.reduce(
         (sum, word) => sum + (title.includes(word) ? 5 : 0) + (text.includes(word) ? 1 : 0),
@@ -90,8 +91,13 @@ export class Bookshelf {
     );
     if (wrong !== undefined)
       throw new UserError(`\`${path}\` cannot run: line ${wrong.span.line}: ${wrong.message}`);
-    return { opened, page, facts, text: opened.sources.get(page.runbook.file) ?? '' };
+    return { opened, page, facts, text: textOf(opened, page.runbook) };
   }
+}
+
+/** An assistant works on real incidents. */
+function textOf({ sources }: OpenedPages, { file }: Runbook): string {
+  return withoutDrillText(sources.get(file) ?? '');
 }
 
 function describe({ file, title }: Runbook, facts: RunbookFacts): FoundPage {

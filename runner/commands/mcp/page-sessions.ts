@@ -8,20 +8,26 @@ import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { planRun, withDrill } from '../../plan/plan-run.ts';
+import { refuseEmptyRollback } from '../guide/rollback.ts';
 import type { OpenedPage } from './bookshelf.ts';
 import { PageSession } from './page-session.ts';
+import { refuseShellSyntax } from './plain-values.ts';
 
 const openMax = 5;
 
 export interface GivenValues {
   readonly parameters: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
+  /** Run the section Rollback instead of the steps. */
+  readonly rollback: boolean;
 }
 
 export class PageSessions {
   readonly #target: ResolvedTarget | undefined;
   readonly #io: Io;
   readonly #open = new Map<string, PageSession>();
+  readonly #ending = new Set<Promise<void>>();
+  #isClosed = false;
 
   constructor(target: ResolvedTarget | undefined, io: Io) {
     this.#target = target;
@@ -30,8 +36,9 @@ export class PageSessions {
 
   start(
     { opened, page, facts }: OpenedPage,
-    { parameters, labels }: GivenValues,
+    { parameters, labels, rollback }: GivenValues,
   ): { readonly id: string; readonly session: PageSession } {
+    if (this.#isClosed) throw new UserError('The server is shutting down');
     if (this.#open.size >= openMax)
       throw new UserError(`There are ${openMax} open runs already: end one with \`end_run\``);
     const secret = facts.parameters.find(
@@ -42,6 +49,7 @@ export class PageSessions {
         `Unexpected value for the secret \`${secret.name}\`, expected it in the environment of \`runbook mcp\``,
       );
     const { runbook } = page;
+    if (rollback) refuseEmptyRollback(runbook);
     refuseUndeclared([page], { param: parameters });
     const known = {
       ...planningOptions(opened, {}, { target: this.#target, io: this.#io }),
@@ -49,11 +57,14 @@ export class PageSessions {
       labels,
       // The incident is real, and a drill would cause another one.
       drill: false,
+      rollback,
     };
     refuseProblems(settleParameters(withDrill(runbook, known), undefined, known).problems);
     const plan = { ...planRun(runbook, undefined, known), timeoutMs: Number.POSITIVE_INFINITY };
+    refuseShellSyntax(plan);
     const session = new PageSession({
       plan,
+      isRollback: rollback,
       env: environmentOf(opened, this.#io),
       target: this.#target,
       io: this.#io,
@@ -72,12 +83,17 @@ export class PageSessions {
   async end(id: string): Promise<string> {
     const session = this.get(id);
     this.#open.delete(id);
-    await session.end();
+    const ending = session.end();
+    this.#ending.add(ending);
+    await ending.finally(() => this.#ending.delete(ending));
     return session.journal;
   }
 
   async endAll(): Promise<void> {
-    for (const id of [...this.#open.keys()]) await this.end(id);
+    this.#isClosed = true;
+    const ends = [...this.#ending, ...[...this.#open.keys()].map((id) => this.end(id))];
+    await Promise.allSettled(ends);
+    await Promise.all(ends);
   }
 
   #secretsOf(parameters: OpenedPage['facts']['parameters']): Readonly<Record<string, string>> {

@@ -1,12 +1,14 @@
 // The tools of the server: their arguments, and answers in text and as data.
 import type { McpServer } from '@modelcontextprotocol/server';
 import * as z from 'zod';
-import { isUserError } from '../../errors.ts';
+import { isHostTrouble, isUserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import type { StepReport } from '../../model/report.ts';
+import { classOf } from '../../model/step-class.ts';
 import type { Bookshelf } from './bookshelf.ts';
 import type { PageSession, StepAnswer } from './page-session.ts';
 import type { PageSessions } from './page-sessions.ts';
+import { withProgress } from './progress.ts';
 
 export interface ToolParts {
   readonly shelf: Bookshelf;
@@ -20,7 +22,9 @@ const step = z.string().describe('Name of the next step.');
 
 export function addTools(server: McpServer, parts: ToolParts): void {
   addReading(server, parts);
+  addStarting(server, parts);
   addRunning(server, parts);
+  addEnding(server, parts);
 }
 
 function addReading(server: McpServer, { shelf }: ToolParts): void {
@@ -62,8 +66,7 @@ function addReading(server: McpServer, { shelf }: ToolParts): void {
   );
 }
 
-function addRunning(server: McpServer, parts: ToolParts): void {
-  const { shelf, sessions } = parts;
+function addStarting(server: McpServer, { shelf, sessions }: ToolParts): void {
   server.registerTool(
     'start_runbook',
     {
@@ -74,22 +77,36 @@ function addRunning(server: McpServer, parts: ToolParts): void {
         page,
         parameters: values.optional().describe('Parameters of the page by name.'),
         labels: values.optional().describe('Labels of the alert.'),
+        rollback: z
+          .boolean()
+          .optional()
+          .describe(
+            'Run the section Rollback instead of the steps, to undo them. Only if a person has asked for it.',
+          ),
       }),
     },
-    ({ page: path, parameters = {}, labels = {} }) =>
+    ({ page: path, parameters = {}, labels = {}, rollback = false }) =>
       answer(async () => {
-        const { id, session } = sessions.start(await shelf.open(path), { parameters, labels });
+        const { id, session } = sessions.start(await shelf.open(path), {
+          parameters,
+          labels,
+          rollback,
+        });
         const steps = session.steps.map((each) => ({
           step: each.id,
           title: each.title,
           risk: each.risk,
-          when_named: session.decisionFor(each),
+          class: classOf(each),
+          when_named: session.gate.decisionFor(each),
           commands: each.code,
         }));
-        const data = { run: id, target: session.target, next: await session.next(), steps };
+        const data = { run: id, target: session.gate.target, next: await session.next(), steps };
         return [JSON.stringify(data, null, 2), data];
       }),
   );
+}
+
+function addRunning(server: McpServer, { sessions }: ToolParts): void {
   server.registerTool(
     'run_step',
     {
@@ -99,13 +116,16 @@ function addRunning(server: McpServer, parts: ToolParts): void {
       inputSchema: z.object({ run, step }),
       annotations: { destructiveHint: true },
     },
-    (given) =>
+    (given, context) =>
       answer(async () => {
         const session = sessions.get(given.run);
-        return describeAnswer(await session.run(given.step), session);
+        const { signal } = context.mcpReq;
+        const result = await withProgress(context, given.step, (onAttempt) =>
+          session.run(given.step, { signal, onAttempt }),
+        );
+        return describeAnswer(result, session);
       }),
   );
-  addEnding(server, parts);
 }
 
 function addEnding(server: McpServer, { sessions }: ToolParts): void {
@@ -130,7 +150,8 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
     'end_run',
     {
       title: 'End a run',
-      description: 'End a run and its shell. The answer contains the path of its journal.',
+      description:
+        'End a run and its shell. A running step is stopped, and no further step runs, not even Teardown. The answer contains the path of its journal.',
       inputSchema: z.object({ run }),
     },
     (given) =>
@@ -149,32 +170,51 @@ async function answer(work: () => Promise<Answer>) {
     const [text, structuredContent] = await work();
     return { content: [{ type: 'text' as const, text }], structuredContent };
   } catch (error) {
-    if (!isUserError(error)) throw error;
-    const text = error.hint === undefined ? error.message : `${error.message}\n${error.hint}`;
+    if (!isUserError(error) && !isHostTrouble(error)) throw error;
+    const text = [error.message, ...(isUserError(error) && error.hint ? [error.hint] : [])].join(
+      '\n',
+    );
     return { content: [{ type: 'text' as const, text }], isError: true };
   }
 }
 
-function describeAnswer(given: StepAnswer, { target }: PageSession): Answer {
+function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): Answer {
   switch (given.kind) {
     case 'refused':
       return [`${given.reason}. A person has to do this without you.`, { state: 'refused' }];
-    case 'needs-approval': {
-      const command = `runbook approve ${given.id}`;
+    case 'skipped': {
+      const { reason, next } = given;
+      const text = `The page skips this step: ${reason}\nNothing has run. ${describeNext(next)}`;
+      return [text, { state: 'skipped', reason, next }];
+    }
+    case 'new-shell':
       return [
-        `This step changes \`${target}\`. A person has to run \`${command}\` at a terminal; then call \`run_step\` again. Nothing has run.`,
-        { state: 'needs-approval', command },
+        `${given.news}\nNothing has run. If the step still makes sense, call \`run_step\` again.`,
+        { state: 'new-shell', reason: given.news },
+      ];
+    case 'needs-approval': {
+      const { id, warnings } = given;
+      const command = `runbook approve ${id}`;
+      return [
+        [
+          `This step may change \`${target}\`. A person has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
+          ...warnings,
+        ].join('\n'),
+        { state: 'needs-approval', command, warnings },
       ];
     }
     case 'ran': {
-      const { report, next } = given;
+      const { report, next, isShellLost } = given;
+      const lost = isShellLost
+        ? 'The shell has ended: the next step gets a new one, without what this step set in it.\n'
+        : '';
       const { outcome, reason, stdout = '', stderr = '' } = report;
       const data = { state: 'ran', outcome, ...(reason !== undefined && { reason }), next };
       const after =
         outcome === 'pass' ? describeNext(next) : 'Run it again, or skip it with a reason.';
       return [
-        `${outcome}${reason === undefined ? '' : `: ${reason}`}\n${after}\n${quote(report)}`,
-        { ...data, stdout, stderr },
+        `${outcome}${reason === undefined ? '' : `: ${reason}`}\n${lost}${after}\n${quote(report)}`,
+        { ...data, stdout, stderr, ...(isShellLost && { shell_lost: true }) },
       ];
     }
   }

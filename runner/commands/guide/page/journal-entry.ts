@@ -11,6 +11,8 @@ export interface Witness {
   readonly pid: number;
   /** Start time of the process in clock ticks since boot, because pids are reused. Empty if unknown. */
   readonly processStartedAt: string;
+  /** Short hash of the target's shell and environment. Absent in older journals. */
+  readonly targetDigest?: string;
 }
 
 interface Stamped {
@@ -31,6 +33,8 @@ export interface Started extends Stamped, Witness {
   readonly target: string;
   /** True for a training run on a fixture. The fixture ends with the guide, so the run cannot be resumed. */
   readonly practice: boolean;
+  /** True for a run of the section Rollback. Absent: the main path. */
+  readonly rollback?: boolean;
   /** By step, a hash of its commands and expectations, to detect later changes of the page. */
   readonly steps: Readonly<Record<string, string>>;
 }
@@ -48,7 +52,7 @@ export interface Resumed extends Stamped, Witness {
 export interface VariableSet extends Stamped {
   readonly kind: 'variable';
   readonly name: string;
-  /** Absent for secrets, which must be asked for again. */
+  /** Absent for secrets, and masked if it contains one. Both must be asked for again. */
   readonly value?: string;
   readonly source: 'parameter' | 'capture' | 'operator';
 }
@@ -69,7 +73,10 @@ export interface Finished extends Stamped {
   readonly step: string;
   readonly line: number;
   readonly title: string;
+  /** As the page states it. */
   readonly risk: string;
+  /** The class by which policies treat the step. Absent in older journals. */
+  readonly class?: string;
   readonly code: string;
   readonly outcome: Outcome;
   readonly reason?: string;
@@ -78,6 +85,15 @@ export interface Finished extends Stamped {
   /** Truncated. */
   readonly stdout: string;
   readonly stderr: string;
+  /** What the step changed in its shell. Absent: nothing, or an older journal. */
+  readonly shell?: {
+    /** Null unless the value stands in the page: a computed one may be a secret. */
+    readonly variables: Readonly<Record<string, string | null>>;
+    readonly functions: readonly string[];
+    readonly directory?: string;
+  };
+  /** By name, short hashes of the values that the step took from the environment. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 /** Missing if the guide was killed or is still running. */

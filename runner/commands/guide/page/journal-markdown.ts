@@ -44,7 +44,7 @@ function outcomeOf(entries: readonly JournalEntry[]): string {
 function tellEntry(entry: JournalEntry): readonly [what: string, details: string] {
   switch (entry.kind) {
     case 'started':
-      return ['started', `by ${entry.who}`];
+      return [entry.rollback === true ? 'started Rollback' : 'started', `by ${entry.who}`];
     case 'resumed':
       return ['resumed', `by ${entry.who} on ${entry.host}, at step \`${entry.step}\``];
     case 'variable': {
@@ -82,7 +82,7 @@ function tellStep(entry: Extract<JournalEntry, { kind: 'finished' }>): readonly 
     '',
     `## ${timeOf(entry.at)} \`${entry.step}\`: ${entry.outcome}`,
     '',
-    `${oneLine(entry.title)}, line ${entry.line} of the page, ${entry.risk}.`,
+    `${oneLine(entry.title)}, line ${entry.line} of the page, ${entry.class ?? entry.risk}.`,
     ...(entry.reason === undefined ? [] : ['', oneLine(entry.reason)]),
     ...fence('bash', entry.code),
     ...(entry.stdout === '' ? [] : ['', 'Standard output:', ...fence('text', entry.stdout)]),

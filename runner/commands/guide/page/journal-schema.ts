@@ -8,8 +8,10 @@ const witness = {
   host: z.string(),
   pid: z.int().min(1),
   processStartedAt: z.string(),
+  targetDigest: z.string().exactOptional(),
 };
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
+const name = z.string().regex(/^[A-Za-z_]\w*$/);
 const line = z.int().min(1);
 
 const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
@@ -23,13 +25,14 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
     sha256,
     target: z.string(),
     practice: z.boolean(),
+    rollback: z.boolean().exactOptional(),
     steps: z.record(z.string(), z.string()),
   }),
   z.object({ at, kind: z.literal('resumed'), ...witness, step: z.string(), sha256 }),
   z.object({
     at,
     kind: z.literal('variable'),
-    name: z.string(),
+    name,
     value: z.string().exactOptional(),
     source: z.enum(['parameter', 'capture', 'operator']),
   }),
@@ -48,12 +51,21 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
     line,
     title: z.string(),
     risk: z.string(),
+    class: z.string().exactOptional(),
     code: z.string(),
     outcome: z.enum(['pass', 'fail', 'error', 'skip']),
     reason: z.string().exactOptional(),
     durationMs: z.number().min(0),
     stdout: z.string(),
     stderr: z.string(),
+    shell: z
+      .object({
+        variables: z.record(name, z.string().nullable()),
+        functions: z.array(z.string()),
+        directory: z.string().exactOptional(),
+      })
+      .exactOptional(),
+    environment: z.record(z.string(), z.string()).exactOptional(),
   }),
   z.object({ at, kind: z.literal('ended'), how: z.enum(['completed', 'quit', 'interrupted']) }),
 ]);

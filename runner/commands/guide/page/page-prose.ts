@@ -28,7 +28,7 @@ export interface PageProse {
 }
 
 export interface ProseOptions extends RenderOptions {
-  /** Opening lines of steps that are not part of the guide, because they belong to branches. */
+  /** Opening lines of steps that are not part of the guide, such as those of branches. */
   readonly asides: ReadonlySet<number>;
 }
 
@@ -38,7 +38,10 @@ const troubleshooting = /^troubleshooting\b/i;
 
 export function readPageProse(root: Root, options: ProseOptions): PageProse {
   const all = toPieces(root.children, options);
-  const flow = leaveAsidesOut(leaveSectionsOut(all, keptForFailure), options.asides);
+  const flow = leaveAsidesOut(
+    leaveSectionsOut(all, keptForFailure, options.asides),
+    options.asides,
+  );
   return {
     before: (line) => show(flow.slice(indexAfterStepAbove(flow, line), indexOfStep(flow, line))),
     directlyBefore: (line) => {
@@ -150,10 +153,14 @@ function sectionsOf(pieces: readonly Piece[], title: RegExp): readonly Piece[] {
   );
 }
 
-/** Removes sections with this title, unless they contain steps. */
-function leaveSectionsOut(pieces: readonly Piece[], title: RegExp): readonly Piece[] {
+/** Removes sections with this title, unless they contain steps of the guide. */
+function leaveSectionsOut(
+  pieces: readonly Piece[],
+  title: RegExp,
+  asides: ReadonlySet<number>,
+): readonly Piece[] {
   const left = new Set(sectionsOf(pieces, title));
-  const hasStep = pieces.some((piece) => left.has(piece) && isStep(piece));
+  const hasStep = [...left].some((piece) => isStep(piece) && !asides.has(piece.line));
   return hasStep ? pieces : pieces.filter((piece) => !left.has(piece));
 }
 

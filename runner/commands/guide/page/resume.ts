@@ -1,5 +1,6 @@
 // Determines from a journal which steps are done, and the state to resume from.
-import type { JournalEntry, Resumed, Started, VariableSet, Witness } from './journal-entry.ts';
+import { assignedNames } from '../../../model/step-variables.ts';
+import type { JournalEntry, Resumed, Started, Witness } from './journal-entry.ts';
 
 export interface Progress {
   readonly started: Started;
@@ -13,8 +14,14 @@ export interface Progress {
   readonly inFlight?: string;
   /** Last value of each variable. */
   readonly variables: Readonly<Record<string, string>>;
-  /** Variables whose values are not in the journal. */
+  /** Variables whose values are not in the journal, because they are secrets or contain one. */
   readonly secrets: readonly string[];
+  /** What the steps had set in their shell, and the journal cannot set again. */
+  readonly lost: { readonly variables: readonly string[]; readonly functions: readonly string[] };
+  /** The working directory that the steps had entered. */
+  readonly directory?: string;
+  /** By name, short hashes of the values that the steps took from the environment. */
+  readonly environment: Readonly<Record<string, string>>;
   /** All steps are done. */
   readonly isComplete: boolean;
 }
@@ -26,17 +33,13 @@ export function readProgress(entries: readonly JournalEntry[]): Progress {
     (entry): entry is Started | Resumed => entry.kind === 'started' || entry.kind === 'resumed',
   );
   const { done, inFlight } = readSteps(entries);
-  const variables = lastOfEach(entries);
   return {
     started,
     witness: last ?? started,
     sha256: last?.sha256 ?? started.sha256,
     done,
     ...(inFlight !== undefined && { inFlight }),
-    variables: Object.fromEntries(
-      variables.flatMap(({ name, value }) => (value === undefined ? [] : [[name, value]])),
-    ),
-    secrets: variables.flatMap(({ name, value }) => (value === undefined ? [name] : [])),
+    ...readShell(entries),
     isComplete: entries.some((entry) => entry.kind === 'ended' && entry.how === 'completed'),
   };
 }
@@ -60,10 +63,39 @@ function readSteps(entries: readonly JournalEntry[]): {
   return { done, ...(inFlight !== undefined && { inFlight }) };
 }
 
-function lastOfEach(entries: readonly JournalEntry[]): readonly VariableSet[] {
-  const last = new Map<string, VariableSet>();
-  for (const entry of entries) if (entry.kind === 'variable') last.set(entry.name, entry);
-  return [...last.values()];
+const masked = /\[(?:secret(?: \w+)?|masked)\]|•••/;
+
+function readShell(
+  entries: readonly JournalEntry[],
+): Pick<Progress, 'variables' | 'secrets' | 'lost' | 'directory' | 'environment'> {
+  /** Undefined: a secret. Null: lost. */
+  const values = new Map<string, string | undefined | null>();
+  for (const entry of entries) {
+    if (entry.kind === 'variable')
+      values.set(entry.name, masked.test(entry.value ?? '') ? undefined : entry.value);
+    if (entry.kind !== 'finished') continue;
+    // Older journals say nothing about the shell.
+    if (entry.class === undefined)
+      for (const name of assignedNames(entry.code)) if (!values.has(name)) values.set(name, null);
+    for (const [name, value] of Object.entries(entry.shell?.variables ?? {}))
+      values.set(name, value);
+  }
+  const finished = entries.filter((entry) => entry.kind === 'finished');
+  const named = (wanted: undefined | null): readonly string[] =>
+    [...values].flatMap(([name, value]) => (value === wanted ? [name] : []));
+  const functions = [...new Set(finished.flatMap(({ shell }) => shell?.functions ?? []))];
+  const directory = finished.findLast(({ shell }) => shell?.directory)?.shell?.directory;
+  return {
+    variables: Object.fromEntries(
+      [...values].flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : [])),
+    ),
+    secrets: named(undefined),
+    lost: { variables: named(null), functions },
+    ...(directory !== undefined && { directory }),
+    environment: Object.fromEntries(
+      finished.flatMap(({ environment = {} }) => Object.entries(environment)),
+    ),
+  };
 }
 
 /** The step after the last one that is done; undefined if there is none. `order`: all steps in run order. */

@@ -1,7 +1,8 @@
 // Formats the guide's screens as lines. Contains no input or output.
 import { escapeControls } from '../../../model/escape-controls.ts';
 import type { Expectation } from '../../../model/expectation.ts';
-import type { Runbook, Step, StepRisk } from '../../../model/runbook.ts';
+import type { Runbook, Step } from '../../../model/runbook.ts';
+import { classOf, describeClass, type StepClass } from '../../../model/step-class.ts';
 import type { Colors } from './inline.ts';
 import { unbroken, wrap } from './wrap.ts';
 
@@ -70,7 +71,7 @@ export interface StepCard {
 /** The commands of the step and its expectations. */
 export function stepLines({ step, number, of, usually, notes }: StepCard, look: Look): string[] {
   const { colors } = look;
-  const risk = riskPaint(step.risk, colors)(step.risk);
+  const risk = classPaint(classOf(step), colors)(escapeControls(describeClass(step)));
   const facts = [risk, ...(usually === undefined ? [] : [`usually ${usually}`]), ...notes];
   return [
     `${colors.bold(`Step ${number} of ${of}`)}  ${step.id}  ${facts.join(colors.dim(', '))}`,
@@ -80,13 +81,14 @@ export function stepLines({ step, number, of, usually, notes }: StepCard, look: 
   ];
 }
 
-export function riskPaint(risk: StepRisk, colors: Colors): (text: string) => string {
-  switch (risk) {
+function classPaint(stepClass: StepClass, colors: Colors): (text: string) => string {
+  switch (stepClass) {
+    case 'unclassed':
+      return plain;
     case 'read-only':
       return colors.green;
     case 'mutating':
       return colors.yellow;
-    case 'unknown':
     case 'destructive':
       return (text) => colors.bold(colors.red(text));
   }

@@ -42,7 +42,7 @@ describe('a whole guided run', () => {
 
       ▸ 1. Find the node
 
-      Step 1 of 4  find-node  read-only
+      Step 1 of 4  find-node  unclassed
 
           cat alert
 
@@ -93,17 +93,17 @@ describe('a whole guided run', () => {
     screen.answer('');
     expect(await screen.exit()).toBe(1);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
-      "r retry · s go on · v variable · o output · t troubleshooting · q quit › s
-      Reason (press Enter to go back) › mounted by hand | later
-
-      ── Verification ────────────────────────────────────────────────────────────────
-
-      Step 4 of 4  verify  read-only
+      "
+      Step 4 of 4  verify  unclassed
 
           echo "$NODE has a new disk"
 
         expects
           <$NODE> has a new disk
+
+        NODE=node-7
+      ! Above this step, \`wipe-disk\` did not hold: Unexpected exit code \`1\`, expected
+      \`0\` (reason given: mounted by hand | later).
 
       Enter run · s skip · v variable · o output · q quit ›
       ✓ holds  0 ms
@@ -160,7 +160,7 @@ describe('a whole guided run', () => {
 
       ## TIME \`find-node\`: pass
 
-      1. Find the node, line 25 of the page, read-only.
+      1. Find the node, line 25 of the page, unclassed.
 
       \`\`\`bash
       cat alert
@@ -192,7 +192,7 @@ describe('a whole guided run', () => {
 
       ## TIME \`verify\`: pass
 
-      Verification, line 51 of the page, read-only.
+      Verification, line 51 of the page, unclassed.
 
       \`\`\`bash
       echo "$NODE has a new disk"

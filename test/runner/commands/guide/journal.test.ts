@@ -96,6 +96,11 @@ describe('progress', () => {
     });
   });
 
+  test('of an older journal counts the variables that its steps assigned as lost', () => {
+    const step = { ...finished('a', 'pass'), code: 'export CONTEXT=staging' };
+    expect(readProgress(journal(step)).lost.variables).toEqual(['CONTEXT']);
+  });
+
   test('goes by the page of the last process, and ends with `completed` only', () => {
     const sha256 = '1'.repeat(64);
     const resumed: NewEntry = { ...started, kind: 'resumed', step: 'b', sha256, pid: 8 };

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { page, readIfThere } from '../../cli/run-cli.ts';
-import { diskFiles, journalPath, openGuide, readEntries, storyOf } from './guide-page.ts';
+import { diskFiles, diskPage, journalPath, openGuide, readEntries, storyOf } from './guide-page.ts';
 
 const prompt = 'q quit ›';
 const token = 'hunter2-hunter2';
@@ -160,7 +160,8 @@ test('practice runs on the fixture, which goes when the person leaves, and is no
 });
 
 test('colours change nothing but the look', async () => {
-  const folder = await scratchFolder(diskFiles);
+  const marked = diskPage.replace('name=find-node', '$& risk=read-only');
+  const folder = await scratchFolder({ ...diskFiles, 'disk.md': marked });
   const plain = openGuide(folder, ['disk.md']);
   await plain.waitFor(prompt);
   const painted = openGuide(folder, ['disk.md'], { env: { NO_COLOR: '' } });

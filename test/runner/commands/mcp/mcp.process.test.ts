@@ -1,11 +1,10 @@
 // An assistant on call, played by the protocol's own client: first what it may not do.
 import { join } from 'node:path';
-import { Client } from '@modelcontextprotocol/client';
-import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { openTerminal } from '../../../support/terminal.ts';
 import { cliEnvironment, main, node, page, readIfThere, runCli } from '../../cli/run-cli.ts';
+import { connect } from './assistant.ts';
 
 const fence = (info: string, code: string): string => `\`\`\`${info}\n${code}\n\`\`\`\n\n`;
 
@@ -35,32 +34,6 @@ const files = {
   'runbook.config.mjs':
     "export const config = { template: [], targets: { live: { policy: { mutating: 'refuse' } } } };\n",
 };
-
-async function connect(folder: string, args: readonly string[] = []) {
-  const client = new Client({ name: 'assistant', version: '1' });
-  const transport = new StdioClientTransport({
-    command: node,
-    args: [main, 'mcp', 'docs', ...args],
-    cwd: folder,
-    env: { ...cliEnvironment, TOKEN: 'hunter2-hunter2' },
-  });
-  await client.connect(transport);
-  onTestFinished(() => client.close());
-  const call = async (name: string, given: Record<string, unknown> = {}) => {
-    const {
-      content,
-      isError = false,
-      structuredContent,
-    } = await client.callTool({
-      name,
-      arguments: given,
-    });
-    const [first] = content;
-    const text = first?.type === 'text' ? first.text : '';
-    return { text, isError, data: (structuredContent ?? {}) as Record<string, never> };
-  };
-  return { client, call };
-}
 
 const labels = { instance: 'node-2', severity: 'critical' };
 const start = { page: 'docs/node-down.md', labels };

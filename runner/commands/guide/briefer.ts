@@ -1,0 +1,234 @@
+// Looks at the shell and the journals before a step, and says what its approver has to know.
+import { createHash } from 'node:crypto';
+import type { ShellParts } from '../../execute/shell-state.ts';
+import type { Plan } from '../../model/plan.ts';
+import type { Step } from '../../model/runbook.ts';
+import { isChange } from '../../model/step-class.ts';
+import { assignedNames, namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
+import { isReservedVariable } from '../../parse/reserved-variables.ts';
+import type { RanStep, ShellLoss, ShellView, StepTurn } from '../../run/step-controller.ts';
+import { type JournalWriter, otherRunsOf } from './journal-file.ts';
+import { type Briefing, describeAbove, describeParts, hideLikelySecret } from './page/briefing.ts';
+import type { Progress } from './page/resume.ts';
+import { describeRuns, type Standing, standingsOf } from './page/standing.ts';
+import { usedNames } from './page/used-names.ts';
+import type { Variables } from './variables.ts';
+
+export interface BrieferOf {
+  readonly plan: Plan;
+  /** Of the page itself, in run order. */
+  readonly steps: readonly Step[];
+  readonly journal: JournalWriter;
+  readonly variables: Variables;
+  /** The run that this one continues or rolls back. */
+  readonly earlier?: Progress | undefined;
+  /** Rollback runs Setup again, which expects the initial directory. Default: no. */
+  readonly isUndoing?: boolean;
+  readonly cwd: string;
+}
+
+export interface Brief extends Briefing {
+  /** Variables that the step uses, and that a step above should have set. */
+  readonly missing: readonly string[];
+  /** What to say if the shell is a new one. */
+  readonly news?: string;
+  /** Whether something is not as the lead believes, so that not even a read-only step may run unasked. */
+  readonly isSurprising: boolean;
+  /** Equal for two briefs if an answer to one holds for the other. Contains secrets. */
+  readonly state: string;
+}
+
+/** Characters of a value that are shown. */
+const longestValue = 2000;
+
+export class Briefer {
+  readonly #of: BrieferOf;
+  readonly #lostVariables: Set<string>;
+  readonly #lostFunctions: Set<string>;
+  /** Variables that steps of this process have set. */
+  readonly #assigned = new Set<string>();
+  #lostDirectory: string | undefined;
+  /** The directory of the earlier run, until the shell has been sent there. */
+  #directory: string | undefined;
+  /** The step before which the shell was last replaced. */
+  #newShellAt: string | undefined;
+  #shells = 1;
+  #view: ShellView | undefined;
+
+  constructor(of: BrieferOf) {
+    this.#of = of;
+    this.#lostVariables = new Set(of.earlier?.lost.variables);
+    this.#lostFunctions = new Set(of.earlier?.lost.functions);
+    if (of.isUndoing === true) this.#lostDirectory = of.earlier?.directory;
+    else this.#directory = of.earlier?.directory;
+    of.variables.onSet((name) => this.#lostVariables.delete(name));
+  }
+
+  /** `probes`: asks the shell, instead of trusting what it said after the last step. */
+  async brief(turn: StepTurn, probes: boolean): Promise<Brief> {
+    const { steps, journal, variables } = this.#of;
+    const { step } = turn;
+    const { view, news, isUnexpected } = await this.#inspect(turn, probes);
+    const standings = standingsOf(journal.entries);
+    const used = usedNames(step);
+    const missing = used.filter((name) => this.#isMissing(name, step, view, standings));
+    const doubts = [...this.#doubts(step, view), ...missing.map(describeMissing)];
+    const known = used.filter((name) => view.values.has(name) && !missing.includes(name));
+    const { directory } = view.own;
+    const briefing = {
+      values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
+      directory: directory && variables.mask(directory),
+      above: describeAbove(steps.slice(0, steps.indexOf(step)), standings),
+      warnings: [...this.#history(step, standings), ...doubts].map((text) => variables.mask(text)),
+    };
+    const values = used.map((name) => view.values.get(name));
+    return {
+      ...briefing,
+      missing,
+      ...(news !== undefined && { news: variables.mask(news) }),
+      isSurprising: isUnexpected || doubts.length > 0,
+      state: JSON.stringify([step.id, this.#shells, values, briefing]),
+    };
+  }
+
+  /** Fingerprints of the values that the step takes from the environment, as of the last brief. */
+  environmentOf(step: Step): Readonly<Record<string, string>> {
+    const { variables } = this.#of;
+    const view = this.#view;
+    const names = usedNames(step).filter(
+      (name) => !variables.has(name) && !isReservedVariable(name) && /^[A-Z]/.test(name),
+    );
+    return Object.fromEntries(
+      names.flatMap((name) => {
+        if (view === undefined || this.#assigned.has(name) || this.#lostVariables.has(name))
+          return [];
+        const value = view.values.get(name) ?? '';
+        return this.#shown(name, view) === value ? [[name, fingerprint(value)]] : [];
+      }),
+    );
+  }
+
+  noteRun({ code }: Step, { changed, unknown = [], captured, report }: RanStep): void {
+    const set = [...Object.keys(captured), ...(changed?.variables.keys() ?? [])];
+    for (const name of set) this.#assigned.add(name);
+    // A step may have given a variable the value that it had.
+    const written = report.outcome === 'pass' ? assignedNames(code) : [];
+    for (const name of [...set, ...written]) this.#lostVariables.delete(name);
+    for (const name of unknown) this.#lostVariables.add(name);
+    for (const name of changed?.functions ?? []) this.#lostFunctions.delete(name);
+    if (changed?.directory !== undefined) this.#lostDirectory = undefined;
+  }
+
+  async #inspect({ phase, step, inspect, mask }: StepTurn, probes: boolean) {
+    const { variables } = this.#of;
+    variables.maskAlso(mask);
+    // Teardown begins in the first directory.
+    const directory = phase.kind === 'steps' ? this.#directory : undefined;
+    this.#directory = undefined;
+    const view = await inspect({ variables: variables.takePending(), directory, probes });
+    this.#view = view;
+    const isAstray = directory !== undefined && view.directory !== directory;
+    if (isAstray) this.#lostDirectory = directory;
+    const { loss } = view;
+    if (loss === undefined) return { view, isUnexpected: isAstray };
+    this.#shells += 1;
+    this.#newShellAt = step.id;
+    for (const name of loss.lost.variables) this.#lostVariables.add(name);
+    for (const name of loss.lost.functions) this.#lostFunctions.add(name);
+    this.#lostDirectory = loss.lost.directory ?? this.#lostDirectory;
+    const isUnexpected = !loss.isTold || describeParts(loss.lost) !== '';
+    return { view, news: describeLoss(loss, view.own), isUnexpected };
+  }
+
+  #shown(name: string, { values }: ShellView): string {
+    const { variables } = this.#of;
+    const masked = variables.shown(name, values.get(name) ?? '');
+    const text = variables.has(name) ? masked : hideLikelySecret(name, masked);
+    const rest = text.length - longestValue;
+    return rest > 0 ? `${text.slice(0, longestValue)}… (${rest} more characters)` : text;
+  }
+
+  /** A value of the same name in the environment does not stand in for the one that a step should have set. */
+  #isMissing(
+    name: string,
+    step: Step,
+    { values }: ShellView,
+    standings: ReadonlyMap<string, Standing>,
+  ): boolean {
+    const { plan, steps, variables } = this.#of;
+    if (isReservedVariable(name)) return false;
+    if (this.#lostVariables.has(name)) return true;
+    if (variables.has(name) || (this.#assigned.has(name) && values.has(name))) return false;
+    const sets = (other: Step): boolean =>
+      other.skipReason === undefined
+        ? namesSetBy(other).includes(name)
+        : other.captures.includes(name);
+    const above = steps.slice(0, steps.indexOf(step)).filter(sets);
+    if (above.some(({ captures }) => captures.includes(name))) return true;
+    if (above.length > 0) return above.every(({ id }) => standings.get(id)?.outcome !== 'pass');
+    const uses = variablesUsedBy(step).filter((use) => use.name === name);
+    const canDoWithout = !isChange(step) && uses.every(({ hasFallback }) => hasFallback);
+    if (canDoWithout || Object.hasOwn(plan.target?.env ?? {}, name)) return false;
+    const all = plan.runbook.sections.flatMap((section) => section.steps);
+    return all.some((other) => !steps.some(({ id }) => id === other.id) && sets(other));
+  }
+
+  /** Reasons to doubt that the step finds what the steps above left. */
+  #doubts(step: Step, view: ShellView): readonly string[] {
+    const before = this.#of.earlier?.environment ?? {};
+    const other = Object.entries(this.environmentOf(step))
+      .filter(([name, print]) => Object.hasOwn(before, name) && before[name] !== print)
+      .map(([name]) => `\`${name}\` has another value than the journal’s steps had.`);
+    const words = new Set(step.code.split(/[\s;&|()`]+/));
+    const called = [...this.#lostFunctions]
+      .filter((name) => words.has(name) && !view.functions.has(name))
+      .map((name) => `The function \`${name}\` was lost with an earlier shell.`);
+    const unread = view.isCurrent ? [] : ['The shell does not say which values it has now.'];
+    return [...other, ...called, ...unread];
+  }
+
+  #history(step: Step, standings: ReadonlyMap<string, Standing>): readonly string[] {
+    const { plan, journal, cwd } = this.#of;
+    // Programs read variables that no command names, and any command may depend on the directory.
+    const lost = describeParts({
+      variables: [...this.#lostVariables].filter((name) => /^[A-Z]/.test(name)),
+      functions: [],
+      ...(this.#lostDirectory !== undefined && { directory: this.#lostDirectory }),
+    });
+    const others = isChange(step) ? otherRunsOf(plan.runbook.file, journal, cwd) : [];
+    const elsewhere = others
+      .map(({ path, entries }) => describeRuns(standingsOf(entries).get(step.id), `in \`${path}\``))
+      .find((text) => text !== undefined);
+    return [
+      describeRuns(standings.get(step.id), 'in this run'),
+      elsewhere,
+      this.#newShellAt && `The shell was replaced by a new one before \`${this.#newShellAt}\`.`,
+      lost && `Lost with an earlier shell: ${lost}.`,
+    ].filter((text): text is string => Boolean(text));
+  }
+}
+
+function describeMissing(name: string): string {
+  return `\`${name}\` is not set: the step that sets it did not hold or did not run, or its shell is gone.`;
+}
+
+function describeLoss({ isTold, lost }: ShellLoss, own: ShellParts): string {
+  const restored = describeParts({
+    ...own,
+    variables: own.variables.filter((name) => !lost.variables.includes(name)),
+    functions: own.functions.filter((name) => !lost.functions.includes(name)),
+  });
+  const gone = describeParts(lost);
+  return [
+    isTold
+      ? 'The shell is new.'
+      : 'The shell has ended since the last step, and this is a new one.',
+    `Set again: parameters and captured values${restored && `, ${restored}`}.`,
+    `Lost: ${gone && `${gone}, `}shell options, aliases, traps and background jobs.`,
+  ].join(' ');
+}
+
+/** Long enough to notice another value, too short to find the value from it. */
+function fingerprint(value: string): string {
+  return createHash('sha256').update(value).digest('hex').slice(0, 4);
+}

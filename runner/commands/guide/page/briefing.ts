@@ -1,0 +1,61 @@
+// What somebody has to know before agreeing to a step, in `guide` and in `approve`.
+import type { ShellParts } from '../../../execute/shell-state.ts';
+import type { Step } from '../../../model/runbook.ts';
+import { safeLine } from '../../../report/safe-lines.ts';
+import { describeStanding, type Standing } from './standing.ts';
+
+/** Secrets are masked in all of it. */
+export interface Briefing {
+  /** The variables that the step uses. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The working directory, unless it is the one in which the shell began. */
+  readonly directory?: string | undefined;
+  /** One sentence for each step above that did not hold or did not run. */
+  readonly above: readonly string[];
+  /** Sentences about earlier runs of the step, and about state that is not what the steps above left. */
+  readonly warnings: readonly string[];
+}
+
+export function briefingLines({ values, directory, above, warnings }: Briefing): string[] {
+  return [
+    ...Object.entries(values).map(([name, value]) => `  ${name}=${value === '' ? "''" : value}`),
+    ...(directory === undefined ? [] : [`  in the directory ${directory}`]),
+    ...[...above, ...warnings].map((text) => `! ${text}`),
+  ].map(safeLine);
+}
+
+/** Blocks that the page itself skips are no checks. */
+export function describeAbove(
+  above: readonly Step[],
+  standings: ReadonlyMap<string, Standing>,
+): readonly string[] {
+  const steps = above.filter(({ skipReason }) => skipReason === undefined);
+  const notRun = steps.filter(({ id }) => !standings.has(id)).map(({ id }) => `\`${id}\``);
+  return [
+    ...(notRun.length === 0 ? [] : [`Above this step, not run: ${notRun.join(', ')}.`]),
+    ...steps.flatMap(({ id }) => {
+      const standing = standings.get(id);
+      if (standing === undefined || standing.outcome === 'pass') return [];
+      return [`Above this step, \`${id}\` ${describeStanding(standing)}.`];
+    }),
+  ];
+}
+
+/** Empty if there are no parts. */
+export function describeParts({ variables, functions, directory }: ShellParts): string {
+  return [
+    ...variables.map((name) => `the variable \`${name}\``),
+    ...functions.map((name) => `the function \`${name}\``),
+    ...(directory === undefined ? [] : [`the working directory \`${directory}\``]),
+  ].join(', ');
+}
+
+const secretName =
+  /PASS(?:WORD|WD|PHRASE)?(?:$|_)|PWD$|TOKEN|SECRET(?!S$)|KEY$|CREDENTIAL|AUTH(?:$|_)/i;
+
+/** For variables that the page does not declare: nobody had a reason to list them as secrets. */
+export function hideLikelySecret(name: string, value: string): string {
+  if (value === '' || value.startsWith('[secret')) return value;
+  if (name !== 'PWD' && secretName.test(name)) return '[hidden]';
+  return value.replaceAll(/(?<=:\/\/[^\s/:@]*:)(?!\[secret)[^\s/@]+(?=@)/g, '[hidden]');
+}

@@ -1,0 +1,29 @@
+// The variables that a step takes from its shell. Found in its text, so a name in quotes or in a comment counts too.
+import type { Step } from '../../../model/runbook.ts';
+import { variablesUsedBy } from '../../../model/step-variables.ts';
+
+const inArithmetic = /\(\(([^()]*)/g;
+const inProgram = /\b(?:environ(?:\.get)?|getenv|env)\s*[.[(]\s*["']?([A-Za-z_]\w*)/g;
+
+/** In the order of their first use, without those that the step sets before it uses them. */
+export function usedNames(step: Step): readonly string[] {
+  const { code, language } = step;
+  const found = (pattern: RegExp): string[] => [...code.matchAll(pattern)].map(([, at = '']) => at);
+  if (language !== 'shell') return [...new Set(found(inProgram))];
+  const counted = found(inArithmetic).flatMap((text) => text.match(/\b[A-Za-z_]\w*/g) ?? []);
+  const names = new Set([
+    ...variablesUsedBy(step).map(({ name }) => name),
+    ...counted,
+    ...found(inProgram),
+  ]);
+  return [...names].filter((name) => !setsFirst(code, name));
+}
+
+function setsFirst(code: string, name: string): boolean {
+  const use = code.search(new RegExp(`\\$\\{?[#!]?${name}\\b`));
+  const above = use < 0 ? code : code.slice(0, use);
+  // An assignment counts once its command has ended: `A=$A/b` uses the old value.
+  const assignment = `(?:^|[;\\n])\\s*(?:export |local |readonly )?${name}=[^;\\n]*(?:[;\\n]|&&)`;
+  const loop = `\\b(?:for\\s+|read\\s[^;\\n$]*\\b)${name}\\b`;
+  return new RegExp(`${assignment}|${loop}`).test(above);
+}

@@ -1,0 +1,93 @@
+// Runs the steps of a led run and writes what happens to its journal. Shared by `guide` and `mcp`, so that one can
+// resume the other.
+import type { StepReport } from '../../model/report.ts';
+import type { Step } from '../../model/runbook.ts';
+import { classOf } from '../../model/step-class.ts';
+import type { RanStep, StepTurn } from '../../run/step-controller.ts';
+import type { Briefer } from './briefer.ts';
+import type { JournalWriter } from './journal-file.ts';
+import { hideLikelySecret } from './page/briefing.ts';
+import type { Decided, Finished } from './page/journal-entry.ts';
+import { shortenOutput } from './page/shorten.ts';
+import type { Variables } from './variables.ts';
+
+export interface RecordParts {
+  readonly journal: JournalWriter;
+  readonly variables: Variables;
+  readonly briefer: Briefer;
+}
+
+export class RunRecord {
+  readonly #parts: RecordParts;
+
+  constructor(parts: RecordParts) {
+    this.#parts = parts;
+  }
+
+  decide({ id, span }: Step, choice: Decided['choice'], reason?: string): void {
+    const { journal, variables } = this.#parts;
+    const why = reason === undefined ? {} : { reason: variables.mask(reason) };
+    journal.write({ kind: 'decided', step: id, line: span.line, choice, ...why });
+  }
+
+  /** The journal says that the step began before it does. */
+  async run(turn: StepTurn, choice: 'run' | 'retry', signal: AbortSignal): Promise<RanStep> {
+    const { variables, briefer } = this.#parts;
+    const { step } = turn;
+    const environment = briefer.environmentOf(step);
+    this.decide(step, choice);
+    const ran = await turn.run({ variables: variables.takePending(), signal });
+    for (const [name, value] of Object.entries(ran.captured))
+      variables.note(name, value, 'capture');
+    variables.overwrite(ran.changed?.variables ?? new Map());
+    briefer.noteRun(step, ran);
+    this.finish(step, ran.report, {
+      ...this.#shellOf(step, ran),
+      ...(Object.keys(environment).length > 0 && { environment }),
+    });
+    return ran;
+  }
+
+  /** Also for a background step that fails after it was recorded as passed. */
+  finish(
+    step: Step,
+    report: StepReport,
+    state: Pick<Finished, 'shell' | 'environment'> = {},
+  ): void {
+    const { journal, variables } = this.#parts;
+    const { id, title, risk, code } = step;
+    const { outcome, reason, durationMs, stdout = '', stderr = '' } = report;
+    journal.write({
+      kind: 'finished',
+      step: id,
+      line: step.span.line,
+      title,
+      risk,
+      class: classOf(step),
+      code: variables.mask(code),
+      outcome,
+      ...(reason !== undefined && { reason: variables.mask(reason) }),
+      durationMs: Math.round(durationMs),
+      stdout: shortenOutput(variables.mask(stdout)),
+      stderr: shortenOutput(variables.mask(stderr)),
+      ...state,
+    });
+  }
+
+  /** A value that a step has computed may be a secret that nobody listed. One that stands in the page is none. */
+  #shellOf({ code }: Step, { changed, unknown = [] }: RanStep): Pick<Finished, 'shell'> {
+    const { variables } = this.#parts;
+    const isPlain = (name: string, value: string): boolean =>
+      ['', '"', "'"].some((quote) => code.includes(`${name}=${quote}${value}`)) &&
+      hideLikelySecret(name, variables.shown(name, value)) === value;
+    const assigned = [...(changed?.variables ?? [])].map(([name, value]) => [
+      name,
+      value !== undefined && isPlain(name, value) ? value : null,
+    ]);
+    const entries = [...assigned, ...unknown.map((name) => [name, null])];
+    const { functions = [], directory } = changed ?? {};
+    if (entries.length === 0 && functions.length === 0 && directory === undefined) return {};
+    const place = directory === undefined ? {} : { directory: variables.mask(directory) };
+    return { shell: { variables: Object.fromEntries(entries), functions, ...place } };
+  }
+}

@@ -1,0 +1,44 @@
+// Values from an assistant or an alert reach steps that run without approval, and a step may pass them to a second
+// shell. So they must be plain text, unless the page says which values it takes.
+import { UserError } from '../../errors.ts';
+import type { Plan } from '../../model/plan.ts';
+import type { Step } from '../../model/runbook.ts';
+
+const syntax = /[^\p{L}\p{N}\p{M} _@%+=:,./-]/u;
+const address = /\[[\da-f:.]*:[\da-f:.]*\]/gi;
+const option = /(?:^| )-(?![\d.]+$)/;
+const secondShell = /\b(?:ssh|eval|xargs|su|watch)\b|sh\s+-\w*c\b/;
+
+export function refuseShellSyntax({ runbook, parameters, phases }: Plan): void {
+  const steps = phases.flatMap((phase) => phase.steps);
+  for (const { name, type, pattern, choices, default: usual } of runbook.runbook?.parameters ??
+    []) {
+    const value = parameters[name];
+    if (value === undefined || value === usual || type === 'secret') continue;
+    if (pattern !== undefined || choices !== undefined) continue;
+    const found = syntaxIn(
+      value,
+      steps.some((step) => splits(step, name)),
+    );
+    if (found === undefined) continue;
+    throw new UserError(
+      `Unexpected ${found} in the value of \`${name}\`, expected plain text: a step could read it as part of a command`,
+      `to allow such values, the page must give \`${name}\` a \`pattern\` or \`choices\``,
+    );
+  }
+}
+
+function syntaxIn(value: string, isSplit: boolean): string | undefined {
+  const [character] = syntax.exec(value.replaceAll(address, '')) ?? [];
+  if (character !== undefined) return `character ${JSON.stringify(character)}`;
+  if (option.test(value)) return '`-` at the start of a word';
+  return isSplit && value.includes(' ') ? 'blank' : undefined;
+}
+
+/** Whether a shell may split the value into words. */
+function splits({ code }: Step, name: string): boolean {
+  const use = new RegExp(`\\$\\{?${name}\\b`);
+  return use.test(
+    secondShell.test(code) ? code : code.replaceAll(/"(?:[^"\\$]|\\.|\$(?!\())*"/gs, ''),
+  );
+}

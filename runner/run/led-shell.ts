@@ -1,0 +1,163 @@
+// The shell of a phase that a person or an assistant leads. It may end at any time, also between two steps, so its state
+// is noted after each step: a new shell gets that state, and the lead learns what could not be restored.
+import type { Session } from '../execute/session.ts';
+import {
+  differences,
+  readState,
+  restoreParts,
+  type ShellParts,
+  type ShellState,
+} from '../execute/shell-state.ts';
+import type { PlannedPhase } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
+import { assignedNames } from '../model/step-variables.ts';
+import type { RunSessions } from './sessions.ts';
+import type { InspectOptions, RanStep, ShellLoss, ShellView } from './step-controller.ts';
+import type { RunValues } from './values.ts';
+
+export interface LedShellOf {
+  readonly phase: PlannedPhase;
+  readonly sessions: RunSessions;
+  readonly values: RunValues;
+  /** Reports the background steps that have failed since they held. */
+  readonly checkJobs: () => Promise<unknown>;
+}
+
+export class LedShell {
+  readonly #of: LedShellOf;
+  #session: Session | string;
+  /** Of the last shell that answered: as it began, and as it was seen last. */
+  #known: { readonly first: ShellState; readonly last: ShellState } | undefined;
+  /** Whether the result of a step has said that the shell is gone. */
+  #isLossTold = false;
+  /** The lead has decided on what it saw in this shell, so the step must not run in another. */
+  #isInspected = false;
+  #isCurrent = false;
+
+  private constructor(of: LedShellOf, session: Session | string) {
+    this.#of = of;
+    this.#session = session;
+  }
+
+  static async open(of: LedShellOf): Promise<LedShell> {
+    const shell = new LedShell(of, await of.sessions.open(of.phase));
+    await shell.#read();
+    return shell;
+  }
+
+  readonly mask = (text: string): string => this.#of.values.masker.mask(text);
+
+  readonly inspect = async (options: InspectOptions = {}): Promise<ShellView> => {
+    const { variables = {}, directory, probes } = options;
+    if (probes === true) await this.#read();
+    const loss = await this.#renewIfLost();
+    if (probes === true) await this.#of.checkJobs();
+    await this.#set(variables, directory);
+    this.#isInspected = true;
+    const own = this.#own();
+    return {
+      values: this.#known?.last.values ?? new Map(),
+      functions: new Set(this.#known?.last.functions.keys()),
+      directory: this.#known?.last.directory,
+      isCurrent: this.#isCurrent,
+      own,
+      ...(loss !== undefined && { loss }),
+    };
+  };
+
+  async run(
+    step: Step,
+    variables: Readonly<Record<string, string>>,
+    execute: (session: Session | string) => Promise<RanStep>,
+  ): Promise<RanStep> {
+    if (!this.#isInspected) await this.#renewIfLost();
+    this.#isInspected = false;
+    await this.#set(variables);
+    const before = this.#known?.last;
+    const ran = await execute(this.#session);
+    const after = await this.#read();
+    const isShellLost = typeof this.#session === 'string' || this.#session.isLost;
+    this.#isLossTold = isShellLost;
+    if (before === undefined) return { ...ran, isShellLost };
+    if (after === undefined) {
+      const names = step.language === 'shell' ? assignedNames(step.code) : [];
+      return { ...ran, isShellLost, unknown: names };
+    }
+    const changed = differences(before, after);
+    const names = changed.variables.filter((name) => !Object.hasOwn(ran.captured, name));
+    const assigned = new Map(names.map((name) => [name, after.values.get(name)]));
+    this.#passOn(assigned);
+    return { ...ran, isShellLost, changed: { ...changed, variables: assigned } };
+  }
+
+  async close(): Promise<void> {
+    if (this.#of.phase.kind === 'steps') await this.#of.checkJobs();
+    if (typeof this.#session !== 'string') await this.#of.sessions.close(this.#session);
+  }
+
+  /** A parameter or capture that a step has overwritten keeps the new value in later shells. */
+  #passOn(assigned: ReadonlyMap<string, string | undefined>): void {
+    const { phase, values } = this.#of;
+    for (const [name, value] of assigned) {
+      if (value !== undefined && Object.hasOwn(values.of(phase), name))
+        values.take(phase, { [name]: value });
+    }
+  }
+
+  async #set(variables: Readonly<Record<string, string>>, directory?: string): Promise<void> {
+    if (Object.keys(variables).length === 0 && directory === undefined) return;
+    this.#of.values.take(this.#of.phase, variables);
+    const session = this.#session;
+    if (typeof session === 'string') return;
+    session.export(variables);
+    if (directory !== undefined && this.#known !== undefined)
+      await restoreParts({ variables: [], functions: [], directory }, this.#known.last, session);
+    await this.#read();
+  }
+
+  #own(): ShellParts {
+    const known = this.#known;
+    return known ? differences(known.first, known.last) : { variables: [], functions: [] };
+  }
+
+  async #read(): Promise<ShellState | undefined> {
+    const last = typeof this.#session === 'string' ? undefined : await readState(this.#session);
+    this.#isCurrent = last !== undefined;
+    if (last !== undefined) this.#known = { first: this.#known?.first ?? last, last };
+    return last;
+  }
+
+  /** Undefined also if the new shell does not start: the step reports that, and the next call tries again. */
+  async #renewIfLost(): Promise<ShellLoss | undefined> {
+    const { phase, sessions, values } = this.#of;
+    const session = await sessions.renewIfLost(phase, this.#session);
+    if (session === this.#session) return undefined;
+    this.#session = session;
+    this.#isCurrent = false;
+    const first = typeof session === 'string' ? undefined : await readState(session);
+    if (typeof session === 'string' || first === undefined) return undefined;
+    const wanted = this.#known?.last;
+    const own = this.#own();
+    // The new shell has the parameters and captures already, also those that were given after the loss.
+    const given = values.of(phase);
+    const variables = own.variables.filter(
+      (name) => !Object.hasOwn(given, name) || wanted?.values.has(name) === false,
+    );
+    if (wanted !== undefined) await restoreParts({ ...own, variables }, wanted, session);
+    const last = await readState(session);
+    if (last === undefined) return undefined;
+    this.#known = { first, last };
+    this.#isCurrent = true;
+    if (wanted === undefined) return undefined;
+    const off = differences(last, wanted);
+    const isTold = this.#isLossTold;
+    this.#isLossTold = false;
+    const lost = {
+      variables: variables.filter((name) => off.variables.includes(name)),
+      functions: own.functions.filter((name) => off.functions.includes(name)),
+      ...(own.directory !== undefined &&
+        off.directory !== undefined && { directory: off.directory }),
+    };
+    return { isTold, lost };
+  }
+}
