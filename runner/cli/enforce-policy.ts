@@ -1,13 +1,12 @@
 // Applies a target's policy to the plans: refuses them, or asks the user to confirm by typing the target's name.
 import { UserError } from '../errors.ts';
 import { maskPlan } from '../mask/mask-report.ts';
+import { maskerOf } from '../mask/plan-masker.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { count } from '../report/format-time.ts';
 import { safeLine } from '../report/safe-lines.ts';
-import { RunValues } from '../run/values.ts';
-import { shellEnvironment } from './environment.ts';
 import type { Io } from './io.ts';
 import { type AllowedClass, applyPolicy, classesOf, type JudgedStep } from './policy.ts';
 import type { ResolvedTarget } from './targets.ts';
@@ -49,7 +48,8 @@ export async function enforcePolicy(
   );
   const open = steps.filter(({ decision }) => decision === 'confirm');
   if (open.length === 0 || consent.confirm !== undefined) return true;
-  return await ask(open, valuesOf(plans, io), target, io);
+  const masked = plans.map((plan) => maskPlan(plan, maskerOf(plan, io.env)));
+  return await ask(open, valuesOf(masked), { ...target, ...masked[0]?.target }, io);
 }
 
 /** One line if a policy that guards changes lets some of these steps run only because nobody classed them. */
@@ -109,10 +109,9 @@ function list(steps: readonly JudgedStep[]): string {
 }
 
 /** Whoever confirms sees what the steps will act on. */
-function valuesOf(plans: readonly Plan[], io: Io): string {
-  const env = shellEnvironment(io.env, { path: [], env: {} });
+function valuesOf(plans: readonly Plan[]): string {
   const lines = plans
-    .flatMap((plan) => Object.entries(maskPlan(plan, new RunValues(plan, env).masker).parameters))
+    .flatMap(({ parameters }) => Object.entries(parameters))
     .map(([name, value]) => `  ${name}=${safeLine(value)}\n`);
   return lines.length === 0 ? '' : `with\n${[...new Set(lines)].join('')}`;
 }

@@ -23,15 +23,17 @@ export function mayHoldUnknownSecret(step: Step, verdict: Verdict): boolean {
   );
 }
 
-/** Whether the code gives the variable a value itself, with `=` or `read`. */
-export function assigns({ code }: Step, name: string): boolean {
-  const assignment = `(?:^|[\\s;&|({])${name}\\+?=`;
-  const reading = `\\b(?:read|printf -v)\\b[^\\n;|<$]{0,80}\\s${name}\\b`;
-  return new RegExp(`${assignment}|${reading}`).test(code);
+/** For each time that the code sets the variable, with `=` or `read`: the variable that it copies, or undefined. */
+export function sourcesOf({ code }: Step, name: string): readonly (string | undefined)[] {
+  const copy = String.raw`"?\$\{?(\w+)\}?"?(?=[\s;&|)]|$)`;
+  const assignment = String.raw`(?:^|[\s;&|({])${name}\+?=(?:${copy})?`;
+  const reading = String.raw`\b(?:read|printf -v)\b[^\n;|<$]{0,80}\s${name}\b`;
+  const settings = code.matchAll(new RegExp(`${assignment}|${reading}`, 'g'));
+  return Array.from(settings, ([, source]) => source);
 }
 
-export function mentions({ code }: Step, name: string): boolean {
-  return new RegExp(`\\b${name}\\b`).test(code);
+export function uses({ code }: Step, name: string): boolean {
+  return new RegExp(String.raw`\b${name}\b(?!=)`).test(code);
 }
 
 /** The same verdict without any part of the output. */

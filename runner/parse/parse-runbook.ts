@@ -67,7 +67,7 @@ export function locateFrontMatter(text: string | Uint8Array, path: readonly stri
 }
 
 /** One mebibyte, a hundred times the longest useful page. */
-const longestPage = 1024 * 1024;
+export const longestPage = 1024 * 1024;
 /** Limit for nested lists and quotes on one line, because the parsing time grows with its square. */
 const deepestNesting = 100;
 /** Such an indentation requires a hundred levels of nesting. */

@@ -177,7 +177,7 @@ class RunbookRun {
       );
       const earlier = this.#reports[index];
       if (earlier?.outcome !== 'pass') continue;
-      const report = reportFailedJob(failure, earlier, this.#values.masker);
+      const report = reportFailedJob(failure, earlier, this.#values);
       this.#reports[index] = report;
       this.#context.emit({ kind: 'step-revised', report });
     }

@@ -10,6 +10,7 @@ import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Outcome } from '../model/verdict.ts';
 import type { RunningJob } from './background-jobs.ts';
+import type { RunValues } from './values.ts';
 
 /** Limit per stream in bytes: enough to understand a failure, and small enough for a web page. */
 const reportedBytesMax = 64 * 1024;
@@ -85,8 +86,10 @@ function outcomeIn(phase: PlannedPhase, outcome: Outcome): Outcome {
 export function reportFailedJob(
   { phase, step, observation, reason }: RunningJob & BackgroundFailure,
   { attempts, durationMs, assertions }: StepReport,
-  masker: Masker,
+  values: RunValues,
 ): StepReport {
-  const verdict = { outcome: 'fail', reason, mismatches: [], assertions, captured: {} } as const;
+  const failed = { outcome: 'fail', reason, mismatches: [], assertions, captured: {} } as const;
+  const verdict = values.maySetSecret(step) ? { ...failed, isWithheld: true as const } : failed;
+  const { masker } = values;
   return reportExecution(phase, step, { verdict, observation, attempts, durationMs }, masker);
 }

@@ -9,9 +9,9 @@ import { maskAttempts, maskVerdict } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
 import {
-  assigns,
   mayHoldUnknownSecret,
-  mentions,
+  sourcesOf,
+  uses,
   withheldReason,
   withhold,
 } from '../mask/unknown-secret.ts';
@@ -102,7 +102,7 @@ export class RunValues {
     }
     // The reason of an attempt is shown at once, but the shell can only be asked after the last one.
     const isRepeated = step.eventually !== undefined || step.stays !== undefined;
-    const isEarly = isRepeated && this.#plan.secrets.some((name) => this.#maySet(step, name));
+    const isEarly = isRepeated && this.maySetSecret(step);
     const safe = isEarly || mayHoldUnknownSecret(step, verdict) ? withhold(verdict) : verdict;
     if (safe.outcome === 'pass') return safe;
     return maskVerdict(safe, this.#maskerFor(observation));
@@ -119,7 +119,9 @@ export class RunValues {
     const read: KeptVariables = isAside ? new Map() : await readVariables(secrets, session);
     for (const [name, { value }] of read) this.masker.add(name, value);
     const isUnread = (name: string): boolean =>
-      isAside || session.isLost ? this.#maySet(step, name) : !read.has(name) && assigns(step, name);
+      isAside || session.isLost
+        ? this.#maySet(step, name)
+        : !read.has(name) && this.#assigns(step, name);
     if (secrets.some(isUnread)) {
       const attempts = tried.attempts.map((attempt) =>
         attempt.reason === undefined ? attempt : { ...attempt, reason: withheldReason },
@@ -132,9 +134,20 @@ export class RunValues {
     return { ...tried, attempts, verdict: maskVerdict(tried.verdict, masker) };
   }
 
+  maySetSecret(step: Step): boolean {
+    return this.#plan.secrets.some((name) => this.#maySet(step, name));
+  }
+
   /** A step that uses a secret without a value so far may load it from a file. */
   #maySet(step: Step, name: string): boolean {
-    return assigns(step, name) || (!this.masker.knows(name) && mentions(step, name));
+    return this.#assigns(step, name) || (!this.masker.knows(name) && uses(step, name));
+  }
+
+  /** A copy of a known secret is nothing new. */
+  #assigns(step: Step, name: string): boolean {
+    return sourcesOf(step, name).some(
+      (source) => source === undefined || !this.masker.knows(source),
+    );
   }
 
   #maskerFor({ stdout, stderr }: Observation): Masker {

@@ -76,7 +76,7 @@ export function readOptions(
     if (mayHoldOptions(word)) isOpen = true;
     const isOption = /^-./.test(text) && text !== '--';
     if (text === '--' || (!isOption && stop)) {
-      operands.push(...args.slice(text === '--' ? index + 1 : index));
+      for (const rest of args.slice(text === '--' ? index + 1 : index)) operands.push(rest);
       break;
     }
     if (!isOption) {

@@ -5,6 +5,7 @@ import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import { decodeUtf8 } from '../../cli/utf-8.ts';
 import { UserError } from '../../errors.ts';
+import { longestPage } from '../../parse/parse-runbook.ts';
 import { count } from '../../report/format-time.ts';
 import { fromCram } from './from-cram.ts';
 import { fromMarkdown } from './from-markdown.ts';
@@ -45,7 +46,10 @@ export async function importCommand(
 function convert(file: string, cwd: string): ImportedPage {
   const name = basename(file).replace(/\.[^.]*$/, '');
   const text = read(file, cwd);
-  return /\.(?:t|cram)$/i.test(file) ? fromCram(text, name) : fromMarkdown(text, name);
+  const page = /\.(?:t|cram)$/i.test(file) ? fromCram(text, name) : fromMarkdown(text, name);
+  if (page.text.length <= longestPage) return page;
+  const message = `the page has ${page.text.length} characters, and runs only with at most ${longestPage}: replace long outputs with \`...\``;
+  return { ...page, notes: [...page.notes, { line: 1, message }] };
 }
 
 function read(file: string, cwd: string): string {

@@ -21,6 +21,7 @@ export type ParsedJson =
 
 /** Limit for recursive functions. Real responses are never nested this deep. */
 const nestingMax = 500;
+const tooDeep = { kind: 'no-json', reason: `nested deeper than ${nestingMax} levels` } as const;
 
 /** Parses one complete document. Duplicate names in an object are an error. */
 export function parseJson(output: string): ParsedJson {
@@ -28,8 +29,7 @@ export function parseJson(output: string): ParsedJson {
   const text = output.replace(/^\ufeff/, '');
   try {
     const value: JsonValue = JSON.parse(text, revive);
-    if (isDeeperThan(value, nestingMax))
-      return { kind: 'no-json', reason: `nested deeper than ${nestingMax} levels` };
+    if (isDeeperThan(value, nestingMax)) return tooDeep;
     const twice = findDuplicateMember(text);
     return twice === undefined
       ? { kind: 'value', value }
@@ -40,6 +40,7 @@ export function parseJson(output: string): ParsedJson {
         };
   } catch (error) {
     // Deep nesting causes a `RangeError` here, which is also the document's fault.
+    if (error instanceof RangeError) return tooDeep;
     const reason = error instanceof Error ? error.message : String(error);
     const lines = text.split('\n').filter((line) => line.trim() !== '');
     if (lines.length < 2 || !lines.every(isJson)) return { kind: 'no-json', reason };

@@ -30,7 +30,7 @@ export function matchText(
       const read = withCaptured(known, found.captured);
       return { mismatches: [explain(expectation, run, found, actual, from, read)] };
     }
-    captured.push(...found.captured);
+    for (const pair of found.captured) captured.push(pair);
     from = found.end;
   }
   return { captured };

@@ -85,6 +85,23 @@ test.for([
   expect(await runSafely(steps, ['update'])).toMatchObject({ exitCode, isChanged: false });
 });
 
+test('a background step that sets a secret and fails later shows no output', async () => {
+  const job = `${set}; echo up; until test -e go; do sleep 0.05; done; ${show}; echo $BASHPID >pid; exit 1`;
+  const gone = step('test -s pid && ! kill -0 "$(cat pid)"', undefined, 'within=20s');
+  const { stdout } = await runSafely(step(job, 'up', 'background') + step('touch go') + gone, run);
+  expect(stdout).toContain(withheld);
+});
+
+test('a step that passes a known secret on under another name shows its output', async () => {
+  const steps = step('PASSWORD="$TOKEN" printenv PASSWORD', 'other');
+  expect((await runSafely(steps, run, { TOKEN: token })).stdout).toContain('[secret TOKEN]');
+});
+
+test.for([[[]], [['--json']]])('vacuity %j shows no secret', async ([args = []]) => {
+  const steps = step(`${set}; echo $PASSWORD | fold -w 7`, '...') + step(show, 'refused: <any>');
+  expect((await runSafely(steps, ['vacuity', ...args])).stdout).toContain('step-1');
+});
+
 test('update writes placeholders for the lines of a wrapped secret', async () => {
   const steps = step('echo "$TOKEN" | fold -w 7', 'old');
   expect(await runSafely(steps, ['update'], { TOKEN: token })).toMatchObject({

@@ -66,3 +66,20 @@ test.runIf(process.platform === 'linux').for([node, '/usr/bin/node'].filter(exis
     expect(exitCode).toBe(1);
   },
 );
+
+test('output that is nested too deeply is refused in words', async () => {
+  const folder = await scratchFolder({
+    'a.md': page('## Steps\n\n```bash\ncat deep\n```\n\n```json expect\n[]\n```\n'),
+    'runbook.config.mjs': noTemplate,
+    deep: '['.repeat(50_000) + ']'.repeat(50_000),
+  });
+  expect((await runCli(folder, ['run', 'a.md'])).stdout).toContain('deeper than 500 levels');
+});
+
+test('import says that a page is too long to run', async () => {
+  const folder = await scratchFolder({ 'a.t': `  $ yes\n${'  a line\n'.repeat(200_000)}` });
+  expect(await runCli(folder, ['import', 'a.t'])).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining('runs only with at most 1048576'),
+  });
+});
