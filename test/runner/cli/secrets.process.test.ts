@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { reporterNames } from '../../../runner/cli/reporter-option.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+import { connect } from '../commands/mcp/assistant.ts';
 import { page, readIfThere, runCli } from './run-cli.ts';
 
 const token = 'Q2xLm7Rv4Kd8Zp1Wc6Ty3Hn5Bs0Ej7Ua2Gi9Oq4Xk8Mr1Vd6Nf3Yh5Cz0Lw7Pb2St9Jk4Ae8';
@@ -13,7 +14,7 @@ const config = `export const config = {
   targets: {
     keyed: {
       shell: 'env KEY=' + process.env.VAULT,
-      env: { KEY: process.env.VAULT, URL: 'https://me:' + process.env.VAULT + '@db' },
+      env: { KEY: String(process.env.VAULT), URL: 'https://me:' + process.env.VAULT + '@db' },
       secrets: ['KEY'],
       policy: 'production',
     },
@@ -23,17 +24,21 @@ const config = `export const config = {
 const step = (code: string, sample?: string, words = ''): string =>
   `\`\`\`bash ${words}\n${code}\n\`\`\`\n\n${sample === undefined ? '' : `\`\`\`text expect\n${sample}\n\`\`\`\n\n`}`;
 
-/** Fails if the command prints five consecutive characters of the token, or leaves them in a file. */
+/** Fails if five consecutive characters of the token were printed, or are in a file such as a report or a journal. */
+function expectNoPiece(folder: string, printed: string): void {
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
+  const all = [printed, ...files].join('\n');
+  const pieces = Array.from(token.slice(4), (_, at) => token.slice(at, at + 5));
+  expect(pieces.filter((piece) => all.includes(piece))).toEqual([]);
+}
+
 async function runSafely(steps: string, args: readonly string[], env = {}) {
   const text = page(`## Steps\n\n${steps}`);
   const folder = await scratchFolder({ 'a.md': text, 'runbook.config.mjs': config });
   const result = await runCli(folder, [...args, 'a.md'], { VAULT: token, ...env });
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
-  const all = [result.stdout, result.stderr, ...files].join('\n');
-  const pieces = Array.from(token.slice(4), (_, at) => token.slice(at, at + 5));
-  expect(pieces.filter((piece) => all.includes(piece))).toEqual([]);
+  expectNoPiece(folder, result.stdout + result.stderr);
   return { ...result, isChanged: readIfThere(join(folder, 'a.md')) !== text };
 }
 
@@ -57,7 +62,7 @@ test.for([
   ['an earlier step sets', step(set) + step(show, 'other'), '[secret PASSWORD]'],
   ['the same step sets', step(`${set}; ${show} | fold -w 7`, 'other'), '[secret PASSWORD]'],
   ['a step loads from a file', step(load) + step(show, 'other'), '[secret PASSWORD]'],
-  ['a repeated step sets', step(`${set}; ${show}`, 'other', 'within=1s'), '[secret PASSWORD]'],
+  ['a repeated step sets', step(`${set}; ${show}`, 'other', 'within=1s'), withheld],
   ['a step sets before it ends its shell', step(`${load}; ${show}; exit 1`, 'other'), withheld],
   ['a step sets for one command', step('PASSWORD=$VAULT printenv PASSWORD', 'other'), withheld],
   ['only `<secret>` tells', step('echo $VAULT', '<secret>') + step('echo $VAULT', 'x'), '[secret]'],
@@ -86,8 +91,9 @@ test.for([
 });
 
 test('a background step that sets a secret and fails later shows no output', async () => {
-  const job = `${set}; echo up; until test -e go; do sleep 0.05; done; ${show}; echo $BASHPID >pid; exit 1`;
-  const gone = step('test -s pid && ! kill -0 "$(cat pid)"', undefined, 'within=20s');
+  const job = `${set}; echo up; until test -e go; do sleep 0.05; done; ${show}; ln -s $__rb_d/end end; exit 1`;
+  // The runner notes the exit code of a job in that file.
+  const gone = step('test -s end', undefined, 'within=20s');
   const { stdout } = await runSafely(step(job, 'up', 'background') + step('touch go') + gone, run);
   expect(stdout).toContain(withheld);
 });
@@ -108,4 +114,21 @@ test('update writes placeholders for the lines of a wrapped secret', async () =>
     exitCode: 0,
     isChanged: true,
   });
+});
+
+test('neither an assistant nor the journal gets a secret that a step has loaded', async () => {
+  const vault = await scratchFolder({ settings: `PASSWORD=${token}` });
+  const steps = [
+    step(`. ${vault}/settings; URL=https://me:$PASSWORD@db; echo $URL`, '<DSN word>', 'name=load'),
+    step('echo "$DSN $URL" | fold -w 6', 'other', 'name=show'),
+  ];
+  const folder = await scratchFolder({
+    'docs/a.md': page(`## Steps\n\n${steps.join('')}`),
+    'runbook.config.mjs': config,
+  });
+  const session = await (await connect(folder)).start('a');
+  const answers = [await session.run('load'), await session.run('show'), await session.end()];
+  expect(answers[1]?.text).toContain('[secret PASSWORD]');
+  expect(readdirSync(join(folder, '.runbook/journal'))).not.toEqual([]);
+  expectNoPiece(folder, JSON.stringify(answers));
 });
