@@ -25,7 +25,7 @@ export async function runPage(
   writeFileSync(notifications, '');
   const turn = lastStart;
   lastStart = turn.then(() =>
-    waitUntil(async () => existsSync(samples), { deadline: 30_000, every: 100 }),
+    waitUntil(async () => existsSync(join(samples, 'wal')), { deadline: 30_000, every: 100 }),
   );
   await turn;
   const env = {
