@@ -33,6 +33,9 @@ export function startText({ step, id }: BackgroundJob, { scratch }: Session): st
   ].join(' ');
 }
 
+/** Begins the answer. Before it may be the output of a process that an earlier step has started. */
+const lookMark = '__rb_look:';
+
 /** First line: the exit code (empty while it runs) and the size of its standard output so far. Then both streams. */
 export function lookText({ id }: BackgroundJob, { scratch }: Session): string {
   return [
@@ -40,7 +43,7 @@ export function lookText({ id }: BackgroundJob, { scratch }: Session): string {
     // Reads the exit code before the output, so that the output is complete if the job has ended.
     '__rb_x=; if [ -e end ]; then builtin read -r __rb_x <end;',
     'elif [ -s pid ] && ! builtin kill -0 "$(<pid)"; then [ -e end ] && builtin read -r __rb_x <end || __rb_x=137; fi;',
-    '__rb_n=$(command wc -c <o); builtin echo "${__rb_x:--}" $__rb_n;',
+    `__rb_n=$(command wc -c <o); builtin echo ${lookMark}"\${__rb_x:--}" $__rb_n;`,
     'command head -c "$__rb_n" o; command cat e ) 2>/dev/null',
   ].join(' ');
 }
@@ -52,7 +55,9 @@ export interface Look {
 }
 
 export function readLook(asked: Observation, durationMs: number): Look {
-  const bytes = Buffer.from(asked.stdout);
+  const all = Buffer.from(asked.stdout);
+  const markAt = all.indexOf(lookMark);
+  const bytes = all.subarray(markAt < 0 ? all.length : markAt + lookMark.length);
   const headEnd = bytes.indexOf('\n');
   const [end = '-', size = '0'] = bytes.toString('latin1', 0, Math.max(0, headEnd)).split(' ');
   const errorAt = headEnd + 1 + Number(size);

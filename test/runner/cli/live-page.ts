@@ -13,7 +13,7 @@ export const check = (name: string, printed: string, expected = printed): string
 
 const config = `export const config = {
   template: [],
-  rules: { 'check/sleep': 'off', 'check/unbounded-wait': 'off', 'check/unsafe-removal': 'off' },
+  rules: { 'check/sleep': 'off', 'check/unbounded-wait': 'off', 'check/unverified-change': 'off' },
   targets: {
     here: {},
     there: { shell: 'env' },

@@ -195,8 +195,9 @@ describe('a target', () => {
 });
 
 describe('the prompt', () => {
-  const prompt = `1 step of this run changes target \`staging\`:
+  const prompt = `2 steps of this run change target \`staging\`:
   a.md:19  drain  mutating
+  a.md:26  wipe  destructive
 Type \`staging\` to run: `;
 
   async function start(env: Readonly<Record<string, string>> = {}) {
