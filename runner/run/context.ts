@@ -4,7 +4,7 @@ import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport } from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
-import type { HeldBack } from './step-gate.ts';
+import type { HeldBack } from './stop-rule.ts';
 
 export interface RunbookContext {
   /** Environment variables of every shell. */

@@ -26,7 +26,7 @@ import {
   runControlled,
   type StepController,
 } from './step-controller.ts';
-import { type HeldBack, type StepEnd, StepGate } from './step-gate.ts';
+import { type HeldBack, type StepEnd, StopRule } from './stop-rule.ts';
 import { reportExecution, reportFailedJob, reportNotRun } from './step-report.ts';
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
@@ -149,20 +149,20 @@ class RunbookRun {
     const limitMs = this.#plan.timeoutMs;
     const runbookLimit =
       phase.kind === 'steps' ? { endsAt: startedAt + limitMs, limitMs } : undefined;
-    const gate = new StepGate(
+    const rule = new StopRule(
       this.#plan,
       this.#context.keepGoing === true && phase.kind === 'steps',
     );
     for (const step of phase.steps) {
       // A background step that has failed since it was ready is a check that does not hold.
-      for (const job of gate.isAtStake(step) ? await this.#checkJobs() : [])
-        gate.note(job, { hasHeld: false, goesOn: false, isShellLost: false });
-      const reason = gate.reasonToSkip(step);
+      for (const job of rule.isAtStake(step) ? await this.#checkJobs() : [])
+        rule.note(job, { hasHeld: false, goesOn: false, isShellLost: false });
+      const reason = rule.reasonToSkip(step);
       if (reason === undefined)
-        gate.note(step, await this.#runStep(phase, step, session, runbookLimit));
+        rule.note(step, await this.#runStep(phase, step, session, runbookLimit));
       else this.#finish(this.#notRun(phase, step, 'skip', reason));
     }
-    this.#heldBack ??= gate.heldBack;
+    this.#heldBack ??= rule.heldBack;
     if (phase.kind !== 'steps') return;
     await this.#checkJobs();
     if (typeof session !== 'string') await this.#sessions.close(session);

@@ -3,7 +3,7 @@ import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
 import { runPlan } from '../../run/run-plan.ts';
-import type { HeldBack } from '../../run/step-gate.ts';
+import type { HeldBack } from '../../run/stop-rule.ts';
 
 export interface PageRuns {
   readonly reports: readonly RunbookReport[];

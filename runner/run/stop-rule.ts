@@ -17,7 +17,7 @@ export interface HeldBack {
   readonly change: Step;
 }
 
-export class StepGate {
+export class StopRule {
   heldBack: HeldBack | undefined;
   readonly #plan: Plan;
   /** Only with `--keep-going`. */
