@@ -26,8 +26,8 @@ import {
   runControlled,
   type StepController,
 } from './step-controller.ts';
-import { type HeldBack, type StepEnd, StopRule } from './stop-rule.ts';
 import { reportExecution, reportFailedJob, reportNotRun } from './step-report.ts';
+import { type HeldBack, type StepEnd, StopRule } from './stop-rule.ts';
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
 import { RunValues } from './values.ts';

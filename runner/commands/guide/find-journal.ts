@@ -90,7 +90,7 @@ function newestOpen({ file }: Runbook, { isRollback, place }: Wanted, cwd: strin
 
 /** Refuses a journal that another process is still writing. */
 function refuseIfWritten({ witness }: Progress, path: string): void {
-  if (witness.host !== hostname()) return;
+  if (witness.host !== hostname() || witness.pid === process.pid) return;
   const writer = readProcess(witness.pid);
   if (writer === undefined || writer.state === 'Z') return;
   if (writer.startedAt !== witness.processStartedAt) return;
