@@ -58,7 +58,7 @@ export function unclassedNote(steps: readonly Step[], target: ResolvedTarget | u
     (step) => step.skipReason === undefined && classOf(step) === 'unclassed',
   );
   if (target?.trustsByDefault !== true || length === 0) return '';
-  return `note: the policy of \`${target.name}\` lets ${count(length, 'step')} without \`risk=\` run unasked; \`unclassed: 'confirm'\` in the policy would ask\n`;
+  return `note: the policy of \`${target.name}\` lets ${count(length, 'step')} without \`risk=\` run; \`unclassed: 'confirm'\` in the policy would ask first\n`;
 }
 
 function refusal(refused: readonly JudgedStep[], { name, policy }: ResolvedTarget): UserError {

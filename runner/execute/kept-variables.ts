@@ -29,18 +29,19 @@ export async function readVariables(
   if (ending.kind !== 'completed') return new Map();
   const fields = Buffer.from(stdout).toString().split('\0');
   const found = new Map<string, KeptVariable>();
-  for (let at = 0; at + 2 < fields.length; at += 3) {
+  // The first field of four is whatever a process of an earlier step has printed meanwhile.
+  for (let at = 1; at + 2 < fields.length; at += 4) {
     const [name = '', flags = '', value = ''] = fields.slice(at, at + 3);
     found.set(name, { value, isExported: flags.includes('x') });
   }
   return found;
 }
 
-/** Three fields for each variable: name, flags of `declare`, value. Leaves `$?` as the step has left it. */
+/** Four fields for each variable: nothing, name, flags of `declare`, value. Leaves `$?` as the step has left it. */
 function printText(names: readonly string[]): string {
   const each = names.map(
     (name) =>
-      `[[ -z \${${name}+x} ]] || { __rb_v=$(builtin declare -p ${name}); __rb_v=\${__rb_v#declare -}; builtin printf '%s\\0' ${name} "\${__rb_v%% *}" "$${name}"; }`,
+      `[[ -z \${${name}+x} ]] || { __rb_v=$(builtin declare -p ${name}); __rb_v=\${__rb_v#declare -}; builtin printf '%s\\0' '' ${name} "\${__rb_v%% *}" "$${name}"; }`,
   );
   return `${each.join('; ')}; [[ $- == *e* ]] || ( builtin exit $__rb_r )`;
 }

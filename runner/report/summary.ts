@@ -142,7 +142,9 @@ export function isBad({ outcome }: StepReport): boolean {
 }
 
 /** Suggests a next step for failures. Errors have their own explanation above. */
-function nextSteps({ runbooks }: RunReport): readonly string[] {
+function nextSteps({ runbooks, target }: RunReport): readonly string[] {
+  // There a difference says more about the system than about the page, and `update` would run the changes again.
+  if (target !== undefined) return [];
   const failed = [
     ...new Set(runbooks.filter(({ outcome }) => outcome === 'fail').map(({ file }) => file)),
   ];

@@ -1,6 +1,7 @@
 // Creates the plan of a guided run, and asks for missing values.
 
 import { alertNotes } from '../../cli/alert-values.ts';
+import { unclassedNote } from '../../cli/enforce-policy.ts';
 import { planningOptions, refuseUndeclared } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
@@ -51,7 +52,10 @@ export async function planGuide(
   const given = { ...stated, ...(await askForMissing(runbook, around, known, asking)) };
   const secrets = await askForSecrets(found, given, asking);
   const plan = planRun(runbook, around, { ...known, given: { ...given, ...secrets } });
-  await asking.terminal.print(alertNotes([plan], { ...known, given }));
+  const planned = plan.phases.flatMap(({ steps }) => steps);
+  await asking.terminal.print(
+    alertNotes([plan], { ...known, given }) + unclassedNote(planned, target),
+  );
   const restored = { ...found?.progress.variables, ...plan.parameters, ...secrets };
   return { ...plan, timeoutMs: unlimitedMs, parameters: restored };
 }

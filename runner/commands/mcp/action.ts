@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { McpServer } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
+import { unclassedNote } from '../../cli/enforce-policy.ts';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import { openPages, type PageOptions } from '../../cli/open-pages.ts';
@@ -30,8 +31,12 @@ export async function mcpCommand(
   io: Io,
 ): Promise<number> {
   // Reports a wrong path or target before the assistant connects.
-  const { settings } = await openPages(paths, options, io);
+  const { settings, pages } = await openPages(paths, options, io);
   const target = resolveTarget(options.target, settings.config);
+  const steps = pages
+    .flatMap(({ runbook }) => runbook.sections)
+    .flatMap((section) => section.steps);
+  await io.stderr.write(unclassedNote(steps, target));
   await removeStaleRuns();
   const shelf = new Bookshelf(paths, options, io);
   const sessions = new PageSessions(target, io);
