@@ -69,11 +69,11 @@ test('a lead skips, repeats, and goes on after a failure; the last run of a step
     'steps step-4 skip: done by hand',
     'steps step-5 pass',
   ]);
-  // The shell of step 5 is a new one: the third step ended the first.
+  // The shell of step 5 is a new one, with the variable of the one that the third step ended.
   expect(ran.map(({ report: { outcome, stdout } }) => [outcome, stdout])).toEqual([
     ['fail', '1\n'],
     ['pass', '2\n'],
-    ['pass', '\n'],
+    ['pass', '2\n'],
   ]);
 });
 
