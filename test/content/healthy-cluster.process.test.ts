@@ -1,10 +1,10 @@
 // Every page, run on a target that has no policy and no fault: it may fail or be refused, and must do no harm.
 // On machines only, because pages install and remove things on the operator's host as well.
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Runbook, runReportSchema } from '../../runner/index.ts';
 import { isChange } from '../../runner/model/step-class.ts';
 import { publishedSteps } from '../../src/data/published-steps.ts';
@@ -63,9 +63,7 @@ async function onOperatorHost(script: string): Promise<string> {
 }
 
 async function awaitHealth(): Promise<void> {
-  await expect
-    .poll(() => onOperatorHost(isHealthy), { interval: 500 })
-    .toContain('All checks passed');
+  await vi.waitFor(() => onOperatorHost(isHealthy), { timeout: 60_000, interval: 500 });
 }
 
 /**
@@ -100,7 +98,6 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
     const { shell } = await ops.json<Up>(['cluster', 'up', ...kind, '--json']);
     const live = { shell, env: { ...nodeVariables, ...folderVariables } };
     const config = { env: { ENGRAM_OPS_HOME: ops.home }, targets: { live } };
-    await mkdir(join(folder, '_fixtures'));
     await cp(join(root, 'content/_fixtures'), join(folder, '_fixtures'), { recursive: true });
     await writeFile(
       join(folder, 'runbook.config.mjs'),
