@@ -35,14 +35,24 @@ const nodeVariables = {
   ...{ LOST: 'node-2', LOSER: 'node-2', MINORITY: 'node-2', SPLIT_AT: '1767607200' },
   ...{ OTHER: 'node-1', WINNER: 'node-1', MAJORITY: 'node-1', WITNESS: 'node-1' },
 };
+/** Parameters get their examples, except those that name something outside the cluster. */
+const ofThisCluster: Readonly<Record<string, string>> = {
+  'node-4': 'node-3',
+  's3://backups/engram': 'file:///mnt/backups',
+};
 /** An operator may have exported these for something else. */
 const own = '/home/ops/own';
 const folderVariables = { WORK: own, SECRETS: own, RECORDS: own, HISTORY: `${own}/history.jsonl` };
 
-const fill = `engram-ops spaces create orders probe &&
+/** Data, a backup, and the downloaded release with which the pages for installing begin. */
+const fill = `cd && VERSION=$(basename "$(readlink /opt/engram/current)") &&
+  tar --create --file engram-$VERSION.tar.gz --directory /opt/engram/releases $VERSION/engram.service &&
+  sha256sum engram-$VERSION.tar.gz > SHA256SUMS &&
+  engram-ops spaces create orders probe &&
   engram-ops api POST /memories/remember --space probe --retry --body '{"id": "probe", "content": "a probe"}' &&
   cp -a ~/engram-secrets ${own} &&
-  engram-ops load write --space orders --rate 20 --for 2s --deadline 20s --history ${own}/history.jsonl`;
+  engram-ops load write --space orders --rate 20 --for 2s --deadline 20s --history ${own}/history.jsonl &&
+  engram-ops backup run --destination file:///mnt/backups`;
 const isHealthy = `engram-ops health && engram-ops history verify ${own}/history.jsonl --every-copy`;
 /** What must stay as it is, on the operator's host and on the nodes. */
 const inventory = `sha256sum ${own}/* ~/engram-secrets/ca.* ~/engram-secrets/cluster-secret &&
@@ -121,13 +131,20 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
     expect(exitCode).toBe(2);
   });
 
+  test('the command that creates the secrets of a cluster leaves those that exist', async () => {
+    const [command] = pages
+      .flatMap(({ runbook }) => publishedSteps(runbook))
+      .filter(({ id }) => id === 'make-secrets');
+    await expect(onOperatorHost(command?.code ?? '')).rejects.toThrow('File exists');
+    expect(await onOperatorHost(inventory)).toBe(before);
+  });
+
   test.for(pages.filter(({ name }) => name !== meantToHarm))(
     '$name leaves it healthy, its data whole and the operator’s files alone',
     async ({ runbook }) => {
-      // The examples name the nodes of this cluster, or a fourth one.
       const parameters = (runbook.runbook?.parameters ?? []).flatMap(({ name, example }) => [
         '--param',
-        `${name}=${example.replace('node-4', 'node-3')}`,
+        `${name}=${ofThisCluster[example] ?? example}`,
       ]);
       const file = join(folder, `${basename(runbook.file)}.json`);
       const { all } = await runOnTarget(runbook, [...parameters, '--report', file]);
