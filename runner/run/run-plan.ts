@@ -2,23 +2,18 @@
 
 import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { endEscapedProcesses, noteBystanders } from '../execute/escaped-processes.ts';
-import { executeStep } from '../execute/execute-step.ts';
-import { readVariables } from '../execute/kept-variables.ts';
 import { createRunFolder, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
 import type { Session } from '../execute/session.ts';
 import { maskPlan, maskRunbookReport, maskStepReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
-import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
-import { assignedNames } from '../model/step-variables.ts';
-import { isReservedVariable } from '../parse/reserved-variables.ts';
-import { LastAttempts, type StepResult } from './after-step.ts';
 import { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { estimateOfRun } from './estimate.ts';
 import { LedShell } from './led-shell.ts';
 import { firstReason, isBad, outcomeOf, reasonToSkip } from './outcome.ts';
+import { runInShell, type StepLimits } from './run-step.ts';
 import { RunSessions } from './sessions.ts';
 import {
   type RanStep,
@@ -26,7 +21,7 @@ import {
   runControlled,
   type StepController,
 } from './step-controller.ts';
-import { reportExecution, reportFailedJob, reportNotRun } from './step-report.ts';
+import { reportFailedJob, reportNotRun } from './step-report.ts';
 import { type HeldBack, type StepEnd, StopRule } from './stop-rule.ts';
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
@@ -248,64 +243,20 @@ class RunbookRun {
     phase: PlannedPhase,
     step: Step,
     session: Session | string,
-    options: {
-      readonly signal: AbortSignal | undefined;
-      readonly runbookLimit?: RunbookLimit | undefined;
-      readonly keepsOutput?: boolean;
-    },
+    options: StepLimits,
   ): Promise<RanStep & StepEnd> {
     this.#context.emit({ kind: 'step-started', step, file: phase.file });
     if (typeof session === 'string') {
       const report = this.#notRun(phase, step, 'error', session);
       return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
     }
-    const last = new LastAttempts();
-    session.settleProcesses?.('lasting');
-    const variables = this.#values.of(phase);
-    const executed = await executeStep(step, {
-      session,
-      judge: (judged, observation) => this.#values.judge(phase, judged, last.note(observation)),
-      onBackground: (job) => this.#jobs.add(job, phase, session),
-      runbookLimit: options.runbookLimit,
-      signal: options.signal,
-      onAttempt: (attempt, reason) =>
-        this.#context.emit({
-          kind: 'attempt-finished',
-          step,
-          attempt,
-          ...(reason === undefined ? {} : { reason }),
-        }),
-    });
-    const tried = await this.#values.learnSecrets(step, session, executed);
-    const isOfDrill = drillSteps(this.#plan.runbook).some(({ id }) => id === step.id);
-    session.settleProcesses?.(isOfDrill ? 'passing' : 'lasting');
-    const { masker } = this.#values;
-    const done = { phase, step, ...last.before(tried), variables, masker };
-    const settled: StepResult = (await this.#context.settle?.(done)) ?? { verdict: tried.verdict };
-    const { verdict } = settled;
-    const goesOn = settled.goesOn === true || verdict.outcome === 'pass';
-    const execution = { ...tried, verdict };
-    const { captured } = verdict;
-    this.#values.take(phase, captured);
-    session.export(captured);
-    await this.#keepVariables(phase, step, session);
-    const report = reportExecution(phase, step, execution, masker, options.keepsOutput);
-    return {
-      report,
-      captured,
-      isShellLost: session.isLost,
-      goesOn,
-      hasHeld: tried.verdict.outcome === 'pass',
+    const run = {
+      plan: this.#plan,
+      context: this.#context,
+      values: this.#values,
+      jobs: this.#jobs,
     };
-  }
-
-  /** For the Teardown that belongs to the phase, if there is one. */
-  async #keepVariables(phase: PlannedPhase, step: Step, session: Session): Promise<void> {
-    const kind = phase.kind === 'steps' ? 'teardown' : 'fixture-teardown';
-    const isNeeded = !isTeardown(phase) && this.#plan.phases.some((each) => each.kind === kind);
-    if (!isNeeded || step.language !== 'shell' || step.background !== undefined) return;
-    const names = assignedNames(step.code).filter((name) => !isReservedVariable(name));
-    this.#values.keep(phase, await readVariables(names, session));
+    return await runInShell(run, { phase, step }, session, options);
   }
 
   #notRun(phase: PlannedPhase, step: Step, outcome: 'skip' | 'error', reason: string): StepReport {

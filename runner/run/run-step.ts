@@ -1,0 +1,96 @@
+// Runs one step of a plan in its shell, and takes what it has captured or set into the run.
+import type { RunbookLimit } from '../execute/attempt-limit.ts';
+import { executeStep } from '../execute/execute-step.ts';
+import { readVariables } from '../execute/kept-variables.ts';
+import type { Session } from '../execute/session.ts';
+import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
+import { drillSteps } from '../model/run-order.ts';
+import type { Step } from '../model/runbook.ts';
+import { assignedNames } from '../model/step-variables.ts';
+import { isReservedVariable } from '../parse/reserved-variables.ts';
+import { LastAttempts, type StepResult } from './after-step.ts';
+import type { BackgroundJobs } from './background-jobs.ts';
+import type { RunbookContext } from './context.ts';
+import type { RanStep } from './step-controller.ts';
+import { reportExecution } from './step-report.ts';
+import type { StepEnd } from './stop-rule.ts';
+import type { RunValues } from './values.ts';
+
+export interface RunParts {
+  readonly plan: Plan;
+  readonly context: RunbookContext;
+  readonly values: RunValues;
+  readonly jobs: BackgroundJobs;
+}
+
+interface PlacedStep {
+  readonly phase: PlannedPhase;
+  readonly step: Step;
+}
+
+export interface StepLimits {
+  readonly signal: AbortSignal | undefined;
+  readonly runbookLimit?: RunbookLimit | undefined;
+  /** Report the output of a step that passes, too. Default false. */
+  readonly keepsOutput?: boolean;
+}
+
+export async function runInShell(
+  run: RunParts,
+  { phase, step }: PlacedStep,
+  session: Session,
+  options: StepLimits,
+): Promise<RanStep & StepEnd> {
+  const { plan, context, values, jobs } = run;
+  const last = new LastAttempts();
+  session.settleProcesses?.('lasting');
+  const variables = values.of(phase);
+  const executed = await executeStep(step, {
+    session,
+    judge: (judged, observation) => values.judge(phase, judged, last.note(observation)),
+    onBackground: (job) => jobs.add(job, phase, session),
+    runbookLimit: options.runbookLimit,
+    signal: options.signal,
+    onAttempt: (attempt, reason) =>
+      context.emit({
+        kind: 'attempt-finished',
+        step,
+        attempt,
+        ...(reason === undefined ? {} : { reason }),
+      }),
+  });
+  const tried = await values.learnSecrets(step, session, executed);
+  const isOfDrill = drillSteps(plan.runbook).some(({ id }) => id === step.id);
+  session.settleProcesses?.(isOfDrill ? 'passing' : 'lasting');
+  const { masker } = values;
+  const done = { phase, step, ...last.before(tried), variables, masker };
+  const settled: StepResult = (await context.settle?.(done)) ?? { verdict: tried.verdict };
+  const { verdict } = settled;
+  const goesOn = settled.goesOn === true || verdict.outcome === 'pass';
+  const execution = { ...tried, verdict };
+  const { captured } = verdict;
+  values.take(phase, captured);
+  session.export(captured);
+  await keepVariables(run, { phase, step }, session);
+  const report = reportExecution(phase, step, execution, masker, options.keepsOutput);
+  return {
+    report,
+    captured,
+    isShellLost: session.isLost,
+    goesOn,
+    hasHeld: tried.verdict.outcome === 'pass',
+  };
+}
+
+/** For the Teardown that belongs to the phase, if there is one. */
+async function keepVariables(
+  { plan, values }: RunParts,
+  { phase, step }: PlacedStep,
+  session: Session,
+): Promise<void> {
+  const kind = phase.kind === 'steps' ? 'teardown' : 'fixture-teardown';
+  const isNeeded = !isTeardown(phase) && plan.phases.some((each) => each.kind === kind);
+  if (!isNeeded || step.language !== 'shell' || step.background !== undefined) return;
+  const names = assignedNames(step.code).filter((name) => !isReservedVariable(name));
+  values.keep(phase, await readVariables(names, session));
+}
