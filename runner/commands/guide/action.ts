@@ -3,7 +3,7 @@
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { type OpenedPages, onlyPage, openPages } from '../../cli/open-pages.ts';
-import { printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
+import { onlyOverlooked, printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import { guidePage } from './guide-page.ts';
@@ -67,13 +67,14 @@ function refuseContradictions({ fixture, target, resume, rollback }: GuideComman
   }
 }
 
-/** Refuses pages with errors. Warnings are not shown, because they are for the page's author. */
+/** Refuses pages with errors. Warnings are for the page's author, unless a part of the page only seems to count. */
 async function refusePage({ diagnostics, sources }: OpenedPages, io: Io): Promise<boolean> {
   const errors = diagnostics.filter(
     ({ severity, code }) => severity === 'error' && !code.startsWith('check/'),
   );
+  const shown = errors.length === 0 ? onlyOverlooked(diagnostics) : errors;
+  await printDiagnostics(shown, sources, { output: io.stderr, env: io.env });
   if (errors.length === 0) return false;
-  await printDiagnostics(errors, sources, { output: io.stderr, env: io.env });
   const summary = summarize(errors, sources.size, wantsColor(io.stderr, io.env));
   await io.stderr.write(`${summary}, nothing was run\n`);
   return true;

@@ -5,7 +5,7 @@ import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import { formatTrouble } from '../../report/step-trouble.ts';
+import { formatTrouble, warningsOf } from '../../report/step-trouble.ts';
 import type { RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from './briefer.ts';
 import { Dialogue, type Gate } from './dialogue.ts';
@@ -197,7 +197,8 @@ export class GuideSession {
     const names = Object.entries(captured).map(
       ([name, value]) => `    ${name} = ${variables.shown(name, value)}`,
     );
-    await this.#say(verdict, ...details, ...names, '');
+    const warnings = warningsOf(report).map((text) => `  ${colors.yellow(text)}`);
+    await this.#say(verdict, ...details, ...warnings, ...names, '');
     if (isShellLost) await this.#say(...this.#dialogue.wrapped(lostShell), '');
     if (report.outcome === 'pass') return;
     await this.#dialogue.tellFailure(step);

@@ -208,13 +208,20 @@ function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): A
       const lost = isShellLost
         ? 'The shell has ended: the next step gets a new one, without what this step set in it.\n'
         : '';
-      const { outcome, reason, stdout = '', stderr = '' } = report;
+      const { outcome, reason, warnings, stdout = '', stderr = '' } = report;
+      const named = (warnings ?? []).map((text) => `warning: ${text}\n`).join('');
       const data = { state: 'ran', outcome, ...(reason !== undefined && { reason }), next };
       const after =
         outcome === 'pass' ? describeNext(next) : 'Run it again, or skip it with a reason.';
       return [
-        `${outcome}${reason === undefined ? '' : `: ${reason}`}\n${lost}${after}\n${quote(report)}`,
-        { ...data, stdout, stderr, ...(isShellLost && { shell_lost: true }) },
+        `${outcome}${reason === undefined ? '' : `: ${reason}`}\n${named}${lost}${after}\n${quote(report)}`,
+        {
+          ...data,
+          stdout,
+          stderr,
+          ...(warnings && { warnings }),
+          ...(isShellLost && { shell_lost: true }),
+        },
       ];
     }
   }
