@@ -3,10 +3,9 @@
 import { inRunOrder, leavesBefore } from '../model/run-order.ts';
 import type { Runbook, Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
-import type { FoundChange } from './changes/recognise.ts';
+import type { StepTrace } from './changes/recognise.ts';
 import type { CheckCode } from './codes.ts';
 import type { ShellCommand } from './shell/commands.ts';
-import type { Traced } from './shell/trace.ts';
 import type { Template } from './template.ts';
 
 export interface CheckedPage {
@@ -25,12 +24,6 @@ export interface CheckedPage {
 export interface Script {
   readonly step: Step;
   readonly commands: readonly ShellCommand[];
-}
-
-export interface StepTrace {
-  readonly step: Step;
-  readonly events: readonly Traced[];
-  readonly changes: readonly FoundChange[];
 }
 
 export interface Finding {

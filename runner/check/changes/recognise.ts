@@ -1,7 +1,6 @@
 // Finds the commands of a page that are known to change a system. What is not found may still be a change.
 import { inRunOrder } from '../../model/run-order.ts';
 import type { RecognisedChange, Runbook, Step } from '../../model/runbook.ts';
-import type { StepTrace } from '../rule.ts';
 import { optionValue } from '../shell/inner-commands.ts';
 import { Scope } from '../shell/scope.ts';
 import { type Offsets, type Traced, traceStep } from '../shell/trace.ts';
@@ -13,8 +12,14 @@ import { programChange } from './programs.ts';
 import { databaseChange } from './sql.ts';
 import { verbChange } from './verbs.ts';
 
-export interface FoundChange extends RecognisedChange {
+interface FoundChange extends RecognisedChange {
   readonly at: Offsets;
+}
+
+export interface StepTrace {
+  readonly step: Step;
+  readonly events: readonly Traced[];
+  readonly changes: readonly FoundChange[];
 }
 
 /** The page with `recognised` on each step that has a known change. */
