@@ -24,7 +24,7 @@ export function credentials(): Readonly<Record<string, string>> {
   const { ENGRAM_API_KEY: key, ENGRAM_API_KEY_FILE: path } = process.env;
   if (key !== undefined && key !== '') return { authorization: `Bearer ${key}` };
   if (path === undefined || path === '') return {};
-  keyOfFile ??= readNamed('ENGRAM_API_KEY_FILE', path).trim();
+  keyOfFile ??= readNamed('ENGRAM_API_KEY_FILE', path, decodeUtf8).trim();
   return { authorization: `Bearer ${keyOfFile}` };
 }
 
@@ -47,12 +47,13 @@ function trusted(): { readonly ca?: string } {
   if (adopted !== undefined) return adopted;
   const { ENGRAM_CA_FILE: path } = process.env;
   if (path === undefined || path === '') return {};
-  return { ca: readNamed('ENGRAM_CA_FILE', path) };
+  // The comments of a PEM file may be in any encoding.
+  return { ca: readNamed('ENGRAM_CA_FILE', path, String) };
 }
 
-function readNamed(variable: string, path: string): string {
+function readNamed(variable: string, path: string, decode: (bytes: Buffer) => string): string {
   try {
-    return decodeUtf8(readFileSync(path));
+    return decode(readFileSync(path));
   } catch (error) {
     throw new Failure('usage', `Cannot read ${variable} \`${path}\`: ${(error as Error).message}`);
   }

@@ -2,15 +2,20 @@
 import { chmod, open, readFile, rename, stat, unlink } from 'node:fs/promises';
 import { decodeUtf8 } from './utf8.ts';
 
-/** The text of a file. Rejects if others than its owner may change it: then it proves nothing. */
+/** The text of a file, which must be UTF-8. */
 export async function readPrivateFile(path: string): Promise<string> {
+  return decodeUtf8(await readPrivateBytes(path));
+}
+
+/** Rejects if others than its owner may change the file: then it proves nothing. */
+export async function readPrivateBytes(path: string): Promise<Buffer> {
   const { mode } = await stat(path);
   if ((mode & 0o022) !== 0) {
     throw new Error(
       `users other than its owner can change \`${path}\` (mode ${(mode & 0o777).toString(8)}); run \`chmod 600 ${path}\``,
     );
   }
-  return decodeUtf8(await readFile(path));
+  return await readFile(path);
 }
 
 /** Others than the owner may read the file. */

@@ -3,7 +3,7 @@ import type { NodeConfig } from '../config.ts';
 import { StartError, sentenceOf } from '../errors.ts';
 import type { Cancel, Clock } from '../io/clock.ts';
 import type { Logger } from '../io/logger.ts';
-import { isReadByOthers, readPrivateFile } from '../io/private-file.ts';
+import { isReadByOthers, readPrivateBytes, readPrivateFile } from '../io/private-file.ts';
 import { parseKeyFile } from '../security/key-file.ts';
 import { Keyring } from '../security/keyring.ts';
 import { clusterSecretMin, PeerSigner } from '../security/peer-signature.ts';
@@ -116,7 +116,7 @@ function follow(clock: Clock, store: KeyStore): Cancel {
 
 /** Reads the secret that the nodes share. Rejects with a `StartError` if it cannot be read or is too short. */
 export async function readSigner(path: string): Promise<PeerSigner> {
-  const secret = (await read(path, 'the cluster secret', readPrivateFile)).trim();
+  const secret = (await read(path, 'the cluster secret')).trim();
   if (secret.length >= clusterSecretMin) return new PeerSigner(secret);
   throw new StartError(
     `Unexpected cluster secret of ${secret.length} characters in \`${path}\`, expected ${clusterSecretMin} or more.`,
@@ -127,18 +127,16 @@ export async function readSigner(path: string): Promise<PeerSigner> {
 async function readTls(tls: NonNullable<NodeConfig['tls']>): Promise<TlsFiles> {
   const { certFile, keyFile, caFile } = tls;
   return {
-    cert: await read(certFile, 'the certificate', readPrivateFile),
-    key: await read(keyFile, 'the key of the certificate', readPrivateFile),
-    ca: caFile === null ? null : await read(caFile, 'the CA certificates', readPrivateFile),
+    cert: await read(certFile, 'the certificate'),
+    key: await read(keyFile, 'the key of the certificate'),
+    ca: caFile === null ? null : await read(caFile, 'the CA certificates'),
   };
 }
 
-async function read(
-  path: string,
-  what: string,
-  readFile: (path: string) => Promise<string>,
-): Promise<string> {
-  return await readFile(path).catch((cause: unknown) => {
+/** Not only UTF-8: a secret may be random bytes, and the comments of a PEM file may be in any encoding. */
+async function read(path: string, what: string): Promise<string> {
+  const bytes = await readPrivateBytes(path).catch((cause: unknown) => {
     throw new StartError(`Cannot read ${what} \`${path}\`: ${sentenceOf(cause)}.`, { cause });
   });
+  return bytes.toString();
 }

@@ -115,7 +115,7 @@ test.each(commands)(
   async (_, usual, drive, allowed) => {
     let changes = 0;
     for (const seed of scheduleSeeds(usual, usual * 3)) {
-      const [world] = (await fc.sample(worlds, { seed, numRuns: 1, unbiased: true })) as [World];
+      const [world] = (await fc.sample(worlds, { seed, numRuns: 1 })) as [World];
       const folder = await folderOf(world);
       const screen = await drive(folder, world);
       const effects = readIfThere(join(folder, 'effects'))?.trim().split('\n') ?? [];

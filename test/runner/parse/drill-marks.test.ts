@@ -57,7 +57,7 @@ describe('a drill mark', () => {
     ['inside HTML', '<details>\n<!-- drill -->\n', 2],
     ['indented too far', '    <!-- drill -->\n', 1],
     ...['Drill', 'dril', 'drills', 'drill-only', 'end drill', '\\drill', '/ drill'].map(
-      (word) => [`spelt ${word}`, `<!-- ${word} -->\n`, 1] as const,
+      (word): [string, string, number] => [`spelt ${word}`, `<!-- ${word} -->\n`, 1],
     ),
     ['short of a dash', '<!- drill -->\n', 1],
   ])('is an error if it is %s', (_, text, line) => {
