@@ -42,7 +42,9 @@ export class HostTrouble extends Error {
 
 /** The host prevents the runner from working. Neither a bug nor a usage error: exit code 3. */
 export function isHostTrouble(error: unknown): error is Error {
-  return error instanceof Error && ['HostTrouble', 'NoTemporaryFolder'].includes(error.name);
+  return (
+    error instanceof Error && ['HostTrouble', 'NoTemporaryFolder', 'NoJq'].includes(error.name)
+  );
 }
 
 /** The message for an unexpected error, with everything that is needed to report the bug. */

@@ -1,6 +1,5 @@
 // Calls jq synchronously, so that judging stays a pure function.
 import type { MessagePort, Worker } from 'node:worker_threads';
-import { HostTrouble } from '../../errors.ts';
 import type { JqAnswer, JqQuestion } from './jq-question.ts';
 
 /** Path of the worker in the bundle; not defined when running from the sources. */
@@ -11,11 +10,15 @@ const answerMs = 5000;
 /** Timeout for anything on a busy host, such as the start of the worker. */
 const startMs = 30_000;
 
+/** Trouble of the host, not of a page. */
+class NoJq extends Error {
+  override readonly name = 'NoJq';
+}
+
 /** jq's error message for an invalid filter; undefined if it is valid. Throws if the host does not let jq start. */
 export function jqProblem(filter: string): string | undefined {
   const answer = ask({ filter });
-  if (answer.kind === 'unavailable')
-    throw new HostTrouble('Cannot check jq filters', new Error(answer.reason));
+  if (answer.kind === 'unavailable') throw new NoJq(`Cannot check jq filters: ${answer.reason}`);
   return answer.kind === 'no-filter' || answer.kind === 'crash' ? answer.reason : undefined;
 }
 

@@ -1,7 +1,7 @@
 // Collects the edits of one page while its steps run, and the decisions that are left to the author.
-import { secretPlaceholders } from '../../../mask/unknown-secret.ts';
 import type { Expectation } from '../../../model/expectation.ts';
 import type { Observation } from '../../../model/observation.ts';
+import { placeholdersOf } from '../../../model/placeholders.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import type { Verdict } from '../../../model/verdict.ts';
 import { addSample, hasNoSample } from './add-sample.ts';
@@ -262,7 +262,8 @@ export class PageUpdate {
 
 /** Once a sample does not match, any part of the output may be the secret, or a second one. */
 function hidesSecret({ step, verdict }: StepSeen): boolean {
-  return verdict.isWithheld === true || secretPlaceholders(step).length > 0;
+  const placeholders = step.expectations.flatMap(placeholdersOf);
+  return verdict.isWithheld === true || placeholders.some(({ type }) => type === 'secret');
 }
 
 const secretReason =
