@@ -47,7 +47,7 @@ describe('a drill mark', () => {
     expect(withoutDrillText(text + step('a'))).toBe(text + step('a'));
   });
 
-  test.each([
+  test.each<readonly [string, string, number]>([
     ['not closed', '<!-- drill -->\n', 1],
     ['not opened', '<!-- /drill -->\n', 1],
     ['nested', `<!-- drill -->\n${marked('')}`, 2],
