@@ -1,4 +1,5 @@
 // Reads what steps have built up in a shell (variables, functions, working directory), and builds it up in another.
+import type { ShellParts } from '../model/shell-parts.ts';
 import { quoteForBash } from './quote.ts';
 import { randomWord } from './random-word.ts';
 import type { Session } from './session.ts';
@@ -11,13 +12,6 @@ export interface ShellState {
   readonly variables: ReadonlyMap<string, string>;
   /** By name, the definition. */
   readonly functions: ReadonlyMap<string, string>;
-}
-
-/** Parts of a state, by name. */
-export interface ShellParts {
-  readonly variables: readonly string[];
-  readonly functions: readonly string[];
-  readonly directory?: string;
 }
 
 /** Milliseconds. Takes a few, but for a slow connection. */

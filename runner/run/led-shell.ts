@@ -1,15 +1,10 @@
 // The shell of a phase that a person or an assistant leads. It may end at any time, also between two steps, so its state
 // is noted after each step: a new shell gets that state, and the lead learns what could not be restored.
 import type { Session } from '../execute/session.ts';
-import {
-  differences,
-  readState,
-  restoreParts,
-  type ShellParts,
-  type ShellState,
-} from '../execute/shell-state.ts';
+import { differences, readState, restoreParts, type ShellState } from '../execute/shell-state.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
+import type { ShellParts } from '../model/shell-parts.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import type { RunSessions } from './sessions.ts';
 import type { InspectOptions, RanStep, ShellLoss, ShellView } from './step-controller.ts';

@@ -1,8 +1,9 @@
 // Hook that decides before each step what to do, instead of running all steps until one does not pass.
-import type { ShellParts } from '../execute/shell-state.ts';
+
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import type { ShellParts } from '../model/shell-parts.ts';
 
 export interface RunStepOptions {
   /** Exported to this step and all later ones. Default: none. */

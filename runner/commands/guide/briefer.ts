@@ -1,8 +1,8 @@
 // Looks at the shell and the journals before a step, and says what its approver has to know.
 import { createHash } from 'node:crypto';
-import type { ShellParts } from '../../execute/shell-state.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
+import type { ShellParts } from '../../model/shell-parts.ts';
 import { isChange } from '../../model/step-class.ts';
 import { assignedNames, namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
 import { isReservedVariable } from '../../parse/reserved-variables.ts';

@@ -1,7 +1,8 @@
 // What somebody has to know before agreeing to a step, in `guide` and in `approve`.
-import type { ShellParts } from '../../../execute/shell-state.ts';
+
+import { escapeControls } from '../../../model/escape-controls.ts';
 import type { Step } from '../../../model/runbook.ts';
-import { safeLine } from '../../../report/safe-lines.ts';
+import type { ShellParts } from '../../../model/shell-parts.ts';
 import { describeStanding, type Standing } from './standing.ts';
 
 /** Secrets are masked in all of it. */
@@ -21,7 +22,7 @@ export function briefingLines({ values, directory, above, warnings }: Briefing):
     ...Object.entries(values).map(([name, value]) => `  ${name}=${value === '' ? "''" : value}`),
     ...(directory === undefined ? [] : [`  in the directory ${directory}`]),
     ...[...above, ...warnings].map((text) => `! ${text}`),
-  ].map(safeLine);
+  ].map((line) => escapeControls(line).replaceAll('\n', '\\n'));
 }
 
 /** Blocks that the page itself skips are no checks. */
