@@ -196,8 +196,7 @@ export const cases: readonly Case[] = [
   },
   {
     says: 'a backup is taken, exported by every node, verified, and may go only when it is old',
-    words:
-      'engram-backup.sh full --destination file:///mnt/backups --keep-last 1 --older-than 1d',
+    words: 'engram-backup.sh full --destination file:///mnt/backups --keep-last 1 --older-than 1d',
     code: 0,
     last: /^The backup snap_\w+ is whole$/,
   },
