@@ -45,6 +45,7 @@ export class RemoteSession implements Session {
   #pendingExports = '';
   #closed: Promise<void> | undefined;
   #line = 2;
+  #lineShift = 0;
   #repetitions = 0;
 
   /** Starts the process immediately, so that the shell starts while the caller prepares the run. */
@@ -137,6 +138,7 @@ export class RemoteSession implements Session {
     this.#repetitions = 0;
     // Line breaks up to the step's line in the page, so that error messages of bash have the right line number.
     const padding = '\n'.repeat(Math.max(0, attempt.line - this.#line));
+    this.#lineShift = Math.max(0, this.#line - attempt.line);
     const text = attempt.mode === 'once' ? stepLine : repeatableStepLine;
     const line = attempt.line === 0 ? exitLine : text(attempt.code);
     this.#connection.send(stepRequest(padding + this.#pendingExports + line));
@@ -236,6 +238,7 @@ export class RemoteSession implements Session {
     step.resolve({
       ending,
       ...failures,
+      ...(this.#lineShift > 0 && { lineShift: this.#lineShift }),
       stdout: stdout.bytes,
       stderr: stderr.bytes,
       droppedStdoutBytes: stdout.dropped,

@@ -58,6 +58,7 @@ export class ShellSession {
   #callOffWatch: () => void = () => undefined;
   #heard: AbortSignal | undefined;
   #line = 2;
+  #lineShift = 0;
   #repetitions = 0;
 
   /** Starts the process immediately, so that the shell starts while the caller prepares the run. */
@@ -201,6 +202,7 @@ export class ShellSession {
     this.#repetitions = 0;
     // Line breaks up to the step's line in the page, so that error messages of bash have the right line number.
     const padding = '\n'.repeat(Math.max(0, attempt.line - this.#line));
+    this.#lineShift = Math.max(0, this.#line - attempt.line);
     const text = attempt.mode === 'once' ? stepLine : repeatableStepLine;
     const line = attempt.line === 0 ? exitLine : text(attempt.code);
     this.#process.appendToScript(padding + this.#pendingExports + line);
@@ -278,6 +280,7 @@ export class ShellSession {
     step.resolve({
       ending,
       ...this.#streams.takeFailures(),
+      ...(this.#lineShift > 0 && { lineShift: this.#lineShift }),
       stdout: stdout.bytes,
       stderr: stderr.bytes,
       droppedStdoutBytes: stdout.dropped,

@@ -52,7 +52,8 @@ function compare(
   }
   // Exit code and duration come first, because their messages are short.
   const ordered = [...step.expectations].sort((a, b) => rank(a) - rank(b));
-  const missing = observation.missing ?? findNegatedMissing(step.code, observation.stderr);
+  const found = observation.missing ?? findNegatedMissing(step.code, observation.stderr);
+  const missing = found && { ...found, line: found.line - (observation.lineShift ?? 0) };
   const seen = { ...observation, missing: isMissingShown(step) ? undefined : missing };
   const results = ordered.map((expectation) => match(expectation, seen, ending, variables));
   const mismatches = results.flatMap((result) => result.mismatches ?? []);

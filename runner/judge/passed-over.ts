@@ -15,13 +15,17 @@ const shellMessage =
   /^(?:\S*\/)?(?:(?:ba|da)?sh|main|environment): (?:eval: |-c: )?(?:\S+ )?(\d+): (?!\s*\d+ [A-Z]|warning: )(.*)$/gm;
 
 export function findPassedOver(step: Step, observation: Observation): PassedOver {
-  const { ending, failed = [] } = observation;
+  const { ending, lineShift = 0 } = observation;
+  const failed = (observation.failed ?? []).map((each) => ({
+    ...each,
+    line: each.line - lineShift,
+  }));
   const exitCode = 'exitCode' in ending ? ending.exitCode : null;
   const output = step.mergesStderr ? observation.stdout : observation.stderr;
   const errors = output.length === 0 || showsErrors(step) ? '' : decode(output);
   const messages = [...errors.matchAll(shellMessage)]
     .slice(0, 100)
-    .map(([, line, text = '']) => ({ line: Number(line), text }));
+    .map(([, line, text = '']) => ({ line: Number(line) - lineShift, text }));
   const lost = withoutLast(failed, exitCode).filter((each) => !isHandled(step, each));
   const context = lost.find(
     ({ kind, line }) => kind === 'context' && messages.some((message) => message.line === line),
