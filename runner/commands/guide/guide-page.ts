@@ -130,7 +130,8 @@ function openWriter(
   if (options.journal === undefined)
     return JournalWriter.create(newJournalPath(runbook.file, io.cwd), io.cwd);
   // For a rollback, `--journal` names the run to undo.
-  const beside = `${options.journal.replace(/\.jsonl$/, '')}-rollback-${Date.now()}.jsonl`;
+  const stamp = new Date().toISOString().replaceAll(/[-:.]/g, '');
+  const beside = `${options.journal.replace(/\.jsonl$/, '')}-rollback-${stamp}.jsonl`;
   return JournalWriter.create(found === undefined ? options.journal : beside, io.cwd);
 }
 

@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { signalProcess } from '../../../runner/execute/process-group.ts';
 import { expectGone, isRunning, isWritten, readPid } from '../../support/processes.ts';
+import { startSshServer } from '../../support/ssh-server.ts';
+import { openTerminal } from '../../support/terminal.ts';
 import { fence, livePage } from './live-page.ts';
-import { page, startCli } from './run-cli.ts';
+import { cliEnvironment, main, node, page, startCli } from './run-cli.ts';
 
 /** Writes to the output of its step all the time, and answers when it is asked. Ends with its folder. */
 const service = `sh -c 'echo $$ >service; while [ -e service ]; do echo out; echo error >&2; [ -e asked ] && echo yes >>answers; sleep 0.02; done'`;
@@ -70,6 +72,31 @@ describe.each(['here', 'there'])('on the target `%s`', (target) => {
     await expectGone(readPid(join(folder, 'killer')));
     await expectServing(folder);
   });
+});
+
+test('a service stays behind ssh, and the run does not wait for it', async () => {
+  const server = await startSshServer();
+  onTestFinished(() => server.stop());
+  const enter = fence('bash', 'cd "$HERE"');
+  const { runbook, folder } = await livePage(`## Steps\n\n${enter}${start()}`);
+  const far = { shell: server.prefix.join(' '), env: { HERE: folder } };
+  const rules = { 'check/sleep': 'off', 'check/unverified-change': 'off' };
+  const config = JSON.stringify({ template: [], rules, targets: { far } });
+  writeFileSync(join(folder, 'runbook.config.mjs'), `export const config = ${config};`);
+  expect(await runbook('run a.md --target far')).toMatchObject({ exitCode: 0 });
+  await expectServing(folder);
+});
+
+test('a service stays after `guide`, also without a target', async () => {
+  const { folder } = await livePage(`## Steps\n\n${start()}`);
+  const guide = openTerminal([node, main, 'guide', 'a.md'], {
+    cwd: folder,
+    env: { ...cliEnvironment, NO_COLOR: '1' },
+  });
+  await guide.waitFor('›');
+  guide.type('y\r');
+  expect(await guide.exit).toBe(0);
+  await expectServing(folder);
 });
 
 test('without a target the run is a test, which leaves nothing behind', async () => {

@@ -6,8 +6,12 @@ const runner = resolve(import.meta.dirname, '../../../runner');
 
 test('no duration is measured by the clock on the wall', () => {
   const files = readdirSync(runner, { recursive: true, encoding: 'utf8' });
-  // The age of a file, and of a request that another process answers, is measured by the clock that stamped it.
-  const others = new Set(['cli/page-cache.ts', 'commands/mcp/approvals.ts']);
+  // The age of a file, of a journal, and of a request that another process answers, is measured by the clock that stamped it.
+  const others = new Set([
+    'cli/page-cache.ts',
+    'commands/guide/journal-file.ts',
+    'commands/mcp/approvals.ts',
+  ]);
   const sources = files.filter((file) => file.endsWith('.ts') && !others.has(file));
   // A time stamp is the only thing that this clock is for.
   const wall = /Date\.now\(|new Date\((?!\)\.toISOString\(\))|process\.hrtime/;
