@@ -68,6 +68,6 @@ export async function openSession(
   }
   const session = new RemoteSession({ ...options, prefix, env: all, isLive });
   // A prefix such as `ssh host` does not pass on environment variables.
-  session.export(env);
+  if (prefix.length > 0) session.export(env);
   return session;
 }

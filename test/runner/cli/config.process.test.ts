@@ -88,7 +88,7 @@ describe('a wrong config', () => {
     ],
     [
       '{ targets: { prod: { policy: "closed" } } }',
-      'value of `targets.prod.policy` in `runbook.config.ts`, expected `open`, `production`, or an object with `mutating` and `destructive`',
+      'value of `targets.prod.policy` in `runbook.config.ts`, expected `open`, `production`, or an object with `unclassed`, `mutating` and `destructive`',
     ],
     [
       '{ targets: { prod: { policy: { destructive: "maybe" } } } }',

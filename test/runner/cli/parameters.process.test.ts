@@ -81,7 +81,7 @@ describe('parameters', () => {
     [['--alert', 'none.json'], '`none.json` of `--alert` could not be read (ENOENT)'],
     [
       ['--alert', 'two.json'],
-      '`a.md` needs a value for `NODE`\nhint: set it with `--param NODE=node-1`, or `--alert FILE` with the label `instance`; `NODE`: The node to drain.',
+      'The alerts have 2 values of the label `instance`, and `NODE` takes one: `a`, `b`\nhint: choose with `--param NODE=VALUE`',
     ],
     [
       ['--alert', 'number.json'],

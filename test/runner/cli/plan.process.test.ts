@@ -36,7 +36,7 @@ Steps  a.md
     capture KEY
 
 Teardown, always run, in a new shell  a.md
-  Teardown › step-1  a.md:13  read-only, at most 1 min
+  Teardown › step-1  a.md:13  mutating (rm), at most 1 min
     $ rm -f key
     expect exit code 0
 `,
