@@ -5,7 +5,6 @@
 import { lookup } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { decodeUtf8 } from '../io/utf8.ts';
 import { formatAddress, parseAddress } from './address.ts';
 
 /** Turns `name:port` into `ip:port`; rejects with a sentence when it cannot. */
@@ -33,13 +32,9 @@ export function createResolver({ hostsFile, lookUp = askSystem }: ResolverOption
 
 async function findInHostsFile(path: string | null, name: string): Promise<string | null> {
   if (path === null) return null;
-  const text = await readFile(path)
-    .then(decodeUtf8)
-    .catch((cause: unknown) => {
-      throw new Error(`Cannot read the hosts file \`${path}\`: ${(cause as Error).message}.`, {
-        cause,
-      });
-    });
+  const text = await readFile(path, 'utf8').catch((cause: unknown) => {
+    throw new Error(`Cannot read the hosts file \`${path}\`.`, { cause });
+  });
   return findHost(text, name);
 }
 
