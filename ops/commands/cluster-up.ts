@@ -87,7 +87,6 @@ export async function clusterUp(options: UpOptions): Promise<void> {
       hint: 'add `--hosts machines`',
     });
   const monitoring = readMonitoring(options, isolation);
-  if (isolation === 'loopback') process.stderr.write(loopbackWarning);
   const base = isolation === 'machine' ? await provideBase() : undefined;
   const secrets = options.keys ? await makeSecrets() : undefined;
   const { profile, start, tls = false } = options;
@@ -104,6 +103,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   }));
   const started = Math.round(performance.now() - began);
   const shell = operatorPrefix(ready.record, folder, process.cwd()).map(quoteWord).join(' ');
+  if (isolation === 'loopback') process.stderr.write(loopbackWarning);
   if (options.json) printJson({ ...asJson(ready.record, ready.nodes, shell, started), folder });
   else print(asText(ready.record, ready.nodes, started));
 }
