@@ -1,4 +1,5 @@
 // Whenever the runner is interrupted or killed, nothing of its run stays: no process, no port, no folder.
+// The exception is what a step has started on a target, where it may be a service.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -7,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pollUntil } from '../../../runner/execute/poll.ts';
+import { signalProcess } from '../../../runner/execute/process-group.ts';
 import { commandLineOf, findByEnvironment } from '../../../runner/execute/process-table.ts';
 import { removeStaleRuns } from '../../../runner/execute/run-folder.ts';
 import { freePort } from '../../site/support/free-port.ts';
@@ -142,6 +144,13 @@ const markOf = ({ round }: Moment): string => `moment-${process.pid}-${round}`;
 const left = (moment: Moment): readonly string[] =>
   findByEnvironment('KILL_TEST_MARK', markOf(moment)).filter(isRunning).map(commandLineOf);
 
+/** Ends what the step `children` has left on a target, as its operator would. */
+function endChildren(moment: Moment): void {
+  if (moment.place !== 'remote') return;
+  for (const pid of findByEnvironment('KILL_TEST_MARK', markOf(moment)))
+    if (/^sleep 60[123]$/.test(commandLineOf(pid))) signalProcess(pid, 'SIGKILL');
+}
+
 function startRunner(moment: Moment, ports: readonly number[], scratch: string): ChildProcess {
   const [fixturePort, pagePort] = ports.map(String);
   const target = moment.place === 'remote' ? ['--target', 'host'] : [];
@@ -177,8 +186,10 @@ async function strike(moment: Moment): Promise<void> {
   const isOver = await Promise.race([exited.then(() => true), pause(30_000, false)]);
   expect({ ...moment, isOver }).toEqual({ ...moment, isOver: true });
   // What was killed with its runner may take a moment; what cannot know of it is ended by the next start.
-  const isGone = async (): Promise<boolean> =>
-    left(moment).length === 0 && readdirSync(scratch).length === 0;
+  const isGone = async (): Promise<boolean> => {
+    endChildren(moment);
+    return left(moment).length === 0 && readdirSync(scratch).length === 0;
+  };
   await pollUntil(isGone, moment.signal === 'SIGKILL' ? 1000 : 0);
   await removeStaleRuns([scratch]);
   await pollUntil(isGone, 30_000);
