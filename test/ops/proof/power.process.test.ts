@@ -1,10 +1,10 @@
 // @module-tag full
 // Every host loses its power at the same moment. A kill could not show that writes are on the disks: the memory of the
 // host would still have them.
-import { writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { scratchFolder } from '../../support/scratch.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { root } from '../support/ops.ts';
 import { expectNothingLost, healLimit, type Outcome, printOutcome, Story } from './story.ts';
 
 const nodes = ['node-1', 'node-2', 'node-3'];
@@ -33,7 +33,10 @@ test('what was acknowledged before all power went is there when it comes back, a
 }, 180_000);
 
 test('a node that writes its log and does not sync it is caught', async () => {
-  const marker = join(await scratchFolder({}), 'unsynced');
+  // In the checkout, because a node has a temporary folder of its own.
+  const folder = await mkdtemp(join(root, 'node_modules/.cache/unsynced-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const marker = join(folder, 'unsynced');
   const story = await Story.begin(['--nodes', '3'], {
     ENGRAM_BIN: join(import.meta.dirname, 'unsynced-engram'),
     ENGRAM_UNSYNCED: marker,
