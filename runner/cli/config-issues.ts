@@ -12,6 +12,8 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   alerts: true,
   docs: true,
   rules: true,
+  reuse: true,
+  inputs: true,
   targets: true,
 };
 
@@ -19,8 +21,9 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
 const knownKeys: Readonly<Record<string, readonly string[]>> = {
   '': Object.keys(topLevel),
   'template.*': ['title', 'contains'],
+  inputs: ['files', 'env'],
   'targets.*': ['shell', 'env', 'secrets', 'policy'],
-  'targets.*.policy': ['mutating', 'destructive'],
+  'targets.*.policy': ['unclassed', 'mutating', 'destructive'],
 };
 
 /** One line per issue. */

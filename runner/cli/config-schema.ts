@@ -61,6 +61,13 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   docs: z
     .url({ protocol: /^https?$/, error: 'expected an address such as `https://docs.example`' })
     .exactOptional(),
+  reuse: z.boolean().exactOptional(),
+  inputs: z
+    .strictObject({
+      files: z.array(z.string().min(1)).exactOptional(),
+      env: z.array(variableName).exactOptional(),
+    })
+    .exactOptional(),
   targets: z
     .record(
       z.string().regex(/^[A-Za-z][\w.-]*$/, 'expected a name that starts with a letter'),

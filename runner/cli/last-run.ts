@@ -1,27 +1,20 @@
 // Stores the report of the last run in `.runbook/`, for `--failed` and for estimates of durations.
-import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { UserError } from '../errors.ts';
 import type { RunbookReport, RunReport } from '../model/report.ts';
 import type { Io } from './io.ts';
 import { readReport } from './read-report.ts';
-
-const folderName = '.runbook';
+import { stateFolder, writeState } from './state-folder.ts';
 
 /** Relative to the working directory. */
-export const lastRunFile = join(folderName, 'last-run.json');
+export const lastRunFile = join(stateFolder, 'last-run.json');
 
 /** Failing to write the report does not fail the run; a note says that `--failed` will not work. */
 export async function keepLastRun(report: RunReport, io: Io): Promise<void> {
-  const folder = join(io.cwd, folderName);
-  const draft = join(folder, `last-run.${process.pid}.tmp`);
   try {
-    if (mkdirSync(folder, { recursive: true }) !== undefined)
-      writeFileSync(join(folder, '.gitignore'), '*\n', { flag: 'wx' });
-    writeFileSync(draft, `${JSON.stringify(report)}\n`);
-    renameSync(draft, join(io.cwd, lastRunFile));
+    writeState(io.cwd, join(io.cwd, lastRunFile), `${JSON.stringify(report)}\n`);
   } catch (error) {
-    rmDraft(draft);
     const { code = 'an error' } = error as NodeJS.ErrnoException;
     await io.stderr.write(
       `note: \`${lastRunFile}\` could not be written (${code}), so \`--failed\` cannot use this run\n`,
@@ -78,14 +71,6 @@ export function runKey(
 function didNotPass({ outcome, steps }: RunbookReport): boolean {
   if (outcome === 'skip') return steps.every((step) => step.outcome === 'skip');
   return outcome !== 'pass';
-}
-
-function rmDraft(path: string): void {
-  try {
-    rmSync(path, { force: true });
-  } catch {
-    // The folder is not writable, so there is no temporary file.
-  }
 }
 
 function readIfThere(path: string): string | undefined {

@@ -8,7 +8,8 @@ export async function* replay(report: RunReport): AsyncIterable<RunEvent> {
   yield { kind: 'run-started', runbooks: totals.runbooks, steps: totals.steps };
   for (const runbook of runbooks) {
     yield { kind: 'runbook-started', plan: toPlan(runbook, report) };
-    for (const step of runbook.steps) yield { kind: 'step-finished', report: step };
+    for (const step of runbook.reused ? [] : runbook.steps)
+      yield { kind: 'step-finished', report: step };
     yield { kind: 'runbook-finished', report: runbook };
   }
   yield { kind: 'run-finished', report };

@@ -17,13 +17,14 @@ export async function reportRun(
   events: AsyncIterable<RunEvent>,
   choices: readonly ReporterChoice[],
   io: Io,
+  shown: Pick<ReportOptions, 'showsAttempts'> = {},
 ): Promise<RunReport> {
   removeReports(choices, io.cwd);
   const queues = choices.map(() => createEventQueue<RunEvent>());
   let failure: { readonly error: unknown } | undefined;
   const readers = choices.map(async (choice, index) => {
     const queue = queues[index];
-    if (queue !== undefined) await runReporter(choice, queue, io);
+    if (queue !== undefined) await runReporter(choice, queue, io, { ...optionsFor(io), ...shown });
   });
   const done = Promise.all(readers).catch((error: unknown) => {
     failure = { error };
@@ -50,15 +51,16 @@ async function runReporter(
   { name, file }: ReporterChoice,
   events: AsyncIterable<RunEvent>,
   io: Io,
+  options: ReportOptions,
 ): Promise<void> {
   const reporter = await reporters[name]();
   if (file === undefined) {
-    for await (const piece of reporter(events, optionsFor(io))) await io.stdout.write(piece);
+    for await (const piece of reporter(events, options)) await io.stdout.write(piece);
     return;
   }
   const pieces: string[] = [];
-  const options = { ...optionsFor(io), color: false, live: false };
-  for await (const piece of reporter(events, options)) pieces.push(piece);
+  const plain = { ...options, color: false, live: false };
+  for await (const piece of reporter(events, plain)) pieces.push(piece);
   writeReport(resolve(io.cwd, file), pieces.join(''));
 }
 

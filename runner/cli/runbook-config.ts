@@ -22,8 +22,19 @@ export interface RunbookConfig {
   readonly rules?: Readonly<Record<string, 'error' | 'warning' | 'off'>>;
   /** Base URL of the diagnostics' documentation, for links `URL/reference/errors/CODE/`. Default: none. */
   readonly docs?: string;
+  /** Whether `run` reuses the verdict of a run that passed, if nothing that it depends on has changed. Default false. */
+  readonly reuse?: boolean;
+  /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
+  readonly inputs?: InputsConfig;
   /** Environments for `--target`, by name. `local`, which uses the pages' fixtures, always exists. Default: none. */
   readonly targets?: Readonly<Record<string, TargetConfig>>;
+}
+
+export interface InputsConfig {
+  /** Files, folders or patterns, relative to the config file. Each must match a file. Default: none. */
+  readonly files?: readonly string[];
+  /** Names of environment variables. Default: none. */
+  readonly env?: readonly string[];
 }
 
 export interface TemplateSectionConfig {

@@ -38,7 +38,7 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
     const observation = isRepeated ? ran : await withMissingStarts(step, ran, context);
     const tried = { observation, verdict: await context.judge(step, observation) };
     attempts.push(report(tried, startedAt, attemptAt));
-    if (isRepeated) context.onAttempt(attempts.length, tried.verdict.reason);
+    if (isRepeated) context.onAttempt(attempts.length, tried.verdict);
     const next = repetition.afterAttempt(tried, performance.now());
     if (next.kind === 'over') return finish(next.tried);
     // The signal ends the pause early. The next attempt reports the interruption.

@@ -14,7 +14,7 @@ export interface StepContext {
   readonly signal?: AbortSignal | undefined;
   /** Called when a background step has been started. It runs until the session is closed. */
   readonly onBackground: (job: BackgroundJob) => void;
-  readonly onAttempt: (attempt: number, reason: string | undefined) => void;
+  readonly onAttempt: (attempt: number, verdict: Verdict) => void;
 }
 
 export interface StepExecution {

@@ -12,6 +12,8 @@ export type RunEvent =
       readonly step: Step;
       readonly attempt: number;
       readonly reason?: string;
+      /** If it did not hold: its mismatches, without the output. */
+      readonly report?: StepReport;
     }
   | { readonly kind: 'step-finished'; readonly report: StepReport }
   /** A background step failed after it was reported as passed. Replaces its earlier report. */

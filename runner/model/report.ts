@@ -40,6 +40,8 @@ export interface RunbookReport {
   readonly branch?: string;
   /** Failed runs before a retry passed (`--retry`), one entry each. */
   readonly flaky?: readonly { readonly outcome: Outcome; readonly reason: string }[];
+  /** It was not executed: it passed at `startedAt`, and nothing that it depends on has changed. */
+  readonly reused?: true;
   readonly title: string;
   readonly sha256: string;
   readonly outcome: Outcome;

@@ -19,3 +19,8 @@ export function formatRoughTime(ms: number): string {
 export function count(number: number, word: string): string {
   return `${number} ${word}${number === 1 ? '' : 's'}`;
 }
+
+/** An RFC 3339 time in UTC as `2026-01-05 10:00 UTC`. */
+export function formatDate(time: string): string {
+  return `${time.slice(0, 10)} ${time.slice(11, 16)} UTC`;
+}

@@ -7,6 +7,7 @@ import { reportedCases } from './cases.ts';
 import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
+import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
 import { formatTrouble, type Paint, warningsOf } from './step-trouble.ts';
@@ -41,7 +42,7 @@ export async function* github(
 /** Folded if everything passed, because readers of the log usually look for failures. */
 function section(report: RunbookReport, paint: Paint, { token }: ReportOptions): string {
   const { outcome, title, branch, file, durationMs, steps } = report;
-  const name = `${mark(outcome, paint)} ${runbookName(title, branch)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${formatTime(durationMs)}`;
+  const name = `${mark(outcome, paint)} ${runbookName(title, branch)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${reusedLine(report) ?? formatTime(durationMs)}`;
   const lines = [
     ...flakyLines(report).map((line, index) => (index === 0 ? `  ↻ ${line}` : `    ${line}`)),
     ...steps.flatMap((step) => stepLines(step, paint)),

@@ -4,6 +4,7 @@ import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
 import { flakyLines, runbookName } from './name.ts';
+import { reusedLine } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
 import { fileLimits, shortenLines } from './shorten.ts';
 import { warningsOf } from './step-trouble.ts';
@@ -39,7 +40,9 @@ function suite(
     ...(report.target !== undefined && { target: report.target }),
     ...(report.shard && { shard: `${report.shard.index}/${report.shard.of}` }),
     sha256,
+    ...(runbook.reused && { reused: startedAt }),
   };
+  const reused = reusedLine(runbook);
   return {
     name: 'testsuite',
     attributes: {
@@ -58,7 +61,7 @@ function suite(
         })),
       },
       ...cases.map((found) => testCase(found, className(runbook))),
-      ...output('system-out', flakyLines(runbook)),
+      ...output('system-out', reused === undefined ? flakyLines(runbook) : [reused]),
     ],
   };
 }

@@ -5,10 +5,10 @@ import type { RunbookReport, RunReport } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
-import { count, formatTime } from './format-time.ts';
+import { count, formatDate, formatTime } from './format-time.ts';
 import { fenced, htmlText, markdownText } from './markdown-text.ts';
 import { flakyLines, runbookName } from './name.ts';
-import { leftOutLines, warningLines } from './reservations.ts';
+import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
 
@@ -97,20 +97,32 @@ function ledger(report: RunReport): readonly string[] {
   ];
 }
 
-function runbookTable({ runbooks }: RunReport): readonly string[] {
-  if (runbooks.length === 0) return [];
-  const rows = runbooks.map(
-    ({ outcome, title, branch, file, steps, flaky, durationMs, estimate }) => [
-      flaky === undefined ? words[outcome] : `${words[outcome]}, flaky`,
+function runbookTable(report: RunReport): readonly string[] {
+  const { runbooks } = report;
+  const rows = runbooks.map((runbook) => {
+    const { title, branch, file, steps, durationMs, estimate } = runbook;
+    return [
+      verdictOf(runbook),
       markdownText(runbookName(title, branch)),
       markdownText(file),
       `${steps.filter((step) => step.outcome === 'pass').length} of ${steps.length}`,
       formatTime(durationMs),
       estimate === undefined ? '' : formatEstimate(estimate),
-    ],
-  );
+    ];
+  });
   const head = ['Verdict', 'Runbook', 'Page', 'Steps that passed', 'Time', 'Planned time'];
-  return [table(head, rows)];
+  const executed = rows.filter((_, index) => runbooks[index]?.reused === undefined);
+  const reused = rows.filter((_, index) => runbooks[index]?.reused);
+  // What a change has touched comes first.
+  return [
+    ...(executed.length === 0 ? [] : [table(head, executed)]),
+    ...reusedLines(report).flatMap((line) => ['### Reused', line, table(head, reused)]),
+  ];
+}
+
+function verdictOf({ outcome, flaky, reused, startedAt }: RunbookReport): string {
+  if (reused) return `${words[outcome]}, reused from ${formatDate(startedAt)}`;
+  return flaky === undefined ? words[outcome] : `${words[outcome]}, flaky`;
 }
 
 function formatEstimate({ statedMs, neededMs, off }: Estimate): string {

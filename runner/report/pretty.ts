@@ -3,7 +3,8 @@ import pc from 'picocolors';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
-import { count, formatRoughTime, formatTime } from './format-time.ts';
+import { EarlyMismatches } from './early-mismatch.ts';
+import { count, formatTime } from './format-time.ts';
 import {
   flakyLines,
   hasOwnTrouble,
@@ -13,9 +14,11 @@ import {
   surroundings,
 } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
+import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { formatTrouble, type Paint } from './step-trouble.ts';
 import { formatSummary, mark } from './summary.ts';
+import { formatProgress, type ProgressEvent, TerminalLines } from './terminal-lines.ts';
 
 export async function* pretty(
   events: AsyncIterable<RunEvent>,
@@ -26,20 +29,17 @@ export async function* pretty(
   yield* lines.end();
 }
 
-/** Clears the current line. */
-const erase = '\r\u001b[2K';
+type AttemptEvent = Extract<RunEvent, { readonly kind: 'attempt-finished' }>;
 
 class Lines {
   readonly #paint: Paint;
-  readonly #options: ReportOptions;
+  readonly #out: TerminalLines;
+  readonly #early: EarlyMismatches | undefined;
   #first = true;
-  /** Whether the next output is preceded by an empty line. */
-  #gap = false;
-  #live = false;
   /** Of the whole run. */
   #steps = 0;
   #finished = 0;
-  #progress: Extract<RunEvent, { readonly kind: 'run-progressed' }> | undefined;
+  #progress: ProgressEvent | undefined;
   /** Current activity, shown in the live line after the progress. */
   #doing = '';
   #skipped: { readonly first?: StepReport; readonly last?: StepReport; readonly size: number } = {
@@ -47,8 +47,9 @@ class Lines {
   };
 
   constructor(options: ReportOptions) {
-    this.#options = options;
     this.#paint = pc.createColors(options.color);
+    this.#out = new TerminalLines(options, this.#paint);
+    this.#early = options.showsAttempts ? new EarlyMismatches() : undefined;
   }
 
   *on(event: RunEvent): Iterable<string> {
@@ -67,18 +68,15 @@ class Lines {
         this.#steps = event.steps;
         return;
       case 'runbook-started':
-        this.#gap = !this.#first;
+        this.#out.gap = !this.#first;
         this.#first = false;
-        yield this.#print(this.#title(event.plan));
+        yield this.#out.print(this.#title(event.plan));
         return;
       case 'step-started':
         yield* this.#running(`${event.step.title} › ${event.step.id}`);
         return;
       case 'attempt-finished':
-        if (event.reason === undefined) return;
-        yield* this.#running(
-          `${event.step.title} › ${event.step.id}  attempt ${event.attempt}: ${event.reason}`,
-        );
+        yield* this.#attempt(event);
         return;
       case 'step-finished':
         this.#finished++;
@@ -89,16 +87,16 @@ class Lines {
         return;
       case 'runbook-retried':
         this.#finished -= event.report.steps.length;
-        yield this.#print(
+        yield this.#out.print(
           `  ${this.#paint.yellow(`↻ did not pass, running again (retry ${event.retry})`)}`,
         );
         return;
       case 'runbook-finished':
-        yield* this.#runbook(event.report).map((line) => this.#print(line));
+        yield* this.#runbook(event.report).map((line) => this.#out.print(line));
         return;
       case 'run-finished':
-        this.#gap = true;
-        yield this.#print(formatSummary(event.report, this.#paint, this.#room(0)));
+        this.#out.gap = true;
+        yield this.#out.print(formatSummary(event.report, this.#paint, this.#out.room(0)));
         return;
     }
   }
@@ -112,7 +110,7 @@ class Lines {
     const name = size === 1 ? this.#name(first) : `${this.#name(first)} … ${this.#name(last)}`;
     const many = size === 1 ? '' : ` ${count(size, 'step')}`;
     const reason = safeLine(first.reason ?? 'no reason given');
-    yield this.#print(
+    yield this.#out.print(
       `  ${mark('skip', this.#paint)} ${name}  ${dim(`skipped${many}: ${reason}`)}`,
     );
   }
@@ -138,13 +136,26 @@ class Lines {
     const attempts =
       report.attempts.length > 1 ? `  ${count(report.attempts.length, 'attempt')}` : '';
     const end = dim(note ?? `${formatTime(report.durationMs)}${attempts}`);
-    const trouble = formatTrouble(report, this.#paint, this.#room(4)).map((text) =>
+    const trouble = formatTrouble(report, this.#paint, this.#out.room(4)).map((text) =>
       `    ${text}`.trimEnd(),
     );
     const line = `  ${mark(report.outcome, this.#paint)} ${this.#name(report)}  ${end}`;
-    yield this.#print([line, ...trouble].join('\n'));
+    yield this.#out.print([line, ...trouble].join('\n'));
     // Separates the next step from these details.
-    this.#gap = trouble.length > 0;
+    this.#out.gap = trouble.length > 0;
+  }
+
+  *#attempt({ step, attempt, reason, report }: AttemptEvent): Iterable<string> {
+    if (reason === undefined) return;
+    const limitMs = step.eventually?.withinMs;
+    if (report && limitMs !== undefined && this.#early?.isWorthShowing(attempt, reason)) {
+      const note = `attempt ${attempt} did not hold; trying for up to ${formatTime(limitMs)}`;
+      const trouble = formatTrouble(report, this.#paint, this.#out.room(4));
+      const head = `  ${this.#paint.yellow('↻')} ${this.#name(report)}  ${this.#paint.dim(note)}`;
+      yield this.#out.print([head, ...trouble.map((text) => `    ${text}`.trimEnd())].join('\n'));
+      this.#out.gap = true;
+    }
+    yield* this.#running(`${step.title} › ${step.id}  attempt ${attempt}: ${reason}`);
   }
 
   #name(report: StepReport): string {
@@ -154,6 +165,11 @@ class Lines {
 
   /** Only prints what the steps have not reported already. */
   #runbook(report: RunbookReport): readonly string[] {
+    const reused = reusedLine(report);
+    if (reused !== undefined) {
+      this.#finished += report.steps.length;
+      return [`  ${mark(report.outcome, this.#paint)} ${reused}`];
+    }
     const [first, ...runs] = flakyLines(report);
     const flaky =
       first === undefined
@@ -165,62 +181,14 @@ class Lines {
   }
 
   *#running(text: string): Iterable<string> {
-    if (!this.#options.live) return;
     this.#doing = text;
-    const line = safeLine(`${this.#howFar()}${text}`).replaceAll('\t', ' ');
-    const short = fitTo(line, Math.max(this.#options.columns - 5, 10));
-    const shown = `${this.#clear()}${this.#takeGap()}  ${this.#paint.dim(`… ${short}`)}`;
-    this.#live = true;
-    yield shown;
+    yield* this.#out.status(`${this.#howFar()}${text}`);
   }
 
   /** For several runbooks the number of finished ones, for a single one the current step. */
   #howFar(): string {
     if (this.#progress === undefined || this.#progress.runbooks === 1)
       return this.#steps > 0 ? `${this.#finished + 1}/${this.#steps} ` : '';
-    const { finished, runbooks, remainingMs } = this.#progress;
-    const left = remainingMs === undefined ? '' : `, ${formatRoughTime(remainingMs)} left`;
-    return `${finished} of ${runbooks} runbooks done${left}  `;
+    return `${formatProgress(this.#progress)}  `;
   }
-
-  /** Available width for a sentence; unlimited if the output is not a terminal. */
-  #room(indent: number): number {
-    return this.#options.live
-      ? Math.max(this.#options.columns - indent, 40)
-      : Number.POSITIVE_INFINITY;
-  }
-
-  /** Prints complete lines below the previous output. */
-  #print(text: string): string {
-    return `${this.#clear()}${this.#takeGap()}${text}\n`;
-  }
-
-  #takeGap(): string {
-    const gap = this.#gap ? '\n' : '';
-    this.#gap = false;
-    return gap;
-  }
-
-  #clear(): string {
-    const needed = this.#live;
-    this.#live = false;
-    return needed ? erase : '';
-  }
-}
-
-/** Truncates the line: if it wrapped, only its last row could be cleared. */
-function fitTo(line: string, room: number): string {
-  let width = 0;
-  let kept = '';
-  for (const character of line) {
-    width += isWide(character.codePointAt(0) ?? 0) ? 2 : 1;
-    if (width > room) return `${kept.slice(0, -1)}…`;
-    kept += character;
-  }
-  return kept;
-}
-
-/** East Asian characters and emoji take two columns. Overestimating the width of a few others is harmless. */
-function isWide(code: number): boolean {
-  return code >= 0x2e80 || (code >= 0x1100 && code < 0x1160);
 }

@@ -90,18 +90,26 @@ const estimate = z
     'For the main path of a page that passed: the time that the page states, and the time that a person needs.',
   );
 
-const runbook = z.object({
+export const runbookReportSchema = z.object({
   file,
   branch: z
     .string()
     .describe('Branch of the page that ran. Absent for the main path.')
     .exactOptional(),
   flaky: flaky.exactOptional(),
+  reused: z
+    .literal(true)
+    .describe(
+      'Present if the runbook was not executed, because it passed at startedAt and nothing that it depends on has changed. Times and facts are those of that run.',
+    )
+    .exactOptional(),
   title: z.string(),
   sha256: z
     .string()
     .regex(/^[0-9a-f]{64}$/)
-    .describe('Hash of the file as it was run. Shows whether the page has changed since.'),
+    .describe(
+      'Hash of the file that the verdict holds for. Shows whether the page has changed since.',
+    ),
   outcome,
   reason: reason.exactOptional(),
   startedAt,
@@ -159,5 +167,5 @@ export const runReportSchema: z.ZodType<RunReport> = z.object({
     .describe(
       'Environment of the run. Keys that start with fixture. contain what fixtures captured.',
     ),
-  runbooks: z.array(runbook),
+  runbooks: z.array(runbookReportSchema),
 });

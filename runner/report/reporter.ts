@@ -12,6 +12,8 @@ export interface ReportOptions {
   readonly token: string;
   /** Prefix for the paths of pages, relative to the repository's root; empty for the root itself. */
   readonly folder: string;
+  /** Whether `pretty` shows why a step with `within=` does not hold while it is still trying. Default false. */
+  readonly showsAttempts?: boolean;
 }
 
 export type Reporter = (

@@ -3,6 +3,7 @@ import type { Reporter } from './reporter.ts';
 
 export const reporters = {
   pretty: async (): Promise<Reporter> => (await import('./pretty.ts')).pretty,
+  brief: async (): Promise<Reporter> => (await import('./brief.ts')).brief,
   json: async (): Promise<Reporter> => (await import('./json.ts')).json,
   junit: async (): Promise<Reporter> => (await import('./junit.ts')).junit,
   github: async (): Promise<Reporter> => (await import('./github.ts')).github,

@@ -1,6 +1,6 @@
 // What a green result does not cover, one line each, for summaries.
-import type { RunReport } from '../model/report.ts';
-import { count } from './format-time.ts';
+import type { RunbookReport, RunReport } from '../model/report.ts';
+import { count, formatDate } from './format-time.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
 
@@ -19,4 +19,19 @@ export function leftOutLines({ runbooks }: RunReport): readonly string[] {
       : [`${count(unmarkedBlocks, 'block')} without \`run\` in ${safeLine(file)}`],
   );
   return [...new Set(lines)];
+}
+
+/** Undefined for a runbook that was executed in this run. */
+export function reusedLine({ reused, startedAt }: RunbookReport): string | undefined {
+  return reused && `reused: passed on ${formatDate(startedAt)}, and is unchanged`;
+}
+
+/** One line for all reused verdicts, or none. */
+export function reusedLines({ runbooks }: RunReport): readonly string[] {
+  const dates = runbooks.flatMap(({ reused, startedAt }) => (reused ? formatDate(startedAt) : []));
+  const [first, ...later] = [...new Set(dates)].toSorted();
+  if (first === undefined) return [];
+  const when = later.length === 0 ? `on ${first}` : `between ${first} and ${later.at(-1)}`;
+  const some = `${dates.length} of ${count(runbooks.length, 'runbook')}`;
+  return [`${some}, unchanged since passing ${when}; \`--fresh\` runs everything`];
 }

@@ -3,7 +3,7 @@ import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName } from './name.ts';
-import { leftOutLines, warningLines } from './reservations.ts';
+import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
 import { type Paint, troubleLine, troubleMessage } from './step-trouble.ts';
@@ -28,6 +28,7 @@ export function formatSummary(
   report: RunReport,
   paint: Paint,
   width = Number.POSITIVE_INFINITY,
+  { namesLongest = true } = {},
 ): string {
   const { dim } = paint;
   const facts = Object.entries(report.environment).map(([name, value]) => `${name} ${value}`);
@@ -35,12 +36,13 @@ export function formatSummary(
   if (report.shard !== undefined) facts.unshift(`part ${report.shard.index} of ${report.shard.of}`);
   return [
     formatLedger(report, paint),
+    ...list('reused', reusedLines(report)),
     ...list('flaky', formatFlaky(report, paint)),
     ...list('skipped', formatSkipped(report)),
     ...list('left out', leftOutLines(report)),
     ...list('warning', warningLines(report)),
     ...list('estimate', formatEstimates(report, paint)),
-    ...formatLongest(report, paint),
+    ...(namesLongest ? formatLongest(report, paint) : []),
     ...(facts.length === 0 ? [] : [dim(`  ${safeLine(facts.join(', '))}`)]),
     ...formatRecap(report, paint, width),
     ...nextSteps(report).flatMap((line) => ['', ...wrapText(`next: ${line}`, width, 6).map(dim)]),
@@ -96,8 +98,9 @@ function formatEstimates({ runbooks }: RunReport, { cyan }: Paint): readonly str
 
 /** The longest runbook, which limits the duration of the run even with more parallel jobs. */
 function formatLongest({ runbooks }: RunReport, { cyan, dim }: Paint): readonly string[] {
-  if (runbooks.length < severalRunbooks) return [];
-  return runbooks
+  const executed = runbooks.filter(({ reused }) => reused === undefined);
+  if (executed.length < severalRunbooks) return [];
+  return executed
     .toSorted((left, right) => right.durationMs - left.durationMs)
     .slice(0, longestShown)
     .map(({ file, title, branch, durationMs }) => {

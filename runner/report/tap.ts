@@ -5,6 +5,7 @@ import type { Outcome } from '../model/verdict.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
 import { flakyLines, runbookName } from './name.ts';
+import { reusedLine } from './reservations.ts';
 import { safeLine, safeLines } from './safe-lines.ts';
 import { fileLimits, shortenLine, shortenLines } from './shorten.ts';
 import { warningsOf } from './step-trouble.ts';
@@ -40,8 +41,10 @@ function subtest(runbook: RunbookReport, number: number): string {
   ].map((line) => `    ${line}`);
   const directive =
     outcome === 'skip' ? ` # SKIP ${description(reason)}` : ` # time=${durationMs.toFixed(3)}ms`;
+  const reused = reusedLine(runbook);
+  const notes = reused === undefined ? flakyLines(runbook) : [reused];
   return [
-    ...flakyLines(runbook).map((line) => comment(line).trimEnd()),
+    ...notes.map((line) => comment(line).trimEnd()),
     `# Subtest: ${name}`,
     ...inner,
     `${result(outcome)} ${number} - ${name}${directive}`,

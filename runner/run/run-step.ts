@@ -12,7 +12,7 @@ import { LastAttempts, type StepResult } from './after-step.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
 import type { RanStep } from './step-controller.ts';
-import { reportExecution } from './step-report.ts';
+import { reportAttempt, reportExecution } from './step-report.ts';
 import type { StepEnd } from './stop-rule.ts';
 import type { RunValues } from './values.ts';
 
@@ -51,13 +51,13 @@ export async function runInShell(
     onBackground: (job) => jobs.add(job, phase, session),
     runbookLimit: options.runbookLimit,
     signal: options.signal,
-    onAttempt: (attempt, reason) =>
-      context.emit({
-        kind: 'attempt-finished',
-        step,
-        attempt,
-        ...(reason === undefined ? {} : { reason }),
-      }),
+    onAttempt: (attempt, { reason, mismatches }) => {
+      const failed = reason !== undefined && {
+        reason,
+        report: reportAttempt(phase, step, { reason, mismatches }, values.masker),
+      };
+      context.emit({ kind: 'attempt-finished', step, attempt, ...failed });
+    },
   });
   const tried = await values.learnSecrets(step, session, executed);
   const isOfDrill = drillSteps(plan.runbook).some(({ id }) => id === step.id);

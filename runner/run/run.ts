@@ -12,6 +12,7 @@ import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
 import { createOrderedEmitter, runConcurrently } from './ordered-events.ts';
 import { RunProgress } from './progress.ts';
+import { isReusable, reuseVerdict, type VerdictStore } from './reused-verdicts.ts';
 import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
 import { createThrottle } from './throttle.ts';
 import { timestamp } from './timestamp.ts';
@@ -43,15 +44,17 @@ export interface RunOptions {
   readonly shard?: { readonly index: number; readonly of: number };
   /** Pages that cannot run, which the report names as errors. Default: none. */
   readonly wrong?: readonly { readonly plan: Plan; readonly reason: string }[];
+  /** Where passes are kept, so that an unchanged run is not executed again. Default: everything is executed. */
+  readonly verdicts?: VerdictStore;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
 
 /**
  * Emits the events of one runbook after the other, in the order in which they start, even if they run in parallel. That
- * is the order of `plans`, unless `jobs` is `auto`. The report always has the order of `plans`. The last event is
- * `run-finished` with the report. If the consumer stops early, the run is interrupted, and teardown completes before
- * the iterator returns.
+ * is the order of `plans`, unless `jobs` is `auto`; reused verdicts come first. The report always has the order of
+ * `plans`. The last event is `run-finished` with the report. If the consumer stops early, the run is interrupted, and
+ * teardown completes before the iterator returns.
  */
 export async function* runRunbooks(
   plans: readonly Plan[],
@@ -89,8 +92,11 @@ async function runAll(
   const wrong = (options.wrong ?? []).map(({ plan, reason }) =>
     reportPlanNotRun(plan, 'error', reason, emit),
   );
-  const { runbooks: ran, bash } = await runEach(plans, options, emit);
-  const runbooks = [...wrong, ...ran];
+  const reused = plans.map((plan) => reuseVerdict(plan, options, emit));
+  const left = plans.filter((_, index) => reused[index] === undefined);
+  const { runbooks: ran, bash } = await runEach(left, options, emit);
+  const executed = [...ran];
+  const runbooks = [...wrong, ...reused.flatMap((report) => report ?? executed.shift() ?? [])];
   const target = plans.find((plan) => plan.target !== undefined)?.target?.name;
   const report: RunReport = {
     schema: 1,
@@ -149,6 +155,7 @@ async function runEach(
       const context = { env, signal, keepGoing, emit: say, ...(settle && { settle }) };
       const result = await runWithRetries(plan, retries, context);
       runbooks[index] = result.report;
+      options.verdicts?.keep(plan, isReusable(result.report) ? result.report : undefined);
       bash ||= result.bash;
       if (bail && isBad(result.report.outcome)) {
         stopReason = `\`${result.report.file}\` did not pass, so the run stopped (\`--bail\`)`;

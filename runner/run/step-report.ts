@@ -8,7 +8,7 @@ import { mayHoldUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts'
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
-import type { Outcome } from '../model/verdict.ts';
+import type { Mismatch, Outcome } from '../model/verdict.ts';
 import type { RunningJob } from './background-jobs.ts';
 import type { RunValues } from './values.ts';
 
@@ -68,7 +68,18 @@ export function reportNotRun(
   return { ...describeStep(phase, step), outcome, reason, code: step.code, ...nothing };
 }
 
-function describeStep(
+/** For an attempt that did not hold. Without the output, whose secrets are only known after the last attempt. */
+export function reportAttempt(
+  phase: PlannedPhase,
+  step: Step,
+  { reason, mismatches }: { readonly reason: string; readonly mismatches: readonly Mismatch[] },
+  masker: Masker,
+): StepReport {
+  const report = reportNotRun(phase, step, 'error', reason);
+  return maskStepReport({ ...report, outcome: 'fail', mismatches }, masker);
+}
+
+export function describeStep(
   phase: PlannedPhase,
   step: Step,
 ): Pick<StepReport, 'id' | 'title' | 'phase' | 'file' | 'line'> {

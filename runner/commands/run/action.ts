@@ -4,6 +4,7 @@ import { describeEnvironment } from '../../cli/environment.ts';
 import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
 import { type Io, isLive } from '../../cli/io.ts';
 import { keepLastRun, readDurations, runKey } from '../../cli/last-run.ts';
+import type { OpenedVerdicts } from '../../cli/open-verdicts.ts';
 import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import {
   chosenReporters,
@@ -13,6 +14,7 @@ import {
 import { reportRun } from '../../cli/report-run.ts';
 import type { ReporterChoice } from '../../cli/reporter-option.ts';
 import type { RunReport } from '../../model/report.ts';
+import type { VerdictStore } from '../../run/reused-verdicts.ts';
 import { runRunbooks } from '../../run/run.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
@@ -23,6 +25,8 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly failOnFlaky?: boolean;
   readonly bail?: boolean;
   readonly keepGoing?: boolean;
+  readonly reuse?: boolean;
+  readonly fresh?: boolean;
 }
 
 export async function runCommand(
@@ -37,7 +41,9 @@ export async function runCommand(
   if (typeof prepared === 'number') return prepared;
   if ((options.retry ?? 0) > 0 && prepared.plans.some(({ isLive: live }) => live))
     await io.stderr.write('note: on a target, `--retry` repeats no run that has begun a change\n');
-  const report = await runPlans(prepared, choices, options, io);
+  const verdicts = await verdictsFor(prepared, options, io);
+  const report = await runPlans({ ...prepared, verdicts }, choices, options, io);
+  await verdicts?.close();
   // A partial run is not recorded: `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);
   if (report.outcome === 'skip' && report.totals.runbooks === 0) {
@@ -51,8 +57,22 @@ export async function runCommand(
   return code === exitCodes.error && isOnlyPages ? exitCodes.usage : code;
 }
 
+async function verdictsFor(
+  prepared: PreparedRuns,
+  { reuse = false, fresh = false }: RunCommandOptions,
+  io: Io,
+): Promise<OpenedVerdicts | undefined> {
+  if (prepared.plans.some(({ target }) => target !== undefined)) {
+    if (reuse) await io.stderr.write('note: on a target, no verdict is reused\n');
+    return undefined;
+  }
+  if (!reuse && prepared.opened.settings.config.reuse !== true) return undefined;
+  const { openVerdicts } = await import('../../cli/open-verdicts.ts');
+  return openVerdicts(prepared, fresh, io);
+}
+
 async function runPlans(
-  { plans, wrong, env }: PreparedRuns,
+  { plans, wrong, env, verdicts }: PreparedRuns & { readonly verdicts: VerdictStore | undefined },
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
   io: Io,
@@ -72,6 +92,7 @@ async function runPlans(
     ...(bail !== undefined && { bail }),
     ...(keepGoing !== undefined && { keepGoing }),
     ...(shard !== undefined && { shard }),
+    ...(verdicts !== undefined && { verdicts }),
     ...(isWatched && { progressEveryMs: 1_000 }),
     durationOf: ({ runbook: { file }, branch }) =>
       durations?.get(runKey({ file, ...(branch !== undefined && { branch }) }, io.cwd)),

@@ -11,7 +11,12 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
     .command('run')
     .description('check all runbooks, then run them')
     .argument(...pathsArgument);
-  addCourse(addConsent(addPlace(addSelection(command))));
+  addCourse(addConsent(addPlace(addSelection(command))))
+    .option(
+      '--reuse',
+      'do not execute a run that has passed before, if nothing that it depends on has changed',
+    )
+    .option('--fresh', 'execute every run, even with `--reuse` or `reuse` in the config');
   addReporting(command)
     .option(...configOption)
     .addHelpText(
@@ -22,6 +27,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ["runbook run 'content/**/disk-*.md'", 'a pattern, quoted'],
         ['runbook run content --tag disk --jobs 4', 'runbooks with a tag, four at a time'],
         ['runbook run content --jobs auto', 'all runbooks, as fast as this host can run them'],
+        ['runbook run content --reuse', 'what has changed since it passed'],
         ['runbook run content --failed', 'what did not pass last time'],
         ['runbook run disk.md --target staging', 'on a target from the config'],
         ['runbook run disk.md --target staging --rollback', 'undo it there'],

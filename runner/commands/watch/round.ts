@@ -107,5 +107,5 @@ async function runGood(
     ...(retry !== undefined && { retries: retry }),
     ...(bail !== undefined && { bail }),
   });
-  return await reportRun(events, [{ name: 'pretty' }], io);
+  return await reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
 }

@@ -253,3 +253,21 @@ describe('runbook watch', () => {
     expect((await runCli(folder, ['watch', 'a.md', '--confirm', 'prod'])).exitCode).toBe(2);
   });
 });
+
+test('a step with `within=` shows its mismatch at once, and goes on trying', async () => {
+  const waits =
+    '## Steps\n\n```bash within=10m every=50ms\ncat state\n```\n\n```text expect\nready\n```\n';
+  const folder = await scratchFolder({
+    'runbook.config.mjs': noTemplate,
+    'docs/waits.md': page(waits),
+    state: 'starting\n',
+  });
+  const watch = await startWatch(folder);
+  await expect.poll(watch.output).toMatch(/trying for up to 10 min.*- ready.*\+ starting/s);
+  await writeFile(join(folder, 'state'), 'stuck\n');
+  await expect.poll(watch.output).toContain('+ stuck');
+  await writeFile(join(folder, 'state'), 'ready\n');
+  const round = await watch.round();
+  expect(round).toContain('1 passed');
+  expect(round.match(/\+ starting/g)).toHaveLength(1);
+});
