@@ -5,6 +5,17 @@ export const config: RunbookConfig = {
   path: ['ops/bin'],
   alerts: ['deployments/prometheus/*-alerts.yml'],
   docs: 'https://docs.engram.example',
+  // For `--reuse`, which `npm start` and `npm run verify` pass: the programs, what they ship, and the kind of cluster.
+  inputs: {
+    files: [
+      ...['cluster', 'ops', 'runner', 'deployments', 'package.json', 'package-lock.json'],
+      ...['scripts/*.sh', 'scripts/bundle', 'scripts/bundle-programs.ts'],
+    ],
+    env: [
+      ...['ENGRAM_TEST_HOSTS', 'ENGRAM_TEST_PROFILE', 'ENGRAM_TEST_TLS', 'ENGRAM_TEST_MONITORING'],
+      ...['ENGRAM_ISOLATION', 'ENGRAM_BIN'],
+    ],
+  },
   targets: {
     // The cluster that `engram-ops` is configured for on this host.
     production: { policy: { unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' } },

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Brings a fresh clone to where a command can run: npm packages and, on Debian, the system's.
-#   sh scripts/set-up.sh run     what the programs need
+#   sh scripts/set-up.sh start   what test clusters on loopback addresses need
+#   sh scripts/set-up.sh run     that, and the tools for clusters in namespaces
 #   sh scripts/set-up.sh verify  that, and what whole machines need as test hosts, where this system could run them
 #   sh scripts/set-up.sh test    all of that, and what the browser and rule tests need
 # Never enables or starts a service. README.md lists the packages.
@@ -37,14 +38,14 @@ need() {
 need bash bash
 need curl curl
 need jq jq
-if [ "$(uname -s)" = Linux ]; then
+if [ "$(uname -s)" != Linux ]; then
+  # macOS has 3.2, which lacks what the shell of a page needs.
+  [ "$(bash -c 'echo "${BASH_VERSINFO[0]}"')" -ge 4 ] || missing="$missing bash"
+elif [ "$1" != start ]; then
   need ip iproute2
   need nsenter util-linux
   # Faults of the network; its folder is in the path of administrators only.
   [ -x /usr/sbin/nft ] || need nft nftables
-elif [ "$(bash -c 'echo "${BASH_VERSINFO[0]}"')" -lt 4 ]; then
-  # macOS has 3.2, which lacks what the shell of a page needs.
-  missing="$missing bash"
 fi
 # Runbooks can be verified without these packages, too: `want CONSEQUENCE PACKAGE…`.
 want() {
@@ -52,7 +53,7 @@ want() {
   shift
   sh scripts/setup/install-debian.sh "$@" || echo "set-up: without them, $consequence" >&2
 }
-if [ "$1" != run ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
+if [ "$1" != start ] && [ "$1" != run ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   if [ -w /sys/fs/cgroup ] && unshare --mount --net true 2>/dev/null; then
     if ! command -v systemd-nspawn >/dev/null 2>&1 || ! command -v mmdebstrap >/dev/null 2>&1; then
       want 'test hosts will be namespaces' systemd-container mmdebstrap

@@ -1,8 +1,10 @@
 // `npm run verify`: runs all runbooks against real clusters, on complete Debian machines if this system supports them.
-// Arguments are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster.
+// A run that has passed, and has not changed since, is reused. `--verbose` prints every step; other arguments, such as
+// `--fresh`, are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster.
 import { execa } from 'execa';
+import { runPages } from './run-pages.ts';
 
-const run = execa({ stdio: 'inherit', reject: false });
+const report = '.runbook/report.json';
 
 async function chooseHosts(): Promise<string> {
   const prepare = execa({ reject: false, stderr: 'inherit' });
@@ -18,6 +20,18 @@ async function chooseHosts(): Promise<string> {
   return 'auto';
 }
 
+/** Whether the caller has chosen what standard output gets. */
+function choosesOutput(args: readonly string[]): boolean {
+  const words = args.flatMap((word) => word.split(/(?<=^--reporter)=/));
+  return words.some(
+    (word, index) =>
+      word === '--verbose' ||
+      word === '--json' ||
+      (word === '--reporter' && !words[index + 1]?.includes(':')),
+  );
+}
+
+const given = process.argv.slice(2);
 const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await chooseHosts());
 if (hosts !== 'machines')
   process.stderr.write(
@@ -31,18 +45,16 @@ if (isUnwatched)
   process.stderr.write(
     'verify: no Prometheus here, so the runbook for the monitoring is left out\n',
   );
-// On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
-if (process.stdin.isTTY) process.on('SIGINT', () => undefined);
-const { exitCode } = await run(
-  'sh',
-  [
-    // Machines serve one runbook after the other, and end with the runner.
-    ...['-c', 'ENGRAM_TEST_REUSE_WHILE=$$ exec node "$@"', 'verify'],
-    ...['runner/cli/main.ts', 'run', 'content', '--jobs', 'auto'],
-    ...(hosts === 'machines' ? [] : ['--skip-tag', 'machines']),
-    ...(isUnwatched ? ['--skip-tag', 'prometheus'] : []),
-    ...['--report', '.runbook/report.json', ...process.argv.slice(2)],
-  ],
-  { env: { ENGRAM_TEST_HOSTS: hosts } },
-);
-process.exitCode = exitCode ?? 3;
+const code = await runPages(hosts, [
+  'content',
+  ...(hosts === 'machines' ? [] : ['--skip-tag', 'machines']),
+  ...(isUnwatched ? ['--skip-tag', 'prometheus'] : []),
+  ...(choosesOutput(given) ? [] : ['--reporter', 'brief']),
+  ...['--report', report, ...given.filter((word) => word !== '--verbose')],
+]);
+const hasReport = code <= 1 && !given.some((word) => /^(--report(=|$)|--help$|-h$)/.test(word));
+if (hasReport)
+  process.stderr.write(
+    `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${report}.\n`,
+  );
+process.exitCode = code;

@@ -26,6 +26,8 @@ const pastRunSchema = z.object({
       durationMs: z.number(),
       /** Names of the steps that did not pass. */
       failed: z.array(z.string()),
+      /** RFC 3339. Present if the page was not executed in this run: when it last was. */
+      reusedFrom: z.string().optional(),
     }),
   ),
 });
@@ -79,6 +81,12 @@ export function summaryOf(report: RunReport): PastRun {
             .flatMap(({ steps }) => steps)
             .filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
             .map(({ id }) => id),
+          ...(runs.every(({ reused }) => reused) && {
+            reusedFrom: runs
+              .map(({ startedAt }) => startedAt)
+              .toSorted()
+              .at(-1),
+          }),
         },
       ]),
     ),
@@ -90,15 +98,22 @@ function worst(found: readonly Outcome[]): Outcome {
   return order.find((outcome) => found.includes(outcome)) ?? 'skip';
 }
 
-/** The results of one page, oldest first. */
+/** The results of one page, oldest first. A reused result counts once, at the time when it was executed. */
 export function resultsOf(
   runs: readonly PastRun[],
   file: string,
 ): readonly (PastResult & { readonly startedAt: string })[] {
-  return runs.flatMap(({ startedAt, pages }) => {
+  const results: (PastResult & { readonly startedAt: string })[] = [];
+  // A page begins after its run, and before the next one.
+  let knownUntil = '';
+  for (const [index, { startedAt, pages }] of runs.entries()) {
     const result = pages[file];
-    return result === undefined ? [] : [{ ...result, startedAt }];
-  });
+    if (result === undefined) continue;
+    if (result.reusedFrom === undefined || result.reusedFrom >= knownUntil)
+      results.push({ ...result, startedAt: result.reusedFrom ?? startedAt });
+    knownUntil = runs[index + 1]?.startedAt ?? knownUntil;
+  }
+  return results;
 }
 
 /** Steps that failed in one run and passed in another, with the same text of the page. */

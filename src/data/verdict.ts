@@ -12,8 +12,12 @@ export type PageVerdict =
       readonly kind: 'ran' | 'changed';
       readonly word: VerdictWord;
       readonly reason?: string;
-      /** RFC 3339. */
+      /** RFC 3339: of its oldest run. */
       readonly startedAt: string;
+      /** Whether some or all of its runs were not executed again, because they had not changed. Absent: none. */
+      readonly reused?: 'some' | 'all';
+      /** Number of published steps that no run reached, such as those of a branch that was left out. Absent: none. */
+      readonly notRun?: number;
       readonly durationMs: number;
       /** Kind of the test hosts; undefined if the report does not contain it. */
       readonly hosts?: string;
@@ -52,11 +56,15 @@ export function pageVerdict(
   if (first === undefined) return { kind: 'never-run' };
   const worst = worstOf(runs);
   const own = runs.flatMap(ownSteps).filter(({ id }) => page.stepIds?.has(id) ?? true);
+  const reused = runs.filter((run) => run.reused).length;
+  const notRun = [...(page.stepIds ?? [])].filter((id) => !own.some((step) => step.id === id));
   return {
     kind: runs.every((run) => run.sha256 === page.sha256) ? 'ran' : 'changed',
     word: words[worst.outcome],
     ...(worst.reason === undefined ? {} : { reason: worst.reason }),
-    startedAt: first.startedAt,
+    startedAt: runs.map(({ startedAt }) => startedAt).toSorted()[0] ?? first.startedAt,
+    ...(reused > 0 && { reused: reused === runs.length ? 'all' : 'some' }),
+    ...(notRun.length > 0 && { notRun: notRun.length }),
     ...hostsOf(first, report),
     durationMs: runs.reduce((sum, run) => sum + run.durationMs, 0),
     steps: {

@@ -3,6 +3,7 @@ import {
   flakySteps,
   type PastResult,
   type PastRun,
+  resultsOf,
   withRun,
 } from '../../../src/data/run-history.ts';
 
@@ -28,4 +29,16 @@ test('a step is flaky if it failed and passed with the same text of its page', (
   expect(flakySteps([result('a', 'find'), result('a')])).toEqual(['find']);
   expect(flakySteps([result('a', 'find'), result('b')])).toEqual([]);
   expect(flakySteps([result('a', 'find'), result('a', 'find')])).toEqual([]);
+});
+
+test('a reused result counts once, at the time when it was executed', () => {
+  const executed = { startedAt: '2026-01-01T10:00', pages: { 'a.md': result('a') } };
+  const reused = (startedAt: string) => ({
+    startedAt,
+    pages: { 'a.md': { ...result('a'), reusedFrom: '2026-01-01T10:05' } },
+  });
+  const later = [reused('2026-01-02'), run('2026-01-03'), reused('2026-01-04')];
+  const times = (runs: PastRun[]) => resultsOf(runs, 'a.md').map(({ startedAt }) => startedAt);
+  expect(times([executed, ...later])).toEqual(['2026-01-01T10:00']);
+  expect(times(later)).toEqual(['2026-01-01T10:05']);
 });

@@ -72,6 +72,25 @@ describe('the verdict of a page', () => {
     expect(pageVerdict(mixed, page)).not.toHaveProperty('hosts');
   });
 
+  test('says how much of it is reused, and has the date of its oldest run', () => {
+    const old = report({ reused: true, branch: 'b', startedAt: '2026-11-01T02:00:00Z' });
+    expect(pageVerdict(report(), page)).not.toHaveProperty('reused');
+    expect(pageVerdict(old, page)).toMatchObject({ reused: 'all' });
+    const mixed = { ...old, runbooks: [...report().runbooks, ...old.runbooks] };
+    expect(pageVerdict(mixed, page)).toMatchObject({
+      reused: 'some',
+      startedAt: '2026-11-01T02:00:00Z',
+    });
+  });
+
+  test('counts the published steps that no run reached', () => {
+    const ran = report({ steps: [step('a', 'pass')] });
+    expect(pageVerdict(ran, { ...page, stepIds: new Set(['a']) })).not.toHaveProperty('notRun');
+    expect(pageVerdict(ran, { ...page, stepIds: new Set(['a', 'b']) })).toMatchObject({
+      notRun: 1,
+    });
+  });
+
   test('is never-run without a report', () => {
     expect(pageVerdict(undefined, page)).toEqual({ kind: 'never-run' });
   });

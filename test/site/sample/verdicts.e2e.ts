@@ -60,6 +60,15 @@ test('each step carries its verdict, its time and its attempts; a step of the fi
   ]);
 });
 
+test('a reused verdict says so, on its page and on the status page', async ({ page }) => {
+  await page.goto(allPass);
+  await expect(page.locator('.verdict')).toContainText(/23 Nov 2026.*Reused from that date/s);
+  await page.goto('/status/');
+  await expect(page.getByRole('row', { name: /reused/ })).toContainText(
+    /Bring a stopped service back.*reused from 23 Nov 2026/s,
+  );
+});
+
 test('a failed step says why', async ({ page }) => {
   await page.goto('/operations/node-care/one-fails/');
   await expect(page.locator('#step-second .badge')).toHaveText('✗ failed 15 ms');

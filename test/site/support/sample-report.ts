@@ -44,16 +44,18 @@ export function sampleReport(root: string): RunReport {
     skipReasons: [],
     environment: { os: 'linux' },
     runbooks: [
-      run(allPass, 'pass', [
-        // A fixture's step has the id of a step of the page, and another verdict.
-        step(fixture, 'step-1', 'error', { phase: 'fixture-setup' }),
-        step(allPass, 'step-1', 'pass', { durationMs: 42 }),
-        step(allPass, 'start-it', 'pass', { durationMs: 1_234 }),
-        step(allPass, 'wait-for-answer', 'pass', { durationMs: 3_070, attemptCount: 3 }),
-        step(allPass, 'step-4', 'pass', { durationMs: 20.4 }),
-        step(allPass, 'forget', 'pass', { durationMs: 8 }),
-        step(allPass, 'elsewhere', 'skip', { reason: 'needs a second data centre' }),
-      ]),
+      reused(
+        run(allPass, 'pass', [
+          // A fixture's step has the id of a step of the page, and another verdict.
+          step(fixture, 'step-1', 'error', { phase: 'fixture-setup' }),
+          step(allPass, 'step-1', 'pass', { durationMs: 42 }),
+          step(allPass, 'start-it', 'pass', { durationMs: 1_234 }),
+          step(allPass, 'wait-for-answer', 'pass', { durationMs: 3_070, attemptCount: 3 }),
+          step(allPass, 'step-4', 'pass', { durationMs: 20.4 }),
+          step(allPass, 'forget', 'pass', { durationMs: 8 }),
+          step(allPass, 'elsewhere', 'skip', { reason: 'needs a second data centre' }),
+        ]),
+      ),
       run(oneFails, 'fail', [
         step(oneFails, 'first', 'pass', { durationMs: 12 }),
         step(oneFails, 'second', 'fail', {
@@ -66,6 +68,10 @@ export function sampleReport(root: string): RunReport {
       run(changedSince, 'pass', [step(changedSince, 'step-1', 'pass', {})], '0'.repeat(64)),
     ],
   };
+}
+
+function reused(run: RunbookReport): RunbookReport {
+  return { ...run, reused: true };
 }
 
 interface StepFacts {

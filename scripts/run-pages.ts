@@ -1,0 +1,20 @@
+// Runs pages of this repository on test clusters, for `npm start` and `npm run verify`.
+import { execa } from 'execa';
+
+/** Returns the runner's exit code. `hosts`: a value of `ENGRAM_TEST_HOSTS`. */
+export async function runPages(hosts: string, args: readonly string[]): Promise<number> {
+  // On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
+  const stay = (): void => undefined;
+  if (process.stdin.isTTY) process.on('SIGINT', stay);
+  const { exitCode } = await execa(
+    'sh',
+    [
+      // Machines serve one runbook after the other, and end with the runner.
+      ...['-c', 'ENGRAM_TEST_REUSE_WHILE=$$ exec node "$@"', 'runbook'],
+      ...['runner/cli/main.ts', 'run', '--jobs', 'auto', '--reuse', ...args],
+    ],
+    { env: { ENGRAM_TEST_HOSTS: hosts }, stdio: 'inherit', reject: false },
+  );
+  process.off('SIGINT', stay);
+  return exitCode ?? 3;
+}
