@@ -1,4 +1,5 @@
-# Everything that is too long for each change. A failure opens an issue, because nobody looks at a nightly job.
+# Everything that is too long for each change, and every page without reuse. A failure opens an issue, because nobody
+# looks at a nightly job.
 name: nightly
 on:
   schedule:
@@ -6,21 +7,26 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
-  issues: write
 jobs:
   test-full:
     runs-on: ubuntu-latest
-    # Test clusters have networks of their own where namespaces are allowed.
-    container: { image: "debian:12", options: --privileged }
-    timeout-minutes: 120
+    # Test clusters need Debian, and the privileges to make machines.
+    container: { image: "node:24-bookworm", options: --privileged --init }
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl git gh
       - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with: { node-version: 24 }
+      # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      # On the step, because a job that reaches its limit counts as cancelled, not as failed.
       - run: npm run test:full
-      - if: failure()
-        env: { GH_TOKEN: "${{ github.token }}" }
+        timeout-minutes: 150
+  report:
+    needs: test-full
+    if: failure()
+    runs-on: ubuntu-latest
+    permissions:
+      issues: write
+    steps:
+      - env: { GH_TOKEN: "${{ github.token }}" }
         run: >
           gh issue create --repo "$GITHUB_REPOSITORY" --title "npm run test:full fails on $(date --iso-8601)"
           --body "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID ends with the names of the failed tests."

@@ -1,0 +1,37 @@
+# Publishes the site on GitHub Pages. A page that fails is published as failed, and this workflow is red: operators
+# need the other pages all the same. Its verdicts are the ones that pull requests reuse.
+name: publish
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency: publish
+jobs:
+  verify:
+    uses: ./.github/workflows/verify.yml
+  publish:
+    needs: verify
+    if: ${{ !cancelled() && needs.verify.outputs.built == 'true' }}
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: pages
+        uses: actions/configure-pages@v5
+      - name: Refuse a base path
+        if: steps.pages.outputs.base_path != ''
+        run: |
+          echo '::error::The site works only at the root of a host. Set a custom domain in Settings, Pages.'
+          exit 1
+      - uses: actions/download-artifact@v7
+        with: { name: site, path: dist }
+      - uses: actions/upload-pages-artifact@v4
+        with: { path: dist }
+      - id: deploy
+        uses: actions/deploy-pages@v4

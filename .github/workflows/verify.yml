@@ -1,0 +1,72 @@
+# Runs the pages in shards, reuses the verdicts of those that have not changed, and builds the site as the artifact `site`.
+name: verify
+on:
+  workflow_call:
+    outputs:
+      built:
+        description: "`true` if the site was built. That includes sites that show a page as failed."
+        value: ${{ jobs.site.outputs.built }}
+permissions:
+  contents: read
+jobs:
+  shard:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix: { shard: [1, 2, 3, 4] }
+    # Test clusters need Debian, and the privileges to make machines.
+    container: { image: "node:24-bookworm", options: --privileged --init }
+    env:
+      SHARD: ${{ matrix.shard }}
+      SHARDS: ${{ strategy.job-total }}
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/cache/restore@v5
+        with:
+          path: .runbook/verdicts
+          key: verdicts-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: verdicts-
+      - run: mkdir -p parts/verdicts .runbook/verdicts && touch parts/.started
+      - run: npm run verify -- --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
+        timeout-minutes: 30
+      - name: Collect the verdicts that this run has used or made
+        if: ${{ !cancelled() }}
+        run: find .runbook/verdicts -name '*.json' -newer parts/.started -exec cp -t parts/verdicts {} +
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() }}
+        with:
+          name: part-${{ matrix.shard }}
+          path: parts
+          overwrite: true
+  site:
+    needs: shard
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    # The same image as the shards: a cache is only found where the same program for compression is installed.
+    container: { image: "node:24-bookworm" }
+    outputs:
+      built: ${{ steps.build.outcome == 'success' }}
+    steps:
+      # Pages show the date of their last commit.
+      - uses: actions/checkout@v6
+        with: { fetch-depth: 0 }
+      # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/download-artifact@v7
+        with: { pattern: part-*, path: .runbook, merge-multiple: true }
+      - uses: actions/cache/save@v5
+        with:
+          path: .runbook/verdicts
+          key: verdicts-${{ github.run_id }}-${{ github.run_attempt }}
+      - run: npm run -s runbook -- merge .runbook/part-*.json --report .runbook/report.json --reporter brief --reporter markdown:.runbook/summary.md
+      - name: Summarize
+        if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
+        run: |
+          node scripts/changed-pages.ts HEAD^ .runbook/report.json >>"$GITHUB_STEP_SUMMARY"
+          cat .runbook/summary.md >>"$GITHUB_STEP_SUMMARY"
+      - id: build
+        if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
+        run: npm run build
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        with: { name: site, path: dist, overwrite: true }
