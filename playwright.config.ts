@@ -29,6 +29,9 @@ const args = [
 /** The sample site is built before it is served: seconds on an idle machine. */
 const serverDeadlineMs = 180_000;
 
+/** The sites that the chosen tests open. Default: both. */
+const sites = process.env['SITES']?.split(' ') ?? ['published', 'sample'];
+
 export default defineConfig({
   testDir: 'test/site',
   testMatch: '**/*.e2e.ts',
@@ -63,15 +66,17 @@ export default defineConfig({
   ],
   webServer: [
     {
+      name: 'published',
       // Not above: whatever reads this file without running the tests, as `npm run check` does, needs neither.
       command: `node test/site/support/check-needs.ts && astro preview --host 127.0.0.1 --port ${publishedPort}`,
       url: `http://127.0.0.1:${publishedPort}/`,
       timeout: serverDeadlineMs,
     },
     {
+      name: 'sample',
       command: `node test/site/support/build-sample.ts && cd .cache/site-sample && astro preview --host 127.0.0.1 --port ${samplePort}`,
       url: `http://127.0.0.1:${samplePort}/`,
       timeout: serverDeadlineMs,
     },
-  ],
+  ].filter(({ name }) => sites.includes(name)),
 });

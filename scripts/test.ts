@@ -1,109 +1,122 @@
-// `npm test`: the tests that every change must pass, including browser tests, with a one-line result. `npm run
-// test:full` (`--full`) also runs the exhaustive tests. Arguments are file filters like in vitest: `npm test --
-// runner/parse` runs only matching files, without browser tests.
-import { mkdir, readFile, rm } from 'node:fs/promises';
-import path from 'node:path';
+// `npm test`, `npm run check` and `npm run test:full`: checks, then tests, then browser tests, with a one-line result.
 import { parseArgs } from 'node:util';
-import { execa } from 'execa';
-import { countBrowserTests, type PlaywrightReport } from './test/browser-tests.ts';
-import { type Count, countLeftOut, type Marks, summary } from './test/count.ts';
+import { checks, runChecks } from './test/checks.ts';
+import type { Count } from './test/count.ts';
+import { groups } from './test/groups.ts';
+import { groupOf, isTestFile } from './test/keys.ts';
+import { type Passed, readKeys, readPassed, writePassed } from './test/passed.ts';
+import { runBrowser, runVitest } from './test/suites.ts';
 
-interface VitestReport {
-  numPassedTests: number;
-  numFailedTests: number;
-  testResults: {
-    name: string;
-    status: string;
-    message: string;
-    assertionResults: ({ fullName: string; status: string; failureMessages: string[] } & Marks)[];
-  }[];
-}
+const usage = `Usage: npm test [-- OPTION… | FILTER…]
 
-const results = '.cache/test';
+Runs the checks and tests whose inputs have changed since they passed here.
 
-const { values: chosen, positionals: filters } = parseArgs({
-  allowPositionals: true,
-  options: { full: { type: 'boolean', default: false } },
-});
-const run = execa({
-  stdio: 'inherit',
-  reject: false,
-  env: { TEST_SCOPE: chosen.full ? 'full' : 'change' },
-});
+  --fresh     run all of them
+  --no-tests  run only the checks: format, types, boundaries, dead code, pages
+  --full      run all of them, and the exhaustive tests: npm run test:full
+  FILTER      run the test files whose path contains it, changed or not; no checks, no browser
 
-async function vitest(): Promise<Count> {
-  const file = `${results}/vitest.json`;
-  const { exitCode } = await run('vitest', [
-    'run',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${file}`,
-    ...(chosen.full ? [] : ['--tags-filter=!full']),
-    ...filters,
-  ]);
-  const report = await readJson<VitestReport>(file);
-  if (report === undefined) return broken('vitest wrote no report');
-  const failures = report.testResults.flatMap((result) => {
-    const name = path.relative(process.cwd(), result.name);
-    const failed = result.assertionResults.filter((test) => test.status === 'failed');
-    // A file that cannot be loaded has no test results.
-    if (failed.length === 0 && result.status === 'failed') return [summary(name, result.message)];
-    return failed.map((test) => summary(`${name} > ${test.fullName}`, test.failureMessages[0]));
-  });
-  // Errors outside of tests only show in the exit code.
-  if (exitCode !== 0 && failures.length === 0) failures.push('vitest ended with an error');
-  return {
-    passed: report.numPassedTests,
-    failed: Math.max(report.numFailedTests, failures.length),
-    leftOut: countLeftOut(
-      report.testResults.flatMap((result) => result.assertionResults),
-      chosen.full,
-    ),
-    failures,
-  };
-}
+Example: npm test -- runner/parse
+`;
 
-async function browser(): Promise<Count> {
-  const built = await run('astro', ['build', '--force']);
-  if (built.exitCode !== 0) return broken('astro build failed');
-  const file = `${results}/playwright.json`;
-  const { exitCode } = await run({ env: { PLAYWRIGHT_JSON_OUTPUT_NAME: file } })('playwright', [
-    'test',
-    '--reporter=list,json',
-  ]);
-  const report = await readJson<PlaywrightReport>(file);
-  if (report === undefined) return broken('playwright wrote no report');
-  return countBrowserTests(report, exitCode);
-}
-
-function broken(why: string): Count {
-  return { passed: 0, failed: 1, failures: [why] };
-}
-
-async function readJson<T>(file: string): Promise<T | undefined> {
+function readArguments() {
+  const flag = { type: 'boolean', default: false } as const;
   try {
-    return JSON.parse(await readFile(file, 'utf8')) as T;
-  } catch {
-    return undefined;
+    const options = { full: flag, fresh: flag, 'no-tests': flag, help: flag };
+    const parsed = parseArgs({ allowPositionals: true, options });
+    if (!parsed.values.help) return parsed;
+    process.stdout.write(usage);
+    return process.exit(0);
+  } catch (error) {
+    process.stderr.write(`error: ${(error as Error).message}\n\n${usage}`);
+    return process.exit(2);
   }
 }
 
-await rm(results, { recursive: true, force: true });
-await mkdir(results, { recursive: true });
-// The first machines of a system take longer to build than a fixture may. A system that cannot have any says so here.
-await run('ops/bin/engram-ops', ['cluster', 'prepare']);
-const counts = [await vitest()];
-if (filters.length === 0) counts.push(await browser());
+const { values: chosen, positionals: filters } = readArguments();
+
+interface Outcome {
+  readonly counts: readonly Count[];
+  /** What was not run again. */
+  readonly unchanged: Passed;
+}
+
+async function runWhatChanged(): Promise<Outcome> {
+  const keys = await readKeys();
+  if (keys === undefined) console.log('This is not a git checkout, so everything runs.');
+  const ids = [...(keys?.keys() ?? [])].filter((id) => !(chosen['no-tests'] && isTestFile(id)));
+  const known = chosen.full || chosen.fresh ? {} : readPassed();
+  const unchanged = Object.fromEntries(
+    Object.entries(known).filter(([id, { key }]) => ids.includes(id) && keys?.get(id) === key),
+  );
+  const due = ids.filter((id) => unchanged[id] === undefined);
+  const counts: Count[] = [];
+  const stage = async (some: readonly string[], run: () => Promise<Count>): Promise<void> => {
+    if (keys !== undefined && some.length === 0) return;
+    const count = await run();
+    counts.push(count);
+    if (keys !== undefined) await remember(some, count, keys);
+  };
+  const dueChecks = checks.filter(({ name }) => unchanged[name] === undefined);
+  await stage(
+    dueChecks.map(({ name }) => name),
+    () => runChecks(dueChecks),
+  );
+  if (chosen['no-tests']) return { counts, unchanged };
+  const files = due.filter((id) => id.endsWith('.test.ts'));
+  await stage(files, () => runVitest(files, chosen.full));
+  const inBrowser = due.filter((id) => id.endsWith('.e2e.ts'));
+  const isEvery = !Object.keys(unchanged).some((id) => id.endsWith('.e2e.ts'));
+  await stage(inBrowser, () => runBrowser(isEvery ? [] : inBrowser, chosen.full));
+  return { counts, unchanged };
+}
+
+/** A pass counts only if its inputs stayed the same while it ran. */
+async function remember(
+  tried: readonly string[],
+  { passedFiles }: Count,
+  before: ReadonlyMap<string, string>,
+): Promise<void> {
+  const now = await readKeys();
+  const passed = readPassed();
+  for (const id of tried) {
+    // Playwright does not list a file whose tests all belong to the full run.
+    const isEmpty = id.endsWith('.e2e.ts') && passedFiles !== undefined;
+    const [key, tests] = [before.get(id), passedFiles?.get(id) ?? (isEmpty ? 0 : undefined)];
+    if (key !== undefined && tests !== undefined && key === now?.get(id))
+      passed[id] = { key, tests };
+    else delete passed[id];
+  }
+  writePassed(passed);
+}
+
+function describeUnchanged(unchanged: Passed): string {
+  const byGroup = Map.groupBy(
+    Object.entries(unchanged),
+    ([id]) => (isTestFile(id) ? groupOf(id, groups)?.name : undefined) ?? 'checks',
+  );
+  const parts = [...byGroup].map(
+    ([name, all]) => `${name} ${all.reduce((sum, [, { tests }]) => sum + tests, 0)}`,
+  );
+  return `Not run, because their inputs have not changed since they passed here: ${parts.join(', ')}.\n\`npm test -- --fresh\` runs them.`;
+}
+
+const { counts, unchanged }: Outcome =
+  filters.length > 0
+    ? { counts: [await runVitest(filters, chosen.full)], unchanged: {} }
+    : await runWhatChanged();
 const passed = counts.reduce((sum, count) => sum + count.passed, 0);
 const failed = counts.reduce((sum, count) => sum + count.failed, 0);
 const leftOut = counts.reduce((sum, count) => sum + (count.leftOut ?? 0), 0);
 const failures = counts.flatMap((count) => count.failures);
+const hasUnchanged = Object.keys(unchanged).length > 0;
 if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`);
-if (passed + failed + leftOut === 0 && !chosen.full)
+if (hasUnchanged) console.log(`\n${describeUnchanged(unchanged)}`);
+if (passed + failed + leftOut === 0 && filters.length > 0 && !chosen.full)
   console.log(
     `\nNo test of these belongs to every change: npm run test:full -- ${filters.join(' ')}`,
   );
 console.log(
   `\n${passed} passed, ${failed} failed, ${leftOut} left out for lack of machines or namespaces`,
 );
-process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
+process.exitCode = failed > 0 || (passed === 0 && !hasUnchanged) ? 1 : 0;

@@ -18,21 +18,32 @@ export interface PlaywrightReport {
   errors: { message?: string }[];
 }
 
-/** `exitCode`: undefined if the run was ended by a signal. */
-export function countBrowserTests(report: PlaywrightReport, exitCode: number | undefined): Count {
+/** `exitCode`: undefined if the run was ended by a signal. `isPartial`: of some files, which may all be exhaustive. */
+export function countBrowserTests(
+  report: PlaywrightReport,
+  exitCode: number | undefined,
+  isPartial = false,
+): Count {
   const failures = [
     ...report.suites.flatMap(failuresIn),
     ...report.errors.map(({ message }) => summary('outside every browser test', message)),
   ];
   const { expected, unexpected, flaky } = report.stats;
   if (failures.length === 0 && exitCode !== 0) failures.push('playwright ended with an error');
-  if (failures.length === 0 && expected === 0) failures.push('playwright ran no test');
+  if (failures.length === 0 && expected === 0 && !isPartial)
+    failures.push('playwright ran no test');
   // A flaky test counts as failed until its cause is known.
   return {
     passed: expected,
     failed: Math.max(unexpected + flaky, failures.length),
     failures,
+    ...(failures.length === 0 && { passedFiles: new Map(report.suites.map(sizeOfFile)) }),
   };
+}
+
+function sizeOfFile(suite: PlaywrightSuite): [file: string, tests: number] {
+  const below = (suite.suites ?? []).reduce((sum, each) => sum + sizeOfFile(each)[1], 0);
+  return [`test/site/${suite.file}`, suite.specs.length + below];
 }
 
 function failuresIn(suite: PlaywrightSuite): string[] {

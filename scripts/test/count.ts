@@ -8,6 +8,8 @@ export interface Count {
   leftOut?: number;
   /** The failures with a few lines each, for the end of a long log. */
   failures: string[];
+  /** The files, or checks, in which everything passed, with the number of their tests. Absent: none is known to. */
+  passedFiles?: ReadonlyMap<string, number>;
 }
 
 /** What vitest reports of a test about why it did not run. */

@@ -8,8 +8,9 @@ import { readRecord } from '../../ops/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
 import type { AttemptedStep } from '../../runner/run/after-step.ts';
+import { fewPages } from '../../scripts/test/groups.ts';
 import { hasMachines, needsMachines } from '../ops/support/machines.ts';
-import { hasNamespaces, type Mode, needsHosts, root } from '../ops/support/ops.ts';
+import { hasNamespaces, type Mode, needsHosts, needsNamespaces, root } from '../ops/support/ops.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -22,17 +23,21 @@ const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopb
 const mutantsMin = 300;
 /** All pages but those that begin with a bare Debian. */
 const anywhere = ['content', '--skip-tag', 'machines'];
-/** They use systemd, the journal and sudo. */
-const onMachines = ['cluster-management/unplanned-node-failure', 'monitoring/log-queries'].map(
-  (page) => `content/operations/${page}.md`,
+
+test('a few runbooks pass, and leave nothing', { timeout: deadlineMs }, () =>
+  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', [...fewPages, '--branch', 'none']),
 );
 
-test('the main path of every runbook passes, and leaves nothing', { timeout: deadlineMs }, () =>
-  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', [...anywhere, '--branch', 'none']),
+test(
+  'the main path of every runbook passes in namespaces, and leaves nothing',
+  { ...needsNamespaces, timeout: deadlineMs, tags: 'full' },
+  () => expectAllPass('namespace', [...anywhere, '--branch', 'none']),
 );
 
-test('two runbooks pass on Debian machines', { ...needsMachines, timeout: deadlineMs }, () =>
-  expectAllPass('machine', [...onMachines, '--branch', 'none']),
+test(
+  'two runbooks pass on Debian machines, and leave nothing',
+  { ...needsMachines, timeout: deadlineMs, tags: 'full' },
+  () => expectAllPass('machine', [...fewPages.slice(0, 2), '--branch', 'none']),
 );
 
 test(

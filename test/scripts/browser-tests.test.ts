@@ -12,7 +12,13 @@ function suiteWith(status: string): PlaywrightReport['suites'][number] {
 }
 
 test('tests that passed are counted, and nothing failed', () => {
-  expect(countBrowserTests(reportOf({}), 0)).toEqual({ passed: 2, failed: 0, failures: [] });
+  const suites = [{ ...suiteWith('expected'), suites: [suiteWith('expected')] }];
+  expect(countBrowserTests(reportOf({ suites }), 0)).toEqual({
+    passed: 2,
+    failed: 0,
+    failures: [],
+    passedFiles: new Map([['test/site/steps.e2e.ts', 2]]),
+  });
 });
 
 test('a server that did not start is a failure, although no test failed', () => {

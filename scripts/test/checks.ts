@@ -1,6 +1,7 @@
-// `npm run check`: the command to run before every commit. Runs all checks and lists those that failed.
+// The checks that `npm test` begins with: format, types, boundaries, dead code and pages.
 import { execa } from 'execa';
 import pc from 'picocolors';
+import { type Count, summary } from './count.ts';
 
 interface Check {
   readonly name: string;
@@ -9,13 +10,18 @@ interface Check {
   readonly fix: string;
   /** Needs nothing from the checks before it, so it runs beside them. */
   readonly isIndependent?: true;
+  /** Patterns of the files that cannot change its result. */
+  readonly ignores: readonly string[];
 }
 
-const checks: readonly Check[] = [
+const prose = ['content/**/*.md', 'docs/**', '*.md'];
+
+export const checks: readonly Check[] = [
   {
     name: 'format and lint',
     command: ['biome', 'check', '--error-on-warnings', '.'],
     fix: 'npm run fix',
+    ignores: prose,
     isIndependent: true,
   },
   {
@@ -30,6 +36,7 @@ const checks: readonly Check[] = [
       'warning',
     ],
     fix: 'fix the types above',
+    ignores: [...prose, 'test/**'],
   },
   // After the site's check, which generates the types of its content. They are not in git.
   {
@@ -37,6 +44,7 @@ const checks: readonly Check[] = [
     // `tsc` is version 6, because Astro's check needs its API.
     command: ['node', 'node_modules/typescript-native/bin/tsc', '--noEmit'],
     fix: 'fix the types above',
+    ignores: prose,
   },
   {
     name: 'room boundaries',
@@ -54,24 +62,38 @@ const checks: readonly Check[] = [
       'test',
     ],
     fix: 'each rule above says how to fix a break',
+    ignores: prose,
+    isIndependent: true,
   },
-  { name: 'dead code', command: ['knip'], fix: 'delete it, or use it' },
+  { name: 'dead code', command: ['knip'], fix: 'delete it, or use it', ignores: prose },
   {
     name: 'runbooks',
     command: ['node', 'runner/cli/main.ts', 'check', '--strict', 'content', 'content/_fixtures'],
     fix: 'each message above names its line',
+    ignores: ['src/**', 'test/**'],
     isIndependent: true,
   },
-  { name: 'tests', command: ['node', 'scripts/test.ts'], fix: 'npm test -- FILE runs one file' },
 ];
 
-/** `npm run check -- --no-tests` skips the slow tests. */
-const wanted = process.argv.includes('--no-tests')
-  ? checks.filter((check) => check.name !== 'tests')
-  : checks;
+/** Two at a time: those that need the ones before them, and the others. */
+export async function runChecks(wanted: readonly Check[]): Promise<Count> {
+  const passedFiles = new Map<string, number>();
+  const failures: string[] = [];
+  const lanes = Map.groupBy(wanted, ({ isIndependent }) => isIndependent).values();
+  await Promise.all(
+    [...lanes].map(async (lane) => {
+      for (const check of lane) {
+        const trouble = await run(check);
+        if (trouble === undefined) passedFiles.set(check.name, 1);
+        else failures.push(summary(check.name, `${trouble}\n${check.fix}`));
+      }
+    }),
+  );
+  return { passed: passedFiles.size, failed: failures.length, failures, passedFiles };
+}
 
-const failed: Check[] = [];
-async function run(check: Check): Promise<void> {
+/** Returns the output if the check fails. */
+async function run(check: Check): Promise<string | undefined> {
   const [file, ...args] = check.command;
   const begin = performance.now();
   const result = await execa({
@@ -84,14 +106,8 @@ async function run(check: Check): Promise<void> {
   const time = `${((performance.now() - begin) / 1000).toFixed(1)} s`;
   if (result.exitCode === 0) {
     console.log(`${pc.green('ok  ')} ${check.name} ${pc.dim(time)}`);
-    return;
+    return undefined;
   }
-  failed.push(check);
   console.log(`${pc.red('FAIL')} ${check.name} ${pc.dim(time)}\n${result.all}\n`);
+  return result.all;
 }
-
-const beside = Promise.all(wanted.filter((check) => check.isIndependent).map(run));
-for (const check of wanted) if (!check.isIndependent) await run(check);
-await beside;
-for (const check of failed) console.log(`${pc.red(check.name)}: ${check.fix}`);
-process.exitCode = failed.length > 0 ? 1 : 0;

@@ -1,0 +1,88 @@
+// What each group of tests, and each check, depends on. `npm test` does not run a test file again if it passed here, and
+// neither it nor an input of its group has changed. A file that is named nowhere in this table is an input of everything.
+
+export interface Group {
+  readonly name: string;
+  /** Patterns of its test files. A file belongs to the first group that matches it. */
+  readonly tests: readonly string[];
+  /** Patterns of the files that its tests import, read or start; other test files never match. `all`: every file. */
+  readonly inputs: readonly string[] | 'all';
+}
+
+const runner = ['runner/**', 'test/runner/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'];
+const programs = [
+  ...['cluster/**', 'ops/**', 'deployments/**', 'test/ops/**'],
+  ...['scripts/bundle/**', 'scripts/bundle-*.ts'],
+];
+const manual = ['content/guides/**', 'content/reference/**', 'public/schemas/**'];
+/** The site without its pages. It draws the calculator and a validation report with code of `ops/`. */
+const site = [
+  ...[
+    'src/**',
+    'public/**',
+    'scripts/site/**',
+    'test/site/**',
+    'astro.config.mjs',
+    'ec.config.mjs',
+  ],
+  ...['runner/**', 'ops/**', 'deployments/**', 'content/index.md', 'content/404.md'],
+];
+
+/** Between them they use every stand-in of a namespace: `ssh`, `sudo`, `systemctl` and `journalctl`. */
+export const fewPages = [
+  'content/operations/cluster-management/add-a-node.md',
+  'content/operations/cluster-management/crash-loop.md',
+  'content/operations/monitoring/log-queries.md',
+];
+
+export const groups: readonly Group[] = [
+  // It looks for tests of other groups by name.
+  { name: 'repository', tests: ['test/runner/hard-cases/table.test.ts'], inputs: 'all' },
+  {
+    name: 'runner',
+    tests: ['test/runner/**'],
+    inputs: [...runner, ...manual, 'scripts/bench/**', 'test/site/support/**'],
+  },
+  { name: 'cluster', tests: ['test/cluster/**'], inputs: [...programs, 'test/cluster/**'] },
+  {
+    name: 'ops',
+    tests: ['test/ops/**', 'test/repo/{operator-scripts,partition-test}.process.test.ts'],
+    inputs: [
+      ...programs,
+      ...['scripts/*.sh', 'content/reference/**', 'test/repo/*.ts', 'test/site/support/**'],
+    ],
+  },
+  {
+    name: 'pages',
+    tests: ['test/content/runbooks.process.test.ts'],
+    inputs: [...runner, ...programs, ...fewPages, 'content/_fixtures/**', 'test/content/**'],
+  },
+  {
+    name: 'guides',
+    tests: ['test/content/{*-guide,*-guides,mutations}.process.test.ts'],
+    inputs: [...runner, ...manual],
+  },
+  {
+    name: 'deployments',
+    tests: ['test/deployments/**/*.process.test.ts', 'test/site/rules.process.test.ts'],
+    inputs: [
+      ...[...runner, ...programs, ...site, 'test/deployments/**'],
+      ...['scripts/{dashboards,drill,generate,monitoring,setup}/**', 'content/operations/**'],
+    ],
+  },
+  {
+    name: 'package',
+    tests: ['test/{repo,scripts}/*.process.test.ts'],
+    inputs: [
+      ...[...runner, ...programs, ...manual, 'scripts/{generate,setup}/**', 'README.md'],
+      ...['test/repo/*.ts', 'test/site/support/**'],
+    ],
+  },
+  { name: 'published site', tests: ['test/site/published/**'], inputs: [...site, 'content/**'] },
+  { name: 'site', tests: ['test/site/sample/**', 'test/site/*.process.test.ts'], inputs: site },
+  // Quick comparisons of pages, generated files and sources with each other.
+  { name: 'repository', tests: ['test/**'], inputs: 'all' },
+];
+
+/** Files that only the groups with `all` read. */
+export const readByNoOther = ['*.md', 'docs/**', '.ci/**', '.github/**'];

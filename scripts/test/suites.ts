@@ -1,0 +1,73 @@
+// Starts vitest and Playwright for some or all of their files.
+import { mkdir, readFile, rm } from 'node:fs/promises';
+import { execa } from 'execa';
+import { countBrowserTests, type PlaywrightReport } from './browser-tests.ts';
+import type { Count } from './count.ts';
+import { countVitest, type VitestReport } from './vitest.ts';
+
+const results = '.cache/test';
+
+function starter(isFull: boolean) {
+  return execa({
+    stdio: 'inherit',
+    reject: false,
+    env: { TEST_SCOPE: isFull ? 'full' : 'change', ASTRO_TELEMETRY_DISABLED: '1' },
+  });
+}
+
+/** `filters`: parts of paths. None: all files. */
+export async function runVitest(filters: readonly string[], isFull: boolean): Promise<Count> {
+  const run = starter(isFull);
+  const file = await freeReport('vitest.json');
+  // The first machines of a system take longer to build than a fixture may. A system that cannot have any says so here.
+  await run('ops/bin/engram-ops', ['cluster', 'prepare']);
+  const { exitCode } = await run('vitest', [
+    ...['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`],
+    ...(isFull ? [] : ['--tags-filter=!full']),
+    ...filters,
+  ]);
+  const report = await readJson<VitestReport>(file);
+  if (report === undefined) return broken('vitest wrote no report');
+  return countVitest(report, exitCode, isFull);
+}
+
+/** `files`: paths from the root. None: all files. Builds only the sites that they open. */
+export async function runBrowser(files: readonly string[], isFull: boolean): Promise<Count> {
+  const run = starter(isFull);
+  const sites = ['published', 'sample'].filter(
+    (site) => files.length === 0 || files.some((file) => file.startsWith(`test/site/${site}/`)),
+  );
+  if (sites.includes('published')) {
+    const built = await run('astro', ['build', '--force', '--silent']);
+    if (built.exitCode !== 0) return broken('astro build failed');
+  }
+  const file = await freeReport('playwright.json');
+  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: file, SITES: sites.join(' ') };
+  const { exitCode } = await run({ env })('playwright', [
+    'test',
+    '--reporter=list,json',
+    '--pass-with-no-tests',
+    ...files,
+  ]);
+  const report = await readJson<PlaywrightReport>(file);
+  if (report === undefined) return broken('playwright wrote no report');
+  return countBrowserTests(report, exitCode, files.length > 0);
+}
+
+async function freeReport(name: string): Promise<string> {
+  await mkdir(results, { recursive: true });
+  await rm(`${results}/${name}`, { force: true });
+  return `${results}/${name}`;
+}
+
+function broken(why: string): Count {
+  return { passed: 0, failed: 1, failures: [why] };
+}
+
+async function readJson<T>(file: string): Promise<T | undefined> {
+  try {
+    return JSON.parse(await readFile(file, 'utf8')) as T;
+  } catch {
+    return undefined;
+  }
+}
