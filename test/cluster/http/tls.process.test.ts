@@ -117,11 +117,12 @@ test('nodes find each other, replicate and forward over TLS with keys and a shar
     });
     expect(stored.status, JSON.stringify(stored.body)).toBe(201);
   }
-  const { body } = await ask(1, 'GET', '/api/v1/cluster/convergence');
-  expect(endpoints.getConvergence.response.parse(body)).toMatchObject({
-    converged: true,
-    unanswered: [],
-  });
+  // A write is acknowledged by a majority, so the third copy may still be on its way.
+  const convergence = async () =>
+    endpoints.getConvergence.response.parse(
+      (await ask(1, 'GET', '/api/v1/cluster/convergence')).body,
+    );
+  await expect.poll(convergence).toMatchObject({ converged: true, unanswered: [] });
   const members = endpoints.getMembers.response.parse(
     (await ask(0, 'GET', '/api/v1/cluster/members')).body,
   );
