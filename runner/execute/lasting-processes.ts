@@ -43,9 +43,12 @@ export function lastingRequests(pauses: number): string {
   ].join('\n');
 }
 
-/** For the watchdog of the page's shell, when the agent has died. It is a member of the group itself. */
+/**
+ * For the watchdog of the page's shell, when the agent has died. It is a member of the group itself. If somebody
+ * has removed the folder, nothing tells a service from the rest, and only the shell is ended.
+ */
 export const endWithoutAgent =
-  '{ builtin eval "$(<"$__rb_d/sort")"; __rb_v $$; for __rb_x in $__rb_vs; do [[ $__rb_x == "$BASHPID" ]] || builtin kill -KILL $__rb_x; done; }';
+  '{ __rb_vs=$$; builtin eval "$(<"$__rb_d/sort")"; __rb_v $$; for __rb_x in $__rb_vs; do [[ $__rb_x == "$BASHPID" ]] || builtin kill -KILL $__rb_x; done; }';
 
 /** Gives the processes that have started since the last request their lifetime. */
 export function lifetimeRequest(lifetime: Lifetime): string {

@@ -1,7 +1,8 @@
 // A guided run may be interrupted at any moment: what was done is in the journal, nothing goes on, and someone can go on.
-import { appendFile, readdir, writeFile } from 'node:fs/promises';
+import { appendFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { signalProcess } from '../../../../runner/execute/process-group.ts';
 import { findByEnvironment } from '../../../../runner/execute/process-table.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import type { Screen } from '../../../support/screen.ts';
@@ -78,6 +79,18 @@ describe('a guide that is killed in the middle of a step', () => {
     await finishResumed(folder);
     expect(storyOf(readEntries(folder))).toEqual([...beginning, ...end]);
     expect((await readdir(folder)).filter((name) => name.startsWith('runbook-'))).toEqual([]);
+  });
+
+  test('leaves no step running, even if its temporary files are gone', async () => {
+    const { folder, screen, alive } = await openInStep();
+    for (const name of await readdir(folder))
+      if (name.startsWith('runbook-')) await rm(join(folder, name), { recursive: true });
+    process.kill(screen.pid(), 'SIGKILL');
+    try {
+      await waitUntil(() => alive() === 0, 30_000, 'the end of all that it started');
+    } finally {
+      for (const pid of findByEnvironment('GUIDE_TEST', folder)) signalProcess(pid, 'SIGKILL');
+    }
   });
 
   test('says of that step that nobody knows how it ended', { tags: 'full' }, async () => {
