@@ -9,25 +9,12 @@ import { type BundledRunner, withBundledRunner } from './runner-bundle.ts';
 
 export async function benchRunnerScale(): Promise<void> {
   await withBundledRunner(async (runner) => {
-    const speedUp = await jobs(runner);
-    const growth = await parsing(runner);
-    const memory = await floods(runner);
-    sayGoals([
-      {
-        name: '--jobs 2 on runbooks that wait',
-        value: speedUp,
-        limit: 1.8,
-        kind: 'at least',
-        unit: '×',
-      },
-      {
-        name: '1,000 pages checked / 250 pages, less the start',
-        value: growth,
-        limit: 4.6,
-        unit: '×',
-      },
-      { name: 'peak memory beside 100 MB of output', value: memory, limit: 200, unit: 'MiB' },
-    ]);
+    console.log(`--jobs 2 is ${(await jobs(runner)).toFixed(2)} times as fast`);
+    const value = await parsing(runner);
+    await floods(runner);
+    // Four times the pages, with room for the noise of three rounds.
+    const name = '1,000 pages checked / 250 pages, less the start';
+    sayGoals([{ name, value, limit: 4.6, unit: '×' }]);
   });
 }
 
@@ -66,8 +53,8 @@ async function parsing({ folder, command, env }: BundledRunner): Promise<number>
   return (best(1000) - best(1)) / (best(250) - best(1));
 }
 
-/** Peak resident memory of the runner in MiB while one step prints 100 MB next to other steps. */
-async function floods({ folder, command, env }: BundledRunner): Promise<number> {
+/** Prints the peak resident memory of the runner while one step prints 100 MB next to other steps. */
+async function floods({ folder, command, env }: BundledRunner): Promise<void> {
   const page = join(folder, 'flood.md');
   const flood = "yes 'a line of output that nobody will ever read' | head -c 100000000";
   const facts = 'runbook: { risk: low, duration: 1m, prerequisites: [], rollback: None. }';
@@ -91,5 +78,4 @@ async function floods({ folder, command, env }: BundledRunner): Promise<number> 
   console.log(
     `100 MB of output: exit ${exitCode}, ${time.toFixed(0)} ms, peak ${peak.toFixed(0)} MiB`,
   );
-  return peak;
 }

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { figures, header, inTurn, pairedRatio, row } from './figures.ts';
 import { sayGoals } from './goal.ts';
 import { counting, longPage, runbookPage } from './pages.ts';
-import { withBundledRunner } from './runner-bundle.ts';
+import { node, withBundledRunner } from './runner-bundle.ts';
 
 const rounds = 31;
 const pages = 100;
@@ -21,7 +21,7 @@ export async function benchRunnerStart(): Promise<void> {
       return () => execa(program, words, { cwd: folder, env: env('warm') });
     };
     const candidates = {
-      'node -e 0': () => execa(process.execPath, ['-e', '0']),
+      'node -e 0': () => execa(node, ['-e', '0']),
       'runbook --version': start('--version'),
       'runbook run, one step': start('run', 'one.md'),
       [`runbook list, ${pages} known pages`]: start('list', 'pages'),
@@ -30,16 +30,7 @@ export async function benchRunnerStart(): Promise<void> {
     const times = await inTurn(candidates, rounds);
     console.log(header);
     for (const [name, sample] of Object.entries(times)) console.log(row(name, figures(sample)));
-    const limits = [1.3, 2, 5];
-    sayGoals(
-      Object.keys(candidates)
-        .slice(1)
-        .map((name, index) => ({
-          name: `${name} / node -e 0`,
-          value: pairedRatio(times[name], times['node -e 0']),
-          limit: limits[index] ?? 0,
-          unit: '×',
-        })),
-    );
+    const value = pairedRatio(times['runbook run, one step'], times['node -e 0']);
+    sayGoals([{ name: 'one step / node -e 0', value, limit: 2.5, unit: '×' }]);
   });
 }

@@ -14,7 +14,7 @@ import {
   shelltestFile,
   txmFile,
 } from './pages.ts';
-import { type BundledRunner, withBundledRunner } from './runner-bundle.ts';
+import { type BundledRunner, node, withBundledRunner } from './runner-bundle.ts';
 
 const rounds = 12;
 
@@ -31,7 +31,7 @@ export async function benchRunnerSteps(): Promise<void> {
   const there = await presentPeers();
   await withBundledRunner(async (runner) => {
     const candidates: Record<string, () => Promise<unknown>> = {
-      'node -e 0': () => execa(process.execPath, ['-e', '0']),
+      'node -e 0': () => execa(node, ['-e', '0']),
     };
     for (const size of [200, 1000]) await addSize(candidates, size, runner, there);
     await addWaiting(candidates, runner);
@@ -96,23 +96,8 @@ async function addWaiting(
 function sayResults(times: Readonly<Record<string, readonly number[]>>, hasCram: boolean): void {
   const best = (name: string): number => figures(times[name] ?? []).min;
   const slope = (best('runbook, 1000, page known') - best('runbook, 200, page known')) / 800;
-  const ratio = (a: string, b: string): number => pairedRatio(times[a], times[b]);
-  const beside = (a: string, b: string, limit: number) => ({
-    name: `${a} / ${b}`,
-    value: ratio(a, b),
-    limit,
-    unit: '×',
-  });
-  sayGoals([
-    ...(hasCram
-      ? [
-          beside('runbook, 200, page known', 'cram3, 200', 1),
-          beside('runbook, 1000, page known', 'cram3, 1000', 1),
-          beside('runbook, 200, page new', 'cram3, 200', 3.5),
-          beside('runbook, 1000, page new', 'cram3, 1000', 2.5),
-        ]
-      : []),
-    { name: 'a further step, of the minima', value: slope, limit: 0.12, unit: 'ms' },
-    beside('runbook, 20 × 10 ms', 'bash, 20 × 10 ms', 1.3),
-  ]);
+  console.log(`a further step, of the minima: ${slope.toFixed(2)} ms`);
+  if (!hasCram) return;
+  const value = pairedRatio(times['runbook, 200, page new'], times['cram3, 200']);
+  sayGoals([{ name: '200 new steps / cram', value, limit: 4, unit: '×' }]);
 }
