@@ -25,17 +25,28 @@ export const sortMembers = [
   '  done; [[ $__rb_vs ]]; }',
 ].join('\n');
 
-/** Defines the agent's `__rb_n` and `__rb_k`. `pauses`: how often to wait 50 ms between TERM and KILL. */
-export function lastingRequests(pauses: number): string {
+/**
+ * The head of a loop that lasts as long as the grace between TERM and KILL, with a pause of 50 ms in its body. It looks
+ * at the clock too: on a busy host each round takes much longer, and the runner would cut the connection before KILL.
+ */
+export function duringGrace(graceMs: number): string {
+  const last = `t = SECONDS + ${Math.ceil(graceMs / 1000)}`;
+  return `for ((i = 0, ${last}; i < ${Math.ceil(graceMs / 50)} && SECONDS <= t; i++))`;
+}
+
+/** Defines the agent's `__rb_n` and `__rb_k`. */
+export function lastingRequests(graceMs: number): string {
   return [
     ': >"$__rb_d/lasting"; : >"$__rb_d/passing"',
     sortMembers,
     '__rb_n() { __rb_v "$(<"$__rb_d/pid")"; builtin echo $__rb_vn >>"$__rb_d/$1"; }',
-    '__rb_k() { local b i; b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
+    '__rb_k() { local b i t p told=(); b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
     // A step that has ended the shell itself was not stopped by anybody.
     '  kill -0 $b || __rb_n lasting',
-    '  __rb_v $b || return; kill -TERM $__rb_vs; kill -CONT $__rb_vs',
-    `  for ((i = 0; i < ${pauses}; i++)); do __rb_v $b || return; command sleep 0.05; done`,
+    // A process that was forked during one look is only seen by the next. Each gets TERM once.
+    `  ${duringGrace(graceMs)}; do __rb_v $b || return`,
+    '    for p in $__rb_vs; do [[ ${told[p]} ]] || { told[p]=1; kill -TERM $p; kill -CONT $p; }; done',
+    '    command sleep 0.05; done',
     '  for i in 1 2 3; do __rb_v $b || return; kill -KILL $__rb_vs; done; }',
     // What stays may still write to the output of its step. It would get SIGPIPE without a reader.
     '__rb_o() { local f; set -m; for f in o e; do exec 31<"$__rb_d/$f"',

@@ -10,7 +10,7 @@
 // Descriptors of the agent: 24 and 25 those two pipes, 28 the gate, 29 the lifeline.
 
 import { failureTraps } from './failed-commands.ts';
-import { endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
+import { duringGrace, endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
 import { markByte } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
 import { agentFolder } from './run-folder.ts';
@@ -35,7 +35,6 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
   const isolated = '28>&- 29>&-';
   const clean = ['BASH_ENV', 'ENV', 'SHELLOPTS', 'BASHOPTS', 'POSIXLY_CORRECT'];
   const unset = clean.map((name) => `-u ${name}`).join(' ');
-  const pauses = Math.ceil(graceMs / 50);
   // Whoever cleans up after a run ends the processes that have its id.
   const sessionId = isLive ? `live-${runId}` : runId;
   return `${[
@@ -66,22 +65,22 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
     'set +m',
     // Requests. The gate works with single bytes, as in the local shell.
     '__rb_s() { builtin printf %s "$2" >>"$__rb_d/script"; builtin printf %s "$1" >&28; }',
-    isLive ? lastingRequests(pauses) : endGroupRequest(pauses),
+    isLive ? lastingRequests(graceMs) : endGroupRequest(graceMs),
     // At the end of the input, for any reason, everything is ended and removed.
     `trap '__rb_k; ${isLive ? '__rb_o; ' : ''}kill -KILL -- -$__rb_w; kill -KILL $__rb_c; command rm -rf -- "$__rb_d"' EXIT`,
   ].join('\n')}\n`;
 }
 
 /** Defines `__rb_k`, which ends the whole group. */
-function endGroupRequest(pauses: number): string {
+function endGroupRequest(graceMs: number): string {
   return [
     // Whether a process group has a member that is not a zombie. Zombies may remain for a while if init is slow.
     '__rb_l() { kill -0 -- -$1 || return; [[ -e /proc/self/stat ]] || return 0; local f s',
     '  for f in /proc/[0-9]*/stat; do builtin read -r s <$f || continue; s=(${s##*\\) })',
     '    [[ ${s[2]} == "$1" && ${s[0]} != Z ]] && return; done; return 1; }',
-    '__rb_k() { local b i; b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
+    '__rb_k() { local b i t; b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
     '  kill -TERM -- -$b; kill -CONT -- -$b',
-    `  for ((i = 0; i < ${pauses}; i++)); do __rb_l $b || return; command sleep 0.05; done`,
+    `  ${duringGrace(graceMs)}; do __rb_l $b || return; command sleep 0.05; done`,
     '  kill -KILL -- -$b; }',
   ].join('\n');
 }
