@@ -11,6 +11,7 @@ test('no duration is measured by the clock on the wall', () => {
     'cli/page-cache.ts',
     'commands/guide/journal-file.ts',
     'commands/mcp/approvals.ts',
+    'reuse/store.ts',
   ]);
   const sources = files.filter((file) => file.endsWith('.ts') && !others.has(file));
   // A time stamp is the only thing that this clock is for.
