@@ -65,7 +65,7 @@ describe('wrong usage', () => {
     ],
     [
       ['run', 'x', '--reporter', 'xml'],
-      'error: Unexpected reporter `xml`, expected `pretty`, `json`, `junit`, `github`, `tap`, `markdown`\nhint: specify a file after a colon, such as `--reporter junit:report.xml`\n',
+      'error: Unexpected reporter `xml`, expected `pretty`, `brief`, `json`, `junit`, `github`, `tap`, `markdown`\nhint: specify a file after a colon, such as `--reporter junit:report.xml`\n',
     ],
     [
       ['run', 'x', '--reporter', 'junit:'],
