@@ -16,6 +16,9 @@ jobs:
       - uses: actions/checkout@v6
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      # First, because it must work without what the tests install.
+      - run: npm start
+        timeout-minutes: 15
       # On the step, because a job that reaches its limit counts as cancelled, not as failed.
       - run: npm run test:full
         timeout-minutes: 150

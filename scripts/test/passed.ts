@@ -15,7 +15,7 @@ const passedSchema = z.record(z.string(), z.object({ key: z.string(), tests: z.n
 export type Passed = z.infer<typeof passedSchema>;
 
 /** Variables that tests read. */
-const variables = /^(?:SEEDS?|SCHEDULES|UPDATE|CHROMIUM_PATH|ENGRAM_.*|RUNBOOK_.*)$/;
+const variables = /^(?:SEEDS?|SCHEDULES|RUNS|UPDATE|CHROMIUM_PATH|ENGRAM_.*|RUNBOOK_.*)$/;
 
 /** Empty if the store is missing or damaged. */
 export function readPassed(): Passed {

@@ -1,3 +1,4 @@
+// @module-tag full
 // However a cluster ends, nothing of it is left.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Load, its history, and the health check, on clusters of both kinds.
 import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Machines that serve one cluster after the other: the second finds nothing of the first.
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';

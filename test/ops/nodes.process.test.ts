@@ -1,3 +1,4 @@
+// @module-tag full
 // The verbs on single nodes, by engram-ops and by the stand-ins of ssh, systemctl, journalctl and sudo.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Orders that take a while, followed to their end: whoever waits learns when someone else ended them, or nothing moves on.
 import { afterEach, expect, test } from 'vitest';
 import { waitUntil } from '../support/wait-until.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // What an operator asks when a copy is missing, late or silent: `swim ping` and `replication …`.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitUntil } from '../support/wait-until.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // How stale reads are on clusters of both kinds: a whole one, and one of which a copy is cut off.
 import { existsSync } from 'node:fs';
 import { appendFile, readFile, writeFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @module-tag full
 // A rolling upgrade as an operator does it: releases on the hosts, links, systemctl, and what engram-ops says about it.
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { afterEach, expect, test } from 'vitest';
 import { endpoints } from '../../../cluster/contract.ts';
 import { waitUntil } from '../../support/wait-until.ts';

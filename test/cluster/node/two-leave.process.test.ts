@@ -1,3 +1,4 @@
+// @module-tag full
 import { afterEach, expect, test } from 'vitest';
 import { waitUntil } from '../../support/wait-until.ts';
 import { type LiveCluster, makeCluster } from './live-cluster.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Pages and settings of a repository that begins with the runner: few blocks that run, checks that are off.
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @module-tag full
 // Completion, asked as the scripts ask, and at the Tab key of a real bash and a real zsh.
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 // `--failed`: what did not pass in the last run, and where that is kept.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 // The reports of shards as one: what fits together, what does not, and the verdict of the whole.
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

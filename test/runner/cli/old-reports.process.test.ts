@@ -1,3 +1,4 @@
+// @module-tag full
 // The report of an earlier run is never taken for that of a run that wrote none.
 import { lstatSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

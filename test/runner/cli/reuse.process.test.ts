@@ -199,7 +199,7 @@ test.each<[string, (text: string) => string]>([
   ['of another key', (text) => text.replace('"key":"', '"key":"0')],
   ['of other steps', (text) => text.replace('"id":"count"', '"id":"other"')],
   ['a failure', (text) => text.replace('"outcome":"pass"', '"outcome":"fail"')],
-])('an entry that is %s is a miss, and is replaced', async (_, damage) => {
+])('an entry that is %s is a miss, and is replaced', { tags: 'full' }, async (_, damage) => {
   const repo = await passedOnce();
   const [name = ''] = await readdir(repo.store);
   await writeFile(join(repo.store, name), damage(await readFile(join(repo.store, name), 'utf8')));

@@ -1,3 +1,4 @@
+// @module-tag full
 // Files in other encodings, of unusual depth and in other folders, and a host with little room.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag full
 // `runbook update`, started as a user starts it.
 import { chmod, readdir, readFile, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -110,33 +110,36 @@ const commands: readonly [string, number, Drive, (world: World) => readonly Mode
   ['mcp', 8, mcp, (world) => allowedOneByOne(world, [])],
 ];
 
-test.each(commands)(
-  '`%s` runs only what the policy and the answers allow, and no change twice',
-  async (_, usual, drive, allowed) => {
-    let changes = 0;
-    for (const seed of scheduleSeeds(usual, usual * 3)) {
-      const [world] = (await fc.sample(worlds, { seed, numRuns: 1 })) as [World];
-      const folder = await folderOf(world);
-      const screen = await drive(folder, world);
-      const effects = readIfThere(join(folder, 'effects'))?.trim().split('\n') ?? [];
-      const story = `SEED=${seed} ${JSON.stringify(world)}\n${screen}`;
-      const permitted = new Set(allowed(world).map(({ id }) => id));
-      expect(
-        effects.filter((id) => !permitted.has(id)),
-        story,
-      ).toEqual([]);
-      const guarded = new Set(
-        world.steps.flatMap((step) => (isGuarded(world, step) ? step.id : [])),
-      );
-      const made = effects.filter((id) => guarded.has(id));
-      expect(made, story).toEqual([...new Set(made)]);
-      changes += made.length;
-    }
-    // Refusing everything would satisfy all of the above.
-    if (!isReplay) expect(changes).toBeGreaterThan(0);
-  },
-  300_000,
-);
+for (const [name, usual, drive, allowed] of commands) {
+  const options = { timeout: 300_000, tags: name === 'run' ? [] : ['full' as const] };
+  test(
+    `\`${name}\` runs only what the policy and the answers allow, and no change twice`,
+    options,
+    async () => {
+      let changes = 0;
+      for (const seed of scheduleSeeds(usual, usual * 3)) {
+        const [world] = (await fc.sample(worlds, { seed, numRuns: 1 })) as [World];
+        const folder = await folderOf(world);
+        const screen = await drive(folder, world);
+        const effects = readIfThere(join(folder, 'effects'))?.trim().split('\n') ?? [];
+        const story = `SEED=${seed} ${JSON.stringify(world)}\n${screen}`;
+        const permitted = new Set(allowed(world).map(({ id }) => id));
+        expect(
+          effects.filter((id) => !permitted.has(id)),
+          story,
+        ).toEqual([]);
+        const guarded = new Set(
+          world.steps.flatMap((step) => (isGuarded(world, step) ? step.id : [])),
+        );
+        const made = effects.filter((id) => guarded.has(id));
+        expect(made, story).toEqual([...new Set(made)]);
+        changes += made.length;
+      }
+      // Refusing everything would satisfy all of the above.
+      if (!isReplay) expect(changes).toBeGreaterThan(0);
+    },
+  );
+}
 
 async function folderOf(world: World): Promise<string> {
   const folder = await scratchFolder({ 'a.md': page(pageBody(world)) });

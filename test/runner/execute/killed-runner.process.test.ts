@@ -1,3 +1,4 @@
+// @module-tag full
 // The runner may be killed at any moment; what it started must not outlive it.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';

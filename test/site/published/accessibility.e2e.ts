@@ -26,9 +26,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
     });
   }
 
-  test(`the search with its results has no accessibility violation in the ${colorScheme} scheme`, async ({
-    page,
-  }) => {
+  test(`the search with its results has no accessibility violation in the ${colorScheme} scheme`, {
+    tag: colorScheme === 'light' ? [] : '@full',
+  }, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto('/');
     await page.keyboard.press('Control+k');

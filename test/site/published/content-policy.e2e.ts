@@ -19,7 +19,9 @@ const kinds = [
 ];
 
 for (const path of kinds) {
-  test(`${path} breaks no rule of its content policy`, async ({ page }) => {
+  test(`${path} breaks no rule of its content policy`, {
+    tag: path.includes('node-') ? [] : '@full',
+  }, async ({ page }) => {
     const refused: string[] = [];
     page.on('console', (message) => {
       if (/content security policy/i.test(message.text())) refused.push(message.text());

@@ -1,3 +1,4 @@
+// @module-tag full
 // A cluster is brought back to a moment between two writes, by the commands that an operator would type.
 import { readdir, rm } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';

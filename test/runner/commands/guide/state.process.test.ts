@@ -1,3 +1,4 @@
+// @module-tag full
 // The guide does not guess: what has changed under the person is told before the next step.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
