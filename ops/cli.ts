@@ -1,5 +1,6 @@
 // Parses the arguments, runs the command and determines the exit code.
 import { CommanderError } from 'commander';
+import { foreignAnswers } from './answers/foreign.ts';
 import { bugExitCode, describeFailure, exitCodes, Failure, refusedByDisk } from './failure.ts';
 import { createProgram } from './program.ts';
 import { applySettings } from './settings.ts';
@@ -12,10 +13,26 @@ export async function runCli(words: readonly string[]): Promise<number> {
     if (words[0] !== 'config') applySettings(process.env);
     const program = createProgram((chosen) => (code = chosen), words[0]);
     await program.parseAsync(words, { from: 'user' });
+    noteForeignAnswers(undefined);
     return code;
   } catch (error) {
-    return explain(refusedByDisk(error) ?? error, words.includes('--json'));
+    const failed = explain(refusedByDisk(error) ?? error, words.includes('--json'));
+    noteForeignAnswers(error);
+    return failed;
   }
+}
+
+/** A command may go on without a node's answer. If that answer was foreign, it explains the command's result. */
+function noteForeignAnswers(error: unknown): void {
+  const all = foreignAnswers();
+  const [first] = all;
+  if (
+    first === undefined ||
+    all.some(({ hint }) => error instanceof Failure && error.hint === hint)
+  )
+    return;
+  const lines = [...all.map(({ message }) => `note: ${message}`), `hint: ${first.hint}`];
+  process.stderr.write(`${lines.join('\n')}\n`);
 }
 
 function explain(error: unknown, json: boolean): number {

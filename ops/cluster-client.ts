@@ -1,5 +1,6 @@
 // Requests about the placement of copies and primaries, sent to any serving node of the cluster.
 import type { EndpointName, ResponseOf } from '../cluster/contract.ts';
+import { isLastingForeign } from './answers/foreign.ts';
 import { Failure } from './failure.ts';
 import { askPath, orderPath } from './node-api.ts';
 import { atSite, type Site, type SiteOptions } from './state/site.ts';
@@ -58,6 +59,7 @@ export async function waitFor(
     try {
       return await isThere();
     } catch (error) {
+      if (isLastingForeign(error)) throw error;
       if (error instanceof Failure && error.kind === 'could-not') return false;
       throw error;
     }

@@ -1,12 +1,16 @@
 // HTTP client with a deadline, over TCP or a unix socket. `fetch` would double the startup time of every command.
 
-import { Agent, request } from 'node:http';
+import { Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { credentials, secureAgent } from './credentials.ts';
 
-export type Answer = { readonly status: number; readonly text: string };
+export type Answer = {
+  readonly status: number;
+  readonly text: string;
+  readonly headers?: IncomingHttpHeaders;
+};
 
 export type Call = {
-  readonly method?: 'GET' | 'POST' | 'DELETE';
+  readonly method?: 'GET' | 'POST' | 'DELETE' | 'OPTIONS';
   /** `http://host:port/path`. */
   readonly url: string;
   /** Connects to this unix socket instead of the host in the URL. */
@@ -68,7 +72,11 @@ export function call(order: Call): Promise<Answer> {
     const parts: Buffer[] = [];
     incoming.on('data', (part: Buffer) => parts.push(part));
     incoming.once('end', () =>
-      resolve({ status: incoming.statusCode ?? 0, text: Buffer.concat(parts).toString('utf8') }),
+      resolve({
+        status: incoming.statusCode ?? 0,
+        text: Buffer.concat(parts).toString('utf8'),
+        headers: incoming.headers,
+      }),
     );
     incoming.once('error', (error) => reject(new NoAnswer(reasonOf(error, order), true)));
   });
@@ -83,5 +91,6 @@ function reasonOf(error: Error, order: Call): string {
   const code = (error as NodeJS.ErrnoException).code;
   if (code === 'ECONNREFUSED') return 'connection refused';
   if (code === 'ECONNRESET') return 'connection reset';
+  if (code?.startsWith('HPE_')) return 'the answer is not HTTP';
   return error.message === '' ? (code ?? 'unknown error') : error.message;
 }

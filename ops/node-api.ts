@@ -1,9 +1,12 @@
-// HTTP client for the API of a node. Imports only types from the contract: loading its schemas would more than double
-// the startup time of every command.
-import type { ErrorEnvelope, ResponseOf } from '../cluster/contract.ts';
+// HTTP client for the API of a node. Every answer is compared with the contract before a command sees it.
+import type { ResponseOf } from '../cluster/contract.ts';
+import { errorOf, hasResult } from './answers/contract.ts';
+import { foreignOf } from './answers/foreign.ts';
 import { Failure } from './failure.ts';
-import { type Answer, type Call, call, NoAnswer } from './http.ts';
+import { type Answer, call, NoAnswer } from './http.ts';
 import { waitUntil } from './wait.ts';
+
+export { errorOf };
 
 /** Timeout of a query in milliseconds; the node itself gives up after five seconds. */
 const deadline = 6_000;
@@ -34,7 +37,7 @@ type Orders = {
   readonly '/api/v1/cluster/gossip/full-sync': ResponseOf<'startFullSync'>;
 };
 
-/** GET request to the node with this URL. Throws a Failure for any status but 2xx. */
+/** GET request to the node with this URL. Throws a Failure for an error, and for an answer outside the contract. */
 export async function ask<Path extends keyof Questions>(
   url: string,
   path: Path,
@@ -44,33 +47,24 @@ export async function ask<Path extends keyof Questions>(
 
 /** Like `ask`, for a path with parameters. The caller specifies the contract's response type. */
 export async function askPath<Body>(url: string, path: string): Promise<Body> {
-  const answer = await get({ url: `${url}${path}` });
-  // An unhealthy node responds with 503 and the same body as a healthy one; one that is starting, with an error.
-  if (path === '/health' && answer.status === 503 && errorOf(answer) === undefined)
-    return readJson(answer, `GET ${url}${path}`);
-  return accept(answer, `GET ${url}${path}`);
+  return JSON.parse(await askText(url, path)) as Body;
 }
 
 /** The node's metrics that have no labels, by name. */
 export async function askMetrics(url: string): Promise<ReadonlyMap<string, number>> {
-  const { status, text } = await get({ url: `${url}/metrics/prometheus` });
-  if (status !== 200)
-    throw new Failure('could-not', `The metrics of \`${url}\` answered ${status}`);
+  const text = await askText(url, '/metrics/prometheus');
   return new Map(
     [...text.matchAll(/^(\w+) (\S+)$/gm)].map(([, name = '', value]) => [name, Number(value)]),
   );
 }
 
-/** GET request to a server that is not a node, and so does not get the API key. */
-export async function askOutside<Body>(url: string): Promise<Body> {
-  return accept(await get({ url, anonymous: true }), `GET ${url}`);
-}
-
-async function get(request: Pick<Call, 'url' | 'anonymous'>): Promise<Answer> {
-  return await call({ ...request, deadline }).catch((error: unknown) => {
+/** Like `askPath`, without parsing the body. `within`: timeout in milliseconds. */
+export async function askText(url: string, path: string, within = deadline): Promise<string> {
+  const answer = await call({ url: `${url}${path}`, deadline: within }).catch((error: unknown) => {
     if (!(error instanceof NoAnswer)) throw error;
-    throw new Failure('could-not', `\`GET ${request.url}\`: ${error.message}`);
+    throw new Failure('could-not', `\`GET ${url}${path}\`: ${error.message}`);
   });
+  return accept('GET', url, path, answer);
 }
 
 /** POST request, repeated while the cluster is unavailable, so the operation must be idempotent. */
@@ -106,34 +100,17 @@ export async function orderPath<Body>(
   );
   const what = `${method} ${url}${path}`;
   if (answer === undefined) throw new Failure('could-not', `\`${what}\`: ${reason}`);
-  return accept(answer, what);
+  return JSON.parse(accept(method, url, path, answer)) as Body;
 }
 
-/** The error in an unsuccessful response, if it has the cluster's error format. */
-export function errorOf(answer: Answer): ErrorEnvelope['error'] | undefined {
-  try {
-    return (JSON.parse(answer.text) as Partial<ErrorEnvelope>).error;
-  } catch {
-    return undefined;
-  }
-}
-
-function accept<T>(answer: Answer, what: string): T {
-  if (answer.status >= 200 && answer.status < 300) return readJson(answer, what);
+function accept(method: string, url: string, path: string, answer: Answer): string {
+  const foreign = foreignOf(method, `${url}${path}`, answer);
+  if (foreign !== undefined) throw foreign;
+  if (hasResult(path, answer)) return answer.text;
   const error = errorOf(answer);
-  throw new Failure('could-not', `\`${what}\` answered ${answer.status}`, {
-    details: [error === undefined ? answer.text.slice(0, 200) : `${error.code}: ${error.message}`],
+  throw new Failure('could-not', `\`${method} ${url}${path}\` answered ${answer.status}`, {
+    details: [`${error?.code}: ${error?.message}`],
     hint: error?.cognitive_guidance,
     code: error?.code,
   });
-}
-
-function readJson<T>(answer: Answer, what: string): T {
-  try {
-    return JSON.parse(answer.text) as T;
-  } catch {
-    throw new Failure('could-not', `Unexpected answer to \`${what}\`, expected JSON`, {
-      details: [answer.text.slice(0, 200)],
-    });
-  }
 }

@@ -1,10 +1,11 @@
 // The nodes that a command queries: all of a test cluster, or those that the operator names, of any cluster.
+import { ForeignAnswer, isLastingForeign } from './answers/foreign.ts';
 import { askStatus } from './control.ts';
-import { describeReason, Failure } from './failure.ts';
+import { Failure } from './failure.ts';
 import { placeEnvironment } from './isolation/place.ts';
 import { repeatInside } from './isolation/run-in-place.ts';
 import { ports } from './layout.ts';
-import { ask } from './node-api.ts';
+import { ask, askText } from './node-api.ts';
 import { type Chosen, chooseCluster, nameOrStartOne } from './state/select.ts';
 import type { Member } from './supervisor/control-contract.ts';
 
@@ -37,21 +38,47 @@ export async function withTargets(
   const repeated = chosen === undefined ? undefined : await repeatInside(chosen);
   if (repeated !== undefined) return repeated;
   const place = chosen === undefined ? {} : placeEnvironment(chosen.record, chosen.folder);
-  return await work(await targetsOf(options.nodes, chosen, reach), { ...process.env, ...place });
+  const targets = await targetsOf(options.nodes, chosen, reach);
+  if (chosen === undefined && reach === 'members') await refuseForeign(targets);
+  return await work(targets, { ...process.env, ...place });
+}
+
+/** Milliseconds. A slower node is left to the command, which reports each of its answers. */
+const glanceMs = 500;
+
+/** Throws if all targets are servers with another API: no verdict about them would be true. */
+async function refuseForeign(targets: readonly Target[]): Promise<void> {
+  const refusals: ForeignAnswer[] = [];
+  for (const { url } of targets) {
+    try {
+      await askText(url, '/api/v1/cluster/members', glanceMs);
+      return;
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      if (!isLastingForeign(error)) return;
+      refusals.push(error);
+    }
+  }
+  if (refusals[0] !== undefined) throw refusals[0];
 }
 
 /** The first node that answers, healthy or not. Throws a Failure if none does. */
 export async function answering(targets: readonly Target[]): Promise<Target> {
-  const reasons: string[] = [];
+  const failures: Failure[] = [];
   for (const target of targets) {
     try {
       await ask(target.url, '/health');
       return target;
     } catch (error) {
-      reasons.push(describeReason(error));
+      if (!(error instanceof Failure)) throw error;
+      failures.push(error);
     }
   }
-  throw new Failure('could-not', 'No node answers', { details: reasons });
+  if (failures.length > 0 && failures.every(isLastingForeign)) throw failures[0];
+  const isSilent = failures.every((failure) => !(failure instanceof ForeignAnswer));
+  throw new Failure('could-not', isSilent ? 'No node answers' : 'No node reports its health', {
+    details: failures.map(({ message }) => message),
+  });
 }
 
 /** The named nodes, or those that belong to the test cluster; at least one. */
@@ -116,7 +143,7 @@ async function wholeCluster(named: readonly Target[]): Promise<readonly Target[]
 export async function membersOf(
   targets: readonly Target[],
 ): Promise<readonly (Member & { readonly url: string })[]> {
-  const reasons: string[] = [];
+  const failures: Failure[] = [];
   for (const { url } of targets) {
     try {
       const { members } = await ask(url, '/api/v1/cluster/members');
@@ -126,13 +153,21 @@ export async function membersOf(
       }));
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      reasons.push(...error.details, describeReason(error));
+      failures.push(error);
     }
   }
+  if (failures.length > 0 && failures.every(isLastingForeign)) throw failures[0];
   throw new Failure('could-not', 'None of the named nodes returned the members of its cluster', {
-    details: reasons,
-    hint: 'name running nodes in --nodes or CLUSTER_NODES; if they require an API key, set ENGRAM_API_KEY',
+    details: failures.flatMap(({ details, message }) => [...details, message]),
+    hint: adviceFor(failures),
   });
+}
+
+function adviceFor(failures: readonly Failure[]): string | undefined {
+  if (failures.some(({ code }) => code === 'UNAUTHORIZED' || code === 'FORBIDDEN'))
+    return 'set ENGRAM_API_KEY to a key that these nodes accept';
+  const foreign = failures.find((failure) => failure instanceof ForeignAnswer);
+  return foreign?.hint ?? 'name running nodes in --nodes or CLUSTER_NODES';
 }
 
 /**

@@ -1,4 +1,6 @@
 // `alert list` and `alert wait`: what Alertmanager knows. Test clusters also report what reached its receivers.
+import * as z from 'zod';
+import { askOutside } from '../answers/outside.ts';
 import { parseDuration } from '../duration.ts';
 import { Failure } from '../failure.ts';
 import { call, NoAnswer } from '../http.ts';
@@ -31,7 +33,18 @@ type Watched = {
   readonly receiver?: string;
 };
 
-const deadline = 5_000;
+const labels = z.record(z.string(), z.string());
+const alertSchema = z.object({
+  labels,
+  annotations: labels,
+  startsAt: z.string(),
+  status: z.object({
+    state: z.enum(['active', 'suppressed', 'unprocessed']),
+    inhibitedBy: z.array(z.string()),
+    silencedBy: z.array(z.string()),
+  }),
+});
+
 const lookEvery = 1_000;
 
 export async function alertList(name: string | undefined, options: Common): Promise<number> {
@@ -157,22 +170,17 @@ async function waitForEnd(
 }
 
 async function activeAlerts({ alertmanager }: Watched): Promise<readonly Alert[]> {
-  return await read<readonly Alert[]>(`${alertmanager}/api/v2/alerts?active=true`);
+  const url = `${alertmanager}/api/v2/alerts?active=true`;
+  return await askOutside('Alertmanager', url, z.array(alertSchema));
 }
 
 async function arrivals({ receiver }: Watched): Promise<readonly Notification[] | undefined> {
-  return receiver === undefined ? undefined : await read<readonly Notification[]>(receiver);
-}
-
-async function read<Body>(url: string): Promise<Body> {
-  const { status, text } = await call({ url, deadline, anonymous: true }).catch(
-    (error: unknown) => {
-      if (!(error instanceof NoAnswer)) throw error;
-      throw new Failure('could-not', `\`GET ${url}\`: ${error.message}`);
-    },
+  if (receiver === undefined) return undefined;
+  return await askOutside(
+    "the test cluster's receiver",
+    receiver,
+    z.array(z.custom<Notification>()),
   );
-  if (status === 200) return JSON.parse(text) as Body;
-  throw new Failure('could-not', `\`GET ${url}\` answered ${status}`);
 }
 
 function rowOf(alert: Alert): readonly (string | undefined)[] {

@@ -1,6 +1,7 @@
 // `api METHOD PATH`: like `curl`, with address, key and certificate filled in.
 import { readFileSync } from 'node:fs';
 import { decodeUtf8 } from '../../cluster/contract/functions.ts';
+import { foreignOf } from '../answers/foreign.ts';
 import { Failure } from '../failure.ts';
 import { type Answer, type Call, call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
@@ -119,7 +120,10 @@ async function firstAnswer(
   const reasons: string[] = [];
   for (const { node, url } of nodes) {
     try {
-      return await call({ ...request, url: `${url}${path}` });
+      const answer = await call({ ...request, url: `${url}${path}` });
+      // The answer is printed as it is. One outside the contract also gets a note at the end.
+      foreignOf(request.method ?? 'GET', `${url}${path}`, answer);
+      return answer;
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
       reasons.push(`${node}: ${error.message}`);

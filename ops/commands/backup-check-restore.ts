@@ -2,6 +2,7 @@
 // Exit code 1 if not.
 import type { ResponseOf } from '../../cluster/contract.ts';
 import { type Check, report, verdictOf } from '../check-list.ts';
+import { describeReason } from '../failure.ts';
 import { examine, type Nodes } from '../load/examine.ts';
 import { readHistory, type WriteOperation, writesOf } from '../load/history.ts';
 import { ask, askPath } from '../node-api.ts';
@@ -51,7 +52,7 @@ async function checkEpochs(nodes: Nodes): Promise<Check> {
       if (epoch.recovery === null) faults.push(`${id} was never restored`);
       if (epoch.refused !== null) faults.push(`the cluster refuses ${id}: ${epoch.refused}`);
     } catch (thrown) {
-      faults.push(`${id} did not answer: ${(thrown as Error).message}`);
+      faults.push(`${id}: ${describeReason(thrown)}`);
     }
   }
   if (epochs.size > 1) faults.push(`different epochs: ${[...epochs].sort().join(', ')}`);

@@ -1,5 +1,6 @@
 // `convergence status` and `convergence wait`: whether all copies on all alive nodes are equal.
 import type { ResponseOf } from '../../cluster/contract.ts';
+import { isLastingForeign } from '../answers/foreign.ts';
 import { formatDuration, parseDuration } from '../duration.ts';
 import { describeReason } from '../failure.ts';
 import { ask } from '../node-api.ts';
@@ -34,6 +35,7 @@ export async function convergenceWait(options: WaitOptions): Promise<number> {
       async () => {
         // A node may refuse requests while it heals. That counts as not converged, not as an error.
         found = await ask(url, path).catch((error: unknown) => {
+          if (isLastingForeign(error)) throw error;
           reason = describeReason(error);
           return undefined;
         });

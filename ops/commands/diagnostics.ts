@@ -9,8 +9,7 @@ import { checkVitals, type NodeFigures, readFigures } from '../diagnostics/vital
 import { Failure } from '../failure.ts';
 import { askReport } from '../health/ask.ts';
 import { checkCluster } from '../health/checks.ts';
-import { call, NoAnswer } from '../http.ts';
-import { ask, askPath } from '../node-api.ts';
+import { ask, askPath, askText } from '../node-api.ts';
 import { type Addressed, type Target, withTargets } from '../targets.ts';
 
 export type DiagnosticsOptions = Addressed & {
@@ -20,8 +19,6 @@ export type DiagnosticsOptions = Addressed & {
   readonly baseline?: string;
   readonly growing?: boolean;
 };
-
-const metricsDeadline = 6_000;
 
 export async function diagnostics(options: DiagnosticsOptions): Promise<number> {
   const before = options.baseline === undefined ? undefined : readBaseline(options.baseline);
@@ -104,13 +101,11 @@ export async function consistencyCheck(options: ConsistencyOptions): Promise<num
 
 /** A node that does not answer has no figures. Another check reports that it does not answer. */
 async function figuresOf({ node, url }: Target): Promise<NodeFigures> {
-  try {
-    const answer = await call({ url: `${url}/metrics`, deadline: metricsDeadline });
-    return readFigures(node, answer.status === 200 ? answer.text : '');
-  } catch (error) {
-    if (error instanceof NoAnswer) return readFigures(node, '');
+  const text = await askText(url, '/metrics').catch((error: unknown) => {
+    if (error instanceof Failure) return '';
     throw error;
-  }
+  });
+  return readFigures(node, text);
 }
 
 function readBaseline(path: string): Baseline {

@@ -52,7 +52,7 @@ function requireAnswers({ unread, unread_reasons }: Verdict): void {
   if (unread === 0) return;
   throw new Failure(
     'could-not',
-    `${unread} reads had no answer, so it is unknown whether every write is there`,
+    `${unread} reads had no usable answer, so it is unknown whether every write is there`,
     {
       details: unread_reasons,
       hint: 'look at the cluster with `engram-ops health`',

@@ -1,4 +1,5 @@
 // Creates the memories that a load reads: one for every key, stored in batches.
+import { foreignOf, isLastingForeign } from '../answers/foreign.ts';
 import { Failure } from '../failure.ts';
 import { call, NoAnswer } from '../http.ts';
 import { command } from '../node-api.ts';
@@ -52,6 +53,8 @@ async function store(url: string, operations: readonly LoadOperation[]): Promise
       body: JSON.parse(body),
       deadline: answerDeadline,
     });
+    const foreign = foreignOf(method, `${url}${path}`, answer);
+    if (isLastingForeign(foreign)) throw foreign;
     const result = { status: answer.status, body: answer.text };
     return toOutcomes(result, operations, true) === 'ok';
   } catch (error) {

@@ -1,7 +1,8 @@
 // Connections to one node: collects operations, and sends them as a batch when a connection is free.
+import { foreignOf } from '../answers/foreign.ts';
 import type { Outcome } from './history.ts';
 import { toOutcomes, toRequest } from './request.ts';
-import { Wire } from './wire.ts';
+import { isAnswer, Wire } from './wire.ts';
 import type { LoadOperation } from './workload.ts';
 
 export type Issued = {
@@ -37,6 +38,8 @@ export class Lane {
   #first = 0;
   /** Number of waiting operations that have been flushed and are sent as soon as a connection is free. */
   #collected = 0;
+  /** Statuses of responses that were compared with the contract: one of each is enough to note a foreign server. */
+  readonly #compared = new Set<number>();
 
   constructor(options: LaneOptions, onSettled: (settled: Settled) => void) {
     this.#options = options;
@@ -71,7 +74,7 @@ export class Lane {
   }
 
   #send(wire: Wire): void {
-    const { batchMax, node } = this.#options;
+    const { batchMax, node, url } = this.#options;
     const issued = this.#waiting.slice(
       this.#first,
       this.#first + Math.min(batchMax, this.#collected),
@@ -84,7 +87,13 @@ export class Lane {
     this.#collected -= issued.length;
     const operations = issued.map(({ operation }) => operation);
     const sentAt = performance.now();
-    wire.send(toRequest(operations, batchMax > 1), (result) => {
+    const request = toRequest(operations, batchMax > 1);
+    wire.send(request, (result) => {
+      if (isAnswer(result) && !this.#compared.has(result.status)) {
+        this.#compared.add(result.status);
+        const answer = { status: result.status, text: result.body };
+        foreignOf(request.method, `${url}${request.path}`, answer);
+      }
       const outcomes = toOutcomes(result, operations, batchMax > 1);
       this.#onSettled({ issued, outcomes, sentAt, at: performance.now(), node });
       if (wire.isFree && this.#collected > 0) this.#send(wire);

@@ -1,4 +1,5 @@
 // Converts operations to requests, and responses to outcomes.
+import { breachOf, errorOf } from '../answers/contract.ts';
 import type { Outcome } from './history.ts';
 import { isAnswer, type WireAnswer, type WireFailure } from './wire.ts';
 import type { LoadOperation } from './workload.ts';
@@ -44,14 +45,18 @@ export function toOutcomes(
 ): Outcome | readonly Outcome[] {
   if (!isAnswer(result)) return result.sent ? 'unknown' : 'fail';
   const { status, body } = result;
-  if (status === 404 && !batched && operations[0]?.op === 'get') return 'ok';
+  const isRead = !batched && operations[0]?.op === 'get';
+  if (status === 404 && isRead && errorOf({ status, text: body }) !== undefined) return 'ok';
   if (status < 200 || status >= 300) {
     const attempt = judgeAnswer({ status, text: body });
     return attempt === 'refused' || attempt === 'not-applied' ? 'fail' : 'unknown';
   }
+  // Parsing every response would limit the rate. One field tells a node's response from another program's.
+  if (!batched) return body.includes(isRead ? '"content"' : '"memory_id"') ? 'ok' : 'unknown';
   // The number of failures is at the end of the body, so a response without failures need not be parsed.
-  if (!batched || /"failed":0\}\s*$/.test(body.slice(-24))) return 'ok';
-  return perOperation(body, operations);
+  if (/"failed":0\}\s*$/.test(body.slice(-24))) return 'ok';
+  const isForeign = breachOf('POST', '/api/v1/operations', { status, text: body }) !== undefined;
+  return isForeign ? 'unknown' : perOperation(body, operations);
 }
 
 type Results = {

@@ -1,4 +1,5 @@
 // Reads every acknowledged memory back and counts which ones exist.
+import { foreignOf } from '../answers/foreign.ts';
 import { call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
 import { waitUntil } from '../wait.ts';
@@ -18,6 +19,8 @@ export type Finding = {
   /** `unread`: no answer tells whether the memory exists. */
   readonly found: 'present' | 'absent' | 'unread';
   readonly reason?: string;
+  /** Another attempt would get the same answer. */
+  readonly isLasting?: boolean;
 };
 
 /** Milliseconds for one answer, and for a node that cannot answer yet. */
@@ -74,7 +77,7 @@ async function readPatiently(reading: Reading): Promise<Finding> {
   await waitUntil(
     async () => {
       finding = await readOnce(reading);
-      return finding.found !== 'unread';
+      return finding.found !== 'unread' || finding.isLasting === true;
     },
     { deadline: readDeadline, every: retryEvery },
   );
@@ -88,6 +91,9 @@ export async function readOnce(reading: Reading, deadline = answerDeadline): Pro
   try {
     const path = `/api/v1/memories/${encodeURIComponent(memoryId)}?${query}`;
     const answer = await call({ url: `${url}${path}`, deadline });
+    const foreign = foreignOf('GET', `${url}${path}`, answer);
+    if (foreign !== undefined)
+      return { reading, found: 'unread', reason: foreign.message, isLasting: !foreign.isTemporary };
     if (answer.status === 200) return judgeBody(reading, answer.text);
     const error = errorOf(answer);
     if (error?.code === 'MEMORY_NOT_FOUND')

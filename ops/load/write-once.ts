@@ -1,4 +1,5 @@
 // One write: tries one node after the other with the same id until the write is acknowledged or times out.
+import { foreignOf } from '../answers/foreign.ts';
 import type { Answer } from '../http.ts';
 import { call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
@@ -154,9 +155,12 @@ async function attemptWrite(
   };
   try {
     const url = `${target.url}/api/v1/memories/remember`;
-    return judgeAnswer(
-      await call({ method: 'POST', url, body, deadline: Math.max(1, Math.ceil(deadline)), signal }),
-    );
+    const within = Math.max(1, Math.ceil(deadline));
+    const answer = await call({ method: 'POST', url, body, deadline: within, signal });
+    const attempt = judgeAnswer(answer);
+    // The success of another program, such as a login page, says nothing about the write.
+    const isForeign = foreignOf('POST', url, answer) !== undefined;
+    return isForeign && attempt === 'acknowledged' ? 'maybe-applied' : attempt;
   } catch (error) {
     if (!(error instanceof NoAnswer)) throw error;
     return error.maySent ? 'maybe-applied' : 'not-applied';

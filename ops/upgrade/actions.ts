@@ -1,5 +1,6 @@
 // Implements the steps of a rolling upgrade: cluster requests over HTTP, and commands on each host over ssh.
 import type { EndpointName, ResponseOf } from '../../cluster/contract.ts';
+import { isLastingForeign } from '../answers/foreign.ts';
 import { waitFor } from '../cluster-client.ts';
 import { Failure } from '../failure.ts';
 import { askPath, orderPath } from '../node-api.ts';
@@ -209,6 +210,6 @@ function isSettled({ state, host }: UpgradingNode): boolean {
 
 /** A node that is listed as alive may not answer. The next poll gets a newer state. */
 function silence(error: unknown): null {
-  if (error instanceof Failure) return null;
+  if (error instanceof Failure && !isLastingForeign(error)) return null;
   throw error;
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import type { Facts } from './facts.ts';
 import { bundleLibraries, leaveLibraries } from './libraries.ts';
+import { precomputed } from './precomputed.ts';
 import { unusedParts } from './unused-parts.ts';
 
 export type ProgramBundle = {
@@ -30,7 +31,7 @@ function bundleOne(bundle: ProgramBundle, name: string, entry: string) {
       outfile: join(bundle.target, file),
       define: { 'import.meta.url': 'programUrl', BUNDLED_AS: 'startedAs' },
       banner: { js: places(name) },
-      plugins: [unusedParts, ...leaveLibraries(name)],
+      plugins: [unusedParts, precomputed, ...leaveLibraries(name)],
     }),
     build({
       ...common(bundle),

@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import { execa } from 'execa';
 import { bundleLibraries, leaveLibraries, libraryFiles } from './libraries.ts';
+import { precomputed } from './precomputed.ts';
 import { unusedParts } from './unused-parts.ts';
 
 export type Program = {
@@ -61,7 +62,7 @@ export async function bundleProgram(root: string, program: Program): Promise<voi
       js: '(function (exports, require, module, __filename, __dirname, programUrl) {',
     },
     footer: { js: '})' },
-    plugins: [unusedParts, ...leaveLibraries(name)],
+    plugins: [unusedParts, precomputed, ...leaveLibraries(name)],
   });
   const file = await withCode(source, usual);
   const codeName = `${name}-${createHash('sha256').update(file).digest('hex').slice(0, 16)}.code`;

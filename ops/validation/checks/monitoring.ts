@@ -1,18 +1,24 @@
 // What Prometheus can tell about the monitoring.
-import { askOutside } from '../../node-api.ts';
+import * as z from 'zod';
+import { askOutside } from '../../answers/outside.ts';
 import { waitUntil } from '../../wait.ts';
 import { atLeast, type Check, type Context, type Findings, none } from '../check.ts';
 
-type Target = {
-  readonly labels: { readonly job?: string };
-  readonly scrapeUrl: string;
-  readonly health: string;
-};
-type Rule = {
-  readonly name: string;
-  readonly health: string;
-  readonly annotations?: { readonly runbook_url?: string };
-};
+const targetsSchema = z.object({
+  activeTargets: z.array(
+    z.object({
+      labels: z.object({ job: z.string().optional() }),
+      scrapeUrl: z.string().refine((text) => URL.canParse(text)),
+      health: z.string(),
+    }),
+  ),
+});
+const ruleSchema = z.object({
+  name: z.string(),
+  health: z.string(),
+  annotations: z.object({ runbook_url: z.string().optional() }).optional(),
+});
+type Rule = z.infer<typeof ruleSchema>;
 
 /** One alert of each shipped rule file. */
 export const expectedAlerts = [
@@ -37,10 +43,7 @@ const checks: readonly Check[] = [
     risk: 'read-only',
     plan,
     run: async (context) => {
-      const { activeTargets } = await askPrometheus<{ activeTargets: Target[] }>(
-        context,
-        'targets',
-      );
+      const { activeTargets } = await askPrometheus(context, 'targets', targetsSchema);
       const criteria = context.nodes.map(({ id, http_address: address }) => {
         const target = activeTargets.find(({ labels, scrapeUrl }) => {
           const { host, hostname } = new URL(scrapeUrl);
@@ -62,9 +65,10 @@ const checks: readonly Check[] = [
     plan,
     run: async (context) => {
       const rules = await rulesOf(context);
-      const { activeAlertmanagers } = await askPrometheus<{ activeAlertmanagers: unknown[] }>(
+      const { activeAlertmanagers } = await askPrometheus(
         context,
         'alertmanagers',
+        z.object({ activeAlertmanagers: z.array(z.unknown()) }),
       );
       return {
         criteria: [
@@ -125,14 +129,20 @@ export const monitoringChecks = checks.map(
   }),
 );
 
-async function askPrometheus<Data>({ settings }: Context, path: string): Promise<Data> {
-  return (await askOutside<{ data: Data }>(`${settings.prometheus}/api/v1/${path}`)).data;
+async function askPrometheus<Data>(
+  { settings }: Context,
+  path: string,
+  data: z.ZodType<Data>,
+): Promise<Data> {
+  const url = `${settings.prometheus}/api/v1/${path}`;
+  return (await askOutside('Prometheus', url, z.object({ data }))).data;
 }
 
 async function rulesOf(context: Context): Promise<readonly Rule[]> {
-  const { groups } = await askPrometheus<{ groups: { rules: Rule[] }[] }>(
+  const { groups } = await askPrometheus(
     context,
     'rules?type=alert',
+    z.object({ groups: z.array(z.object({ rules: z.array(ruleSchema) })) }),
   );
   return groups.flatMap(({ rules }) => rules).filter(({ name }) => name.startsWith('Engram'));
 }

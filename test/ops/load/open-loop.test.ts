@@ -151,7 +151,10 @@ describe('an open loop', () => {
     const url = await serve((request, response) => {
       asked.add(`${request.method} ${request.url?.replace(/m-\d+/, 'ID')}`);
       request.resume().on('end', () => {
-        const body = '{"memory_id":"x"}';
+        const body =
+          request.method === 'GET'
+            ? '{"error":{"code":"MEMORY_NOT_FOUND","message":"x"}}'
+            : '{"memory_id":"x"}';
         response.writeHead(request.method === 'GET' ? 404 : 201, { 'content-length': body.length });
         response.end(body);
       });

@@ -4,7 +4,9 @@ import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Operation } from '../../../ops/load/history.ts';
 import { ReadBack } from '../../../ops/load/read-back.ts';
+import { examples } from '../../cluster/http/examples/all.ts';
 
+const memory = examples.find(({ endpoint }) => endpoint === 'getMemory')?.response as object;
 const ids = ['node-1', 'node-2', 'node-3'];
 
 /** Nodes that answer every read with this status; what they were asked is kept. */
@@ -13,7 +15,7 @@ async function serve(status: number) {
   const server = createServer((request, response) => {
     asked.push(request.url ?? '');
     response.statusCode = status;
-    const found = { id: 'w-1', content: 'load w-1' };
+    const found = { ...memory, id: 'w-1', content: 'load w-1' };
     const code = status === 404 ? 'MEMORY_NOT_FOUND' : 'X';
     response.end(JSON.stringify(status === 200 ? found : { error: { code, message: 'x' } }));
   });

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { RequestLimit } from '../../../ops/load/request-limit.ts';
 import { judgeAnswer, type WriteTarget, writeOnce } from '../../../ops/load/write-once.ts';
+import { examples } from '../../cluster/http/examples/all.ts';
 
 async function serve(id: string, answer: RequestListener): Promise<WriteTarget> {
   const server = createServer(answer);
@@ -23,7 +24,7 @@ const refuse =
   };
 const accept: RequestListener = (_request, response) => {
   response.statusCode = 201;
-  response.end('{}');
+  response.end(JSON.stringify(examples.find(({ endpoint }) => endpoint === 'remember')?.response));
 };
 const hang: RequestListener = () => {};
 const reset: RequestListener = (request) => request.socket.destroy();
@@ -87,7 +88,9 @@ test.each([
   [408, undefined, 'maybe-applied'],
   [400, undefined, 'refused'],
 ] as const)('status %i with outcome %s means %s', (status, outcome, attempt) => {
-  expect(judgeAnswer({ status, text: JSON.stringify({ error: { outcome } }) })).toBe(attempt);
+  expect(
+    judgeAnswer({ status, text: JSON.stringify({ error: { code: 'X', message: 'x', outcome } }) }),
+  ).toBe(attempt);
 });
 
 test('a slow node can still acknowledge a write after the next node was asked', async () => {
