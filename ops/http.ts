@@ -42,8 +42,15 @@ export class NoAnswer extends Error {
  */
 const agent = new Agent({ keepAlive: true });
 
+/** False for the URL that the member list has for a node that was not heard of. */
+export function isKnownAddress(url: string): boolean {
+  return !/^http:\/\/[^/]+\.invalid(\/|$)/.test(url);
+}
+
 /** Resolves with the response, whatever its status. Rejects with NoAnswer if there is none in time. */
 export function call(order: Call): Promise<Answer> {
+  if (!isKnownAddress(order.url))
+    return Promise.reject(new NoAnswer('no running node knows its address', false));
   const { promise, resolve, reject } = Promise.withResolvers<Answer>();
   const body = order.body === undefined ? undefined : JSON.stringify(order.body);
   let connected = false;

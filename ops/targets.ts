@@ -2,6 +2,7 @@
 import { ForeignAnswer, isLastingForeign } from './answers/foreign.ts';
 import { askStatus } from './control.ts';
 import { Failure } from './failure.ts';
+import { isKnownAddress } from './http.ts';
 import { placeEnvironment } from './isolation/place.ts';
 import { repeatInside } from './isolation/run-in-place.ts';
 import { ports } from './layout.ts';
@@ -126,17 +127,28 @@ async function votersSeenBy(url: string): Promise<readonly string[]> {
   );
 }
 
-/** The members that count for the majority, up or down. The named nodes if none of them reports the members. */
+/**
+ * The members that count for the majority, up or down, in the view of any named node: one that is cut off, or has lost
+ * its data, does not know all. The named nodes if none of them reports the members.
+ */
 async function wholeCluster(named: readonly Target[]): Promise<readonly Target[]> {
-  const voters = new Set((await Promise.all(named.map(({ url }) => votersSeenBy(url)))).flat());
-  if (voters.size === 0) return named;
-  // A node named by another address, such as a forwarded port, may only be reachable there.
-  const seen = await Promise.all(named.map((target) => membersOf([target]).catch(() => [])));
-  const members = seen.find((view) => view.length > 0) ?? [];
-  const ways = new Map(seen.flat().flatMap(({ id, local, url }) => (local ? [[id, url]] : [])));
-  return members
-    .filter(({ id }) => voters.has(id))
-    .map(({ id, url }) => ({ node: id, url: ways.get(id) ?? url }));
+  const [voters, seen] = await Promise.all([
+    Promise.all(named.map(({ url }) => votersSeenBy(url))),
+    Promise.all(named.map((target) => membersOf([target]).catch(() => []))),
+  ]);
+  const ids = [...new Set(voters.flat())].sort();
+  if (ids.length === 0) return named;
+  return ids.flatMap((id) => {
+    const rows = seen.flat().filter((member) => member.id === id);
+    const way =
+      // A node named by another address, such as a forwarded port, may only be reachable there.
+      rows.find(({ local }) => local) ??
+      rows.find(({ state }) => state === 'alive') ??
+      rows.find(({ url }) => isKnownAddress(url)) ??
+      named.find(({ url }) => new URL(url).hostname === id) ??
+      rows[0];
+    return way === undefined ? [] : [{ node: id, url: way.url }];
+  });
 }
 
 /** The members according to the first node that answers. That node keeps the `url` it was named by. */

@@ -5,15 +5,18 @@ import { count, endpoint, memberState, moment, nodeId, noFields } from './endpoi
 const member = z.object({
   /** Node id; `$NODE` in runbooks. */
   id: nodeId,
-  /** As this node sees it. The own row is always `alive` until the node leaves. */
+  /**
+   * As this node sees it. `left`: it was stopped in good order. A node that this one has not heard of since its own
+   * start is `dead`. The own row is always `alive` until the node leaves.
+   */
   state: memberState,
   /** Version number of the member's claim about itself; rises when it refutes a suspicion, not only at restarts. */
   incarnation: count,
-  /** Where it listens for SWIM: `ip:port`. */
+  /** Where it listens for SWIM: `ip:port`; empty if it has not been heard of. */
   swim_address: z.string(),
-  /** Base URL of its HTTP API, no trailing slash. */
+  /** Base URL of its HTTP API, no trailing slash; `http://ID.invalid` if it has not been heard of. */
   http_address: z.url(),
-  /** Version of its program. */
+  /** Version of its program; empty if it has not been heard of. */
   version: z.string(),
   /** Milliseconds since `state` last changed in this node's view. */
   last_change_ms_ago: count,
@@ -21,17 +24,18 @@ const member = z.object({
   local: z.boolean(),
   /** An operator is draining it. */
   draining: z.boolean(),
-  /** When its process started. */
+  /** When its process started; the start of 1970 if it has not been heard of. */
   started_at: moment,
 });
 
 export const getMembers = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/members',
-  summary: 'The member list of the node that answers, itself included, sorted by id.',
+  summary:
+    'Every node of the cluster, running or not, as the node that answers sees it; sorted by id.',
   params: noFields,
   query: z.strictObject({
-    /** `left`: also members that left in good order, and those that were forgotten. */
+    /** `left`: also nodes that were decommissioned or forgotten, as far as this node remembers them. */
     include: z.literal('left').optional(),
   }),
   request: null,
@@ -76,7 +80,7 @@ export const getNodes = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/nodes',
   summary:
-    'Load of every node that has not left, sorted by id. Values are null for nodes that do not answer.',
+    'Load of every node of the cluster, sorted by id. Values are null for nodes that do not answer.',
   params: noFields,
   query: noFields,
   request: null,

@@ -203,6 +203,8 @@ export const getConvergence = endpoint({
     ),
     /** Alive nodes that did not answer in time; while there are any, `converged` is false. */
     unanswered: z.array(nodeId),
+    /** Nodes of the cluster that are not alive: their copies were not compared. Left out by older programs. */
+    missing: z.array(nodeId).optional(),
     /** When all copies were last found equal by this node; null since its start. */
     last_full_sync: moment.nullable(),
     checked_at: moment,

@@ -11,6 +11,8 @@ export const getPartitionStatus = endpoint({
   request: null,
   status: 200,
   response: z.object({
+    /** The node that answers. Left out by older programs. */
+    node_id: nodeId.optional(),
     /** True if there is no majority, or there is one and at least one voter is dead. */
     partitioned: z.boolean(),
     /** True if `reachable` is more than half of `total`. */
@@ -34,6 +36,8 @@ export const getPartitionStatus = endpoint({
     forced_until: moment.nullable(),
     /** Ids of voters that are suspect or dead, sorted; one that was stopped in good order is not among them. */
     unreachable: z.array(nodeId),
+    /** Ids of all voters that are not alive, however they went; sorted. Left out by older programs. */
+    missing: z.array(nodeId).optional(),
     /**
      * A crash and a cut look alike from here. `node_failure`: one voter is missing and this side has the majority.
      * `network_partition`: several are missing, or this side has lost the majority. null: none is missing.

@@ -201,12 +201,20 @@ export const catalog = {
     'engram_cluster_rebalance_stuck',
     '1 while the newest rebalance is stuck: it is open, and nothing has moved on for `cluster.rebalance.stuck_after`.',
   ),
+  memberState: gauge(
+    'engram_cluster_member_state',
+    'Every node of the cluster as this node sees it: 0 alive, 1 suspect, 2 dead or not heard of, 3 stopped in good order, 4 drained and then stopped.',
+    ['member'],
+  ),
   membersAlive: gauge(
     'engram_cluster_membership_alive',
     'Members this node sees alive, itself included.',
   ),
   membersSuspect: gauge('engram_cluster_membership_suspect', 'Members this node suspects.'),
-  membersDead: gauge('engram_cluster_membership_dead', 'Members this node considers dead.'),
+  membersDead: gauge(
+    'engram_cluster_membership_dead',
+    'Members this node considers dead, or has not heard of since its start.',
+  ),
   membersLeft: gauge(
     'engram_cluster_membership_left',
     'Members that left gracefully and still count for the majority.',

@@ -7,7 +7,7 @@ import type { OperationCount } from '../http/routes/operations.ts';
 import type { SpaceId } from '../model/ids.ts';
 import type { MemberState } from '../model/member.ts';
 import type { Composed } from '../node/compose.ts';
-import { membersOfCluster } from '../node/placement/node-view.ts';
+import { membersOfCluster } from '../node/membership/roster.ts';
 import { loadOf, nodeLoads, spacesWithoutQuorum } from '../node/placement/placement-view.ts';
 import { imbalanceOf } from '../placement/imbalance.ts';
 import { isUnderReplicated } from '../replication/missing-copies.ts';
@@ -91,6 +91,8 @@ export function updateGauges(metrics: Metrics, sources: GaugeSources): void {
   updatePlacement(metrics, sources);
 }
 
+const memberStateNumbers = { alive: 0, suspect: 1, dead: 2, left: 3, drained: 4 } as const;
+
 function updateMembers(metrics: Metrics, { peers, condition }: GaugeSources): void {
   const members = membersOfCluster(peers.members(), condition.voters());
   const inState = (wanted: MemberState): number =>
@@ -101,6 +103,11 @@ function updateMembers(metrics: Metrics, { peers, condition }: GaugeSources): vo
   metrics.membersLeft.set(inState('left'));
   metrics.members.set(members.length);
   metrics.membersTotal.set(members.length);
+  metrics.memberState.reset();
+  for (const { id, state, draining } of members) {
+    const name = state === 'left' && draining ? 'drained' : state;
+    metrics.memberState.set({ member: id }, memberStateNumbers[name]);
+  }
 }
 
 const stateNumbers = { connected: 0, partitioned: 1, healing: 2 } as const;

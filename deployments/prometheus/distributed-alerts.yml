@@ -14,7 +14,17 @@ groups:
     rules:
       - alert: EngramNodeDown
         # Prometheus itself could not scrape the node. The job label keeps other exporters on the same host out.
-        expr: up{job="engram"} == 0
+        # Or it has no target for a node that all others miss: a pod without an address, or a host that was never listed.
+        expr: |
+          up{job="engram"} == 0
+          or
+          max without (member) (
+            label_replace(min by (cluster, job, member) (engram_cluster_member_state{job="engram"}) > 0, "instance", "$1", "member", "(.+)")
+            unless on (cluster, member)
+            label_replace(up{job="engram"}, "member", "$1", "instance", "([^:.]+).*")
+            and on (cluster)
+            max by (cluster) (engram_cluster_voters{job="engram"}) > count by (cluster) (up{job="engram"})
+          )
         # Longer than a restart, shorter than a coffee: a node that comes back within a minute needs nobody.
         for: 1m
         keep_firing_for: 1m
@@ -53,7 +63,8 @@ groups:
           description: >-
             No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
             writes are safe on disk. Nodes that Prometheus does not reach:
-            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}
+            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} misses
+            {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
@@ -69,15 +80,17 @@ groups:
           description: >-
             A space with too few live copies has no primary and refuses writes, although the rest
             of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach:
-            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}
+            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf "min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0" $labels.cluster) }}. Nodes that no other node reaches:
+            {{ range $i, $node := sortByLabel "member" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramClusterPartitioned
         # A node that Prometheus reaches and another node does not: a cut, and not a crash. After a crash the nodes count
         # as partitioned as well, but then Prometheus does not reach more nodes than they do. One alert for the cluster.
+        # State 3: a node that was stopped is up again and stays away. One that was drained first is being upgraded.
         expr: |
-          max by (cluster) (engram_cluster_partitioned{job="engram"}) > 0
+          max by (cluster) (engram_cluster_partitioned{job="engram"} or engram_cluster_member_state{job="engram"} == 3) > 0
           and
           sum by (cluster) (up{job="engram"}) > min by (cluster) (engram_cluster_partition_reachable{job="engram"})
         for: 30s
@@ -85,10 +98,14 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Engram nodes that are up do not reach each other
+          # Names the nodes that are missed by at least half of those that report.
+          summary: >-
+            Engram nodes that are up do not reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }}
+            {{ $node.Labels.member }}{{ end }}
           description: >-
             Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
-            read-only until the network is whole.
+            read-only until the network is whole{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} misses
+            {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import { foreignOf } from '../answers/foreign.ts';
 import { Failure } from '../failure.ts';
-import { type Answer, type Call, call, NoAnswer } from '../http.ts';
+import { type Answer, type Call, call, isKnownAddress, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
 import { print } from '../output.ts';
 import { type Addressed, membersOf, type Target, withTargets } from '../targets.ts';
@@ -57,7 +57,7 @@ async function named(id: string, targets: readonly Target[]): Promise<Target> {
   if (known !== undefined) return known;
   const members = await membersOf(targets).catch(() => []);
   const member = members.find((candidate) => candidate.id === id);
-  if (member !== undefined) return { node: id, url: member.url };
+  if (member !== undefined && isKnownAddress(member.url)) return { node: id, url: member.url };
   const url = new URL(targets[0]?.url ?? 'http://localhost');
   url.hostname = id;
   if (url.hostname === id) return { node: id, url: url.origin };

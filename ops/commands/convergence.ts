@@ -4,7 +4,7 @@ import { isLastingForeign } from '../answers/foreign.ts';
 import { formatDuration, parseDuration } from '../duration.ts';
 import { describeReason } from '../failure.ts';
 import { ask } from '../node-api.ts';
-import { green, print, printJson, red, table } from '../output.ts';
+import { green, print, printJson, red, table, yellow } from '../output.ts';
 import { waitUntil } from '../wait.ts';
 import { type OnClusterOptions, onCluster } from './on-cluster.ts';
 
@@ -65,12 +65,15 @@ function describe(found: Convergence): string {
     distinct(Object.values(pattern_roots).map(short)),
   ]);
   const silent = found.unanswered.map((node) => red(`${node} did not answer`));
+  const { missing = [] } = found;
+  const skipped = `Not compared, because they are missing: ${missing.join(', ')}`;
   const verdict = found.converged
     ? green('Converged')
     : red(`Not converged: ${found.divergence_count} copies differ`);
   return [
     table(['SPACE', 'EQUAL', 'COPIES', 'SEQUENCE', 'MEMORIES', 'PATTERNS'], rows),
     ...silent,
+    ...(missing.length === 0 ? [] : [yellow(skipped)]),
     verdict,
   ].join('\n');
 }

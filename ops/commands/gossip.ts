@@ -48,11 +48,11 @@ function describeSync(sync: Sync, { wait, within }: GossipSyncOptions): string {
   return [...lines, red(`${sync.sync_id} not complete within ${within}: ${progress}`)].join('\n');
 }
 
-/** Shows the gossip state of every serving node. Exit code 1 if one does not answer. */
+/** Shows the gossip state of every node. Exit code 1 if one is missing or does not answer. */
 export async function gossipHealth(options: OnClusterOptions): Promise<number> {
-  return await onCluster(options, async (_, site) => {
+  return await onCluster(options, async (first, site) => {
     const nodes = await site.serving();
-    const answers = await Promise.all(
+    const asked = await Promise.all(
       nodes.map(async ({ id, url }) => ({
         node: id,
         health: await ask(url, '/api/v1/cluster/gossip/health').catch((error: unknown) =>
@@ -60,6 +60,9 @@ export async function gossipHealth(options: OnClusterOptions): Promise<number> {
         ),
       })),
     );
+    const { missing = [] } = await ask(first, '/api/v1/cluster/partition/status');
+    const absent = missing.filter((node) => !nodes.some(({ id }) => id === node));
+    const answers = [...asked, ...absent.map((node) => ({ node, health: 'missing' }))];
     const failed = answers.some(({ health }) => typeof health === 'string');
     if (options.json) {
       printJson({

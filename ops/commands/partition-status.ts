@@ -2,7 +2,7 @@
 import { describeReason } from '../failure.ts';
 import { ask } from '../node-api.ts';
 import { green, print, printJson, red, table } from '../output.ts';
-import { type NodeView, type Overview, overview } from '../partition/overview.ts';
+import { missedBy, type NodeView, type Overview, overview } from '../partition/overview.ts';
 import { type Addressed, withTargets } from '../targets.ts';
 
 export async function partitionStatus(options: Addressed): Promise<number> {
@@ -19,7 +19,7 @@ export async function partitionStatus(options: Addressed): Promise<number> {
         typeof status === 'string' ? { id: node, error: status } : { id: node, ...status },
       );
       printJson({ ...found, nodes });
-    } else print([tableOf(views), sentenceOf(found)].join('\n'));
+    } else print([tableOf(views), sentenceOf(found, views)].join('\n'));
     return found.verdict === 'connected' ? 0 : 1;
   });
 }
@@ -27,42 +27,50 @@ export async function partitionStatus(options: Addressed): Promise<number> {
 function tableOf(views: readonly NodeView[]): string {
   const rows = views.map(({ node, status }) => {
     if (typeof status === 'string') return [node, 'no answer'];
-    const {
-      mode,
-      forced,
-      forced_until: until,
-      is_majority,
-      state,
-      reachable,
-      total,
-      unreachable,
-    } = status;
+    const { mode, forced, forced_until: until, is_majority, state, reachable, total } = status;
     return [
       node,
       forced ? `${mode} (forced${until === null ? '' : ` until ${until}`})` : mode,
       is_majority ? 'yes' : 'no',
       state,
       `${reachable} of ${total}`,
-      unreachable.join(', ') || undefined,
+      missedBy(status).join(', ') || undefined,
     ];
   });
   return table(['NODE', 'MODE', 'MAJORITY', 'STATE', 'REACHES', 'UNREACHABLE'], rows);
 }
 
-function sentenceOf({ verdict, sides, silent }: Overview): string {
+function sentenceOf(found: Overview, views: readonly NodeView[]): string {
+  const { verdict, sides } = found;
+  const absent = absences(found);
+  const rest = absent.map((words) => `; ${words}`).join('');
   const groups = sides.map(({ nodes, writable }) => {
     return `${nodes.join(', ')} (${writable ? 'accepts writes' : 'read-only'})`;
   });
   switch (verdict) {
     case 'connected':
       return green('Connected');
-    case 'node_missing': {
-      const who = silent.length === 0 ? '' : `: ${silent.join(', ')} did not answer`;
-      return red(`Nodes are missing${who}`);
-    }
+    case 'node_missing':
+      return red(`Nodes are missing: ${(absent.length > 0 ? absent : gaps(views)).join('; ')}`);
     case 'split':
-      return red(`Split: ${groups.join(' / ')}`);
+      return red(`Split: ${groups.join(' / ')}${rest}`);
     case 'split_brain':
-      return red(`Split brain, more than one side accepts writes: ${groups.join(' / ')}`);
+      return red(`Split brain, more than one side accepts writes: ${groups.join(' / ')}${rest}`);
   }
+}
+
+function absences({ silent, missing }: Overview): readonly string[] {
+  const unasked = missing.filter((id) => !silent.includes(id));
+  return [
+    ...(silent.length === 0 ? [] : [`${silent.join(', ')} did not answer`]),
+    ...(unasked.length === 0 ? [] : [`${unasked.join(', ')} cannot be reached by the others`]),
+  ];
+}
+
+/** All nodes answer and are on one side, but some reach each other only through a third. */
+function gaps(views: readonly NodeView[]): readonly string[] {
+  return views.flatMap(({ node, status }) => {
+    const missed = typeof status === 'string' ? [] : missedBy(status);
+    return missed.length === 0 ? [] : [`${node} does not reach ${missed.join(', ')}`];
+  });
 }

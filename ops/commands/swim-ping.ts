@@ -53,7 +53,7 @@ export async function swimPing(node: string, options: PingOptions): Promise<numb
 /** The address that the members report. A node that they do not know gets the documented port. */
 async function addressOf(node: string, nodes: string): Promise<string> {
   const members = await membersOf(await targetsOf(nodes, undefined));
-  return members.find(({ id }) => id === node)?.swim_address ?? `${node}:${ports.swim}`;
+  return members.find(({ id }) => id === node)?.swim_address || `${node}:${ports.swim}`;
 }
 
 async function anotherThan(node: string, nodes: string): Promise<string> {

@@ -12,7 +12,7 @@ export function addNodeList(group: Command, exit: SetExitCode): void {
       'Print the names of the nodes in the cluster, one per line, for use in a loop. Exit code 1 if there are none.',
     )
     .option('--alive', 'only nodes that are alive')
-    .option('--down', 'only nodes that are not alive')
+    .option('--down', 'only nodes that are stopped, dead, or cut off from the majority')
     .option('--except <node>', 'all nodes except this one')
     .addOption(nodes())
     .addOption(cluster())

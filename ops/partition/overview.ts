@@ -20,6 +20,8 @@ export type Overview = {
   }[];
   /** Nodes that did not answer. */
   readonly silent: readonly string[];
+  /** Nodes that did not answer or were not asked, and that another node does not see alive. */
+  readonly missing: readonly string[];
   /** Nodes that an operator has made read-only. */
   readonly forced: readonly string[];
 };
@@ -31,7 +33,8 @@ export function overview(views: readonly NodeView[]): Overview {
   const sides = sidesOf(answers);
   const silent = views.flatMap(({ node, status }) => (typeof status === 'string' ? [node] : []));
   const forced = answers.filter(({ status }) => status.forced).map(({ node }) => node);
-  const missing = silent.length > 0 || answers.some(({ status }) => status.unreachable.length > 0);
+  const missed = new Set(answers.flatMap(({ status }) => missedBy(status)));
+  const missing = [...missed].filter((id) => !answers.some((answer) => idOf(answer) === id)).sort();
   const several = sides.length > 1;
   const brains = sides.filter(({ writable }) => writable).length;
   const verdict =
@@ -39,10 +42,16 @@ export function overview(views: readonly NodeView[]): Overview {
       ? 'split_brain'
       : several
         ? 'split'
-        : missing
+        : silent.length > 0 || missed.size > 0
           ? 'node_missing'
           : 'connected';
-  return { verdict, sides, silent, forced };
+  return { verdict, sides, silent, missing, forced };
+}
+
+/** The nodes that this one does not see alive, however they went. */
+export function missedBy({ missing, unreachable, members }: Status): readonly string[] {
+  const left = members.filter(({ state }) => state === 'left').map(({ id }) => id);
+  return missing ?? [...unreachable, ...left].sort();
 }
 
 type Answer = { readonly node: string; readonly status: Status };
@@ -69,6 +78,11 @@ function sidesOf(answers: readonly Answer[]): Overview['sides'] {
   return sides.sort((left, right) => right.nodes.length - left.nodes.length);
 }
 
-function counts({ status }: Answer, { node }: Answer): boolean {
-  return status.members.some(({ id, state }) => id === node && state === 'alive');
+function counts({ status }: Answer, other: Answer): boolean {
+  return status.members.some(({ id, state }) => id === idOf(other) && state === 'alive');
+}
+
+/** The operator may have named the node by an address. */
+function idOf({ node, status }: Answer): string {
+  return status.node_id ?? node;
 }

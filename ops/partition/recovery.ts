@@ -46,7 +46,10 @@ export function readMoment(text: string | undefined, option: string): number | u
 
 /** All copies are equal, and every node answered. */
 export function checkConvergence(now: Convergence): Check {
-  const silent = now.unanswered.map((node) => `${node} did not answer`);
+  const silent = [
+    ...now.unanswered.map((node) => `${node} did not answer`),
+    ...(now.missing ?? []).map((node) => `${node} is missing`),
+  ];
   const differing = now.per_space.filter(({ converged }) => !converged).map(({ space }) => space);
   const reasons = [...silent, ...differing.map((space) => `copies of ${space} differ`)];
   return {

@@ -5,7 +5,7 @@ import type { Panel } from '@grafana/grafana-foundation-sdk/dashboard';
 import { PanelBuilder as GaugeBuilder } from '@grafana/grafana-foundation-sdk/gauge';
 import * as units from '@grafana/grafana-foundation-sdk/units';
 import { levels, nowQuery, prometheus, stat, states } from './panels.ts';
-import { byNode, nodes } from './promql.ts';
+import { byNode, missed, nodes } from './promql.ts';
 
 export function healthPanels(): readonly { build(): Panel }[] {
   return [membership(), partition(), imbalance(), compliance()];
@@ -13,21 +13,29 @@ export function healthPanels(): readonly { build(): Panel }[] {
 
 function membership() {
   const up = `up{${nodes}}`;
+  // Prometheus may have no target for a node, or reach one that the others do not.
+  const total = `max(count(${up}) or engram_cluster_voters{${nodes}})`;
+  const alive = `min(sum(${up}) or topk(1, engram_cluster_partition_reachable{${nodes}}))`;
   // The text is in the labels, the color in the value: the share of nodes that are up.
-  const summary = `count_values("total", count(${up}))
-  * on () group_left (alive) count_values("alive", sum(${up}))
-  * scalar(avg(${up}))`;
+  const summary = `count_values("total", ${total})
+  * on () group_left (alive) count_values("alive", ${alive})
+  * scalar(${alive} / ${total})`;
+  const down = byNode(`${up} == 0 and on () sum(${up}) > 0`);
   return stat(
     {
       title: 'Cluster membership',
       description:
-        'How many nodes Prometheus reaches, and the names of the others. Red: half of the nodes or more are down, so no side can have a majority.',
+        'How many nodes of the cluster take part, and the names of the others. Down: Prometheus does not reach it. Missing: the other nodes do not. Red: half of the nodes or more are away, so no side can have a majority.',
       help: '/operations/runbooks/engram-node-down/',
     },
     [
       { expr: summary, legend: '{{alive}} of {{total}} nodes up' },
       // While all are down, the summary says it all.
-      { expr: byNode(`${up} == 0 and on () sum(${up}) > 0`), legend: '{{node}} is down' },
+      { expr: down, legend: '{{node}} is down' },
+      {
+        expr: `label_replace(${missed}, "node", "$1", "member", "(.+)") unless on (node) ${down}`,
+        legend: '{{node}} is missing',
+      },
     ],
   )
     .textMode(BigValueTextMode.Name)
@@ -45,7 +53,7 @@ function partition() {
     },
     [
       {
-        expr: `max(engram_cluster_partitioned{${nodes}})
+        expr: `max(engram_cluster_partitioned{${nodes}} or engram_cluster_member_state{${nodes}} == bool 3)
   * (sum(up{${nodes}}) > bool min(engram_cluster_partition_reachable{${nodes}}))
 or vector(2)`,
         legend: 'Partition',

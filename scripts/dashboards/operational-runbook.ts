@@ -8,7 +8,7 @@ import { activeAlerts } from './active-alerts.ts';
 import { contacts, decisionTree, procedures } from './advice.ts';
 import { emptyDashboard } from './frame.ts';
 import { loki, stat, states } from './panels.ts';
-import { firing, nodes } from './promql.ts';
+import { firing, missed, nodes } from './promql.ts';
 
 const left = { x: 0, w: 14 };
 const right = { x: 14, w: 10 };
@@ -39,7 +39,7 @@ function healthStatus() {
     {
       title: 'Health status',
       description:
-        'Incident: a critical alert fires, no node serves the probes, or half of the nodes are down. Needs attention: a warning fires or a node is down, and clients are served. Not measured: Prometheus has no nodes, or does not evaluate the alerts.',
+        'Incident: a critical alert fires, no node serves the probes, or half of the nodes are down. Needs attention: a warning fires or a node is down or missing, and clients are served. Not measured: Prometheus has no nodes, or does not evaluate the alerts.',
       help: '/operations/distributed-troubleshooting/decision-trees/',
     },
     [
@@ -49,7 +49,7 @@ function healthStatus() {
 or (vector(3) unless on () ${up})
 or (vector(2) and on () (ALERTS{severity="critical", ${firing}} or 2 * sum(${up}) <= count(${up})))
 or (vector(2) and on () engram:cluster_serves:bool{cluster="$cluster"} == 0)
-or (vector(1) and on () (ALERTS{severity="warning", ${firing}} or sum(${up}) < count(${up})))
+or (vector(1) and on () (ALERTS{severity="warning", ${firing}} or sum(${up}) < count(${up}) or ${missed}))
 or vector(0)`,
         legend: 'Health',
       },

@@ -3,6 +3,9 @@
 /** Selects the nodes of the cluster. */
 export const nodes = 'job="engram", cluster="$cluster"';
 
+/** The members that at least half of the nodes do not see alive. */
+export const missed = `avg by (member) (engram_cluster_member_state{${nodes}} > bool 0) >= 0.5`;
+
 /** Selects the chosen nodes, whatever port their exporter has. */
 export const chosen = 'instance=~"$node(:[0-9]+)?"';
 

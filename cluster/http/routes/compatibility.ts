@@ -2,6 +2,7 @@
 
 import { endpoints, type ResponseOf } from '../../contract.ts';
 import { clusterEpochText } from '../../model/cluster-epoch.ts';
+import { withUnheard } from '../../node/membership/roster.ts';
 import type { NodeParts } from '../../node/parts.ts';
 import { loadPerNode } from '../../node/placement/node-view.ts';
 import { type ViewParts, viewCluster } from '../../node/reports/cluster-view.ts';
@@ -19,10 +20,10 @@ export function compatibilityRoutes(parts: Parts): readonly Route[] {
   ];
 }
 
-function nodes({ peers, clock }: Parts): ResponseOf<'getClusterNodesUpstream'> {
+function nodes({ peers, condition, clock }: Parts): ResponseOf<'getClusterNodesUpstream'> {
   const now = clock.monotonicMs();
   return {
-    nodes: peers.members().map((member) => ({
+    nodes: withUnheard(peers.members(), condition.voters()).map((member) => ({
       id: member.id,
       swim_address: member.swimAddress,
       api_address: new URL(member.httpAddress).host,
@@ -42,7 +43,7 @@ async function health(
   const { peers, condition, config, fence } = parts;
   const { spaces, report } = await viewCluster(parts);
   const reach = condition.partition();
-  const others = peers.members().filter(({ local }) => !local);
+  const others = withUnheard(peers.members(), condition.voters()).filter(({ local }) => !local);
   const inState = (wanted: string): number => others.filter(({ state }) => state === wanted).length;
   const replicas = report.nodes.flatMap(({ groups }) =>
     groups

@@ -4,8 +4,9 @@ import { endpoints } from '../../contract.ts';
 import { ApiError } from '../../errors.ts';
 import { catalogGroup } from '../../model/ids.ts';
 import type { Member } from '../../model/member.ts';
+import { membersOfCluster, withUnheard } from '../../node/membership/roster.ts';
 import type { NodeParts } from '../../node/parts.ts';
-import { isSafeToStop, loadPerNode, membersOfCluster } from '../../node/placement/node-view.ts';
+import { isSafeToStop, loadPerNode } from '../../node/placement/node-view.ts';
 import { type ViewParts, viewCluster } from '../../node/reports/cluster-view.ts';
 import type { NodeReport } from '../../rpc/messages.ts';
 import { type Call, type Route, route } from '../route.ts';
@@ -29,7 +30,7 @@ export function memberRoutes(parts: Parts): readonly Route[] {
 
 function members(parts: Parts, includeLeft: boolean) {
   const now = parts.clock.monotonicMs();
-  const listed = includeLeft ? parts.peers.members() : present(parts);
+  const listed = includeLeft ? known(parts) : present(parts);
   return {
     body: {
       cluster_id: parts.groups.catalog?.machine.clusterId() ?? null,
@@ -49,10 +50,14 @@ function members(parts: Parts, includeLeft: boolean) {
   };
 }
 
-/** Members that take part or should, without those that were stopped gracefully. */
+/** Members that take part or should. */
 function present({ peers, condition }: Parts): readonly Member[] {
-  const all = membersOfCluster(peers.members(), condition.voters());
-  return all.filter(({ state }) => state !== 'left');
+  return membersOfCluster(peers.members(), condition.voters());
+}
+
+/** The same, and those that were decommissioned or forgotten. */
+function known({ peers, condition }: Parts): readonly Member[] {
+  return withUnheard(peers.members(), condition.voters());
 }
 
 async function nodes(parts: Parts) {
@@ -77,8 +82,8 @@ async function nodes(parts: Parts) {
 }
 
 async function node(parts: Parts, { params }: Call<typeof endpoints.getNode>) {
-  const { peers, condition } = parts;
-  const member = peers.members().find(({ id }) => id === params.id);
+  const { condition } = parts;
+  const member = known(parts).find(({ id }) => id === params.id);
   if (member === undefined) {
     throw new ApiError(
       'RESOURCE_NOT_FOUND',

@@ -157,6 +157,7 @@ async function convergence(parts: Parts, deadline: Deadline) {
         sequences,
       })),
       unanswered: [...unanswered],
+      missing: [...parts.condition.partition().missing],
       last_full_sync: parts.lastComparison.convergedAt,
       checked_at: now,
     },

@@ -2,8 +2,8 @@
 
 import { endpoints, type ResponseOf } from '../../contract.ts';
 import type { Metrics } from '../../metrics/registry.ts';
+import { membersOfCluster } from '../../node/membership/roster.ts';
 import type { NodeParts } from '../../node/parts.ts';
-import { membersOfCluster } from '../../node/placement/node-view.ts';
 import { type Answer, type Route, route } from '../route.ts';
 
 type Parts = Pick<
@@ -83,6 +83,7 @@ function partitionStatus(parts: Parts) {
   const reach = condition.partition();
   return {
     body: {
+      node_id: peers.self,
       partitioned: reach.isPartitioned,
       is_majority: reach.isMajority,
       mode: isWritable(parts) ? ('read_write' as const) : ('read_only' as const),
@@ -93,6 +94,7 @@ function partitionStatus(parts: Parts) {
       forced: condition.forcedSince() !== null,
       forced_until: condition.forcedUntil(),
       unreachable: [...reach.unreachable],
+      missing: [...reach.missing],
       suspected_cause: reach.suspectedCause,
       members: membersOfCluster(peers.members(), condition.voters()).map(({ id, state }) => ({
         id,

@@ -7,12 +7,14 @@ export type PartitionState = 'connected' | 'partitioned' | 'healing';
 
 export type Reach = {
   readonly isMajority: boolean;
-  /** True if there is no majority, or a voter is dead. */
+  /** True if there is no majority, or a voter is dead or has not been heard of. */
   readonly isPartitioned: boolean;
   readonly reachable: number;
   readonly total: number;
   /** Voters that are suspect or dead, or unknown to SWIM since this node started; sorted. */
   readonly unreachable: readonly NodeId[];
+  /** Voters that are not alive: the unreachable ones, and those that left; sorted. */
+  readonly missing: readonly NodeId[];
   readonly suspectedCause: 'node_failure' | 'network_partition' | null;
 };
 
@@ -23,13 +25,11 @@ export type Reach = {
  */
 export function judgeReach(voters: readonly NodeId[], members: readonly Member[]): Reach {
   const states = new Map<NodeId, MemberState>(members.map(({ id, state }) => [id, state]));
-  const reachable = voters.filter((id) => states.get(id) === 'alive').length;
-  const unreachable = voters.filter((id) => {
-    const state = states.get(id);
-    return state !== 'alive' && state !== 'left';
-  });
+  const missing = voters.filter((id) => states.get(id) !== 'alive').sort();
+  const reachable = voters.length - missing.length;
+  const unreachable = missing.filter((id) => states.get(id) !== 'left');
   const isMajority = reachable >= majorityOf(voters.length);
-  const dead = voters.some((id) => states.get(id) === 'dead');
+  const dead = voters.some((id) => (states.get(id) ?? 'dead') === 'dead');
   const alone = unreachable.length > 1 || !isMajority;
   const cause = alone ? 'network_partition' : 'node_failure';
   return {
@@ -37,7 +37,8 @@ export function judgeReach(voters: readonly NodeId[], members: readonly Member[]
     isPartitioned: !isMajority || dead,
     reachable,
     total: voters.length,
-    unreachable: [...unreachable].sort(),
+    unreachable,
+    missing,
     suspectedCause: unreachable.length === 0 ? null : cause,
   };
 }

@@ -9,6 +9,7 @@ import type { DrainRecord } from '../disk/identity.ts';
 import type { Groups } from '../groups/groups.ts';
 import type { PartitionView } from '../membership/partition.ts';
 import type { Peers } from '../membership/peers.ts';
+import { withUnheard } from '../membership/roster.ts';
 import type { InFlight } from '../spaces/in-flight.ts';
 import { fromRemoteAnswer, type RemoteAnswer, toRemoteAnswer } from '../spaces/remote-answer.ts';
 import type { SpaceView } from '../spaces/space-view.ts';
@@ -141,7 +142,8 @@ export class NodeOrders {
 
   /** The row of a node in the member list; a 404 if there is none. */
   member(node: NodeId): Member {
-    const member = this.#deps.peers.members().find(({ id }) => id === node);
+    const { peers, partition } = this.#deps;
+    const member = withUnheard(peers.members(), partition().missing).find(({ id }) => id === node);
     if (member !== undefined) return member;
     throw new ApiError('RESOURCE_NOT_FOUND', `Unexpected node \`${node}\`, expected a member.`);
   }

@@ -1,6 +1,5 @@
 /** Computes what each node holds, and whether it can be stopped. Pure. */
 import { compareIds, type NodeId, type SpaceId } from '../../model/ids.ts';
-import type { Member } from '../../model/member.ts';
 import { majorityOf } from '../../model/space.ts';
 import type { Reach } from '../membership/partition.ts';
 import type { SpaceView } from '../spaces/space-view.ts';
@@ -27,22 +26,9 @@ export function loadPerNode(
  * safe to stop: it is missing already.
  */
 export function isSafeToStop(node: NodeId, reach: Reach, spaces: readonly SpaceView[]): boolean {
-  const counted = reach.unreachable.includes(node) ? 0 : 1;
+  const counted = reach.missing.includes(node) ? 0 : 1;
   if (reach.reachable - counted < majorityOf(reach.total)) return false;
   return spaces.every((space) => keepsMajority(space, node));
-}
-
-/**
- * The members that an operator wants to see: those that take part, and those that should. A dead or left member without
- * a vote was decommissioned or forgotten: SWIM keeps its row, so that old rumors about it have no effect.
- */
-export function membersOfCluster(
-  members: readonly Member[],
-  voters: readonly NodeId[],
-): readonly Member[] {
-  return members.filter(
-    ({ id, state }) => state === 'alive' || state === 'suspect' || voters.includes(id),
-  );
 }
 
 function keepsMajority({ primary, replicas, missing }: SpaceView, node: NodeId): boolean {

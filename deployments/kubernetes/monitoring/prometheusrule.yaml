@@ -43,7 +43,16 @@ spec:
       interval: 5s
       rules:
         - alert: EngramNodeDown
-          expr: up{job="engram"} == 0
+          expr: |
+            up{job="engram"} == 0
+            or
+            max without (member) (
+              label_replace(min by (cluster, job, member) (engram_cluster_member_state{job="engram"}) > 0, "instance", "$1", "member", "(.+)")
+              unless on (cluster, member)
+              label_replace(up{job="engram"}, "member", "$1", "instance", "([^:.]+).*")
+              and on (cluster)
+              max by (cluster) (engram_cluster_voters{job="engram"}) > count by (cluster) (up{job="engram"})
+            )
           for: 1m
           keep_firing_for: 1m
           labels:
@@ -69,7 +78,7 @@ spec:
             severity: critical
           annotations:
             summary: No Engram node has a majority
-            description: "No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}"
+            description: "No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf \"count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)\" $labels.cluster) | sortByLabel \"instance\" }}. {{ .Labels.instance }} misses {{ range $i, $missed := query (printf \"engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0\" $labels.cluster .Labels.instance) | sortByLabel \"member\" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSpaceWithoutQuorum
@@ -80,12 +89,12 @@ spec:
             severity: critical
           annotations:
             summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
-            description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}"
+            description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf \"min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0\" $labels.cluster) }}. Nodes that no other node reaches: {{ range $i, $node := sortByLabel \"member\" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramClusterPartitioned
           expr: |
-            max by (cluster) (engram_cluster_partitioned{job="engram"}) > 0
+            max by (cluster) (engram_cluster_partitioned{job="engram"} or engram_cluster_member_state{job="engram"} == 3) > 0
             and
             sum by (cluster) (up{job="engram"}) > min by (cluster) (engram_cluster_partition_reachable{job="engram"})
           for: 30s
@@ -93,8 +102,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Engram nodes that are up do not reach each other
-            description: Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is read-only until the network is whole.
+            summary: Engram nodes that are up do not reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }} {{ $node.Labels.member }}{{ end }}
+            description: Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is read-only until the network is whole{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} misses {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_copies

@@ -1,11 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Member, MemberState } from '../../../cluster/model/member.ts';
 import { judgeReach } from '../../../cluster/node/membership/partition.ts';
-import {
-  isSafeToStop,
-  loadPerNode,
-  membersOfCluster,
-} from '../../../cluster/node/placement/node-view.ts';
+import { membersOfCluster } from '../../../cluster/node/membership/roster.ts';
+import { isSafeToStop, loadPerNode } from '../../../cluster/node/placement/node-view.ts';
 import { chooseTarget } from '../../../cluster/node/spaces/route-to-primary.ts';
 import { viewSpaces } from '../../../cluster/node/spaces/space-view.ts';
 import type { PeerStatus } from '../../../cluster/replication/status.ts';
@@ -188,6 +185,11 @@ describe('the members that concern an operator', () => {
   });
 
   test('are newcomers too, which have no vote yet', () => {
-    expect(idsOf({ n1: 'alive', n4: 'alive', n5: 'suspect' })).toEqual(['n1', 'n4', 'n5']);
+    const states = { n1: 'alive', n2: 'alive', n3: 'alive', n4: 'alive', n5: 'suspect' } as const;
+    expect(idsOf(states)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+  });
+
+  test('are voters that have not been heard of, too', () => {
+    expect(idsOf({ n2: 'alive' })).toEqual(['n1', 'n2', 'n3']);
   });
 });

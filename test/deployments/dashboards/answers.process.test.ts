@@ -1,5 +1,5 @@
 // @module-tag full
-// What the panels say about clusters in four states, according to a real Prometheus.
+// What the panels say about clusters in five states, according to a real Prometheus.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Cluster, clusters } from './cluster-series.ts';
 import { panelQueries, withValues } from './shipped.ts';
@@ -17,9 +17,11 @@ const queries = panelQueries('prometheus');
 /** Panels without any value, with the reason why that misleads nobody. */
 const blank: Readonly<Record<string, readonly Cluster[]>> = {
   // It names the nodes that are down; the first query of the panel says that none is, or that all are.
-  'Cluster membership, B': ['healthy', 'all-nodes-down', 'split'],
+  'Cluster membership, B': ['healthy', 'all-nodes-down', 'split', 'target-gone'],
+  // It names the nodes that only the other nodes miss.
+  'Cluster membership, C': ['healthy', 'one-node-down', 'all-nodes-down'],
   // The table says "No alert is firing" instead.
-  'Active alerts, A': ['healthy'],
+  'Active alerts, A': ['healthy', 'target-gone'],
 };
 
 describe.each(clusters)('of the cluster that is %s', (cluster) => {
@@ -50,6 +52,8 @@ test.each([
   ['healthy', '3', '3', 1],
   ['one-node-down', '2', '3', 2 / 3],
   ['all-nodes-down', '0', '3', 0],
+  ['split', '2', '3', 2 / 3],
+  ['target-gone', '2', '3', 2 / 3],
 ] as const)('%s: %s of %s nodes are up', async (cluster, alive, total, share) => {
   const [summary, ...more] = await answer('Cluster membership, A', cluster);
   expect(more).toEqual([]);
@@ -60,6 +64,11 @@ test.each([
 test('nodes that are down are named', async () => {
   const down = await answer('Cluster membership, B', 'one-node-down');
   expect(down.map(({ labels }) => labels['node'])).toEqual(['node-3']);
+});
+
+test.each(['split', 'target-gone'] as const)('%s: the missing node is named', async (cluster) => {
+  const missing = await answer('Cluster membership, C', cluster);
+  expect(missing.map(({ labels }) => labels['node'])).toEqual(['node-3']);
 });
 
 // 0: no partition, 1: partitioned, 2: no node answers.
@@ -78,6 +87,7 @@ test.each([
   ['one-node-down', 1],
   ['all-nodes-down', 2],
   ['split', 2],
+  ['target-gone', 1],
 ] as const)('health status of %s is %i', async (cluster, state) => {
   expect(await numberOf('Health status, A', cluster)).toBe(state);
 });

@@ -1,7 +1,13 @@
-// Series that Prometheus would have of four clusters, in OpenMetrics: one is well, one has lost a node, one all nodes, and
-// one is split. Until a node fails, all are alike.
+// Series that Prometheus would have of five clusters, in OpenMetrics: one is well, one has lost a node, one all nodes, one
+// is split, and one has lost a node together with its target. Until a node fails, all are alike.
 
-export const clusters = ['healthy', 'one-node-down', 'all-nodes-down', 'split'] as const;
+export const clusters = [
+  'healthy',
+  'one-node-down',
+  'all-nodes-down',
+  'split',
+  'target-gone',
+] as const;
 export type Cluster = (typeof clusters)[number];
 
 /** Seconds between two samples, and from the first one to the last. */
@@ -62,6 +68,7 @@ function addNode(moment: Moment): void {
   const isDown =
     isTrouble &&
     (cluster === 'all-nodes-down' || (cluster === 'one-node-down' && node === 'node-3'));
+  if (isTrouble && cluster === 'target-gone' && node === 'node-3') return;
   const own = { job: 'engram', instance: `${node}:7432` };
   add('up', own, isDown ? 0 : 1);
   const isServing = !isDown && !(isTrouble && cluster === 'split' && node === 'node-3');
@@ -85,6 +92,11 @@ function addMembership({ add, cluster, node, isTrouble }: Moment, own: Labels): 
   const reachable = !isTrouble || cluster === 'healthy' ? 3 : node === 'node-3' ? 1 : 2;
   add('engram_cluster_partitioned', own, reachable < 3 ? 1 : 0);
   add('engram_cluster_partition_reachable', own, reachable);
+  add('engram_cluster_voters', own, 3);
+  for (const member of nodes) {
+    const isSeen = reachable === 3 || (member === 'node-3') === (node === 'node-3');
+    add('engram_cluster_member_state', { ...own, member }, isSeen ? 0 : 2);
+  }
   add('engram_cluster_imbalance_ratio', own, isTrouble && reachable < 3 ? 0.17 : 0.05);
 }
 
@@ -166,6 +178,7 @@ function alertsOf(cluster: Cluster): readonly Labels[] {
   });
   switch (cluster) {
     case 'healthy':
+    case 'target-gone':
       return [];
     case 'one-node-down':
       return [down('node-3')];

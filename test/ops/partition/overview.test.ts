@@ -36,6 +36,7 @@ describe('nodes that are asked about the network', () => {
       verdict: 'connected',
       sides: [{ nodes: ids, writable: true }],
       silent: [],
+      missing: [],
       forced: [],
     });
   });
@@ -50,6 +51,14 @@ describe('nodes that are asked about the network', () => {
       verdict: 'node_missing',
       sides: [{ nodes: ['node-1', 'node-2'], writable: true }],
       silent: ['node-3'],
+    });
+  });
+
+  test('lack a node that was stopped cleanly and was not asked', () => {
+    const members = ids.map((id) => ({ id, state: id === 'node-3' ? 'left' : 'alive' }) as const);
+    expect(overview([view('node-1', ids, { members })])).toMatchObject({
+      verdict: 'node_missing',
+      missing: ['node-3'],
     });
   });
 

@@ -120,6 +120,7 @@ export const clusterExamples: readonly Example[] = [
         },
       ],
       unanswered: [],
+      missing: [],
       last_full_sync: moment,
       checked_at: moment,
     },

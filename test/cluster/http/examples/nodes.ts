@@ -44,6 +44,7 @@ export const nodeExamples: readonly Example[] = [
     endpoint: 'getPartitionStatus',
     title: 'All nodes reach each other.',
     response: {
+      node_id: 'node-1',
       partitioned: false,
       is_majority: true,
       mode: 'read_write',
@@ -54,6 +55,7 @@ export const nodeExamples: readonly Example[] = [
       forced: false,
       forced_until: null,
       unreachable: [],
+      missing: [],
       suspected_cause: null,
       members: nodeIds.map((id) => ({ id, state: 'alive' })),
     },

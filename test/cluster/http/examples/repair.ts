@@ -84,7 +84,7 @@ export const decommissionExamples: readonly Example[] = [
   },
   {
     endpoint: 'getMembers',
-    title: 'With `include=left`: node-2 has left the cluster.',
+    title: 'With `include=left`: node-2 was decommissioned.',
     query: '?include=left',
     response: {
       cluster_id: '3f2a9c1e-5b7d-4e60-8a13-0c9d2b6f4e71',

@@ -35,6 +35,7 @@ describe('the judgement', () => {
       reachable: 3,
       total: 3,
       unreachable: [],
+      missing: [],
       suspectedCause: null,
     });
   });
