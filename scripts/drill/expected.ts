@@ -15,7 +15,7 @@ export function computedEndSeconds(alert: string): number | undefined {
 
 /** The other alerts are about the whole cluster, or about the monitoring. */
 export function mustNameNode(alert: string): boolean {
-  return /^Engram(?:Node|Majority|Space|Disk|Clock|Certificate|Drain|ConsolidationStale|ReplicationLagHigh)/.test(
+  return /^Engram(?:Node|ClusterPartitioned|Majority|Space|Disk|Clock|Certificate|Drain|ConsolidationStale|ReplicationLagHigh)/.test(
     alert,
   );
 }

@@ -120,7 +120,11 @@ test('a cluster restored to a moment has every write before it and none after; a
     'the third to say that it is of no use',
   );
   const { members } = await first.get('getMembers', '/api/v1/cluster/members');
-  expect(members.map(({ id }) => id)).toEqual(['node-1', 'node-2']);
+  expect(members.map(({ id, state }) => `${id} ${state}`)).toEqual([
+    'node-1 alive',
+    'node-2 alive',
+    'node-3 dead',
+  ]);
   await remember('after-the-restore');
 
   // Restored as well it belongs to them; what it had is still there, beside.

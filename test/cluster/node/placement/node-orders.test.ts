@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Deadline } from '../../../../cluster/io/deadline.ts';
 import type { Member, MemberState } from '../../../../cluster/model/member.ts';
+import type { PartitionView } from '../../../../cluster/node/membership/partition.ts';
 import type { Peers } from '../../../../cluster/node/membership/peers.ts';
 import { NodeOrders, type NodeOrdersDeps } from '../../../../cluster/node/placement/node-orders.ts';
 import { FakeClock } from '../../io/fake-clock.ts';
@@ -31,7 +32,9 @@ function orders(state: MemberState) {
       return { answer: active };
     },
   } as unknown as Peers;
-  const given = new NodeOrders({ peers } as Partial<NodeOrdersDeps> as NodeOrdersDeps);
+  const partition = () =>
+    ({ missing: state === 'alive' ? [] : ['n2'] }) as unknown as PartitionView;
+  const given = new NodeOrders({ peers, partition } as Partial<NodeOrdersDeps> as NodeOrdersDeps);
   return { given, asked };
 }
 
