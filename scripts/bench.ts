@@ -3,6 +3,7 @@
 import { benchClusterGrowth } from './bench/cluster-growth.ts';
 import { benchClusterIdle } from './bench/cluster-idle.ts';
 import { benchClusterLoad } from './bench/cluster-load.ts';
+import { benchClusterOverload } from './bench/cluster-overload.ts';
 import { benchClusterRecovery } from './bench/cluster-recovery.ts';
 import { benchClusterStart } from './bench/cluster-start.ts';
 import { benchFailover } from './bench/failover.ts';
@@ -18,6 +19,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   'cluster-growth': benchClusterGrowth,
   'cluster-idle': benchClusterIdle,
   'cluster-load': benchClusterLoad,
+  'cluster-overload': benchClusterOverload,
   'cluster-recovery': benchClusterRecovery,
   failover: benchFailover,
 };

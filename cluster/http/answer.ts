@@ -1,6 +1,7 @@
 /** Handles all requests to the node, from clients and from other nodes, before it is ready and after. */
 import { hostname } from 'node:os';
 import type { NodeConfig } from '../config.ts';
+import { endpoints } from '../contract.ts';
 import { ApiError } from '../errors.ts';
 import type { Logger } from '../io/logger.ts';
 import type { NodeMetrics } from '../metrics/node-metrics.ts';
@@ -10,9 +11,10 @@ import type { Composed } from '../node/compose.ts';
 import { requireSameCluster } from '../node/membership/cluster-fence.ts';
 import { requireSameEpoch, requireSigned } from '../rpc/request-head.ts';
 import type { PeerHandler } from '../rpc/server-connection.ts';
+import { Admission, workOf } from './admission.ts';
 import { audit, auditComponent } from './audit.ts';
 import { parseJsonBody } from './body.ts';
-import { createDispatch, type Dispatch, type Finished } from './dispatch.ts';
+import { createDispatch, type Dispatch, type DispatchDeps, type Finished } from './dispatch.ts';
 import { Guard } from './guard.ts';
 import { createInternalHandler, requireMember } from './peer-requests.ts';
 import { backupRoutes } from './routes/backup.ts';
@@ -76,6 +78,7 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
     nodeId: parts.config.nodeId,
     clock: parts.clock,
     deadlineMs: parts.config.requestDeadlineMs,
+    admit: admitOperations(parts, metrics),
     onStarted: (endpoint) => {
       if (isOperation(endpoint)) parts.inFlight.enter();
     },
@@ -86,6 +89,20 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
       audit(auditLog, { memories: auditMemories }, finished);
     },
   });
+}
+
+/** Only operations on memories are shed: health, metrics and the operator's commands always get through. */
+function admitOperations({ clock, idleMs }: Composed, metrics: NodeMetrics): DispatchDeps['admit'] {
+  const admission = new Admission(clock, idleMs);
+  const free = (): void => undefined;
+  return (endpoint, bytes) => {
+    if (!isOperation(endpoint)) return free;
+    const leave = admission.enter(
+      workOf(endpoint === endpoints.operate ? 'batch' : 'single', bytes),
+    );
+    if (leave === null) metrics.live.shedRequests.inc();
+    return leave;
+  };
 }
 
 function answerPeers(parts: Composed): PeerHandler {

@@ -1,4 +1,4 @@
-/** Dispatches an HTTP request to the handler of its route: look-up, rights, parsing, deadline, errors. Never throws. */
+/** Dispatches an HTTP request to the handler of its route: look-up, load, rights, parsing, deadline. Never throws. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Endpoint } from '../contract/endpoint.ts';
 import { toApiError } from '../contract/envelope.ts';
@@ -7,6 +7,7 @@ import type { Clock } from '../io/clock.ts';
 import { Deadline, within } from '../io/deadline.ts';
 import { bodyBytesMax } from '../model/limits.ts';
 import { type Principal, unauthenticated } from '../security/principal.ts';
+import type { Leave } from './admission.ts';
 import { readBody } from './body.ts';
 import { requestSpace } from './demands.ts';
 import { createRouteFinder, type Found } from './find-route.ts';
@@ -41,6 +42,8 @@ export type DispatchDeps = {
   readonly clock: Clock;
   /** Time limit for each request, milliseconds. */
   readonly deadlineMs: number;
+  /** Null: the node has no time for the request. */
+  readonly admit: (endpoint: Endpoint, bodyBytes: number) => Leave | null;
   readonly onStarted: (endpoint: Endpoint) => void;
   /** Called once for each started request, for metrics, logs and the audit. */
   readonly onFinished: (finished: Finished) => void;
@@ -55,6 +58,13 @@ type Progress = Found & {
   memoryId: string | null;
 };
 
+/** One for all requests: a refusal must cost next to nothing. */
+const overloaded = new ApiError('MEMORY_CLUSTER_UNAVAILABLE', 'The node is overloaded.', {
+  retryAfterSeconds: 1,
+  outcome: 'not_applied',
+  hint: 'Try again after the time in the Retry-After header. If this lasts, send less or add nodes.',
+});
+
 export function createDispatch(deps: DispatchDeps): Dispatch {
   const find = createRouteFinder(deps.routes);
   const requestIdOf = createRequestIds();
@@ -64,8 +74,10 @@ export function createDispatch(deps: DispatchDeps): Dispatch {
     const requestId = requestIdOf(request);
     const headers = { ...node, [requestIdHeader]: requestId };
     let progress: Progress | null = null;
+    let leave: Leave | null = null;
     const startedAt = performance.now();
     const finish = (done: Progress, status: number, error: ApiError | null): void => {
+      leave?.(status < 500 && status !== 408);
       const { route, params, principal, space, memoryId } = done;
       const address = request.socket.remoteAddress ?? '';
       const durationMs = performance.now() - startedAt;
@@ -76,18 +88,28 @@ export function createDispatch(deps: DispatchDeps): Dispatch {
       try {
         progress = { ...find(request), principal: unauthenticated, space: null, memoryId: null };
         deps.onStarted(progress.route.endpoint);
+        leave = deps.admit(progress.route.endpoint, bodyBytesOf(request));
+        if (leave === null) throw overloaded;
         const answer = await work(deps, progress, request, response);
         const status = answer.status ?? progress.route.endpoint.status;
         send(response, status, answer, headers);
         finish(progress, status, null);
       } catch (thrown) {
         const error = toApiError(thrown);
-        sendError(response, error, request, headers);
+        // A new connection would cost more than the rest of the body.
+        const skipsBody =
+          error === overloaded && Number(request.headers['content-length']) <= bodyBytesMax;
+        sendError(response, error, skipsBody ? { complete: true } : request, headers);
         if (progress !== null) finish(progress, error.status, error);
       }
     };
     void run();
   };
+}
+
+/** As announced; of a body in chunks, what has arrived. */
+function bodyBytesOf({ headers, readableLength = 0 }: IncomingMessage): number {
+  return Math.min(Number(headers['content-length'] ?? readableLength), bodyBytesMax);
 }
 
 /** Checks rights, then parses the body, then runs the handler; records in `progress` what the request is about. */

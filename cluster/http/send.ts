@@ -9,7 +9,7 @@ type Headers = Readonly<Record<string, string>>;
 export function sendError(
   response: ServerResponse,
   error: ApiError,
-  request: IncomingMessage,
+  request: Pick<IncomingMessage, 'complete'>,
   headers: Headers,
 ): void {
   // A request body that was not read to its end cannot be skipped, so the connection closes after the response.

@@ -10,6 +10,7 @@ import { ApiError, StartError, sentenceOf } from '../errors.ts';
 import { createServer, https } from '../io/node-http.ts';
 import { peerProtocol } from '../rpc/frame.ts';
 import { type PeerHandler, ServerConnections } from '../rpc/server-connection.ts';
+import { Arrivals } from './arrivals.ts';
 
 export type HttpServer = {
   /** Port that it listens on. */
@@ -45,11 +46,13 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   });
   // The server's own list lacks connections in their TLS handshake, and those that were upgraded.
   const sockets = new Set<Socket>();
+  const arrivals = new Arrivals(options.handle);
   server.on('connection', (socket: Socket) => {
+    arrivals.noteConnection();
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
   });
-  server.on('request', options.handle);
+  server.on('request', (request, response) => arrivals.add(request, response));
   const lines = new ServerConnections(options.peers);
   server.on('upgrade', (_request, socket: Socket, first: Buffer) => lines.take(socket, first));
   server.on('clientError', refuseMalformed);

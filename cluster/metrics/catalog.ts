@@ -52,6 +52,10 @@ export const catalog = {
     'engram_in_flight_operations',
     'Operations on memories in progress, including those forwarded by other nodes.',
   ),
+  shedRequests: counter(
+    'engram_shed_requests_total',
+    'Requests for memories that were refused unread because the node was overloaded. A batch counts once, and only here.',
+  ),
   replicationLag: {
     kind: 'histogram',
     name: 'engram_replication_lag_seconds',

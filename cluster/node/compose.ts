@@ -76,6 +76,7 @@ export type Composed = NodeParts &
     readonly checkpointer: Checkpointer;
     readonly bulk: BulkLane;
     readonly security: Security;
+    readonly idleMs: NodeIo['idleMs'];
   };
 
 export function compose(needs: ComposeNeeds): Composed {
@@ -148,7 +149,7 @@ function handedOn(needs: ComposeNeeds) {
   const { fence, clusterFence } = needs;
   return {
     ...{ config, release, clock, logger, security, forced, requestStop, faults },
-    ...{ fence, clusterFence },
+    ...{ fence, clusterFence, idleMs: needs.edges.idleMs },
   };
 }
 

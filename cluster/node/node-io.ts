@@ -1,5 +1,6 @@
 /** A node's access to the outside of its process; the disk, the clock and randomness are passed in separately. */
 
+import { performance } from 'node:perf_hooks';
 import type { DiskSpace } from '../io/disk.ts';
 import type { Transport } from '../net/transport.ts';
 import { openUdpTransport } from '../net/udp-transport.ts';
@@ -15,11 +16,14 @@ export type NodeIo = {
   readonly sampleLoad: (
     readSpace: () => Promise<DiskSpace | null>,
   ) => Pick<HostLoadSampler, 'sample'>;
+  /** How long the process has had nothing to do since its start, milliseconds. */
+  readonly idleMs: () => number;
 };
 
 /** The real implementations: TCP, UDP, and the figures of the kernel. */
 export const systemIo: NodeIo = {
   openDatagrams: openUdpTransport,
   callPeers: (options) => new PeerClient(options),
+  idleMs: () => performance.nodeTiming.idleTime,
   sampleLoad: (readSpace) => new HostLoadSampler(readSpace),
 };

@@ -4,7 +4,6 @@ import type { Answer } from '../http.ts';
 import { call, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
 import type { Outcome } from './history.ts';
-import type { RequestLimit } from './request-limit.ts';
 
 export type WriteTarget = { readonly id: string; readonly url: string };
 
@@ -15,8 +14,6 @@ export type Write = {
   readonly targets: readonly WriteTarget[];
   /** Milliseconds for the whole operation. */
   readonly deadline: number;
-  /** Shared by the writes of a load. A node at the limit is left out for a round. */
-  readonly limit?: RequestLimit;
 };
 
 /**
@@ -74,9 +71,9 @@ class Attempts {
     return this.#isDecided;
   }
 
-  /** Resolves when the node has answered; at once if it has an earlier attempt open, or too many others. */
+  /** Resolves when the node has answered; at once if it has an earlier attempt open. */
   async start(target: WriteTarget, deadline: number): Promise<void> {
-    if (this.#open.has(target) || this.#write.limit?.acquire(target.id) === false) return;
+    if (this.#open.has(target)) return;
     this.#node = target.id;
     const answered = attemptWrite(this.#write, target, deadline, this.#over.signal).then(
       (attempt) => this.#note(target, attempt),
@@ -104,7 +101,6 @@ class Attempts {
 
   #note(target: WriteTarget, attempt: Attempt): void {
     this.#open.delete(target);
-    this.#write.limit?.release(target.id);
     if (this.#outcome === 'ok' || attempt === 'not-applied') return;
     if (attempt === 'maybe-applied') {
       this.#outcome = 'unknown';

@@ -3,7 +3,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type HistoryWriter, type Outcome, toUnix } from './history.ts';
 import type { ReadBack, ReadCounts } from './read-back.ts';
-import { RequestLimit } from './request-limit.ts';
 import { type WriteTarget, writeOnce } from './write-once.ts';
 
 export type LoadPlan = {
@@ -48,7 +47,6 @@ export async function runLoad(
 ): Promise<LoadSummary> {
   const counts: Record<Outcome, number> = { ok: 0, fail: 0, unknown: 0 };
   const underWay = new Set<Promise<void>>();
-  const limit = RequestLimit.forRate(plan.rate);
   const begin = performance.now();
   let lastAck = begin;
   let gap = 0;
@@ -57,7 +55,7 @@ export async function runLoad(
   const run = async (index: number, due: number): Promise<void> => {
     const memoryId = `${plan.process}-${index}`;
     const { space, process, deadline } = plan;
-    const write = { space, memoryId, targets: targetsFor(plan, index), deadline, limit };
+    const write = { space, memoryId, targets: targetsFor(plan, index), deadline };
     const { outcome, node } = await (plan.send ?? writeOnce)(write);
     const end = performance.now();
     counts[outcome] += 1;

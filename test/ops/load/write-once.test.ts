@@ -2,7 +2,6 @@
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { RequestLimit } from '../../../ops/load/request-limit.ts';
 import { judgeAnswer, type WriteTarget, writeOnce } from '../../../ops/load/write-once.ts';
 import { examples } from '../../cluster/http/examples/all.ts';
 
@@ -121,16 +120,4 @@ test('attempts that are still open when the write is acknowledged are closed', a
   const targets = [await serve('a', silent), await serve('b', accept)];
   expect(await write(targets, 600_000)).toEqual({ outcome: 'ok', node: 'b' });
   expect(await isClosed).toBe('closed');
-});
-
-test('a node at the limit of open requests is left out until it has room again', async () => {
-  const targets = [await serve('a', accept), await serve('b', accept)];
-  const limit = new RequestLimit(1);
-  const send = () =>
-    writeOnce({ space: 'notes', memoryId: 'm-1', targets, deadline: 30_000, limit });
-  limit.acquire('a');
-  expect(await send()).toEqual({ outcome: 'ok', node: 'b' });
-  expect(await send()).toEqual({ outcome: 'ok', node: 'b' });
-  limit.release('a');
-  expect(await send()).toEqual({ outcome: 'ok', node: 'a' });
 });

@@ -217,6 +217,7 @@ export class SimulatedNode {
           },
           openDatagrams: async (bind) => network.open(process, bind),
           callPeers: (options) => requests.caller(process, clock, options),
+          idleMs: () => clock.monotonicMs(),
           sampleLoad: () => ({ sample: async () => noLoad }),
         },
         logger: this.#logger(process),
