@@ -28,6 +28,7 @@ import { openData } from './node/disk/open-data.ts';
 import { leaveFolder } from './node/disk/running.ts';
 import type { Storage } from './node/disk/storage.ts';
 import type { FaultEdges } from './node/fault-edges.ts';
+import { logRefills } from './node/groups/refill-log.ts';
 import { type Addresses, resolveAddresses } from './node/membership/addresses.ts';
 import { EpochFence } from './node/membership/epoch-fence.ts';
 import { openForcedMode } from './node/membership/forced-mode.ts';
@@ -176,6 +177,7 @@ async function run(node: Running, setAnswering: (ready: Answering) => void): Pro
   const { config, clock, groups } = parts;
   const indexes = new IndexKeeper(groups);
   const lagTurns = new Turns(lagSamplesMax);
+  const noteRefills = logRefills(groups, parts.logger);
   const tasks = new PeriodicTasks(clock, config.nodeId);
   tasks.add(maintenanceMs, () => {
     const foreign = parts.upgrade.whyForeign();
@@ -190,6 +192,7 @@ async function run(node: Running, setAnswering: (ready: Answering) => void): Pro
     // Called here and not on a timer of its own: each further wake-up a second costs an idle node 0.06 % of a CPU.
     parts.consolidation.fullSyncs.run();
     parts.repairs.run();
+    noteRefills();
     parts.checkpointer.runIfDue();
     void indexes.run();
     metrics.sampleLag(lagTurns.next(groups.spaces.values()));

@@ -17,7 +17,11 @@ import type { ReplicaSet } from '../model/space.ts';
 export type GroupImage = {
   readonly group: GroupId;
   /** What this copy has promised; null in a snapshot, which is of no single node. */
-  readonly promised: { readonly epoch: number; readonly votedFor: NodeId | null } | null;
+  readonly promised: {
+    readonly epoch: number;
+    readonly votedFor: NodeId | null;
+    readonly filling?: true;
+  } | null;
   /** Where `state` stands. */
   readonly position: Position;
   /** Stamp of the entry there. */

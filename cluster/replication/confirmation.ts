@@ -1,5 +1,5 @@
 /** State of the rounds in which a primary confirms that it still is the primary; see `lease.ts`. */
-import type { NodeId } from '../model/ids.ts';
+import type { Tally } from './quorum.ts';
 
 export type Confirmation = {
   /** Number of the newest round; 0 before the first. */
@@ -9,13 +9,13 @@ export type Confirmation = {
   /** When its request was first sent, and last. */
   askedAt: number;
   sentAt: number;
-  answered: Set<NodeId>;
+  answered: Tally;
   /** Tokens of the reads that had come when it was sent, and of those that came later. */
   asking: readonly number[];
   waiting: number[];
   /** When the newest round that a majority has answered began, and the voters of that majority. */
   confirmedAt: number;
-  confirmedBy: ReadonlySet<NodeId>;
+  confirmedBy: Tally;
 };
 
 export function newConfirmation(): Confirmation {
@@ -24,11 +24,11 @@ export function newConfirmation(): Confirmation {
     isOpen: false,
     askedAt: Number.NEGATIVE_INFINITY,
     sentAt: Number.NEGATIVE_INFINITY,
-    answered: new Set(),
+    answered: new Map(),
     asking: [],
     waiting: [],
     confirmedAt: Number.NEGATIVE_INFINITY,
-    confirmedBy: new Set(),
+    confirmedBy: new Map(),
   };
 }
 

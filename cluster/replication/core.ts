@@ -2,16 +2,17 @@
  * State of one copy of a Raft log (5.1): the log, the hard state, the role. The rules are in `election.ts` (who becomes
  * primary), `primary.ts` (what a primary does) and `replica.ts` (what all other copies do with its messages).
  */
-import type { Random } from '../io/random.ts';
+import { type Random, randomInteger } from '../io/random.ts';
 import type { Position } from '../model/entry.ts';
 import type { GroupId, NodeId } from '../model/ids.ts';
-import { majorityOf } from '../model/space.ts';
 import { type Confirmation, waitingFor } from './confirmation.ts';
 import type { Effect, Outcome, Role, RoleChangedEffect } from './effect.ts';
 import type { MemberView, Now } from './input.ts';
 import { Log } from './log.ts';
+import type { Head } from './message.ts';
 import { EffectQueue } from './outbox.ts';
 import type { Progress } from './progress.ts';
+import { isQuorum, type Tally } from './quorum.ts';
 import type { HardState, PersistentState } from './state.ts';
 import { paceMargin, type ReplicationLimits, type ReplicationTiming } from './timing.ts';
 
@@ -33,7 +34,7 @@ export type RoleState =
   | PreCandidate
   | {
       readonly kind: 'candidate';
-      readonly votes: Set<NodeId>;
+      readonly votes: Tally;
       readonly since: number;
       /** Infinite until the own vote is durable: before that no vote request has been sent. */
       retryAt: number;
@@ -42,7 +43,7 @@ export type RoleState =
 
 export type PreCandidate = {
   readonly kind: 'pre-candidate';
-  readonly grants: Set<NodeId>;
+  readonly grants: Tally;
   readonly positions: Map<NodeId, Position>;
   /** When the first PreVote was sent; survives retries, so that a copy that waits for its turn gets it. */
   readonly since: number;
@@ -86,6 +87,8 @@ export class GroupCore {
   readonly createdAt: number;
   /** End of the vote lease: until then it votes only for its primary, which it confirmed, perhaps before a restart. */
   voteLeaseUntil: number;
+  /** Null unless this copy is filling. */
+  fillingToken: number | null;
   #reported: RoleChangedEffect | null = null;
 
   constructor(options: GroupOptions) {
@@ -99,6 +102,7 @@ export class GroupCore {
     this.createdAt = options.now.monotonicMs;
     this.heardAt = this.createdAt;
     this.promised = state.promised;
+    this.fillingToken = state.promised.filling ? randomInteger(this.random, 2 ** 31) : null;
     this.log = new Log(state.base, state.entries);
     this.out = new EffectQueue(this.log.last.sequence);
     this.commit = state.base.position.sequence;
@@ -126,6 +130,10 @@ export class GroupCore {
     return this.log.copies.voters.includes(this.self);
   }
 
+  get mayCampaign(): boolean {
+    return this.isVoter && this.fillingToken === null;
+  }
+
   get role(): Role {
     if (this.roleState.kind === 'primary') return 'primary';
     if (this.roleState.kind !== 'replica') return 'candidate';
@@ -136,10 +144,9 @@ export class GroupCore {
     return this.log.copies.voters.filter((node) => node !== this.self);
   }
 
-  /** More than half of the voters, as the log states them now. */
-  isMajority(nodes: ReadonlySet<NodeId>): boolean {
-    const { voters } = this.log.copies;
-    return voters.filter((node) => nodes.has(node)).length >= majorityOf(voters.length);
+  /** Of the voters as the log states them now. */
+  isQuorum(tally: Tally): boolean {
+    return isQuorum(this.log.copies.voters, tally);
   }
 
   /** All copies that the primary replicates to, learners included. */
@@ -161,8 +168,9 @@ export class GroupCore {
   }
 
   /** Head of a message in the promised epoch. */
-  head(): { readonly group: GroupId; readonly from: NodeId; readonly epoch: number } {
-    return { group: this.id, from: this.self, epoch: this.promised.epoch };
+  head(): Head {
+    const head = { group: this.id, from: this.self, epoch: this.promised.epoch };
+    return this.fillingToken === null ? head : { ...head, filling: this.fillingToken };
   }
 
   /** Enters a higher epoch, in which this copy has not voted yet. */
@@ -172,8 +180,8 @@ export class GroupCore {
   }
 
   promise(promised: HardState): void {
-    this.promised = promised;
-    this.out.persistPromise(promised);
+    this.promised = this.fillingToken === null ? promised : { ...promised, filling: true };
+    this.out.persistPromise(this.promised);
   }
 
   /** Steps down from any other role and follows `primary`, or waits for one. */

@@ -13,7 +13,7 @@
  * Unlike in Raft, the order of candidates is not left to random timeouts: the copy with the most advanced log campaigns
  * first, the others wait for their turn.
  */
-import { comparePositions } from '../model/entry.ts';
+import { comparePositions, type Position } from '../model/entry.ts';
 import { compareIds } from '../model/ids.ts';
 import type { GroupCore, PreCandidate } from './core.ts';
 import type {
@@ -33,7 +33,7 @@ export function considerElection(core: GroupCore): void {
     if (core.isDraining(core.self) && roleState.handOver === null) transferPrimary(core, null);
     return;
   }
-  if (!core.isVoter) return;
+  if (!core.mayCampaign) return;
   if (roleState.kind === 'replica') {
     if (isPrimaryLost(core)) preVote(core, core.time);
     return;
@@ -49,7 +49,7 @@ export function receivePreVote(core: GroupCore, message: PreVoteRequest): void {
   const { from, position } = message;
   const newer = message.epoch > core.promised.epoch;
   if (newer && from === core.primary) core.becomeReplica(null); // a primary that sends a PreVote has stepped down
-  const behind = comparePositions(position, core.log.last) < 0;
+  const behind = isBehind(core, position);
   const free = !hearsPrimary(core);
   core.out.send(from, {
     ...core.head(),
@@ -61,7 +61,7 @@ export function receivePreVote(core: GroupCore, message: PreVoteRequest): void {
   });
   if (core.roleState.kind === 'pre-candidate') core.roleState.positions.set(from, position);
   // A copy that is ahead of the sender need not wait for its own timeout to know that the primary is gone.
-  if (newer && free && behind && core.roleState.kind === 'replica' && core.isVoter) {
+  if (newer && free && behind && core.roleState.kind === 'replica' && core.mayCampaign) {
     preVote(core, core.time);
   }
 }
@@ -76,7 +76,7 @@ export function receivePreVoteAnswer(core: GroupCore, message: PreVoteAnswer): v
   }
   if (message.epoch !== core.promised.epoch + 1) return;
   roleState.positions.set(message.from, message.position);
-  if (message.granted) roleState.grants.add(message.from);
+  if (message.granted) roleState.grants.set(message.from, message.filling === undefined);
   campaignIfReady(core, roleState);
 }
 
@@ -91,10 +91,7 @@ export function receiveVoteRequest(core: GroupCore, message: VoteRequest): void 
   const { votedFor } = core.promised;
   const free = votedFor === null || votedFor === from;
   const granted =
-    epoch === core.promised.epoch &&
-    free &&
-    core.primary === null &&
-    comparePositions(position, core.log.last) >= 0;
+    epoch === core.promised.epoch && free && core.primary === null && !isBehind(core, position);
   if (granted && votedFor === null) {
     core.promise({ epoch, votedFor: from });
   }
@@ -110,26 +107,26 @@ export function receiveVoteAnswer(core: GroupCore, message: VoteAnswer): void {
   }
   if (roleState.kind !== 'candidate' || message.epoch < core.promised.epoch) return;
   if (!message.granted) return;
-  roleState.votes.add(message.from);
+  roleState.votes.set(message.from, message.filling === undefined);
   if (message.from === core.self) {
     // The others' disks may be as slow as the own one: a new campaign before their votes are durable would void them,
     // and so on for ever.
     roleState.retryAt = Math.max(retryTime(core), core.time + 2 * (core.time - roleState.since));
   }
-  if (core.isMajority(roleState.votes)) becomePrimary(core);
+  if (core.isQuorum(roleState.votes)) becomePrimary(core);
 }
 
 /** The target of a leadership transfer campaigns at once, without a PreVote. */
 export function receiveHandOver(core: GroupCore, message: HandOver): void {
   const expected = message.epoch === core.promised.epoch && message.from === core.primary;
-  if (expected && core.isVoter) campaign(core, { called: true });
+  if (expected && core.mayCampaign) campaign(core, { called: true });
 }
 
 function preVote(core: GroupCore, since: number): void {
   core.primary = null;
   const roleState: PreCandidate = {
     kind: 'pre-candidate',
-    grants: new Set([core.self]),
+    grants: new Map([[core.self, true]]),
     positions: new Map(),
     since,
     retryAt: retryTime(core),
@@ -149,7 +146,7 @@ export function electionDueAt(core: GroupCore): number {
     const wantsTransfer = core.isDraining(core.self) && roleState.handOver === null;
     return wantsTransfer ? core.time : Number.POSITIVE_INFINITY;
   }
-  if (!core.isVoter) return Number.POSITIVE_INFINITY;
+  if (!core.mayCampaign) return Number.POSITIVE_INFINITY;
   switch (roleState.kind) {
     case 'replica':
       return isPrimaryLost(core) ? core.time : core.heardAt + timing.primarySilenceMs;
@@ -166,7 +163,7 @@ function campaignIfReady(core: GroupCore, roleState: PreCandidate): void {
 
 /** When it is this copy's turn: of those that a majority would vote for, the most advanced one campaigns first. */
 function campaignAt(core: GroupCore, roleState: PreCandidate): number {
-  if (!core.isMajority(roleState.grants)) return Number.POSITIVE_INFINITY;
+  if (!core.isQuorum(roleState.grants)) return Number.POSITIVE_INFINITY;
   const ahead = [...roleState.positions].filter(([node, position]) => {
     if (core.isGone(node)) return false;
     const order = comparePositions(position, core.log.last);
@@ -183,7 +180,7 @@ function campaign(core: GroupCore, called: Pick<VoteRequest, 'called'>): void {
   core.primary = null;
   core.roleState = {
     kind: 'candidate',
-    votes: new Set(),
+    votes: new Map(),
     since: core.time,
     retryAt: Number.POSITIVE_INFINITY,
   };
@@ -203,6 +200,11 @@ function isPrimaryLost(core: GroupCore): boolean {
   const { epoch, votedFor } = core.promised;
   const founding = epoch === 0 && core.log.copies.voters[0] === core.self;
   return founding || (votedFor === core.self && core.heardAt === core.createdAt);
+}
+
+/** A filling copy cannot campaign, so its log must not keep another copy from it; the filled voters compare theirs. */
+function isBehind(core: GroupCore, candidate: Position): boolean {
+  return core.fillingToken === null && comparePositions(candidate, core.log.last) < 0;
 }
 
 function hearsPrimary(core: GroupCore): boolean {

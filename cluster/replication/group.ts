@@ -11,6 +11,7 @@
  * 4. A read that was confirmed misses nothing that was acknowledged before it came (`lease.ts`).
  * 5. A command is acknowledged only when a majority of the copies, the primary among them, holds it durably. (Not so in
  *    `ackMode` async, which an operator must choose: then the primary alone.)
+ * 6. All this also holds when a copy loses its disk (`refill.ts`).
  */
 import type { Hlc } from '../model/entry.ts';
 import type { GroupId, NodeId } from '../model/ids.ts';
@@ -40,6 +41,7 @@ import {
   receiveAppendAnswer,
   transferPrimary,
 } from './primary.ts';
+import { confirmRefills } from './refill.ts';
 import { reinstall } from './reinstall.ts';
 import { receiveAppend, receiveConfirm, receiveInstall } from './replica.ts';
 import type { PersistentState, Retained } from './state.ts';
@@ -64,6 +66,8 @@ export interface Group {
   readonly copies: ReplicaSet;
   /** This copy is primary as far as it knows, and settled (see the status). Not enough for a read: see `confirm`. */
   readonly isSettledPrimary: boolean;
+  /** This copy has no vote until a primary has filled it. */
+  readonly isFilling: boolean;
   /** Stamp of the newest entry that is in memory. */
   readonly lastHlc: Hlc;
   /** For a checkpoint; includes everything that a persist was asked for. */
@@ -99,6 +103,9 @@ export function createGroup(options: GroupOptions): Group {
     },
     get isSettledPrimary() {
       return isSettled(core);
+    },
+    get isFilling() {
+      return core.fillingToken !== null;
     },
     get lastHlc() {
       return core.log.lastHlc;
@@ -254,6 +261,7 @@ function receive(core: GroupCore, message: GroupMessage): void {
       return;
     case 'confirm-answer':
       receiveConfirmAnswer(core, message);
+      confirmRefills(core);
       return;
     case 'hand-over':
       receiveHandOver(core, message);

@@ -29,7 +29,7 @@ export function confirmPrimary(core: GroupCore, token: number): void {
   else confirmation.waiting.push(token);
   // The next round starts early enough that no read has to wait for its answers.
   const isFresh = isLeased && core.time - confirmation.confirmedAt < core.timing.leaseMs / 2;
-  if (!isFresh && !confirmation.isOpen) askNext(core, roleState);
+  if (!isFresh && !confirmation.isOpen) beginRound(core, roleState);
 }
 
 export function receiveConfirmAnswer(core: GroupCore, message: ConfirmAnswer): void {
@@ -43,7 +43,7 @@ export function receiveConfirmAnswer(core: GroupCore, message: ConfirmAnswer): v
     );
   }
   if (round < confirmation.round) return;
-  confirmation.answered.add(from);
+  confirmation.answered.set(from, message.filling === undefined);
   closeIfAnswered(core, roleState);
 }
 
@@ -64,15 +64,16 @@ export function questionDueAt(
 function hasLease(core: GroupCore, { confirmation, transferRequested }: PrimaryState): boolean {
   const { confirmedAt, confirmedBy } = confirmation;
   if (transferRequested || core.time >= confirmedAt + core.timing.leaseMs) return false;
-  return core.isMajority(confirmedBy);
+  return core.isQuorum(confirmedBy);
 }
 
-function askNext(core: GroupCore, roleState: PrimaryState): void {
+/** No round may be open. */
+export function beginRound(core: GroupCore, roleState: PrimaryState): void {
   const { confirmation } = roleState;
   confirmation.round += 1;
   confirmation.isOpen = true;
   confirmation.askedAt = core.time;
-  confirmation.answered = new Set([core.self]);
+  confirmation.answered = new Map([[core.self, true]]);
   confirmation.asking = confirmation.waiting;
   confirmation.waiting = [];
   ask(core, roleState);
@@ -83,13 +84,14 @@ function ask(core: GroupCore, { confirmation }: PrimaryState): void {
   const { round, answered } = confirmation;
   confirmation.sentAt = core.time;
   for (const node of core.otherVoters()) {
-    if (!answered.has(node)) core.out.send(node, { ...core.head(), kind: 'confirm', round });
+    if (answered.get(node) !== true)
+      core.out.send(node, { ...core.head(), kind: 'confirm', round });
   }
 }
 
 function closeIfAnswered(core: GroupCore, roleState: PrimaryState): void {
   const { confirmation } = roleState;
-  if (!confirmation.isOpen || !core.isMajority(confirmation.answered)) return;
+  if (!confirmation.isOpen || !core.isQuorum(confirmation.answered)) return;
   confirmation.isOpen = false;
   confirmation.confirmedAt = confirmation.askedAt;
   confirmation.confirmedBy = confirmation.answered;
@@ -99,7 +101,7 @@ function closeIfAnswered(core: GroupCore, roleState: PrimaryState): void {
   if (hasLease(core, roleState)) {
     conclude(core, confirmation.waiting, true);
     confirmation.waiting = [];
-  } else askNext(core, roleState);
+  } else beginRound(core, roleState);
 }
 
 function conclude(core: GroupCore, tokens: readonly number[], confirmed: boolean): void {

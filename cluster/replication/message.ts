@@ -18,11 +18,13 @@ export type GroupMessage =
   | ConfirmAnswer
   | HandOver;
 
-type Head = {
+export type Head = {
   readonly group: GroupId;
   readonly from: NodeId;
   /** The sender's epoch; in a PreVote and its answer, the epoch that the sender of the PreVote would campaign in. */
   readonly epoch: number;
+  /** The sender is filling (`refill.ts`). The number is new with each of its starts. */
+  readonly filling?: number;
 };
 
 /** PreVote (dissertation 9.6). Binds no voter, so a copy that cannot win disturbs no primary. */
@@ -54,6 +56,8 @@ export type Append = Head & {
   readonly entries: readonly Entry[];
   /** Everything up to this sequence is committed. */
   readonly commit: number;
+  /** For the filling copy that has sent this token: it is filled with everything up to this sequence. */
+  readonly filled?: { readonly token: number; readonly sequence: number };
 };
 
 export type AppendAnswer = Head & {

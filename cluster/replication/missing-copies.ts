@@ -39,8 +39,8 @@ export type CopiesNeeds = {
 const lagSequencesMax = 1_000;
 const lagSecondsMax = 2;
 
-export function isBehind({ lagSequences, lagSeconds }: PeerStatus): boolean {
-  return lagSequences > lagSequencesMax || lagSeconds > lagSecondsMax;
+export function isBehind({ lagSequences, lagSeconds, filling }: PeerStatus): boolean {
+  return filling === true || lagSequences > lagSequencesMax || lagSeconds > lagSecondsMax;
 }
 
 /** Every copy that is not there in full, those that are being made included. */

@@ -128,7 +128,8 @@ function peerOf(status: GroupStatus, node: NodeId): PeerStatus | undefined {
 }
 
 function hasCaughtUp(peer: PeerStatus | undefined): boolean {
-  return peer !== undefined && peer.matched > 0 && peer.lagSequences <= caughtUpLagMax;
+  if (peer === undefined || peer.filling) return false;
+  return peer.matched > 0 && peer.lagSequences <= caughtUpLagMax;
 }
 
 function isCurrent(peer: PeerStatus | undefined, commit: number): boolean {

@@ -12,7 +12,14 @@ import type { RefusalReason } from './effect.ts';
 import { ImpossibleMessage } from './impossible-message.ts';
 import type { CopyChange, Proposal } from './input.ts';
 import type { AppendAnswer } from './message.ts';
-import { newProgress, noteAgreement, noteDisagreement, type Progress } from './progress.ts';
+import {
+  counted,
+  newProgress,
+  noteAgreement,
+  noteDisagreement,
+  type Progress,
+} from './progress.ts';
+import { confirmRefills, noteFilling, tellFilled } from './refill.ts';
 import { replicateTo, replicateToAll } from './stream.ts';
 
 type Command = Omit<Proposal, 'token'> & { readonly token: number | null };
@@ -88,12 +95,15 @@ export function receiveAppendAnswer(core: GroupCore, message: AppendAnswer): voi
       `\`${message.from}\` agrees to entry \`${message.sequence}\` of \`${core.id}\`, the last one is \`${last.sequence}\`.`,
     );
   }
+  noteFilling(core, roleState, progress, message.filling);
   if (message.agreed) {
     tellLag(core, roleState, message, progress);
     noteAgreement(progress, message.sequence, core.time);
   } else noteDisagreement(progress, message.sequence, core.time);
+  confirmRefills(core);
   advanceCommit(core);
   replicateTo(core, roleState, message.from, progress);
+  if (message.agreed) tellFilled(core, message.from, progress, message.sequence);
   finishHandOver(core);
 }
 
@@ -117,7 +127,7 @@ export function advanceCommit(core: GroupCore): void {
   const { voters } = core.log.copies;
   const durable = voters
     .map((node) =>
-      node === core.self ? core.out.durable : (roleState.progress.get(node)?.matched ?? 0),
+      node === core.self ? core.out.durable : (counted(roleState.progress.get(node))?.matched ?? 0),
     )
     .sort((left, right) => right - left);
   const byMajority = durable[majorityOf(voters.length) - 1] ?? 0;
@@ -161,7 +171,7 @@ export function majoritySilentAt(core: GroupCore, roleState: PrimaryState): numb
     .map((node) =>
       node === core.self
         ? Number.POSITIVE_INFINITY
-        : (roleState.progress.get(node)?.answeredAt ?? Number.NEGATIVE_INFINITY),
+        : (counted(roleState.progress.get(node))?.answeredAt ?? Number.NEGATIVE_INFINITY),
     )
     .sort((left, right) => (left === right ? 0 : right - left));
   const byMajority = heard[majorityOf(voters.length) - 1] ?? Number.NEGATIVE_INFINITY;
@@ -234,6 +244,7 @@ function hasCaughtUp(core: GroupCore, roleState: PrimaryState, node: NodeId): bo
   const progress = roleState.progress.get(node);
   return (
     progress?.mode === 'streaming' &&
+    progress.refill === null &&
     core.commit - progress.matched <= core.limits.caughtUpEntriesMax
   );
 }

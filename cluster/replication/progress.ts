@@ -6,6 +6,16 @@
  */
 export type ProgressMode = 'probing' | 'streaming' | 'installing';
 
+/** What a primary knows about a copy that is filling: see `refill.ts`. */
+export type Refill = {
+  readonly token: number;
+  /** The end of the primary's log when it heard of it. */
+  readonly sequence: number;
+  /** The first round of confirmation that began afterwards. */
+  readonly round: number;
+  isConfirmed: boolean;
+};
+
 export type Progress = {
   mode: ProgressMode;
   /** matchIndex: durable there and equal to the primary's log up to here. */
@@ -24,6 +34,7 @@ export type Progress = {
   isBack: boolean;
   /** What its last answer said that it has, if that is less than it had acknowledged; else null. */
   doubt: number | null;
+  refill: Refill | null;
   /** The highest commit that was sent to it, and since when there is a higher one that no append has carried. */
   commitSent: number;
   commitOwedSince: number | null;
@@ -42,9 +53,15 @@ export function newProgress(lastSequence: number): Progress {
     answeredAt: null,
     isBack: false,
     doubt: null,
+    refill: null,
     commitSent: 0,
     commitOwedSince: null,
   };
+}
+
+/** The progress of a copy whose answers count; undefined for a filling one until the primary is confirmed. */
+export function counted(progress: Progress | undefined): Progress | undefined {
+  return progress?.refill?.isConfirmed === false ? undefined : progress;
 }
 
 /** The copy agrees up to `sequence`. */

@@ -133,8 +133,8 @@ export function readRecord(type: number, payload: Uint8Array): ReadRecord | null
     return { kind: 'entry', group, entry: decodeEntry(type, record), commit };
   }
   if (type === groupRecordTypes.promise) {
-    const { group, epoch, votedFor, founders } = decode<PromiseRecord>(type, payload);
-    return { kind: 'promise', group, promised: { epoch, votedFor }, founders };
+    const { group, founders, ...promised } = decode<PromiseRecord>(type, payload);
+    return { kind: 'promise', group, promised, founders };
   }
   if (type === groupRecordTypes.install) {
     const { group, pieces = 0, ...installed } = decode<InstallRecord>(type, payload);

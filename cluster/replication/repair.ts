@@ -85,7 +85,7 @@ function waitOrPromote(status: GroupStatus, learner: NodeId): RepairPlan {
   const peer = status.peers.find(({ node }) => node === learner);
   const lagSequences = peer?.lagSequences ?? status.lastSequence;
   const caughtUp = peer !== undefined && peer.matched > 0 && lagSequences <= caughtUpLagMax;
-  if (!caughtUp) return { kind: 'waiting', node: learner, lagSequences };
+  if (!caughtUp || peer.filling) return { kind: 'waiting', node: learner, lagSequences };
   return { kind: 'change', change: { kind: 'promote', node: learner } };
 }
 

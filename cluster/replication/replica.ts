@@ -6,9 +6,11 @@ import type { Entry } from '../model/entry.ts';
 import type { GroupCore } from './core.ts';
 import { ImpossibleMessage } from './impossible-message.ts';
 import type { Append, Confirm, Install } from './message.ts';
+import { endFilling } from './refill.ts';
 
 export function receiveAppend(core: GroupCore, message: Append): void {
   if (!follow(core, message)) return;
+  endFilling(core, message);
   const { previous, entries, commit } = message;
   const hint = disagreement(core, message);
   if (hint !== null) {

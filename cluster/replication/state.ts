@@ -9,6 +9,8 @@ export type HardState = {
   readonly epoch: number;
   /** The node that got this copy's vote in that epoch. */
   readonly votedFor: NodeId | null;
+  /** The copy may have had a log and votes that are lost, and has not been filled since: see `refill.ts`. */
+  readonly filling?: true;
 };
 
 /** A state of the state machine that stands for all entries up to `position`. */
@@ -37,6 +39,11 @@ export function newState(copies: ReplicaSet = noCopies): PersistentState {
     entries: [],
     commit: 0,
   };
+}
+
+/** A new copy that may have had a predecessor on a disk that is lost. */
+export function fillingState(): PersistentState {
+  return { ...newState(), promised: { epoch: 0, votedFor: null, filling: true } };
 }
 
 /** What of a running group must survive, apart from the state machine's state, which stands at `position`. */

@@ -40,6 +40,8 @@ export type PeerStatus = {
   readonly lastAnswerMsAgo: number | null;
   /** It has answered within `primarySilenceMs`. */
   readonly answering: boolean;
+  /** It has no vote until it is filled. */
+  readonly filling?: true;
 };
 
 /** This copy is the primary and has committed something in its epoch. */
@@ -68,7 +70,7 @@ export function statusOf(core: GroupCore, now: Now): GroupStatus {
 function peersOf(core: GroupCore, roleState: PrimaryState, now: Now): readonly PeerStatus[] {
   const { log } = core;
   return [...roleState.progress]
-    .map(([node, { matched: acknowledged, doubt, isBack, answeredAt }]) => {
+    .map(([node, { matched: acknowledged, doubt, isBack, answeredAt, refill }]) => {
       // A lower answer lowers `matched` only when it comes twice; the status shows it at once.
       const matched = doubt ?? acknowledged;
       const missing = log.entryAt(Math.max(matched, log.base.sequence) + 1);
@@ -82,6 +84,7 @@ function peersOf(core: GroupCore, roleState: PrimaryState, now: Now): readonly P
         lagSeconds: lagMs / 1_000,
         lastAnswerMsAgo: silentMs,
         answering: !isBack && silentMs !== null && silentMs < core.timing.primarySilenceMs,
+        ...(refill === null ? {} : { filling: true as const }),
       };
     })
     .sort((left, right) => compareIds(left.node, right.node));

@@ -55,6 +55,10 @@ export function keepAlive(core: GroupCore, roleState: PrimaryState): void {
   }
 }
 
+export function sendHeartbeat(core: GroupCore, node: NodeId, progress: Progress): void {
+  sendAppend(core, node, progress, 0);
+}
+
 /** When `keepAlive` must be called next. */
 export function keepAliveDueAt(core: GroupCore, roleState: PrimaryState): number {
   let at = Number.POSITIVE_INFINITY;
@@ -87,7 +91,11 @@ function sendAppend(core: GroupCore, node: NodeId, progress: Progress, entriesMa
   const waiting = entriesMax === 0 ? [] : log.range(sequence + 1, sequence + entriesMax);
   const entries = withinBytes(waiting, core.limits.batchBytesMax);
   const previous = { epoch: log.epochAt(sequence) ?? 0, sequence };
-  toCopy(core, node, { ...core.head(), kind: 'append', previous, entries, commit });
+  const append = { ...core.head(), kind: 'append', previous, entries, commit } as const;
+  const { refill } = progress;
+  if (refill?.isConfirmed !== true) toCopy(core, node, append);
+  else
+    toCopy(core, node, { ...append, filled: { token: refill.token, sequence: refill.sequence } });
   progress.sentAt = core.time;
   progress.commitSent = commit;
   progress.commitOwedSince = null;

@@ -21,7 +21,7 @@ export function isGroupMessage(
   if (!isFields(value)) return false;
   const hasHead =
     typeof value['group'] === 'string' && value['from'] === from && isCount(value['epoch']);
-  if (!hasHead) return false;
+  if (!hasHead || !(value['filling'] === undefined || isCount(value['filling']))) return false;
   switch (value['kind']) {
     case 'canvass':
       return isPosition(value['position']);
@@ -38,7 +38,12 @@ export function isGroupMessage(
     case 'vote-answer':
       return typeof value['granted'] === 'boolean';
     case 'append':
-      return isPosition(value['previous']) && isCount(value['commit']) && areEntries(value, types);
+      return (
+        isPosition(value['previous']) &&
+        isCount(value['commit']) &&
+        isFilled(value['filled']) &&
+        areEntries(value, types)
+      );
     case 'append-answer':
       return typeof value['agreed'] === 'boolean' && isCount(value['sequence']);
     case 'install':
@@ -56,6 +61,13 @@ export function isGroupMessage(
     default:
       return false;
   }
+}
+
+function isFilled(value: unknown): boolean {
+  return (
+    value === undefined ||
+    (isFields(value) && isCount(value['token']) && isCount(value['sequence']))
+  );
 }
 
 /** The entries of an append must follow their predecessor one by one. Their payloads are checked by the group. */

@@ -26,6 +26,8 @@ export type DisseminationParts = {
 export class Dissemination {
   readonly #parts: DisseminationParts;
   readonly #suspicions: Suspicions;
+  /** The newest claim that an earlier process with this node's id is gone. */
+  #predecessor: Rumor | null = null;
 
   constructor(parts: DisseminationParts) {
     this.#parts = parts;
@@ -47,7 +49,9 @@ export class Dissemination {
   hearFromList(rumor: Rumor, listedBy: string, now: number): void {
     const held = this.#parts.table.get(rumor.record.id);
     const isReachable = held?.state === 'alive' || held?.state === 'suspect';
-    const isDoubtful = rumor.state === 'dead' && isReachable;
+    // At another address it is an earlier process of that name, and says nothing against the one that is known here.
+    const isSame = held?.record.swimAddress === rumor.record.swimAddress;
+    const isDoubtful = rumor.state === 'dead' && isReachable && isSame;
     this.hear(isDoubtful ? { ...rumor, state: 'suspect', by: listedBy } : rumor, now);
   }
 
@@ -113,8 +117,13 @@ export class Dissemination {
     const { table, outbox, emit, onAccused } = this.#parts;
     const { record, state, incarnation } = table.self;
     if (state === 'left') return;
-    if (isHeldByAnother(record, rumor)) {
-      emit({ kind: 'identity-refused', heldBy: rumor.record.swimAddress });
+    const isElsewhere = rumor.record.swimAddress !== record.swimAddress;
+    if (isElsewhere && (rumor.state === 'dead' || rumor.state === 'left'))
+      this.#predecessor = rumor;
+    if (isHeldByAnother(record, rumor) && !isOutdated(rumor, this.#predecessor)) {
+      // A suspect is soon alive or dead, and this node keeps asking until then.
+      if (rumor.state === 'alive')
+        emit({ kind: 'identity-refused', heldBy: rumor.record.swimAddress });
       return;
     }
     if (rumor.incarnation < incarnation) {
@@ -128,6 +137,10 @@ export class Dissemination {
     this.speakForSelf(record, rumor.incarnation, now);
     if (rumor.state === 'suspect') onAccused();
   }
+}
+
+function isOutdated(rumor: Rumor, known: Rumor | null): boolean {
+  return known?.record.startedAt === rumor.record.startedAt && !supersedes(rumor, known);
 }
 
 function isSameSuspicion(one: Rumor, other: Rumor): boolean {

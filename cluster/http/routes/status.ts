@@ -142,10 +142,16 @@ function refusalOf({ fence, clusterFence }: Parts): string | null {
 function degradedReasons(parts: Parts): string[] {
   const { condition } = parts;
   const { isMajority, reachable, total } = condition.partition();
+  const unfilled = parts.groups.unfilled().length;
   return [
     ...(isMajority ? [refusalOf(parts) ?? []].flat() : []),
     ...(condition.isInitialized() ? [] : ['The cluster is not initialized.']),
     ...(condition.forcedSince() === null ? [] : [readOnlyReason(condition.forcedUntil())]),
+    ...(unfilled === 0
+      ? []
+      : [
+          `The node started without its data: ${unfilled} of its copies cannot vote until they are filled.`,
+        ]),
     ...(isMajority ? [] : [`${reachable} of ${total} nodes reachable: writes are refused.`]),
   ];
 }

@@ -3,7 +3,6 @@ import type { GroupImage } from '../../backup/image.ts';
 import { Alarm } from '../../io/alarm.ts';
 import type { Logger } from '../../io/logger.ts';
 import type { Random } from '../../io/random.ts';
-import { startHlc } from '../../model/entry.ts';
 import { catalogGroup, type GroupId, type NodeId, type SpaceId } from '../../model/ids.ts';
 import { parseSpaceId, type ReplicaSet } from '../../model/space.ts';
 import { type Catalog, createCatalog } from '../../placement/catalog.ts';
@@ -19,6 +18,7 @@ import {
 } from '../../replication/timing.ts';
 import { createStore, type Store } from '../../store/store.ts';
 import { requireApplicable } from './applicable.ts';
+import { Dormant } from './dormant.ts';
 import { GroupHost } from './group-host.ts';
 import type { HostDeps } from './host-deps.ts';
 import type { StateMachine } from './state-machine.ts';
@@ -50,8 +50,7 @@ export class Groups {
   /** Called when copies acknowledge entries that were written here. */
   onCopyAcknowledged: HostDeps['onCopyAcknowledged'] = () => undefined;
   readonly #deps: GroupsDeps;
-  /** Recovered state of the groups that are not open. */
-  readonly #dormant: Map<GroupId, PersistentState>;
+  readonly #dormant: Dormant;
   readonly #alarm: Alarm;
   #members: MemberView = new Map();
   #limits: ReplicationLimits;
@@ -59,7 +58,7 @@ export class Groups {
   constructor(deps: GroupsDeps) {
     this.#deps = deps;
     this.#limits = deps.limits ?? defaultLimits;
-    this.#dormant = new Map(deps.recovered);
+    this.#dormant = new Dormant(deps.recovered, deps.persist);
     this.#alarm = new Alarm({
       clock: deps.clock,
       apartMs: deps.timing.tickMs,
@@ -72,10 +71,10 @@ export class Groups {
 
   /** Opens the recovered groups. They send messages from here on, so the sender must be ready. */
   start(): void {
-    for (const [id, state] of [...this.#dormant]) {
-      // A vote without a log waits until the catalog or the primary names the copies.
-      if (!isEmpty(state)) this.#open(id, state);
-    }
+    // The catalog last: it opens the spaces that it names, if they are not open.
+    const ids = this.#dormant.withLog();
+    for (const id of ids) if (id !== catalogGroup) this.#open(id, newState());
+    if (ids.includes(catalogGroup)) this.#open(catalogGroup, newState());
   }
 
   hosts(): readonly (CatalogHost | SpaceHost)[] {
@@ -86,10 +85,19 @@ export class Groups {
 
   /** Everything that this node needs after a restart: its copies, and its votes in groups of which it has no log. */
   images(): readonly GroupImage[] {
-    const promises = [...this.#dormant].map(([group, { base, ...state }]) => {
-      return { group, hlc: startHlc, ...base, ...state };
-    });
-    return [...this.hosts().map((host) => host.image()), ...promises];
+    return [...this.hosts().map((host) => host.image()), ...this.#dormant.images()];
+  }
+
+  /** The groups that count on a vote of this node which it cannot give until its copy is filled. */
+  unfilled(): readonly GroupId[] {
+    const { self } = this.#deps;
+    const isFilling = (id: GroupId) =>
+      this.#find(id)?.group.isFilling ?? this.#dormant.isFilling(id);
+    const named = (this.catalog?.machine.spaces() ?? []).filter(({ copies }) =>
+      copies.voters.includes(self),
+    );
+    const own = this.catalog?.copies.voters.includes(self) === true ? [catalogGroup] : [];
+    return [...own, ...named.map(({ id }) => id)].filter(isFilling);
   }
 
   /** Starts leadership transfer in all groups whose primary is this node, as far as another copy can take over. */
@@ -119,8 +127,9 @@ export class Groups {
    */
   deliver(message: GroupMessage): void {
     const known = this.#find(message.group);
-    if (known === null && !opensGroup(message)) return;
+    if (known === null && !this.#opens(message)) return;
     requireApplicable(message);
+    if (known === null && this.#mayHaveLostData) this.#dormant.markFilling(message.group);
     const host = known ?? this.#open(message.group, newState());
     host.deliver(message);
   }
@@ -134,11 +143,7 @@ export class Groups {
     if (host === undefined) return;
     host.stop();
     this.spaces.delete(id);
-    const { promised } = host.group.retained();
-    this.#dormant.set(id, { ...newState(), promised });
-    const { base } = newState();
-    const ended = { kind: 'persist', ticket: 0, founders: null, entries: [], commit: 0 } as const;
-    await this.#deps.persist(id, { ...ended, promised, installed: base });
+    await this.#dormant.keepVote(id, host.group.retained().promised);
   }
 
   stop(): void {
@@ -146,14 +151,30 @@ export class Groups {
     for (const host of this.hosts()) host.stop();
   }
 
+  /**
+   * A node cannot tell whether it is new or has lost its disk, unless it founds the cluster. So every group is suspect
+   * that it hears of before its catalog is filled; those that are created later cannot have been here before.
+   */
+  get #mayHaveLostData(): boolean {
+    return this.catalog?.group.isFilling ?? true;
+  }
+
+  /** Only a primary sends entries, so the group exists. One of two copies cannot become primary without the other. */
+  #opens(message: GroupMessage): boolean {
+    const { group, kind } = message;
+    if (group !== catalogGroup && parseSpaceId(group).kind === 'invalid') return false;
+    if (kind !== 'canvass') return kind === 'append' || kind === 'install';
+    return (
+      message.position.sequence > 0 && (this.#mayHaveLostData || this.#dormant.isFilling(group))
+    );
+  }
+
   #find(id: GroupId): CatalogHost | SpaceHost | null {
     return id === catalogGroup ? this.catalog : (this.spaces.get(id) ?? null);
   }
 
   #open(id: GroupId, founding: PersistentState): CatalogHost | SpaceHost {
-    const recovered = this.#dormant.get(id);
-    this.#dormant.delete(id);
-    const state = recovered === undefined ? founding : withFounders(recovered, founding);
+    const state = this.#dormant.take(id, founding);
     const host = id === catalogGroup ? this.#openCatalog(state) : this.#openSpace(id, state);
     this.#deps.logger.info('group-opened', { memory_space: id, entries: state.entries.length });
     host.setMembers(this.#members);
@@ -234,24 +255,9 @@ export class Groups {
   #followPlacement(): void {
     const { self } = this.#deps;
     for (const { id, copies, version } of this.catalog?.machine.spaces() ?? []) {
+      if (this.#mayHaveLostData && !this.spaces.has(id)) this.#dormant.markFilling(id);
       // A later version has other copies than the founding ones; a copy that joins then learns of it from the primary.
       if (version === 1 && copies.voters.includes(self)) this.found(id, copies);
     }
   }
-}
-
-/** Only a primary sends these, so the group exists; votes are requested only from founding and known copies. */
-function opensGroup(message: GroupMessage): boolean {
-  if (message.group !== catalogGroup && parseSpaceId(message.group).kind === 'invalid')
-    return false;
-  return message.kind === 'append' || message.kind === 'install';
-}
-
-/** A copy may have voted before its first entry, which would name the copies, reached the disk. */
-function withFounders(recovered: PersistentState, founding: PersistentState): PersistentState {
-  return isEmpty(recovered) ? { ...recovered, base: founding.base } : recovered;
-}
-
-function isEmpty({ entries, base }: PersistentState): boolean {
-  return entries.length === 0 && base.position.sequence === 0 && base.copies.voters.length === 0;
 }

@@ -5,6 +5,7 @@ import { majorityOf } from '../../model/space.ts';
 import type { NodeLoad } from '../../placement/assign.ts';
 import type { Catalog, CatalogSpace } from '../../placement/catalog.ts';
 import type { PlacedSpace } from '../../placement/rebalance-plan.ts';
+import type { GroupStatus } from '../../replication/status.ts';
 
 /** A row for every node of the cluster that may get another copy: alive, not draining, and not about to leave. */
 export function nodeLoads(catalog: Catalog, members: readonly Member[]): readonly NodeLoad[] {
@@ -31,6 +32,16 @@ export function newSpaceLoads(
   if (willing.length >= needed) return willing;
   const present = loadsOf(catalog, members.filter(isReachable));
   return present.length >= needed ? present : [];
+}
+
+/**
+ * True if the node's copy of the catalog is filled, by the coordinator's `status`. Until then the node would take a new
+ * space for one that it may have lost, and could not vote for its first primary.
+ */
+export function canFound({ primary, peers }: GroupStatus, node: NodeId): boolean {
+  const peer = peers.find((candidate) => candidate.node === node);
+  if (peer === undefined) return node === primary;
+  return peer.filling !== true && (!peer.learner || peer.matched > 0);
 }
 
 /** A row for each of the members that belongs to the cluster and is not about to leave. */

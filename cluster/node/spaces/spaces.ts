@@ -11,7 +11,7 @@ import type { CatalogCommand, CatalogSpace } from '../../placement/catalog.ts';
 import { ensureSpacePath, foundPath } from '../../rpc/messages.ts';
 import type { CatalogHost, Groups } from '../groups/groups.ts';
 import { type Peers, toFailedAttempt } from '../membership/peers.ts';
-import { newSpaceLoads } from '../placement/placement-view.ts';
+import { canFound, newSpaceLoads } from '../placement/placement-view.ts';
 import type { Signal } from '../signal.ts';
 import { describeRefusal, steppedDown } from './refusal.ts';
 import { RetryQueue } from './retry-queue.ts';
@@ -140,7 +140,9 @@ export class Spaces {
 
   async #make(catalog: CatalogHost, id: SpaceId): Promise<EnsureAnswer> {
     const { peers, clock } = this.#deps;
-    const loads = newSpaceLoads(catalog.machine, peers.members(), this.#deps.copies);
+    const status = catalog.status();
+    const members = peers.members().filter(({ id: node }) => canFound(status, node));
+    const loads = newSpaceLoads(catalog.machine, members, this.#deps.copies);
     const copies = assignCopies(id, loads, this.#deps.copies);
     if (copies.length === 0) {
       return { kind: 'refused', reason: 'found too few nodes for its copies', primary: null };

@@ -1,8 +1,9 @@
 // What is acknowledged in a new space is on as many disks as a majority of the copies that it should have.
 import { expect, test } from 'vitest';
 import type { Member, MemberState } from '../../../cluster/model/member.ts';
-import { newSpaceLoads } from '../../../cluster/node/placement/placement-view.ts';
+import { canFound, newSpaceLoads } from '../../../cluster/node/placement/placement-view.ts';
 import type { Catalog } from '../../../cluster/placement/catalog.ts';
+import type { GroupStatus } from '../../../cluster/replication/status.ts';
 
 type Given = Readonly<Record<string, MemberState | 'draining' | 'leaving'>>;
 
@@ -39,4 +40,20 @@ test('nobody gets one where too few are there even so', () => {
 
 test('a cluster that is to become one node goes on with one copy', () => {
   expect(takers({ n1: 'alive', n2: 'leaving' })).toEqual(['n1']);
+});
+
+test('a node gets none before its copy of the catalog is filled', () => {
+  const peers = [
+    { node: 'voter', learner: false, matched: 0 },
+    { node: 'filled', learner: true, matched: 9 },
+    { node: 'filling', learner: false, matched: 9, filling: true },
+    { node: 'silent', learner: true, matched: 0 },
+  ];
+  const status = { primary: 'coordinator', peers } as unknown as GroupStatus;
+  const nodes = ['coordinator', ...peers.map(({ node }) => node), 'stranger'];
+  expect(nodes.filter((node) => canFound(status, node))).toEqual([
+    'coordinator',
+    'voter',
+    'filled',
+  ]);
 });

@@ -25,6 +25,7 @@ describe('a replicated group in a storm', () => {
     expect(total((story) => story.installs)).toBeGreaterThan(0);
     expect(total((story) => story.copyChanges)).toBeGreaterThan(0);
     expect(total((story) => story.handOvers)).toBeGreaterThan(0);
+    expect(total((story) => story.disksLost)).toBeGreaterThan(seeds.length / 4);
     expect(total((story) => story.reads)).toBeGreaterThan(10 * seeds.length);
   });
 

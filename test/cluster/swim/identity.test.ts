@@ -88,6 +88,26 @@ describe('two nodes with one id', () => {
     expect(effects).toContainEqual({ kind: 'identity-refused', heldBy: '127.0.1.9:7946' });
   });
 
+  describe('a node at a new address', () => {
+    const record = recordOf('node-1', { ...elsewhere, startedAt: 1 });
+    const listWith = (state: 'alive' | 'suspect' | 'dead') =>
+      sync('node-2', rumorAbout('node-1', { record, state, incarnation: 3, by: 'node-2' }));
+    const refused = expect.objectContaining({ kind: 'identity-refused' });
+
+    test('takes the place of its dead predecessor, and an old list does not undo that', () => {
+      const node = aNode();
+      expect(node.receive(addressOf('node-2'), listWith('dead'), 2)).not.toContainEqual(refused);
+      expect(node.receive(addressOf('node-2'), listWith('alive'), 3)).not.toContainEqual(refused);
+      expect(stateOf(node, 'node-1')).toBe('alive 4');
+    });
+
+    test('waits while its predecessor is only suspected', () => {
+      const node = aNode();
+      expect(node.receive(addressOf('node-2'), listWith('suspect'), 2)).not.toContainEqual(refused);
+      expect(stateOf(node, 'node-1')).toBe('alive 1');
+    });
+  });
+
   test('the older holder answers a younger claim with a higher incarnation', () => {
     const node = aNode();
     const younger = recordOf('node-1', {

@@ -64,6 +64,8 @@ export class SimulatedNode {
   wallOffsetMs = 0;
   /** It and its disk are gone for good. */
   isLost = false;
+  /** The groups of which it has opened a copy on this disk. */
+  readonly opened = new Set<unknown>();
   readonly config: NodeConfig;
   readonly #world: NodeWorld;
   #process: OwnProcess | null = null;
@@ -130,6 +132,7 @@ export class SimulatedNode {
     this.disk = new MemoryDisk();
     for (const id of this.durable) this.lostDurable.add(id);
     this.durable.clear();
+    this.opened.clear();
   }
 
   /** The process is killed; its host goes on, and keeps what was written. */
@@ -255,6 +258,7 @@ export class SimulatedNode {
       (event: string, fields: LogFields = {}) => {
         if (!process.isAlive) return;
         this.#world.timeline.note(`log ${this.id} ${level} ${event}`);
+        if (event === 'group-opened') this.opened.add(fields['memory_space']);
         this.#world.onLog(this.id, event, fields);
       };
     const logger: Logger = {

@@ -1,8 +1,8 @@
 /** What operators ask for while it storms. They repeat in the end whatever has an unknown outcome. */
-import { randomInteger } from '../../../../cluster/io/random.ts';
+import { randomInteger, shuffle } from '../../../../cluster/io/random.ts';
 import type { NodeId, SpaceId } from '../../../../cluster/model/ids.ts';
 import { InvariantBroken } from './checker.ts';
-import { whyNotWhole } from './health.ts';
+import { homesOf, whyNotWhole } from './health.ts';
 import { goodWeather } from './network.ts';
 import type { SimulatedNode } from './node.ts';
 import type { World } from './world.ts';
@@ -41,8 +41,6 @@ export class Operators {
   #isOver = false;
   /** Nodes that were asked to take no writes. */
   readonly #fenced = new Set<NodeId>();
-  /** Lost nodes that the cluster no longer counts on. */
-  readonly #forgotten = new Set<NodeId>();
   /** Nodes whose drain was asked for at some time: orders may overtake each other. */
   readonly #drained = new Set<NodeId>();
   readonly #world: World;
@@ -147,28 +145,47 @@ export class Operators {
 
   /**
    * A disk breaks, the node starts with an empty one, and the others fill it. Until then the cluster has one copy fewer than
-   * it should, so nothing else may go wrong.
+   * it should, so no other disk may be lost; nodes may be away.
    */
   async loseDisk(): Promise<void> {
     const { nodes, network, timeline } = this.#world;
     if (this.leaving.size > 0 || nodes.some(({ isUp, isLost }) => !isUp && !isLost)) return;
     const node = this.#anyoneStaying();
     if (node === null || (await whyNotWhole(this.#world, this.leaving)) !== null) return;
-    // Nodes that have all been restarted no longer list a lost one, which still counts as a voter of the catalog.
-    if (nodes.some(({ id, isLost }) => isLost && !this.#forgotten.has(id))) return;
     this.agreed['lose-disk'] = (this.agreed['lose-disk'] ?? 0) + 1;
     network.heal();
     network.weather = goodWeather;
     for (const other of nodes) other.diskFault = null;
-    node.loseDisk();
-    node.start();
+    if (this.#world.random.fraction() < 0.7) await this.#loseDiskAmongCrashes(node);
+    else {
+      node.loseDisk();
+      node.start();
+    }
     const until = timeline.now + refilledMsMax;
     for (let reason: string | null = ''; reason !== null; ) {
       await timeline.run(500);
       reason = await whyNotWhole(this.#world, this.leaving);
       if (reason !== null && timeline.now > until)
-        throw new InvariantBroken(`${node.id} has lost its disk, and is not filled: ${reason}`);
+        throw new InvariantBroken(`A node has lost its disk, and is not filled: ${reason}`);
     }
+  }
+
+  /** One replica of a space misses the last writes, the other loses its disk, and the primary crashes as it begins to fill it. */
+  async #loseDiskAmongCrashes(asked: SimulatedNode): Promise<void> {
+    const world = this.#world;
+    const { random, timeline } = world;
+    const space = this.#spaces[randomInteger(random, this.#spaces.length)] ?? '';
+    const [primary, ...replicas] = (await homesOf(world, asked, space)).map((id) => world.node(id));
+    const [behind, lost = asked] = shuffle(random, replicas);
+    behind?.kill();
+    await timeline.run(500 + random.fraction() * 1_500);
+    lost.loseDisk();
+    lost.start();
+    await timeline.runUntil(() => lost.opened.has(space), 1_000);
+    primary?.kill();
+    if (behind?.isGone) behind.start();
+    await timeline.run(3_000);
+    for (const node of this.#staying()) if (node.isGone) node.start();
   }
 
   promote(): void {
@@ -186,10 +203,7 @@ export class Operators {
     this.undrain();
     this.unfence();
     for (const { id, isLost } of this.#world.nodes)
-      if (isLost)
-        this.#order(`/api/v1/cluster/nodes/${id}/forget`, 'forget', {
-          onAgreed: () => this.#forgotten.add(id),
-        });
+      if (isLost) this.#order(`/api/v1/cluster/nodes/${id}/forget`, 'forget');
     for (const id of this.leaving) {
       if (!this.#world.node(id).isRetired && !this.#callingOff.has(id)) this.#decommission(id);
     }

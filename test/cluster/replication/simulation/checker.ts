@@ -2,7 +2,7 @@
  * What must be true at every moment of every schedule. It looks from outside: at effects, and at what is really on the
  * simulated disks, never at what a group believes about itself.
  */
-import type { Entry } from '../../../../cluster/model/entry.ts';
+import { comparePositions, type Entry, type Position } from '../../../../cluster/model/entry.ts';
 import type { NodeId } from '../../../../cluster/model/ids.ts';
 import { majorityOf, type ReplicaSet } from '../../../../cluster/model/space.ts';
 
@@ -22,6 +22,10 @@ export type Acknowledgement = {
 export type GroundTruth = {
   /** Epoch of the durable entry at a sequence on a node's disk, null if there is none. */
   readonly durableEpoch: (node: NodeId, sequence: number) => number | null;
+  /** The same on a disk that the node has lost. */
+  readonly lostEpoch: (node: NodeId, sequence: number) => number | null;
+  /** Where the log on a node's disk ends; null while the node is not filled after the loss of a disk. */
+  readonly durableEnd: (node: NodeId) => Position | null;
   /** When the newest message that has reached `to` from `from` was sent. */
   readonly heardSince: (to: NodeId, from: NodeId) => number;
 };
@@ -49,7 +53,7 @@ export class Checker {
   }
 
   /** All nodes commit the same entries at the same sequences, and epochs never go back along the log. */
-  committed(node: NodeId, entry: Entry): void {
+  committed(node: NodeId, entry: Entry, copies: ReplicaSet): void {
     const known = this.history[entry.sequence - 1];
     if (known === undefined) {
       if (entry.sequence !== this.history.length + 1) {
@@ -58,6 +62,7 @@ export class Checker {
       if (entry.epoch < this.#epochOfLastEntry) {
         throw new InvariantBroken(`${node} committed epoch ${entry.epoch} after a newer one.`);
       }
+      this.#cannotBeOutvoted(node, entry, copies);
       this.#epochOfLastEntry = entry.epoch;
       this.history.push(entry);
       return;
@@ -69,13 +74,32 @@ export class Checker {
     }
   }
 
+  /** Whatever happens next, no copy that lacks the entry can be elected: no majority has logs that are no newer. */
+  #cannotBeOutvoted(by: NodeId, { epoch, sequence }: Entry, { voters }: ReplicaSet): void {
+    const ends = voters.flatMap((node) => {
+      const end = this.#truth.durableEnd(node);
+      return end === null ? [] : [{ node, end }];
+    });
+    for (const { node, end } of ends) {
+      if (this.#truth.durableEpoch(node, sequence) === epoch) continue;
+      const votes = ends.filter((voter) => comparePositions(voter.end, end) <= 0);
+      if (votes.length < majorityOf(voters.length)) continue;
+      throw new InvariantBroken(
+        `${by} committed ${sequence}, but ${node} lacks it and can still be elected.`,
+      );
+    }
+  }
+
   /** Who acknowledges is the epoch's only primary, a majority has spoken to it since, and a majority has it on disk. */
   acknowledge(given: Acknowledgement): void {
     const { by, epoch, sequence, memoryId, proposedAt } = given;
     this.primary(by, epoch);
     const { voters } = given.copies;
     const need = majorityOf(voters.length);
-    const durable = voters.filter((node) => this.#truth.durableEpoch(node, sequence) === epoch);
+    const { durableEpoch, lostEpoch } = this.#truth;
+    const durable = voters.filter(
+      (node) => durableEpoch(node, sequence) === epoch || lostEpoch(node, sequence) === epoch,
+    );
     if (durable.length < need || !durable.includes(by)) {
       throw new InvariantBroken(
         `${by} acknowledged ${memoryId} at ${sequence}, durable only on [${durable.join(', ')}] of [${voters.join(', ')}].`,

@@ -10,7 +10,11 @@ export type Mutant =
   /** Takes any log for good enough when it votes. */
   | 'votes-for-anybody'
   /** Answers reads as long as it believes that it is the primary, without asking. */
-  | 'reads-without-asking';
+  | 'reads-without-asking'
+  /** Votes and acknowledges like any copy after it has lost its disk. */
+  | 'votes-before-it-is-filled'
+  /** Takes an entry of an earlier epoch for committed as soon as a majority has it (figure 8 of the Raft paper). */
+  | 'commits-older-epochs';
 
 export const mutants: readonly Mutant[] = [
   'confirms-before-sync',
@@ -18,4 +22,6 @@ export const mutants: readonly Mutant[] = [
   'forgets-promises',
   'votes-for-anybody',
   'reads-without-asking',
+  'votes-before-it-is-filled',
+  'commits-older-epochs',
 ];

@@ -4,7 +4,7 @@ import { Alarm } from '../../../../cluster/io/alarm.ts';
 import type { Random } from '../../../../cluster/io/random.ts';
 import { entryTypes } from '../../../../cluster/model/entry.ts';
 import type { NodeId } from '../../../../cluster/model/ids.ts';
-import { noCopies, type ReplicaSet } from '../../../../cluster/model/space.ts';
+import { majorityOf, noCopies, type ReplicaSet } from '../../../../cluster/model/space.ts';
 import { isMark } from '../../../../cluster/replication/copies.ts';
 import type { Effect, Outcome } from '../../../../cluster/replication/effect.ts';
 import { createGroup, type Group } from '../../../../cluster/replication/group.ts';
@@ -13,12 +13,17 @@ import type { GroupMessage } from '../../../../cluster/replication/message.ts';
 import type { Mark } from '../../../../cluster/replication/move.ts';
 import { encodePersist, groupRecordTypes } from '../../../../cluster/replication/record.ts';
 import { createRecovery } from '../../../../cluster/replication/recovery.ts';
-import { newState, type PersistentState } from '../../../../cluster/replication/state.ts';
+import {
+  fillingState,
+  newState,
+  type PersistentState,
+} from '../../../../cluster/replication/state.ts';
 import { defaultLimits, type ReplicationTiming } from '../../../../cluster/replication/timing.ts';
 import { createStore, type Store } from '../../../../cluster/store/store.ts';
 import type { Agenda } from './agenda.ts';
 import type { Checker } from './checker.ts';
 import { SimulatedDisk } from './disk.ts';
+import { DurableEpochs } from './durable-epochs.ts';
 import type { Mutant } from './mutant.ts';
 
 export const groupName = 'orders';
@@ -39,9 +44,10 @@ type Proposed = { readonly memoryId: string; readonly at: number };
 
 export class SimulatedNode {
   readonly id: NodeId;
-  readonly disk = new SimulatedDisk();
-  /** Epochs of the entries that are really on disk, by sequence; filled as records become durable. */
-  readonly durableEpochs = new Map<number, number>();
+  disk = new SimulatedDisk();
+  durableEpochs = new DurableEpochs();
+  /** The same of the disks that it has lost: what it acknowledged then may be heard later. */
+  readonly lostEpochs = new Map<number, number>();
   group: Group | null = null;
   store: Store = createStore();
   view: MemberView = new Map();
@@ -54,9 +60,9 @@ export class SimulatedNode {
   readonly #proposed = new Map<number, Proposed>();
   /** What had been acknowledged when a read was asked for, by token. */
   readonly #reading = new Map<number, readonly string[]>();
+  #hasLostDisk = false;
   #life = 0;
   #token = 0;
-  #countedRecords = 0;
   #syncPlanned = false;
 
   constructor(id: NodeId, founders: ReplicaSet, deps: NodeDeps) {
@@ -97,14 +103,39 @@ export class SimulatedNode {
     this.#reading.clear();
     this.#syncPlanned = false;
     this.disk.crash(this.#deps.random);
-    this.#countDurable();
+    this.durableEpochs.follow(this.disk.durable, this.#deps.checker.history);
+  }
+
+  /** The node crashes, and comes back with an empty disk. */
+  loseDisk(): void {
+    this.crash();
+    for (const [sequence, epoch] of this.durableEpochs) this.lostEpochs.set(sequence, epoch);
+    this.durableEpochs = new DurableEpochs();
+    this.disk = new SimulatedDisk();
+    this.#hasLostDisk = true;
+  }
+
+  /** By its disk: it has lost one, and has not been filled since. */
+  get isUnfilled(): boolean {
+    return this.#hasLostDisk && this.#recover().promised.filling === true;
   }
 
   give(input: GroupInput): void {
-    if (this.group === null) return;
     const { group } = this;
+    if (group === null) return;
     for (const effect of group.step(input, this.#now())) this.#carryOut(effect);
     this.#alarm.noLaterThan(group.nextTickAt());
+    if (this.#deps.mutant === 'commits-older-epochs') this.#commitByCounting(group);
+  }
+
+  #commitByCounting(group: Group): void {
+    const { role, peers, copies, durable } = group.status(this.#now());
+    if (role !== 'primary') return;
+    for (const entry of group.retained().entries) {
+      const holders = peers.filter(({ matched, learner }) => !learner && matched >= entry.sequence);
+      if (durable < entry.sequence || holders.length + 1 < majorityOf(copies.voters.length)) return;
+      this.#deps.checker.committed(this.id, entry, copies);
+    }
   }
 
   propose(memoryIds: readonly string[]): void {
@@ -146,7 +177,7 @@ export class SimulatedNode {
         return;
       case 'committed':
         for (const entry of effect.entries) {
-          checker.committed(this.id, entry);
+          checker.committed(this.id, entry, this.group?.copies ?? noCopies);
           this.store.apply(entry);
           if (entry.type === entryTypes.checkpoint && isMark(entry.payload)) {
             this.mark = { sequence: entry.sequence, root: this.store.rootHash() };
@@ -196,7 +227,7 @@ export class SimulatedNode {
       if (life !== this.#life) return;
       this.#syncPlanned = false;
       const waiting = this.disk.sync();
-      this.#countDurable();
+      this.durableEpochs.follow(this.disk.durable, this.#deps.checker.history);
       for (const confirm of waiting) confirm();
     });
   }
@@ -237,38 +268,9 @@ export class SimulatedNode {
         this.#deps.mutant === 'forgets-promises' && type === groupRecordTypes.promise;
       if (!forgotten) recovery.add(type, payload);
     }
-    return recovery.states().get(groupName) ?? newState(this.#founders);
-  }
-
-  /** Follows the disk, not the group: an entry replaces what stood at its sequence and after. */
-  #countDurable(): void {
-    for (; this.#countedRecords < this.disk.durable.length; this.#countedRecords += 1) {
-      const record = this.disk.durable[this.#countedRecords];
-      if (record === undefined || record.type === groupRecordTypes.promise) continue;
-      const written = JSON.parse(Buffer.from(record.payload).toString()) as {
-        readonly epoch: number;
-        readonly sequence: number;
-        readonly position?: { readonly epoch: number; readonly sequence: number };
-      };
-      if (written.position === undefined) {
-        this.#keepUpTo(written.sequence - 1);
-        this.durableEpochs.set(written.sequence, written.epoch);
-      } else {
-        this.#takeInstalled(written.position.sequence);
-      }
-    }
-  }
-
-  #keepUpTo(sequence: number): void {
-    for (let above = sequence + 1; this.durableEpochs.delete(above); above += 1);
-  }
-
-  /** A whole state stands for all entries up to its sequence, which are committed: take them from the history. */
-  #takeInstalled(sequence: number): void {
-    this.durableEpochs.clear();
-    for (const entry of this.#deps.checker.history.slice(0, sequence)) {
-      this.durableEpochs.set(entry.sequence, entry.epoch);
-    }
+    const state = recovery.states().get(groupName);
+    if (state !== undefined || !this.#hasLostDisk) return state ?? newState(this.#founders);
+    return this.#deps.mutant === 'votes-before-it-is-filled' ? newState() : fillingState();
   }
 
   #now(): Now {

@@ -18,6 +18,7 @@ export type Story = {
   readonly copyChanges: number;
   readonly handOvers: number;
   readonly reads: number;
+  readonly disksLost: number;
 };
 
 /** How long the calm may take until a write succeeds: silence, elections that collide, and a copy that must catch up. */
@@ -39,6 +40,7 @@ export function runSchedule(seed: number, mutant: Mutant | null = null): Story {
   storm.rage(1_000 + randomInteger(world.random, 2_500));
   storm.calm();
   for (const node of world.nodes) if (!node.isUp) node.start();
+  storm.mustFill();
   if (copies >= 3) {
     const away = world.nodes[randomInteger(world.random, nodes)];
     if (away?.isUp === true) away.crash();
@@ -54,10 +56,12 @@ export function runSchedule(seed: number, mutant: Mutant | null = null): Story {
     committed: world.checker.history.length,
     epochs: last?.epoch ?? 0,
     ...world.rare,
+    disksLost: storm.disksLost,
   };
 }
 
 class Storm {
+  disksLost = 0;
   readonly #world: World;
   #writes = 0;
   #token = -1;
@@ -110,6 +114,25 @@ class Storm {
     }
   }
 
+  /** With everybody there, a primary is elected and no copy stays without its vote. */
+  mustFill(): void {
+    const world = this.#world;
+    world.notifyAll();
+    const isFilled = (): boolean =>
+      world.primaries().some((node) => {
+        const status = world.status(node);
+        return (
+          status?.settled === true && status.copies.voters.every((id) => !world.node(id).isUnfilled)
+        );
+      });
+    const limit = world.agenda.now + recoveryMsMax;
+    while (!isFilled()) {
+      if (world.agenda.now > limit)
+        throw new InvariantBroken(`A copy was not filled within ${recoveryMsMax} ms.`);
+      world.run(timing.tickMs);
+    }
+  }
+
   /** With a spare node, the lost copy is replaced: as many voters as wanted, all of them alive. */
   mustRepair(): void {
     const world = this.#world;
@@ -145,7 +168,7 @@ class Storm {
 
   #strike(node: SimulatedNode): void {
     const { random, network, nodes } = this.#world;
-    switch (randomInteger(random, 10)) {
+    switch (randomInteger(random, 13)) {
       case 0:
       case 1:
         if (node.isUp) node.crash();
@@ -172,8 +195,45 @@ class Storm {
       case 8:
         this.#isolate(this.#world.primaries()[0] ?? node);
         return;
+      case 9:
+      case 10:
+        this.#loseDisk(node);
+        return;
+      case 11:
+        this.#topplePrimaries();
+        return;
       default:
         for (const primary of this.#world.primaries()) this.#repair(primary);
+    }
+  }
+
+  /** One disk at a time, and only of a group that has begun: more than that no protocol survives. */
+  #loseDisk(node: SimulatedNode): void {
+    const { nodes, copies, checker } = this.#world;
+    if (copies < 2 || checker.history.length === 0 || nodes.some(({ isUnfilled }) => isUnfilled))
+      return;
+    this.disksLost += 1;
+    node.loseDisk();
+    node.start();
+  }
+
+  /** One primary after the other is cut off as soon as it is elected, and writes for itself: logs of many epochs. */
+  #topplePrimaries(): void {
+    const world = this.#world;
+    const { network, random } = world;
+    let toppled: SimulatedNode | undefined;
+    const successor = () => world.primaries().find((node) => node !== toppled);
+    for (let count = 2 + randomInteger(random, 2); count > 0; count -= 1) {
+      world.runUntil(() => successor() !== undefined, 2 * timing.primarySilenceMs);
+      const primary = successor();
+      if (primary === undefined) break;
+      network.heal();
+      this.#isolate(primary);
+      for (let writes = randomInteger(random, 8); writes > 0; writes -= 1) this.#write(primary);
+      world.run(world.syncMsMax);
+      primary.crash();
+      primary.start();
+      toppled = primary;
     }
   }
 

@@ -49,6 +49,12 @@ export class World {
     this.#mutant = mutant;
     this.checker = new Checker({
       durableEpoch: (node, sequence) => this.node(node).durableEpochs.get(sequence) ?? null,
+      lostEpoch: (node, sequence) => this.node(node).lostEpochs.get(sequence) ?? null,
+      durableEnd: (id) => {
+        const { isUnfilled, durableEpochs } = this.node(id);
+        const sequence = durableEpochs.size;
+        return isUnfilled ? null : { sequence, epoch: durableEpochs.get(sequence) ?? 0 };
+      },
       heardSince: (to, from) => this.#heard.get(`${to} ${from}`) ?? Number.NEGATIVE_INFINITY,
     });
     this.network = new SimulatedNetwork(this.agenda, this.random, (to, message, sentAt) =>
