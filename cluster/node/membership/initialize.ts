@@ -32,6 +32,9 @@ export type Initialized = {
 /** `/internal/v1/initialize`. */
 export type InitializeRequest = { readonly expectedNodes: number | null };
 
+/** How long the node that founds the cluster waits for another one that was elected, milliseconds. */
+const passOnMs = 1_000;
+
 export class Initializer {
   readonly #deps: InitializeDeps;
   #running: Promise<Initialized> | null = null;
@@ -123,7 +126,7 @@ export class Initializer {
 
   /** Waits until there is a coordinator, here or elsewhere, and then for the first entry of the catalog. */
   async #propose(nodes: readonly NodeId[], deadline: Deadline): Promise<Initialized> {
-    const { groups, changed, clock } = this.#deps;
+    const { groups, peers, changed, clock } = this.#deps;
     const at = new Date(clock.wallMs()).toISOString();
     const command: CatalogCommand = { kind: 'initialize', clusterId: randomUUID(), nodes, at };
     while (!deadline.isOver) {
@@ -132,6 +135,12 @@ export class Initializer {
         const proposed = await groups.catalog?.propose(entryTypes.catalogCommand, command);
         const done = proposed?.kind === 'committed' ? this.#known() : null;
         if (done !== null) return { ...done, status: 'initialized' };
+      }
+      // On a slow host another founder may have been elected, and only the coordinator can propose.
+      const other = status?.role === 'primary' ? null : (status?.primary ?? null);
+      if (other !== null && this.#known() === null) {
+        const request: InitializeRequest = { expectedNodes: nodes.length };
+        await peers.ask(other, initializePath, request, passOnMs).catch(() => undefined);
       }
       const known = this.#known();
       if (known !== null) return known;
