@@ -84,10 +84,23 @@ function reporterFor(options: ResultOptions): (result: LoadResult) => number {
   return (result) => {
     if (options.json) printJson(result);
     else print(`${windowsText(result.windows)}${summaryText(result)}`);
-    requireKept([
+    const broken = [
       ...brokenRunLimits(result, result.rate, runLimits),
       ...brokenLimits(result.windows, limits),
-    ]);
+    ];
+    const hasLimits = Object.values({ ...limits, ...runLimits }).some(
+      (limit) => limit !== undefined,
+    );
+    if (hasLimits && result.verdict === 'inconclusive')
+      throw new Failure(
+        'could-not',
+        'The run is inconclusive, so it cannot show whether the limits are met',
+        {
+          details: [...result.reasons, ...broken],
+          hint: 'repeat it with generators that start together, on hosts that have nothing else to do',
+        },
+      );
+    requireKept(broken);
     if (result.ok > 0) return 0;
     throw new Failure('could-not', `None of ${result.operations} operations was acknowledged`, {
       hint: 'look at the cluster with `engram-ops health`',

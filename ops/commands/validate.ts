@@ -10,13 +10,13 @@ import { chooseCluster, nameOrStartOne } from '../state/select.ts';
 import { atSite, type SiteOptions } from '../state/site.ts';
 import { emptyChecklist } from '../validation/checklist.ts';
 import { claimFolder, hasReport, readReport, writeReport } from '../validation/folder.ts';
-import { missingConsent, planValidation } from '../validation/plan.ts';
+import { missingConsent, planValidation, withOutdated } from '../validation/plan.ts';
 import type { Answer, Item, Report } from '../validation/report.ts';
 import { runCheck } from '../validation/run-check.ts';
 import { type KeptOptions, keptOptions, settingsOf } from '../validation/settings.ts';
 import { describeCluster } from '../validation/subject.ts';
 import { conclusionText, itemText, planText } from '../validation/text.ts';
-import { verdictOf, withAnswer, withResult, withSignature } from '../validation/verdict.ts';
+import { requireUnsigned, verdictOf, withAnswer, withResult } from '../validation/verdict.ts';
 
 export type ReportOptions = { readonly out: string; readonly json?: boolean };
 
@@ -31,6 +31,7 @@ const exitCodes = { ready: 0, 'not-ready': 1, incomplete: 3 };
 
 export async function validate(options: ValidateOptions, given: KeptOptions): Promise<number> {
   const { out: folder, nodes, cluster } = options;
+  if (!options.plan && hasReport(folder)) requireUnsigned(readReport(folder));
   const test =
     nodes !== undefined && cluster === undefined
       ? undefined
@@ -57,7 +58,7 @@ export async function validate(options: ValidateOptions, given: KeptOptions): Pr
     const attempts: Item[] = [];
     const release = claimFolder(folder);
     await stoppable(async (signal) => {
-      report = writeReport(folder, report);
+      report = writeReport(folder, withOutdated(report, settings));
       for (const [index, check] of planned.entries()) {
         showProgress(
           `${index + 1} of ${planned.length}: ${check.id}, about ${formatDuration(check.ms)}`,
@@ -93,8 +94,8 @@ export function validateAnswer(
   options: ReportOptions & { readonly by: string; readonly note?: string },
 ): void {
   const { out, note } = options;
-  if (word === 'waived' && !note?.trim())
-    throw new Failure('usage', 'A waiver needs a reason: add --note TEXT');
+  if (word === 'waived' && !/[\p{L}\p{N}]/u.test(note ?? ''))
+    throw new Failure('usage', 'A waiver needs a reason in words: add --note TEXT');
   const answer = { answer: word, ...personOf(options.by), note };
   const report = writeReport(
     out,
@@ -102,11 +103,6 @@ export function validateAnswer(
   );
   printItems(report, ids, options);
   conclude(report, options);
-}
-
-export function validateSign(options: ReportOptions & { readonly by: string }): number {
-  const signed = withSignature(readReport(options.out), personOf(options.by));
-  return conclude(writeReport(options.out, signed), options);
 }
 
 function openReport(folder: string, cluster: Report['cluster'], given: KeptOptions): Report {
@@ -140,7 +136,7 @@ function openReport(folder: string, cluster: Report['cluster'], given: KeptOptio
   return { ...report, options };
 }
 
-function personOf(name: string): Pick<Answer, 'by' | 'at'> {
+export function personOf(name: string): Pick<Answer, 'by' | 'at'> {
   if (name.trim() === '') throw new Failure('usage', 'Unexpected empty --by, expected your name');
   return { by: name.trim(), at: new Date().toISOString() };
 }
@@ -149,8 +145,9 @@ function printItems({ items }: Report, ids: readonly string[], { json }: ReportO
   if (!json) for (const item of items) if (ids.includes(item.id)) print(itemText(item));
 }
 
-function conclude(report: Report, { out, json }: ReportOptions): number {
+/** Prints the verdict, and returns its exit code. */
+export function conclude(report: Report, { out, json }: ReportOptions): number {
   if (json) printJson(report);
   else print(conclusionText(report, join(out, 'report.html')));
-  return exitCodes[report.verdict];
+  return report.void_signature === undefined ? exitCodes[report.verdict] : 1;
 }

@@ -6,7 +6,7 @@ import { cluster, examples, givenOptions, json, nodes, type SetExitCode } from '
 
 const actions = () => import('../commands/validate.ts');
 const exitText =
-  'Exit code 0 if the cluster is ready, 1 if it is not, 3 if the report is incomplete.';
+  'Exit code 0 if the cluster is ready, 1 if it is not or a signed report was edited, 3 if the report is incomplete.';
 
 export function validateCommands(exit: SetExitCode): Command {
   const group = new Command('validate')
@@ -33,17 +33,43 @@ export function validateCommands(exit: SetExitCode): Command {
       ]),
     )
     .action(async (word, ids, options) => (await actions()).validateAnswer(word, ids, options));
-  group
-    .command('sign')
-    .description(
-      'Sign the report. Exit code 1 unless the cluster is ready. Any later result or answer removes the signature.',
-    )
-    .requiredOption('--by <name>', 'your name')
-    .addHelpText('after', examples(['validate sign --by "$USER"']))
-    .action(async (options) => exit((await actions()).validateSign(options)));
+  addSignatureCommands(group, exit);
   for (const command of group.commands)
     command.option('--out <folder>', 'folder of the report', 'validation').addOption(json());
   return group;
+}
+
+function addSignatureCommands(group: Command, exit: SetExitCode): void {
+  const signing = () => import('../commands/validate-signature.ts');
+  group
+    .command('sign')
+    .description(
+      'Sign the report. It cannot be changed afterwards. Exit code 1 unless the cluster is ready.',
+    )
+    .requiredOption('--by <name>', 'your name')
+    .option('--key <file>', 'also sign with this ssh key, so that others can verify who signed')
+    .addHelpText(
+      'after',
+      examples([
+        'validate sign --by "$USER"',
+        'validate sign --by "$USER" --key ~/.ssh/id_ed25519',
+      ]),
+    )
+    .action(async (options) => exit(await (await signing()).validateSign(options)));
+  group
+    .command('verify')
+    .description(
+      'Check that the report is signed and has not been edited since. Exit code 1 if not, 3 if its signature cannot tell.',
+    )
+    .option(
+      '--allowed-signers <file>',
+      'require an ssh signature by a key that this file lists for the name of the signer',
+    )
+    .addHelpText(
+      'after',
+      examples(['validate verify', 'validate verify --allowed-signers allowed_signers']),
+    )
+    .action(async (options) => exit(await (await signing()).validateVerify(options)));
 }
 
 function runCommand(exit: SetExitCode): Command {

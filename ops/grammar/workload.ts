@@ -14,7 +14,7 @@ export function workloadCommands(exit: SetExitCode): readonly Command[] {
     );
   const merge = withLimits(new Command('merge'))
     .description(
-      'Add up the results of all generators of `load run --shard`, and check the limits.',
+      'Add up the results of all generators of `load run --shard`, and check the limits. With a limit, an inconclusive run ends with exit code 3.',
     )
     .argument('<files...>', 'output of the generators; - is standard input')
     .addOption(json())
@@ -33,7 +33,7 @@ export function workloadCommands(exit: SetExitCode): readonly Command[] {
 function runCommand(exit: SetExitCode): Command {
   const run = new Command('run')
     .description(
-      'Read and write at a fixed rate, without waiting for responses. Show the latencies from the time each operation was due, and which programs used the processors.',
+      'Read and write at a fixed rate, without waiting for responses. Show the latencies from the time each operation was due, and which programs used the processors. With a limit, an inconclusive run ends with exit code 3.',
     )
     .option('--rate <number>', 'operations per second', usual.rate)
     .option('--for <duration>', 'how long to measure', usual.for);

@@ -2,6 +2,7 @@
 // percentiles cannot be averaged.
 import * as z from 'zod';
 import { Failure } from '../failure.ts';
+import { commonTimeOf } from './common-time.ts';
 import { summarise } from './summary.ts';
 import { histogramNames, Tally } from './tally.ts';
 import { Windows } from './windows.ts';
@@ -69,20 +70,18 @@ export function mergeParts(parts: readonly Part[]) {
   const { plan, seed, use: firstUse } = requireWhole(parts);
   const tally = new Tally();
   const windows = new Windows(plan.window);
-  for (const part of parts) {
-    tally.merge(part.tally);
-    windows.merge(part.windows);
-  }
+  const together = commonTimeOf(parts);
+  for (const part of parts) tally.merge(part.tally);
+  for (const own of together?.windows ?? parts.map((part) => part.windows)) windows.merge(own);
   const sum = (read: (part: Part) => number) => parts.reduce((all, part) => all + read(part), 0);
   const most = (read: (part: Part) => number) => Math.max(...parts.map(read));
-  const starts = parts.map(({ startedAt }) => startedAt);
   const result = {
     tally,
     due: sum(({ due }) => due),
     unfinished: sum(({ unfinished }) => unfinished),
     measuredMs: most(({ measuredMs }) => measuredMs),
     lagMs: most(({ lagMs }) => lagMs),
-    startSpreadMs: Math.max(...starts) - Math.min(...starts),
+    together,
   };
   const use = {
     ...firstUse,
@@ -95,6 +94,7 @@ export function mergeParts(parts: readonly Part[]) {
     seed,
     generators: parts.length,
     ...summarise(plan, result, use),
+    ...(together === undefined ? {} : windows.latencies()),
     windows: windows.figures(),
   };
 }

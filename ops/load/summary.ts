@@ -1,5 +1,6 @@
 // The result of a load, and whether its measurements are valid.
 import { table } from '../output.ts';
+import type { CommonTime } from './common-time.ts';
 import type { LoopResult } from './open-loop.ts';
 import type { ProcessorUse } from './processor-time.ts';
 import type { Latencies } from './tally.ts';
@@ -16,8 +17,6 @@ export type RunSummary = ReturnType<typeof summarise>;
 const othersMax = 0.1;
 /** Longest acceptable delay of the generator, in milliseconds. */
 const lagMaxMs = 50;
-/** Share of the run by which the starts of several generators may differ. */
-const spreadMax = 0.02;
 /** Minimum share of the rate that must be acknowledged. */
 const achievedMin = 0.99;
 
@@ -29,19 +28,19 @@ export function summarise(
     unfinished,
     measuredMs,
     lagMs,
-    startSpreadMs = 0,
-  }: LoopResult & { readonly startSpreadMs?: number },
+    together,
+  }: LoopResult & { readonly together?: CommonTime | undefined },
   use: ProcessorUse,
 ) {
   const { ok, fail, unknown } = tally.counts;
-  const seconds = measuredMs / 1_000;
-  const achieved = Math.round(ok / seconds);
+  const seconds = (together?.ms ?? measuredMs) / 1_000;
+  const achieved = Math.round(together?.rate ?? ok / seconds);
   const perOperation = (processors: number): number =>
     ok === 0 ? 0 : Math.round((processors * use.seconds * 1e8) / ok) / 100;
   const { verdict, reasons } = judge({
     achieved,
     lagMs,
-    apartMs: startSpreadMs > Math.max(500, measuredMs * spreadMax) ? startSpreadMs : 0,
+    together,
     others: use.others,
     plan,
     unfinished,
@@ -87,15 +86,15 @@ export function disturbanceOf(others: number | null): string | undefined {
 function judge(run: {
   readonly achieved: number;
   readonly lagMs: number;
-  readonly apartMs: number;
+  readonly together: CommonTime | undefined;
   readonly others: number | null;
   readonly plan: { readonly rate: number };
   readonly unfinished: number;
   readonly failed: number;
 }): { readonly verdict: Verdict; readonly reasons: readonly string[] } {
-  const { achieved, lagMs, apartMs, others, plan, unfinished, failed } = run;
+  const { achieved, lagMs, together, others, plan, unfinished, failed } = run;
   const noise = [disturbanceOf(others)].filter((reason) => reason !== undefined);
-  if (apartMs > 0) noise.push(`the generators started ${Math.round(apartMs)} ms apart`);
+  if (together !== undefined) noise.push(apartText(together));
   if (lagMs > lagMaxMs) noise.push(`the generator was up to ${Math.round(lagMs)} ms late`);
   const missed: string[] = [];
   if (achieved < plan.rate * achievedMin) missed.push(`${achieved} of ${plan.rate} per second`);
@@ -103,6 +102,12 @@ function judge(run: {
   if (unfinished > 0) missed.push(`${unfinished} were not answered`);
   if (noise.length > 0) return { verdict: 'inconclusive', reasons: [...noise, ...missed] };
   return { verdict: missed.length > 0 ? 'missed' : 'met', reasons: missed };
+}
+
+function apartText({ ms, longestMs }: CommonTime): string {
+  if (ms === 0) return 'the generators never ran at the same time';
+  const seconds = (time: number): string => (time / 1_000).toFixed(1);
+  return `the generators ran together for only ${seconds(ms)} of ${seconds(longestMs)} s`;
 }
 
 export function summaryText(summary: RunSummary): string {

@@ -120,13 +120,13 @@ function forEachName<Value>(make: (name: keyof Histograms<Value>) => Value): His
   return Object.fromEntries(histogramNames.map((name) => [name, make(name)])) as Histograms<Value>;
 }
 
-function sumOf(parts: readonly Histogram[]): Histogram {
+export function sumOf(parts: readonly Histogram[]): Histogram {
   const sum = createHistogram();
   for (const part of parts) if (part.totalCount > 0) sum.add(part);
   return sum;
 }
 
-function toLatencies(histogram: Histogram): Latencies {
+export function toLatencies(histogram: Histogram): Latencies {
   const at = (percentile: number): number => latencyAt(histogram, percentile);
   return { p50: at(50), p90: at(90), p99: at(99), p999: at(99.9), max: at(100) };
 }

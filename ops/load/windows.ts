@@ -10,6 +10,7 @@ import {
   recordLatency,
 } from './histogram.ts';
 import type { Outcome } from './history.ts';
+import { sumOf, toLatencies } from './tally.ts';
 
 /** One window. Operations count in the window in which they were due, whenever they were answered. */
 export type WindowFigures = {
@@ -104,6 +105,17 @@ export class Windows {
         },
       ];
     });
+  }
+
+  /** Over all windows, from the due time. */
+  latencies() {
+    const reads = sumOf(this.#windows.map((window) => window.reads));
+    const writes = sumOf(this.#windows.map((window) => window.writes));
+    return {
+      latency_ms: toLatencies(sumOf([reads, writes])),
+      reads_ms: toLatencies(reads),
+      writes_ms: toLatencies(writes),
+    };
   }
 
   #at(ms: number): Window {

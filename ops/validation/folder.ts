@@ -1,12 +1,15 @@
 // The folder of a validation: its report as JSON and HTML, and the mark of the run that is using it.
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { jsonOf } from '../answers/contract.ts';
 import { Failure } from '../failure.ts';
 import { identifyProcess, isAlive } from '../state/process.ts';
 import { readTextFile } from '../text-file.ts';
+import { emptyChecklist } from './checklist.ts';
 import { reportPage } from './html/page.ts';
-import { type Report, reportSchema } from './report.ts';
-import { verdictOf } from './verdict.ts';
+import { type Report, reportSchema, type Signature } from './report.ts';
+import { digestOf, pageDigestOf, whyVoid } from './seal.ts';
+import { completeItems, requireUnsigned, verdictOf } from './verdict.ts';
 
 export function hasReport(folder: string): boolean {
   return existsSync(join(folder, 'report.json'));
@@ -19,22 +22,59 @@ export function readReport(folder: string): Report {
     });
   const path = join(folder, 'report.json');
   const text = readTextFile(path, 'the report');
-  try {
-    const report = reportSchema.parse(JSON.parse(text));
-    return { ...report, verdict: verdictOf(report.items) };
-  } catch {
+  const stored = jsonOf(text);
+  const { data: parsed } = reportSchema.safeParse(stored);
+  if (parsed === undefined)
     throw new Failure('usage', `\`${path}\` is damaged, or is not the report of a validation`, {
       hint: 'choose another folder with --out',
     });
-  }
+  const items = completeItems(parsed.items, emptyChecklist());
+  const verdict = verdictOf(items);
+  const { signature, ...rest } = parsed;
+  const page = join(folder, 'report.html');
+  // The checksum also covers fields that the schema does not know.
+  const reason = whyVoid(
+    stored as Report,
+    verdict,
+    existsSync(page) ? readFileSync(page, 'utf8') : undefined,
+  );
+  const voided =
+    signature && reason ? { by: signature.by, at: signature.at, reason } : parsed.void_signature;
+  if (voided === undefined) return { ...parsed, items, verdict };
+  return {
+    ...rest,
+    items,
+    verdict: verdict === 'ready' ? 'incomplete' : verdict,
+    void_signature: voided,
+  };
 }
 
 /** Replaces both files atomically. Returns the report as it was written. */
 export function writeReport(folder: string, changed: Report): Report {
+  if (hasReport(folder)) requireUnsigned(readReport(folder));
   const report = reportSchema.parse({ ...changed, updated_at: new Date().toISOString() });
   write(folder, 'report.json', `${JSON.stringify(report)}\n`);
   write(folder, 'report.html', reportPage(report));
   return report;
+}
+
+type Files = { readonly json: string; readonly page: string };
+
+/** The files of a signed report, with the checksums of both in its signature. */
+export function sealedFiles(signed: Report): Files {
+  const adding = (report: Report, sums: Partial<Signature>): Report =>
+    reportSchema.parse({ ...report, signature: { ...report.signature, ...sums } });
+  const sealed = adding(signed, { sha256: digestOf(adding(signed, {})) });
+  const page = reportPage(sealed);
+  return { json: `${JSON.stringify(adding(sealed, { page_sha256: pageDigestOf(page) }))}\n`, page };
+}
+
+/** report.json comes last, so that the report is not signed before the other files are there. */
+export function writeSealed(folder: string, files: Files, sshSignature: string | undefined): void {
+  requireUnsigned(readReport(folder));
+  if (sshSignature !== undefined) write(folder, 'report.json.sig', sshSignature);
+  write(folder, 'report.html', files.page);
+  write(folder, 'report.json', files.json);
 }
 
 /** Two runs at once would add their faults up. Returns the function that releases the folder. */

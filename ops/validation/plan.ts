@@ -4,6 +4,7 @@ import type { Check, CheckPlan } from './check.ts';
 import { checks } from './checklist.ts';
 import type { Report } from './report.ts';
 import type { Settings } from './settings.ts';
+import { hasRun, verdictOf } from './verdict.ts';
 
 export type Planned = Check & CheckPlan;
 
@@ -40,6 +41,16 @@ export function planValidation(
         answer === undefined && (result?.method !== method || result.outcome === 'not-checked')
       );
     });
+}
+
+/** Marks the results that other options have produced: they do not show what the report now claims. */
+export function withOutdated(report: Report, settings: Settings): Report {
+  const items = report.items.map(({ outdated: _, ...item }) => {
+    const method = checks.find(({ id }) => id === item.id)?.plan(settings, report.cluster).method;
+    const isOutdated = hasRun(item) && method !== undefined && item.result?.method !== method;
+    return isOutdated ? { ...item, outdated: true } : item;
+  });
+  return { ...report, items, verdict: verdictOf(items) };
 }
 
 /** The options that are missing for these checks to run on a cluster that is not a test cluster. */

@@ -85,7 +85,22 @@ const item = z.object({
   kind: z.enum(['check', 'question']),
   result: result.optional(),
   answer: answer.optional(),
+  outdated: z
+    .boolean()
+    .optional()
+    .describe('The result is from other options than those of the report'),
   earlier: z.array(z.string()).describe('Results and answers that were replaced'),
+});
+
+const signature = z.object({
+  by: z.string(),
+  at: time,
+  ssh_key: z.string().optional().describe('Fingerprint of the key that made report.json.sig'),
+  sha256: z
+    .string()
+    .optional()
+    .describe('Of this report with sorted keys, without spaces and without both checksums'),
+  page_sha256: z.string().optional().describe('Of report.html'),
 });
 
 export const reportSchema = z.object({
@@ -94,7 +109,11 @@ export const reportSchema = z.object({
   program: z.string(),
   started_at: time,
   updated_at: time,
-  signature: z.object({ by: z.string(), at: time }).optional(),
+  signature: signature.optional(),
+  void_signature: z
+    .object({ by: z.string(), at: time, reason: z.string() })
+    .optional()
+    .describe('Printed in place of `signature` if the report was edited'),
   options: z.record(z.string(), z.string()).describe('The options that later runs inherit'),
   cluster: z.object({
     id: z.string(),
@@ -114,6 +133,7 @@ export const reportSchema = z.object({
 });
 
 export type Report = z.infer<typeof reportSchema>;
+export type Signature = z.infer<typeof signature>;
 export type Item = z.infer<typeof item>;
 export type Result = z.infer<typeof result>;
 export type Answer = z.infer<typeof answer>;

@@ -4,7 +4,7 @@ import { formatDuration } from '../duration.ts';
 import { dim, green, red, yellow } from '../output.ts';
 import type { Planned } from './plan.ts';
 import type { Item, Report } from './report.ts';
-import { byState, explain, reservationsOf, stateOf, verdictWords } from './verdict.ts';
+import { byState, explain, headlineOf, reservationsOf, stateOf } from './verdict.ts';
 
 const idWidth = 20;
 const stateWidth = 12;
@@ -38,15 +38,16 @@ export function itemText(item: Item): string {
 }
 
 export function conclusionText(report: Report, page: string): string {
-  const { items, verdict, signature } = report;
+  const { items, signature, void_signature: voided } = report;
   const counts = byState(items).map(
     ([state, found]) => `${found.length} ${state.replace('-', ' ')}`,
   );
   return [
     '',
-    ...reservationsOf(report).map((line) => `note: ${line}`),
+    ...reservationsOf(report).map((line) => `note: ${visibleText(line)}`),
+    ...(voided === undefined ? [] : [`note: ${voided.reason} by ${visibleText(voided.by)}`]),
     `Report: ${page}`,
     counts.join(', '),
-    `${verdictWords[verdict]}${signature === undefined ? '' : `, signed by ${visibleText(signature.by)}`}`,
+    `${headlineOf(report)}${signature === undefined ? '' : `, signed by ${visibleText(signature.by)}`}`,
   ].join('\n');
 }

@@ -105,6 +105,7 @@ test('the documented commands exist', () => {
     'engram-ops validate status',
     'engram-ops validate answer',
     'engram-ops validate sign',
+    'engram-ops validate verify',
     'engram-ops version check',
   ]);
 });

@@ -49,14 +49,16 @@ describeInModes('a mixed load in %s isolation', (mode) => {
     expect(Object.keys(summary.nodes.by_node)).toEqual(['node-1', 'node-2', 'node-3']);
   });
 
-  test('each window has its figures, and one that keeps no limit ends the command with 1', async () => {
+  test('each window has its figures, and one that keeps no limit fails the command', async () => {
     const words = [...run('--window', '500ms', '--reads', '0', '--json'), '--max-p99-reads', '1h'];
     const { code, out, err } = await ops.run(words);
-    expect(code, err).toBe(1);
     expect(err).toContain('Unexpected p99 of reads of nothing from second 0 on');
-    const { windows } = JSON.parse(out.split('\n')[0] ?? '') as {
+    const { windows, verdict } = JSON.parse(out.split('\n')[0] ?? '') as {
+      verdict: string;
       windows: { from: number; operations: number }[];
     };
+    // Other tests may be using the processors.
+    expect(code, err).toBe(verdict === 'inconclusive' ? 3 : 1);
     expect(windows.map(({ from, operations }) => [from, operations])).toEqual([
       [0, 200],
       [0.5, 200],

@@ -1,6 +1,14 @@
-// The report as one HTML file without scripts or links to other files. The verdict and its reasons come first.
+// The report as one HTML file without scripts or links to other files. The first screen has the verdict, the signature and the limits.
 import type { Item, Report } from '../report.ts';
-import { byState, explain, reservationsOf, type State, stateOf, verdictWords } from '../verdict.ts';
+import {
+  byState,
+  explain,
+  headlineOf,
+  limitsOf,
+  reservationsOf,
+  type State,
+  stateOf,
+} from '../verdict.ts';
 import { evidenceOf, timeText } from './evidence.ts';
 import { html, type Markup } from './markup.ts';
 import { style } from './style.ts';
@@ -18,13 +26,15 @@ const signs: Readonly<Record<State, string>> = {
 export function reportPage(report: Report): string {
   const { cluster, items, verdict } = report;
   const sections = [...Map.groupBy(items, ({ section }) => section)];
+  const tone = verdict === 'ready' && limitsOf(report).length > 0 ? 'limited' : verdict;
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${verdictWords[verdict]} | Engram production validation</title><link rel="icon" href="data:,"><style>${{ markup: style }}</style></head>
+<title>${headlineOf(report)} | Engram production validation</title><link rel="icon" href="data:,"><style>${{ markup: style }}</style></head>
 <body><main>
-<header class="${verdict}"><p>Engram production validation</p><h1>${verdictWords[verdict]}</h1>
+<header class="${tone}"><p>Engram production validation</p><h1>${headlineOf(report)}</h1>
 <p>${cluster.nodes.length} nodes, cluster ${cluster.id}, ${timeText(report.updated_at)}</p></header>
 <ul class="counts">${byState(items).map(([state, found]) => html`<li class="${state}"><b>${found.length}</b> ${state.replace('-', ' ')}</li>`)}</ul>
+${signatureOf(report)}
 ${summaryOf(report)}
 <h2 class="part">Checklist</h2>
 ${sections.map(([section, own]) => html`<h3 class="section">${section}</h3>${listOf(own)}`)}
@@ -41,19 +51,23 @@ ${configurationOf(report)}
 `.markup;
 }
 
+function signatureOf({ signature, verdict }: Report): Markup {
+  if (signature === undefined)
+    return verdict === 'ready'
+      ? html`<p class="signature"><b>Not signed yet.</b> To sign, run <code>engram-ops validate sign</code>.</p>`
+      : html`<p class="signature"><b>Not signed.</b> This report can be signed when every box has passed, or a person has confirmed or waived it.</p>`;
+  const { by, at, ssh_key: key, sha256 } = signature;
+  return html`<p class="signature">Signed by <b>${by}</b>, ${timeText(at)}, ${key === undefined ? 'by name only' : html`with the ssh key <code>${key}</code>`}
+<span class="minor">${sha256 !== undefined && html`Checksum <code>${sha256}</code>. `}This page cannot show that it was edited: <code>engram-ops validate verify</code> does.</span></p>`;
+}
+
 function summaryOf(report: Report): Markup {
-  const { items, signature, verdict } = report;
-  const notable = byState(items)
+  const notable = byState(report.items)
     .filter(([state]) => !['passed', 'confirmed', 'unanswered'].includes(state))
     .flatMap(([, found]) => found);
   const reservations = reservationsOf(report);
-  const unsigned =
-    verdict === 'ready'
-      ? 'Not signed yet. To sign, run engram-ops validate sign.'
-      : 'This report can be signed when every box has passed, or a person has confirmed or waived it.';
-  return html`${notable.length > 0 && html`<h2>What failed or was not checked</h2>${listOf(notable)}`}
-${reservations.length > 0 && html`<h2>Limits of this validation</h2><ul>${reservations.map((line) => html`<li>${line}.</li>`)}</ul>`}
-<p class="signature">${signature === undefined ? unsigned : html`Signed by <b>${signature.by}</b>, ${timeText(signature.at)}`}</p>`;
+  return html`${reservations.length > 0 && html`<h2>Limits of this validation</h2><ul class="limits">${reservations.map((line) => html`<li>${line}.</li>`)}</ul>`}
+${notable.length > 0 && html`<h2>What failed, was not checked or was waived</h2>${listOf(notable)}`}`;
 }
 
 function listOf(items: readonly Item[]): Markup {

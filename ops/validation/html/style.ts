@@ -5,7 +5,7 @@ html { font: 15px/1.45 system-ui, sans-serif; color: #1b1f24; background: #fff; 
 main { max-width: 64rem; margin: 1.5rem auto; padding: 0 .5rem; overflow-wrap: anywhere; }
 .ready, .passed, .confirmed { --ink: #11632f; --tint: #e3f4e8; }
 .not-ready, .failed { --ink: #a51d16; --tint: #fde8e6; }
-.incomplete, .inconclusive, .not-checked, .waived { --ink: #6b4a00; --tint: #fff2cf; }
+.limited, .incomplete, .inconclusive, .not-checked, .waived { --ink: #6b4a00; --tint: #fff2cf; }
 .unanswered { --ink: #424a53; --tint: #eef0f3; }
 header, .badge, .counts li { color: var(--ink); background: var(--tint); border-radius: 6px; }
 header { padding: 1rem 1.5rem; border-left: .5rem solid; }
@@ -27,7 +27,9 @@ a { color: #0b5cad; }
 .boxes li, tr { border-bottom: 1px solid #dde1e6; }
 .badge { padding: .1rem .5rem; font-size: .87rem; font-weight: 600; white-space: nowrap; }
 .minor, code { color: #545d68; font-size: .87rem; }
-.signature { margin-top: 1.5rem; padding: 1rem 1.5rem; border: 1px solid; border-radius: 6px; }
+.limits { margin: 0; }
+.signature .minor { display: block; }
+.signature { margin: .8rem 0; padding: .7rem 1.5rem; border: 1px solid; border-radius: 6px; }
 table { width: 100%; border-collapse: collapse; table-layout: fixed; margin: .6rem 0; }
 th, td { padding: .2rem .6rem .2rem 0; text-align: left; vertical-align: top; }
 tbody th { font-weight: normal; }

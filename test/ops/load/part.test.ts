@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { mergeParts, readParts } from '../../../ops/load/part.ts';
+import { mergeParts, type Part, readParts } from '../../../ops/load/part.ts';
 import { partOf } from '../support/load-parts.ts';
 
 test('several generators give exactly the figures that one would have measured', async () => {
@@ -36,4 +36,34 @@ test('generators that did not run together, or one with a busy neighbor, prove n
   expect(mergeParts([first, { ...second, use: { ...second.use, others: 1 } }]).verdict).toBe(
     'inconclusive',
   );
+});
+
+/** Four seconds at 200 operations a second, each second with its own latency. */
+function shardOf(index: number, startedAt: number, latencies: readonly number[]): Part {
+  const seconds = latencies.map((ms) => Array.from({ length: 200 }, () => ms));
+  const whole = partOf(seconds.flat(), index, 2);
+  return {
+    ...whole,
+    plan: { ...whole.plan, rate: 400, duration: 4_000 },
+    startedAt,
+    measuredMs: latencies.length * 1_000,
+    windows: seconds.flatMap((second) => partOf(second).windows),
+  };
+}
+
+test('only the time in which all generators ran counts', () => {
+  const early = shardOf(0, 0, [1, 1, 1, 90]);
+  expect(mergeParts([early, shardOf(1, 4_100, [1, 1, 1, 1])])).toMatchObject({
+    verdict: 'inconclusive',
+    reasons: expect.arrayContaining(['the generators never ran at the same time']),
+    ...{ achieved_rate: 0, seconds: 0, windows: [] },
+  });
+  const briefly = mergeParts([early, shardOf(1, 3_000, [90, 1, 1, 1])]);
+  expect(briefly).toMatchObject({
+    reasons: ['the generators ran together for only 1.0 of 4.0 s'],
+    ...{ achieved_rate: 400, seconds: 1, windows: [{ operations: 400 }] },
+  });
+  expect(briefly.latency_ms.p50).toBeCloseTo(90, 0);
+  const stoppedEarly = mergeParts([early, shardOf(1, 0, [1, 1])]);
+  expect(stoppedEarly).toMatchObject({ verdict: 'inconclusive', seconds: 2 });
 });

@@ -2,16 +2,21 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checks, emptyChecklist } from '../../../ops/validation/checklist.ts';
 import { expectedAlerts } from '../../../ops/validation/checks/monitoring.ts';
+import { readReport } from '../../../ops/validation/folder.ts';
 import { reportPage } from '../../../ops/validation/html/page.ts';
-import { missingConsent, planValidation } from '../../../ops/validation/plan.ts';
+import { missingConsent, planValidation, withOutdated } from '../../../ops/validation/plan.ts';
 import type { Answer, Report, Result } from '../../../ops/validation/report.ts';
 import { settingsOf } from '../../../ops/validation/settings.ts';
 import {
+  completeItems,
+  headlineOf,
   reservationsOf,
+  verdictOf,
   withAnswer,
   withResult,
   withSignature,
 } from '../../../ops/validation/verdict.ts';
+import { scratchFolder } from '../../support/scratch.ts';
 
 const at = '2026-01-05T10:00:00.000Z';
 const person = { by: 'ops', at };
@@ -63,11 +68,43 @@ test('a person cannot tick a check, waive a bad result, or waive everything', ()
   expect(waived.verdict).toBe('incomplete');
 });
 
-test('only a ready report can be signed, and every change removes the signature', () => {
+test('only a ready report can be signed, and nothing changes it afterwards', () => {
   expect(() => withSignature(checked, person)).toThrow('do not sign yet');
   const signed = withSignature(ready, person);
   expect(signed.signature).toEqual(person);
-  expect(withResult(signed, 'seeds', result('passed')).signature).toBeUndefined();
+  expect(() => withResult(signed, 'seeds', result('passed'))).toThrow('cannot be changed');
+});
+
+test('a cluster is ready without limits only if nothing was waived or shortened', () => {
+  expect(headlineOf(ready)).toBe('Ready for production');
+  expect(headlineOf(withAnswer(ready, 'cost-model', answer('waived')))).toMatch(
+    /^1 of 54 boxes waived: /,
+  );
+  const configured = nodes.map((node) => ({ ...node, configuration: { test: { faults: true } } }));
+  expect(headlineOf({ ...ready, cluster: { ...ready.cluster, nodes: configured } })).toMatch(
+    /^Test cluster: /,
+  );
+});
+
+test('a check that passed with other options is open until they are restored', () => {
+  const faster = withOutdated(ready, settingsOf({ rate: '500000' }));
+  expect(faster.verdict).toBe('incomplete');
+  expect(() => withAnswer(faster, 'sustained-load', answer('waived'))).toThrow('only its evidence');
+  expect(withOutdated(faster, settingsOf({}))).toEqual(ready);
+});
+
+test('a check cannot be ticked in the file either', () => {
+  const ticked = empty.items.map((item) => ({
+    ...item,
+    kind: 'question' as const,
+    answer: answer('yes'),
+  }));
+  expect(verdictOf(completeItems(ticked, emptyChecklist()))).toBe('incomplete');
+});
+
+test('the published report of an earlier release opens whole', async () => {
+  const text = readFileSync('public/validation-report.json', 'utf8');
+  expect(readReport(await scratchFolder({ 'report.json': text }))).toEqual(JSON.parse(text));
 });
 
 test('a check that is repeated until it passes is pointed out', () => {

@@ -44,7 +44,10 @@ test('a cluster that is named by its address is not changed without consent, and
     err: expect.stringContaining('--allow destructive'),
   });
   expect(await readdir(folder)).toEqual([]);
-  expect((await asRealCluster('--only safe-writes,seeds,certificates')).code).toBe(1);
+  expect(await asRealCluster('--only safe-writes,seeds,certificates')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('note: This is a test cluster'),
+  });
   expect(await item('safe-writes')).toContain('failed Nodes that require no API key: node-1');
   expect(await item('seeds')).toContain('failed');
   expect(await item('certificates')).toBe('not-checked The nodes do not use TLS');
