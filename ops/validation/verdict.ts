@@ -86,7 +86,7 @@ function testClusterSign({ test_hosts: hosts, nodes }: Report['cluster']): strin
     ({ configuration }) =>
       (configuration as { test?: { faults?: unknown } } | null | undefined)?.test?.faults === true,
   );
-  return takesFaults ? 'its nodes accept injected faults (`test.faults`)' : undefined;
+  return takesFaults ? 'its nodes accept injected faults' : undefined;
 }
 
 /** What a person who signs must know, even if everything passed. */
