@@ -14,6 +14,7 @@ import { backupCommands } from './grammar/backup.ts';
 import { capacityCommands } from './grammar/capacity.ts';
 import { clusterCommands } from './grammar/cluster.ts';
 import { configCommands } from './grammar/config.ts';
+import { conformanceCommand } from './grammar/conformance.ts';
 import { consistencyCommands, diagnosticsCommand } from './grammar/diagnostics.ts';
 import { faultCommands } from './grammar/fault.ts';
 import { healthCommand } from './grammar/health.ts';
@@ -59,6 +60,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => Command>> = {
   upgrade: upgradeCommands,
   validate: validateCommands,
   version: versionCommands,
+  conformance: conformanceCommand,
 };
 
 /**

@@ -3,9 +3,12 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { dashboardFiles } from './dashboards/files.ts';
 import { errorPages, errorPagesFolder } from './generate/error-pages.ts';
+import type { GeneratedFile } from './generate/generated-file.ts';
 import { hardCasesPage } from './generate/hard-cases-page.ts';
+import { openApiFile } from './generate/http-api/openapi.ts';
 import { httpApiFolder, httpApiPages } from './generate/http-api/pages.ts';
 import { metricsPage } from './generate/metrics-page.ts';
+import { needsFile } from './generate/needs/file.ts';
 import { nodeConfigPage } from './generate/node-config-page.ts';
 import { prometheusRule } from './generate/prometheus-rule.ts';
 import { schemaFiles } from './generate/schemas.ts';
@@ -14,7 +17,7 @@ import { monitoringFiles } from './monitoring/files.ts';
 // Also removes the pages of codes and resources that no longer exist.
 for (const folder of [errorPagesFolder, httpApiFolder])
   rmSync(folder, { recursive: true, force: true });
-for (const { path, text } of [
+for (const file of [
   ...dashboardFiles(),
   ...errorPages(),
   hardCasesPage(),
@@ -22,9 +25,15 @@ for (const { path, text } of [
   metricsPage(),
   ...monitoringFiles(),
   nodeConfigPage(),
+  openApiFile(),
   prometheusRule(),
   ...schemaFiles(),
-]) {
+])
+  write(file);
+// It reads the alert rules, some of which were written above.
+write(needsFile());
+
+function write({ path, text }: GeneratedFile): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
   console.log(relative(process.cwd(), path));

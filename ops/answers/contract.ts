@@ -33,10 +33,15 @@ export function errorOf({ text }: Answer): ErrorEnvelope['error'] | undefined {
   return typeof error?.code === 'string' && typeof error.message === 'string' ? error : undefined;
 }
 
-/** Whether the answer should have the body of its operation. An unhealthy node sends its health with 503. */
+/** On these paths, an unhealthy node sends the usual body with 503. */
+export function reportsHealth(path: string): boolean {
+  return path === '/health' || path === '/api/v1/system/health';
+}
+
+/** Whether the answer should have the body of its operation. */
 export function hasResult(path: string, answer: Answer): boolean {
   if (answer.status >= 200 && answer.status < 300) return true;
-  return path === '/health' && answer.status === 503 && errorOf(answer) === undefined;
+  return reportsHealth(path) && answer.status === 503 && errorOf(answer) === undefined;
 }
 
 /** How an answer differs from the contract. Undefined if it is a result or an error of the contract. */
@@ -46,8 +51,9 @@ export function breachOf(method: string, path: string, answer: Answer): string |
   const route = routeOf(method, path);
   if (route === undefined) return 'the API has no such operation';
   if (route.shape !== null) return differenceOf(jsonOf(answer.text), route.shape);
-  const isRight = !route.path.startsWith('/metrics') || isPrometheusText(answer.text);
-  return isRight ? undefined : 'these are not metrics';
+  if (!route.path.startsWith('/metrics'))
+    return answer.text.trim() === '' ? undefined : 'the body is not empty';
+  return isPrometheusText(answer.text) ? undefined : 'these are not metrics';
 }
 
 /** An empty line, a comment or a sample. */

@@ -146,7 +146,7 @@ function say(answer: Answer, what: string): number {
   return 1;
 }
 
-function fullPath(path: string): string {
+export function fullPath(path: string): string {
   const absolute = path.startsWith('/') ? path : `/${path}`;
   // This endpoint has no `/api/v1` prefix.
   if (/^\/cluster\/health(?:\?|$)/.test(absolute)) return absolute;

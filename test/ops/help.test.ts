@@ -107,6 +107,7 @@ test('the documented commands exist', () => {
     'engram-ops validate sign',
     'engram-ops validate verify',
     'engram-ops version check',
+    'engram-ops conformance',
   ]);
 });
 

@@ -1,0 +1,80 @@
+// Asks one server for every operation of the contract.
+import { type Endpoint, type EndpointName, endpoints } from '../../cluster/contract.ts';
+import { jsonOf } from '../answers/contract.ts';
+import { Failure } from '../failure.ts';
+import { type Answer, type Call, call, NoAnswer } from '../http.ts';
+import { showProgress } from '../progress.ts';
+import type { Target } from '../targets.ts';
+import { type Finding, judgeResult, judgeRoute, judgeSilentRoute } from './finding.ts';
+import { ownName, type Results, type Trial, trialOf, trialOrder } from './trials.ts';
+
+/** Milliseconds; a node gives up after five seconds. */
+const deadline = 6_000;
+
+export type Asked = {
+  readonly operations: ReadonlyMap<EndpointName, Finding>;
+  /** In the text format of Prometheus; undefined if no path returned it. */
+  readonly metrics: string | undefined;
+};
+
+/** The first target that speaks HTTP, whatever it says. */
+export async function firstServer(targets: readonly Target[]): Promise<Target> {
+  const details: string[] = [];
+  for (const target of targets) {
+    const answer = await send({ url: `${target.url}/health` });
+    if (typeof answer !== 'string') return target;
+    details.push(`${target.url}: ${answer}`);
+  }
+  throw new Failure('could-not', 'No server answers', {
+    details,
+    hint: 'name a running one with --nodes, as host, host:port or URL',
+  });
+}
+
+export async function askServer(url: string, mayWrite: boolean): Promise<Asked> {
+  const operations = new Map<EndpointName, Finding>();
+  const results: Results = {};
+  for (const name of trialOrder()) {
+    const endpoint: Endpoint = endpoints[name];
+    showProgress(`${endpoint.method} ${endpoint.path}`);
+    const trial = trialOf(name, results, mayWrite);
+    const tried = trial && (await tryOut(url, endpoint, trial));
+    operations.set(name, tried?.finding ?? (await findRoute(url, endpoint)));
+    if (tried?.finding?.state === 'ok') results[name] = tried.result;
+  }
+  showProgress('');
+  const metrics = results.getMetrics ?? results.getMetricsUpstream;
+  return { operations, metrics: typeof metrics === 'string' ? metrics : undefined };
+}
+
+async function tryOut(url: string, endpoint: Endpoint, { path, body }: Trial) {
+  const answer = await send({ method: endpoint.method, url: `${url}${path}`, body });
+  if (typeof answer === 'string') return { finding: unknown(answer), result: undefined };
+  const result = endpoint.response === null ? answer.text : jsonOf(answer.text);
+  return { finding: judgeResult(endpoint, answer), result };
+}
+
+/** Uses only methods that HTTP defines as safe. A server names the methods of a path in `Allow`. */
+async function findRoute(url: string, endpoint: Endpoint): Promise<Finding> {
+  const address = `${url}${endpoint.path.replace(':id', ownName)}`;
+  const options = await send({ method: 'OPTIONS', url: address });
+  if (typeof options === 'string') return unknown(options);
+  const found = judgeRoute(endpoint, options);
+  if (found !== undefined) return found;
+  // A layer for browsers may answer every OPTIONS itself.
+  const got = await send({ url: address });
+  if (typeof got === 'string') return unknown(got);
+  return judgeRoute(endpoint, got) ?? judgeSilentRoute(got);
+}
+
+function unknown(detail: string): Finding {
+  return { state: 'unknown', detail };
+}
+
+/** The answer, or why there is none. */
+async function send(request: Omit<Call, 'deadline'>): Promise<Answer | string> {
+  return await call({ ...request, deadline }).catch((error: unknown) => {
+    if (error instanceof NoAnswer) return error.message;
+    throw error;
+  });
+}
