@@ -103,6 +103,11 @@ export async function orderPath<Body>(
   return JSON.parse(accept(method, url, path, answer)) as Body;
 }
 
+/** `answered 401` if the message of a failed request is about a response, undefined if there was none. */
+export function responseIn(reason: string): string | undefined {
+  return /` (answered \d{3})/.exec(reason)?.[1];
+}
+
 function accept(method: string, url: string, path: string, answer: Answer): string {
   const foreign = foreignOf(method, `${url}${path}`, answer);
   if (foreign !== undefined) throw foreign;

@@ -1,6 +1,6 @@
 // `partition status`: the network as every node sees it. Exit code 0 if no node is missing a member, else 1.
 import { describeReason } from '../failure.ts';
-import { ask } from '../node-api.ts';
+import { ask, responseIn } from '../node-api.ts';
 import { green, print, printJson, red, table } from '../output.ts';
 import { missedBy, type NodeView, type Overview, overview } from '../partition/overview.ts';
 import { type Addressed, withTargets } from '../targets.ts';
@@ -26,7 +26,7 @@ export async function partitionStatus(options: Addressed): Promise<number> {
 
 function tableOf(views: readonly NodeView[]): string {
   const rows = views.map(({ node, status }) => {
-    if (typeof status === 'string') return [node, 'no answer'];
+    if (typeof status === 'string') return [node, responseIn(status) ?? 'no answer'];
     const { mode, forced, forced_until: until, is_majority, state, reachable, total } = status;
     return [
       node,
@@ -42,7 +42,7 @@ function tableOf(views: readonly NodeView[]): string {
 
 function sentenceOf(found: Overview, views: readonly NodeView[]): string {
   const { verdict, sides } = found;
-  const absent = absences(found);
+  const absent = absences(found, views);
   const rest = absent.map((words) => `; ${words}`).join('');
   const groups = sides.map(({ nodes, writable }) => {
     return `${nodes.join(', ')} (${writable ? 'accepts writes' : 'read-only'})`;
@@ -51,6 +51,8 @@ function sentenceOf(found: Overview, views: readonly NodeView[]): string {
     case 'connected':
       return green('Connected');
     case 'node_missing':
+      if (views.every(({ status }) => typeof status === 'string' && responseIn(status)))
+        return red(`No node told its status: ${absent.join('; ')}`);
       return red(`Nodes are missing: ${(absent.length > 0 ? absent : gaps(views)).join('; ')}`);
     case 'split':
       return red(`Split: ${groups.join(' / ')}${rest}`);
@@ -59,10 +61,15 @@ function sentenceOf(found: Overview, views: readonly NodeView[]): string {
   }
 }
 
-function absences({ silent, missing }: Overview): readonly string[] {
+function absences({ silent, missing }: Overview, views: readonly NodeView[]): readonly string[] {
+  const responses = new Map(
+    views.map(({ node, status }) => [node, typeof status === 'string' && responseIn(status)]),
+  );
+  const mute = silent.filter((node) => !responses.get(node));
   const unasked = missing.filter((id) => !silent.includes(id));
   return [
-    ...(silent.length === 0 ? [] : [`${silent.join(', ')} did not answer`]),
+    ...(mute.length === 0 ? [] : [`${mute.join(', ')} did not answer`]),
+    ...silent.filter((node) => responses.get(node)).map((node) => `${node} ${responses.get(node)}`),
     ...(unasked.length === 0 ? [] : [`${unasked.join(', ')} cannot be reached by the others`]),
   ];
 }

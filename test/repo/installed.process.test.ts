@@ -124,6 +124,7 @@ describe.each([
     const inPlace = (...words: readonly string[]) =>
       run('engram-ops', 'cluster', 'exec', '--', ...words);
     expect(await inPlace('ssh', 'node-1', 'engram --version')).toMatch(/^engram \d/);
+    expect(await run('engram-ops', 'conformance')).toMatch(/^(\d{2,}) of \1 pages have what/m);
     const delay = ['delay', '--from', 'node-1', '--to', 'node-2', '--by', '20ms'];
     expect(await run('engram-ops', 'fault', 'inject', ...delay)).toContain('is active');
     expect(await run('engram-ops', 'fault', 'clear', '--all')).toContain('is cleared');

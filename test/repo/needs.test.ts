@@ -11,12 +11,14 @@ test('the list is what `npm run reference` writes', () => {
 });
 
 test('an alert needs what its recording rules and its probes need', () => {
-  expect(needs.alerts.EngramAvailabilityFastBurn).toEqual(
-    expect.arrayContaining(['GET /api/v1/memories/:id', 'POST /api/v1/memories/remember']),
-  );
-  expect(needs.alerts.EngramLatencySLOBreach).toEqual(
-    expect.arrayContaining(['GET /metrics', 'engram_memory_operation_duration_seconds']),
-  );
+  expect(needs.alerts.EngramAvailabilityFastBurn).toEqual([
+    'GET /api/v1/memories/:id',
+    'POST /api/v1/memories/remember',
+  ]);
+  expect(needs.alerts.EngramReadLatencySlowBurn).toEqual([
+    'GET /metrics',
+    'engram_memory_operation_duration_seconds',
+  ]);
 });
 
 test('a step needs its commands, requests and metrics, however the shell writes them', () => {

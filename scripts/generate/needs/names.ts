@@ -5,8 +5,9 @@ import { routeOf } from '../../../ops/answers/contract.ts';
 const metrics = new Set(Object.values<MetricSpec>(metricCatalog).map(({ name }) => name));
 
 export function metricsIn(text: string): readonly string[] {
-  return (text.match(/\b(?:engram|process)_\w+/g) ?? []).flatMap((word) =>
-    [word, word.replace(/_(bucket|sum|count)$/, '')].filter((name) => metrics.has(name)),
+  return (text.match(/\b(?:engram|process)_\w+/g) ?? []).flatMap(
+    (word) =>
+      [word, word.replace(/_(bucket|sum|count)$/, '')].find((name) => metrics.has(name)) ?? [],
   );
 }
 

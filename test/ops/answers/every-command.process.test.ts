@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
+import { routeOf } from '../../../ops/answers/contract.ts';
+import needs from '../../../ops/conformance/needs.json' with { type: 'json' };
 import { createProgram } from '../../../ops/program.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import {
@@ -20,11 +22,12 @@ function leavesOf(command: Command, path: readonly string[]): (readonly [string,
   return command.commands.flatMap((child) => leavesOf(child, [...path, child.name()]));
 }
 
-/** All commands that take the address of a server. */
+/** All commands that take the address of a server. `conformance` has tests of its own. */
 const commands = leavesOf(
   createProgram(() => {}),
   [],
 ).flatMap(([name, { options }]) =>
+  name !== 'conformance' &&
   options.some(({ envVar }) => envVar === 'CLUSTER_NODES' || envVar === 'ALERTMANAGER_URL')
     ? [name]
     : [],
@@ -90,13 +93,22 @@ async function run(name: string, behavior: Behavior, isByOption = false) {
   return { exitCode, all, asked };
 }
 
-function expectTruth(name: string, { exitCode, all }: Awaited<ReturnType<typeof run>>): void {
+function expectTruth(
+  name: string,
+  { exitCode, all, asked }: Awaited<ReturnType<typeof run>>,
+): void {
   expect([1, 3], all).toContain(exitCode);
   expect(all).not.toMatch(/this is a bug|\n +at |undefined|\[object/);
   expect(all).not.toMatch(
     /did not answer|does not answer|no answer|No node answers|API_KEY|require an API key/,
   );
   expect(all).toContain(name.startsWith('alert') ? 'that Alertmanager runs' : 'conformance');
+  // What the command has asked for is what `conformance` says that it needs.
+  const listed = (needs.commands as Readonly<Record<string, readonly string[]>>)[name];
+  for (const line of listed === undefined ? [] : asked) {
+    const [method = '', path = ''] = line.split(' ');
+    expect(listed).toContain(`${method} ${routeOf(method, path)?.path}`);
+  }
 }
 
 test.each(commands)('%s says what it got from the first release of Engram', async (name) => {
@@ -113,14 +125,11 @@ const entrance = ['getMembers', 'getPartitionStatus'];
 const satisfied = ['node list', 'partition status', 'swim ping'];
 
 describe('other servers', { tags: 'full' }, () => {
-  test.each(commands.filter((name) => name !== 'partition status'))(
-    '%s says that it got the error page of a proxy',
-    async (name) => {
-      const ran = await run(name, () => [502, htmlPage('502 Bad Gateway')]);
-      expectTruth(name, ran);
-      expect(ran.all).toContain('answered 502 with an HTML page, "502 Bad Gateway"');
-    },
-  );
+  test.each(commands)('%s says that it got the error page of a proxy', async (name) => {
+    const ran = await run(name, () => [502, htmlPage('502 Bad Gateway')]);
+    expectTruth(name, ran);
+    expect(ran.all).toContain('answered 502 with an HTML page, "502 Bad Gateway"');
+  });
 
   test.each(commands.filter((name) => !/^(alert|capacity)/.test(name)))(
     '%s says that --nodes led it to a login page',
