@@ -34,14 +34,26 @@ export async function firstServer(targets: readonly Target[]): Promise<Target> {
 export async function askServer(url: string, mayWrite: boolean): Promise<Asked> {
   const operations = new Map<EndpointName, Finding>();
   const results: Results = {};
+  const silent = new Map<EndpointName, Answer>();
+  let namesMethods = false;
   for (const name of trialOrder()) {
     const endpoint: Endpoint = endpoints[name];
     showProgress(`${endpoint.method} ${endpoint.path}`);
     const trial = trialOf(name, results, mayWrite);
     const tried = trial && (await tryOut(url, endpoint, trial));
-    operations.set(name, tried?.finding ?? (await findRoute(url, endpoint)));
     if (tried?.finding?.state === 'ok') results[name] = tried.result;
+    const found = tried?.finding ?? (await askRoute(url, endpoint));
+    if ('state' in found) {
+      operations.set(name, found);
+      continue;
+    }
+    const named = judgeRoute(endpoint, found);
+    namesMethods ||= named !== undefined;
+    if (named === undefined) silent.set(name, found);
+    else operations.set(name, named);
   }
+  for (const [name, answer] of silent)
+    operations.set(name, judgeSilentRoute(endpoints[name], answer, namesMethods));
   showProgress('');
   const metrics = results.getMetrics ?? results.getMetricsUpstream;
   return { operations, metrics: typeof metrics === 'string' ? metrics : undefined };
@@ -55,16 +67,13 @@ async function tryOut(url: string, endpoint: Endpoint, { path, body }: Trial) {
 }
 
 /** Uses only methods that HTTP defines as safe. A server names the methods of a path in `Allow`. */
-async function findRoute(url: string, endpoint: Endpoint): Promise<Finding> {
-  const address = `${url}${endpoint.path.replace(':id', ownName)}`;
+async function askRoute(url: string, { path }: Endpoint): Promise<Answer | Finding> {
+  const address = `${url}${path.replace(':id', ownName)}`;
   const options = await send({ method: 'OPTIONS', url: address });
-  if (typeof options === 'string') return unknown(options);
-  const found = judgeRoute(endpoint, options);
-  if (found !== undefined) return found;
+  if (typeof options !== 'string' && options.headers?.allow !== undefined) return options;
   // A layer for browsers may answer every OPTIONS itself.
   const got = await send({ url: address });
-  if (typeof got === 'string') return unknown(got);
-  return judgeRoute(endpoint, got) ?? judgeSilentRoute(got);
+  return typeof got === 'string' ? unknown(got) : got;
 }
 
 function unknown(detail: string): Finding {

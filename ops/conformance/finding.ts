@@ -45,12 +45,23 @@ export function judgeRoute({ method }: Endpoint, answer: Answer): Finding | unde
     : { state: 'missing', detail: `the path does not allow ${method}` };
 }
 
-/** For an answer without `Allow`, to a method that is not the operation's. */
-export function judgeSilentRoute(answer: Answer): Finding {
-  const isMissing = answer.status === 404 || answer.status === 501;
-  return isMissing
-    ? { state: 'missing', detail: wordsFor(answer) }
-    : { state: 'unknown', detail: `not tried; its path names no methods: ${wordsFor(answer)}` };
+/**
+ * Judges the answer to a GET that has no `Allow`. `namesMethods`: the server has sent `Allow` for another path. Some
+ * servers never do, and answer a wrong method like a wrong path.
+ */
+export function judgeSilentRoute(
+  { method, path, errors }: Endpoint,
+  answer: Answer,
+  namesMethods: boolean,
+): Finding {
+  const detail = wordsFor(answer);
+  const code = errorOf(answer)?.code;
+  if (method === 'GET' && errors.some((own) => own === code)) return { state: 'present', detail };
+  const mayMeanId = code !== undefined && path.includes(':');
+  const isAbsent = answer.status === 501 || (answer.status === 404 && !mayMeanId);
+  return isAbsent && (method === 'GET' || namesMethods)
+    ? { state: 'missing', detail }
+    : { state: 'unknown', detail: `not tried; a GET of its path got ${detail}` };
 }
 
 /** The server or a proxy refused the request before it reached the operation. */

@@ -71,6 +71,13 @@ test('a proxy that has no node behind it proves nothing, and a login page is no 
   );
 });
 
+test('a write is not called missing on a server that answers every wrong method with 404', async () => {
+  const terse: Behavior = (method, path) =>
+    method === 'POST' && path === '/api/v1/spaces' ? [201, {}] : [404, ''];
+  expect((await examine(terse)).row('POST /api/v1/spaces')?.state).toBe('unknown');
+  expect((await examine(terse, true)).row('POST /api/v1/spaces')?.state).toBe('wrong-shape');
+});
+
 test('a metric needs its type and its labels', () => {
   const judge = (type: string, labels: string) =>
     judgeMetric(

@@ -42,7 +42,7 @@ export const firstEngram: Behavior = (method, path) => {
     'POST /api/v1/spaces': [201, { memory_space_id: 'notes' }],
     'POST /api/v1/memories/remember': [201, { memory_id: 'mem_1' }],
   };
-  if (path === '/api/v1/spaces' && method !== 'POST') return [405, '', { allow: 'POST' }];
+  if (`POST ${path}` in replies && method !== 'POST') return [405, '', { allow: 'POST' }];
   return replies[`${method} ${path}`] ?? [404, ''];
 };
 
