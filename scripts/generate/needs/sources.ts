@@ -103,7 +103,10 @@ function namedBy(node: ts.Node, module: Module): readonly string[] {
   const call = ts.isCallExpression(node.parent) ? node.parent : undefined;
   // The path of such a call is relative.
   if (call?.typeArguments?.[0]?.getText().startsWith("'")) return [];
-  const all = operationsAt(text.replace(/^:value(?=\/)/, ''));
+  const whole = operationsAt(text.replace(/^:value(?=\/)/, ''));
+  // An argument may be a path to which the function adds the usual prefix.
+  const isRelative = whole.length === 0 && call !== undefined && text.startsWith('/');
+  const all = isRelative ? operationsAt(`/api/v1/cluster${text}`) : whole;
   const isOrder = /\b(command|orderPath)$/.test(call?.expression.getText() ?? '');
   const chosen = all.length === 1 ? all : all.filter((name) => name.startsWith('GET') !== isOrder);
   return [...chosen, ...metricsIn(text)];
