@@ -101,6 +101,8 @@ function namedBy(node: ts.Node, module: Module): readonly string[] {
   const text = textOf(node, module);
   if (text === undefined) return [];
   const call = ts.isCallExpression(node.parent) ? node.parent : undefined;
+  // A URL that is quoted for a shell is shown to a person, not requested.
+  if (call?.expression.getText() === 'quoteWord') return [];
   // The path of such a call is relative.
   if (call?.typeArguments?.[0]?.getText().startsWith("'")) return [];
   const whole = operationsAt(text.replace(/^:value(?=\/)/, ''));
