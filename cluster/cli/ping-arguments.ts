@@ -8,7 +8,7 @@ export type PingArguments =
   | {
       readonly kind: 'ping';
       /** `host:port`, not looked up yet. */
-      readonly address: string;
+      readonly addresses: readonly string[];
       /** Id of the node that is expected there; null: any node. */
       readonly node: string | null;
       /** Path; null: nodes share no secret. */
@@ -40,14 +40,16 @@ export function parsePingArguments(
   }
   const { values, positionals } = parsed;
   if (values.help === true) return { kind: 'help' };
-  const [text, spare] = positionals;
-  if (text === undefined) return wrong('Expected the address of a SWIM socket, such as node-1.');
-  if (spare !== undefined) return wrong(`Unexpected argument \`${spare}\`, expected none.`);
-  const address = parseAddress(text) === null ? `${text}:${defaultPort}` : text;
-  const port = parseAddress(address)?.port;
-  if (port === undefined || port === 0) {
+  if (positionals.length === 0)
+    return wrong('Expected the address of a SWIM socket, such as node-1.');
+  if (positionals.length > 1 && values.node !== undefined)
+    return wrong('Unexpected `--node` with several addresses, expected one address.');
+  const addresses = positionals.map((text) =>
+    parseAddress(text) === null ? `${text}:${defaultPort}` : text,
+  );
+  const text = positionals[addresses.findIndex((address) => !parseAddress(address)?.port)];
+  if (text !== undefined)
     return wrong(`Unexpected address \`${text}\`, expected \`host\` or \`host:port\`.`);
-  }
   const timeoutMs = toMilliseconds(values.timeout ?? defaultTimeout);
   if (timeoutMs === null) {
     return wrong(
@@ -56,7 +58,7 @@ export function parsePingArguments(
   }
   return {
     kind: 'ping',
-    address,
+    addresses,
     node: values.node ?? null,
     secretFile: values['secret-file'] ?? env['ENGRAM_CLUSTER_SECRET_FILE'] ?? null,
     timeoutMs,

@@ -18,7 +18,7 @@ import type { PingArguments } from './ping-arguments.ts';
 export const pingHelpText = `Send a SWIM ping to a node over UDP. Only the node itself can answer it.
 
 Usage
-  engram ping HOST[:PORT] [--node ID] [--secret-file FILE] [--timeout 2s] [--json]
+  engram ping HOST[:PORT]... [--node ID] [--secret-file FILE] [--timeout 2s] [--json]
 
 Options
   --node ID           the expected node; an answer from any other node counts as no answer
@@ -26,13 +26,15 @@ Options
                       from the node's configuration, which only root and the node's user can read
   --timeout T         how long to wait for an answer, such as 2s or 500ms; default 2s
 
-The default port is 7946. The ping changes nothing in the cluster, and the caller does not become a member.
+The default port is 7946. Several addresses are asked at the same time, and get one line each, in their order. The ping
+changes nothing in the cluster, and the caller does not become a member.
 
 Exit codes
-  0 the node answered, 1 it did not, 2 usage error
+  0 every node answered, 1 one did not, 2 usage error
 
 Examples
   engram ping node-1
+  engram ping node-1 node-2 node-3
   engram ping 10.0.1.10:7946 --node node-1 --json
 `;
 
@@ -48,8 +50,17 @@ export type PingEdges = {
   readonly faultsFile: string | null;
 };
 
-export async function runPing(
-  { address: name, node, secretFile, timeoutMs, json }: Ping,
+export async function runPing(ping: Ping, edges: PingEdges): Promise<PingOutput> {
+  const outputs = await Promise.all(ping.addresses.map((name) => pingOne(name, ping, edges)));
+  return {
+    text: outputs.map(({ text }) => text).join(''),
+    answered: outputs.every(({ answered }) => answered),
+  };
+}
+
+async function pingOne(
+  name: string,
+  { node, secretFile, timeoutMs, json }: Ping,
   { clock, random, hostsFile, faultsFile }: PingEdges,
 ): Promise<PingOutput> {
   const signer = secretFile === null ? null : await readSigner(secretFile);

@@ -3,7 +3,7 @@ import { parsePingArguments } from '../../../cluster/cli/ping-arguments.ts';
 
 const defaults = {
   kind: 'ping',
-  address: 'node-1:7946',
+  addresses: ['node-1:7946'],
   node: null,
   secretFile: null,
   timeoutMs: 2_000,
@@ -14,16 +14,20 @@ test.each([
   [['node-1'], defaults],
   [
     ['10.0.1.10:17946', '--node', 'node-1'],
-    { ...defaults, address: '10.0.1.10:17946', node: 'node-1' },
+    { ...defaults, addresses: ['10.0.1.10:17946'], node: 'node-1' },
   ],
-  [['[::1]:7946'], { ...defaults, address: '[::1]:7946' }],
+  [['[::1]:7946'], { ...defaults, addresses: ['[::1]:7946'] }],
   [
     ['node-1', '--timeout', '500ms', '--secret-file', 's', '--json'],
     { ...defaults, timeoutMs: 500, secretFile: 's', json: true },
   ],
   [['--help'], { kind: 'help' }],
   [[], { kind: 'wrong', message: 'Expected the address of a SWIM socket, such as node-1.' }],
-  [['a', 'b'], { kind: 'wrong', message: 'Unexpected argument `b`, expected none.' }],
+  [['a', 'b:1'], { ...defaults, addresses: ['a:7946', 'b:1'] }],
+  [
+    ['a', 'b', '--node', 'a'],
+    { kind: 'wrong', message: 'Unexpected `--node` with several addresses, expected one address.' },
+  ],
   [
     ['node-1:99999'],
     {
