@@ -88,7 +88,10 @@ function makeServer(tls: HttpServerOptions['tls'], limits: ServerOptions): Serve
   }
 }
 
-function explainListenFailure({ host, port }: HttpServerOptions, cause: unknown): string {
+export function explainListenFailure(
+  { host, port }: Pick<HttpServerOptions, 'host' | 'port'>,
+  cause: unknown,
+): string {
   const code = cause instanceof Error && 'code' in cause ? cause.code : undefined;
   if (code === 'EADDRINUSE') return `Cannot listen on \`${host}:${port}\`: the port is in use.`;
   if (code === 'EADDRNOTAVAIL') {

@@ -69,6 +69,12 @@ export function whyIncompatible(one: string, other: string): string | null {
   return `\`${one}\` and \`${other}\` are more than one release apart: upgrade one release at a time.`;
 }
 
+/** Why a program cannot be a node of a cluster that is finalized at `agreed`; null if it can. */
+export function whyUnreadable(version: string, agreed: string): string | null {
+  if (compareVersions(version, agreed) >= 0) return whyIncompatible(version, agreed);
+  return `This program is \`${version}\` and the cluster is finalized at \`${agreed}\`, which it cannot read: install \`${agreed}\` or newer.`;
+}
+
 function parts(version: string): readonly number[] {
   return version.split('.').map(Number);
 }

@@ -1,6 +1,6 @@
 /** What the whole cluster has agreed on, as rows of the catalog. Each has one name and one shape. */
 import { type AckMode, ackModes } from '../model/ack-mode.ts';
-import { type Entry, entryTypes } from '../model/entry.ts';
+import { type Entry, entryTypes, type Json } from '../model/entry.ts';
 import type { Catalog, CatalogCommand } from './catalog.ts';
 
 /** Names of the rows. */
@@ -32,6 +32,14 @@ export function versionInLog(entries: readonly Entry[]): string | null {
   });
   const value = (asked?.payload as { readonly value?: unknown } | undefined)?.value;
   return typeof value === 'string' ? value : null;
+}
+
+/** The same in the catalog of a checkpoint, straight from the disk. */
+export function versionInState(state: Json): string | null {
+  const { settings } = (state ?? {}) as { readonly settings?: unknown };
+  const rows: readonly unknown[] = Array.isArray(settings) ? settings : [];
+  const row = rows.find((one) => Array.isArray(one) && one[0] === settingNames.clusterVersion);
+  return Array.isArray(row) && typeof row[1] === 'string' ? row[1] : null;
 }
 
 /** Null until one was set. */

@@ -9,11 +9,14 @@ export type ConfigCheck = {
   readonly kind: 'check';
   /** Path of the node's TOML file; null: everything has its default. */
   readonly config: string | null;
+  /** False: the file is meant for another host, so ports, addresses and data do not count. */
+  readonly host: boolean;
   readonly json: boolean;
 };
 
 const options = {
   config: { type: 'string' },
+  'no-host': { type: 'boolean' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -38,7 +41,7 @@ export function parseConfigArguments(
   }
   if (spare !== undefined) return wrong(`Unexpected argument \`${spare}\`, expected none.`);
   const config = configPath(values.config, env);
-  return { kind: 'check', config, json: values.json ?? false };
+  return { kind: 'check', config, host: values['no-host'] !== true, json: values.json ?? false };
 }
 
 function parse(argv: readonly string[]) {

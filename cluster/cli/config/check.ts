@@ -5,44 +5,74 @@ import { loadConfig, type NodeConfig } from '../../config.ts';
 import { StartError, sentenceOf } from '../../errors.ts';
 import { createSystemClock } from '../../io/clock.ts';
 import { createSilentLogger } from '../../io/logger.ts';
+import { findRelease, newestRelease } from '../../model/release.ts';
 import { formatAddress } from '../../net/address.ts';
+import { readInitialFaults } from '../../node/fault-edges.ts';
 import { openSecurity, type TlsFiles } from '../../node/security.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import type { ConfigCheck } from './arguments.ts';
+import { checkData } from './data.ts';
+import { checkPorts } from './ports.ts';
+import { becomeUser, unitOf } from './unit.ts';
 
-export const configHelpText = `Check a node's configuration without starting the node.
+export const configHelpText = `Check that a node can start on this host, without starting it.
 
 Usage
-  engram config check [--config FILE] [--json]
+  engram config check [--config FILE] [--no-host] [--json]
 
 Options
   --config FILE  the node's configuration, or ENGRAM_CONFIG; without one, a node runs alone with defaults
+  --no-host      leave out the unit, the ports, the address and the data, as for a file that is meant for another host
   --json         print the result as one JSON document; errors still go to standard error
 
-The command checks every key and value, and the environment variables that override the file. It also checks that the
-files with keys, secret and certificates are readable for the current user, match each other and are still valid. Run it
-as the user that the node runs as. Keys from upstream's files that have no effect here are listed with the reason. The
-command writes nothing, opens no port and contacts no other host.
+The command checks every key and value, and the environment variables that override the file. The files with keys,
+secret and certificates must be readable, match each other and be valid. The ports must be free or held by the node
+itself, and its address must resolve. The data directory must be writable and belong to this node, and its log must be
+readable by this release; the command reads all of it, as a start does.
+
+If the systemd unit engram uses the file, the command takes the unit's variables and write limits, and under sudo its
+user. Otherwise run it as the user that the node runs as. Keys from upstream's files that have no effect here are listed
+with the reason. The command writes nothing, holds the ports only for a moment and contacts no other node.
 
 Exit codes
   0 a node can start with this configuration and be trusted by others, 1 it cannot, 2 usage error
 
 Examples
-  engram config check --config /etc/engram/engram.toml
+  sudo engram config check
   sudo -u engram engram config check --config /etc/engram/engram.toml --json
+  engram config check --config node-4.toml --no-host
 `;
 
 /** Rejects with a `StartError` for what a start would reject, and for a certificate that no client would trust. */
 export async function runConfigCheck(
-  { config: path, json }: ConfigCheck,
+  { config: path, host: isWanted, json }: ConfigCheck,
   { env, wallMs }: BackupEdges,
 ): Promise<BackupOutput> {
-  const config = await loadConfig({ path, env, flags: {} });
+  const unit = isWanted ? await unitOf(path) : null;
+  const host = isWanted && (unit === null || becomeUser(unit));
+  const config = await loadConfig({ path, env: { ...env, ...unit?.env }, flags: {} });
   const edges = { clock: createSystemClock(), logger: createSilentLogger() };
   const { tls } = await openSecurity(config, edges);
   if (tls !== null && config.tls !== null) checkCertificate(tls, config.tls.certFile, wallMs);
-  return { ok: true, text: json ? toJson(path, config) : describe(path, config) };
+  if (host) {
+    await readInitialFaults(config.testFaults?.file ?? null);
+    const release = findRelease(env['ENGRAM_RELEASE'] ?? '') ?? newestRelease;
+    await checkPorts(config, await checkData(config, release, unit));
+  }
+  const unread = (unit?.unread ?? []).map(
+    (file) => `the variables in ${file}, which this user cannot read`,
+  );
+  const skipped = `ports, address and data${isWanted ? '; run the command with sudo' : ''}`;
+  const outcome = { path, config, host, unchecked: host ? unread : [skipped] };
+  return { ok: true, text: json ? toJson(outcome) : describe(outcome) };
 }
+
+type Outcome = {
+  readonly path: string | null;
+  readonly config: NodeConfig;
+  readonly host: boolean;
+  readonly unchecked: readonly string[];
+};
 
 function checkCertificate({ cert, key, ca }: TlsFiles, path: string, wallMs: number): void {
   try {
@@ -68,7 +98,7 @@ function checkCertificate({ cert, key, ca }: TlsFiles, path: string, wallMs: num
   }
 }
 
-function describe(path: string | null, config: NodeConfig): string {
+function describe({ path, config, host, unchecked }: Outcome): string {
   const rows = Object.entries(factsOf(config)).map(([name, value]) => [
     name.replaceAll('_', ' '),
     shown(value),
@@ -79,9 +109,10 @@ function describe(path: string | null, config: NodeConfig): string {
   if (notes.length > 0)
     notes.unshift("Keys from upstream's files that are accepted but have no effect:");
   return [
-    `${path ?? 'The defaults'}: a node can start with this configuration`,
+    `${path ?? 'The defaults'}: ${host ? 'a node can start with this configuration' : 'the configuration is valid'}`,
     ...lines,
     ...notes,
+    ...unchecked.map((what) => `Not checked: ${what}`),
     '',
   ].join('\n');
 }
@@ -93,9 +124,15 @@ function shown(value: string | number | boolean | null | readonly string[]): str
   return String(value);
 }
 
-function toJson(path: string | null, config: NodeConfig): string {
+function toJson({ path, config, unchecked }: Outcome): string {
   const { withoutEffect } = config;
-  const outcome = { ok: true, file: path, ...factsOf(config), without_effect: withoutEffect };
+  const outcome = {
+    ok: true,
+    file: path,
+    ...factsOf(config),
+    without_effect: withoutEffect,
+    not_checked: unchecked,
+  };
   return `${JSON.stringify(outcome, null, 2)}\n`;
 }
 

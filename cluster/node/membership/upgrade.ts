@@ -16,6 +16,7 @@ import {
   firstWith,
   type Release,
   whyIncompatible,
+  whyUnreadable,
 } from '../../model/release.ts';
 import { clusterVersion, settingNames } from '../../placement/settings.ts';
 import type { Groups } from '../groups/groups.ts';
@@ -141,10 +142,7 @@ export class Upgrade {
 
   /** Why this program must not join a cluster of this version, by default the one known here; null if it may. */
   whyForeign(agreed: string | null = this.clusterVersion()): string | null {
-    if (agreed === null) return null;
-    const { version } = this.#deps.release;
-    if (compareVersions(version, agreed) >= 0) return whyIncompatible(version, agreed);
-    return `This program is \`${version}\` and the cluster is finalized at \`${agreed}\`, which it cannot read: install \`${agreed}\` or newer.`;
+    return agreed === null ? null : whyUnreadable(this.#deps.release.version, agreed);
   }
 
   /** True if the program of a new member can be a node of this cluster. */

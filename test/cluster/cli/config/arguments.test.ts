@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseConfigArguments } from '../../../../cluster/cli/config/arguments.ts';
 
-const check = { kind: 'check', config: null, json: false };
+const check = { kind: 'check', config: null, host: true, json: false };
 
 test.each([
   [['check'], {}, check],
@@ -11,6 +11,7 @@ test.each([
     { ENGRAM_CONFIG: '/etc/a.toml' },
     { ...check, config: 'b.toml', json: true },
   ],
+  [['check', '--no-host'], {}, { ...check, host: false }],
   [['--help'], {}, { kind: 'help' }],
   [[], {}, { kind: 'wrong', message: 'Expected `check`.' }],
   [['chek'], {}, { kind: 'wrong', message: 'Unexpected `chek`, expected `check`.' }],

@@ -17,11 +17,11 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 
 type Ended = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
-/** The check of this configuration, on a host where nothing else is said. */
+/** The check of this configuration, which is meant for another host. */
 async function check(toml: string, ...more: readonly string[]): Promise<Ended> {
   const file = join(folder, 'engram.toml');
   await writeFile(file, toml);
-  const argv = ['config', 'check', '--config', file, ...more];
+  const argv = ['config', 'check', '--config', file, '--no-host', ...more];
   const { PATH = '' } = process.env;
   return await run(program, argv, { cwd: folder, env: { PATH } }).then(
     (out) => ({ code: 0, ...out }),
@@ -72,6 +72,7 @@ test('a configuration that is fine is shown as the node would understand it, and
     cluster_secret: null,
     certificate: null,
     without_effect: [],
+    not_checked: ['ports, address and data'],
   });
   expect(await readdir(folder)).toEqual(['engram.toml']);
 });
@@ -79,7 +80,7 @@ test('a configuration that is fine is shown as the node would understand it, and
 test('people read a table', async () => {
   const { code, stdout } = await check(node);
   expect(code).toBe(0);
-  expect(stdout).toContain('engram.toml: a node can start with this configuration\n  node id ');
+  expect(stdout).toContain('engram.toml: the configuration is valid\n  node id ');
   expect(stdout).toMatch(/^ {2}seeds +node-1:7946, node-2:7946$/m);
 });
 
@@ -132,7 +133,7 @@ test('a certificate must fit its key and be valid now', async () => {
   expect(await check(`${node}${table}`)).toMatchObject({ code: 0, stderr: '' });
   const at = (days: number) =>
     runConfigCheck(
-      { kind: 'check', config: join(folder, 'engram.toml'), json: false },
+      { kind: 'check', config: join(folder, 'engram.toml'), host: false, json: false },
       { env: {}, wallMs: Date.now() + days * 86_400_000 },
     );
   await expect(at(3)).rejects.toThrow('expired at');
