@@ -16,6 +16,7 @@ import { clusterCommands } from './grammar/cluster.ts';
 import { configCommands } from './grammar/config.ts';
 import { conformanceCommand } from './grammar/conformance.ts';
 import { consistencyCommands, diagnosticsCommand } from './grammar/diagnostics.ts';
+import { doctorCommand } from './grammar/doctor.ts';
 import { faultCommands } from './grammar/fault.ts';
 import { healthCommand } from './grammar/health.ts';
 import { historyCommands } from './grammar/history.ts';
@@ -44,6 +45,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => Command>> = {
   backup: backupCommands,
   preflight: preflightCommand,
   health: healthCommand,
+  doctor: doctorCommand,
   alert: alertCommands,
   api: apiCommand,
   config: configCommands,
@@ -79,6 +81,7 @@ export function createProgram(exit: SetExitCode, word = ''): Command {
       'after',
       examples([
         'health --nodes node-1',
+        'doctor',
         'api GET /cluster/members',
         'cluster up --nodes 3',
         'node kill node-2',

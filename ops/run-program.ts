@@ -39,6 +39,10 @@ export function runProgram(
   child.once('error', (error: NodeJS.ErrnoException) =>
     resolve({ code: 127, out, err: error.message, firstAt: Date.now() }),
   );
+  // Another process may hold the streams of a killed one, as the master of a shared ssh connection does.
+  child.once('exit', () => {
+    if (child.killed) for (const stream of [child.stdout, child.stderr]) stream.destroy();
+  });
   child.once('close', (code) => resolve({ code, out, err, firstAt: firstAt ?? Date.now() }));
   return promise;
 }

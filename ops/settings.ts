@@ -11,6 +11,7 @@ export const settings = {
   ENGRAM_API_KEY: 'API key for all requests',
   ENGRAM_API_KEY_FILE: 'file with the API key, instead of the key itself',
   ENGRAM_CA_FILE: 'CA certificates to verify the nodes, PEM; default: those of the system',
+  PROMETHEUS_URL: 'the Prometheus that watches the cluster, for `doctor`',
 } as const;
 
 export type SettingName = keyof typeof settings;

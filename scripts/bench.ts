@@ -6,6 +6,7 @@ import { benchClusterLoad } from './bench/cluster-load.ts';
 import { benchClusterOverload } from './bench/cluster-overload.ts';
 import { benchClusterRecovery } from './bench/cluster-recovery.ts';
 import { benchClusterStart } from './bench/cluster-start.ts';
+import { benchDoctor } from './bench/doctor.ts';
 import { benchFailover } from './bench/failover.ts';
 import { benchRunnerScale } from './bench/runner-scale.ts';
 import { benchRunnerStart } from './bench/runner-start.ts';
@@ -21,6 +22,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   'cluster-load': benchClusterLoad,
   'cluster-overload': benchClusterOverload,
   'cluster-recovery': benchClusterRecovery,
+  doctor: benchDoctor,
   failover: benchFailover,
 };
 

@@ -72,6 +72,7 @@ test('the documented commands exist', () => {
     'engram-ops backup run',
     'engram-ops preflight',
     'engram-ops health',
+    'engram-ops doctor',
     'engram-ops alert list',
     'engram-ops alert wait',
     'engram-ops api',

@@ -1,0 +1,68 @@
+// The parts of a node's answers that `doctor` uses. Less than the contract promises, so that other releases fit too.
+import * as z from 'zod';
+
+export const health = z.object({
+  node_id: z.string(),
+  version: z.string(),
+  timestamp: z.iso.datetime({ offset: true }),
+  reasons: z.array(z.string()),
+  draining: z.boolean(),
+  initialized: z.boolean(),
+});
+
+export const refusal = z.object({ error: z.object({ code: z.string(), message: z.string() }) });
+
+export const members = z.object({
+  members: z.array(
+    z.object({
+      id: z.string(),
+      http_address: z.string().nullish(),
+      draining: z.boolean().nullish(),
+      started_at: z.string().nullish(),
+    }),
+  ),
+});
+
+export const partition = z.object({
+  is_majority: z.boolean(),
+  forced: z.boolean(),
+  members: z.array(z.object({ id: z.string(), state: z.string() })),
+});
+
+export const config = z.object({ file: z.record(z.string(), z.unknown()) });
+
+export const drain = z.object({ state: z.string(), started_at: z.iso.datetime().nullable() });
+
+export const upgrade = z.object({ cluster_version: z.string().nullable() });
+
+export const replication = z.object({
+  missing: z.array(
+    z.object({ space_id: z.string(), node_id: z.string().nullable(), reason: z.string() }),
+  ),
+});
+
+export const lag = z.array(
+  z.object({ space_id: z.string(), replica_node: z.string(), lag_seconds: z.number() }),
+);
+
+export const convergence = z.object({
+  per_space: z.array(
+    z.object({
+      space: z.string(),
+      roots: z.record(z.string(), z.string()),
+      sequences: z.record(z.string(), z.number()),
+    }),
+  ),
+});
+
+export const rebalance = z.object({
+  state: z.string(),
+  moves: z.array(
+    z.object({
+      space_id: z.string(),
+      source_node: z.string(),
+      target_node: z.string(),
+      state: z.string(),
+    }),
+  ),
+});

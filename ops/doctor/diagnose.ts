@@ -1,0 +1,117 @@
+// From facts to findings, the likeliest cause first. A pure function.
+import { type Code, findingCodes, noticeCodes } from './codes.ts';
+import type { Facts, NodeFacts } from './facts.ts';
+import { addressFindings } from './findings/addresses.ts';
+import { answerFindings, silence } from './findings/answers.ts';
+import { certificateFindings } from './findings/certificates.ts';
+import { clockFindings } from './findings/clocks.ts';
+import { clusterFindings } from './findings/cluster.ts';
+import { configurationFindings } from './findings/configuration.ts';
+import { dataFindings } from './findings/data.ts';
+import { type Finding, finding } from './findings/finding.ts';
+import { monitoringFindings } from './findings/monitoring.ts';
+import { releaseFindings } from './findings/releases.ts';
+import { serviceFindings } from './findings/service.ts';
+import { currentFailure, isInMaintenance, isRemoved, isStarting } from './findings/situation.ts';
+import { trafficFindings } from './findings/traffic.ts';
+
+const order: readonly Code[] = [...findingCodes, ...noticeCodes];
+const severities = ['critical', 'warning', 'notice'];
+
+/** With one of these, a node gets no packets whatever the network does. */
+const unaddressable: readonly Code[] = [
+  'address-changed',
+  'name-wrong-address',
+  'listens-on-loopback',
+  'config-differs',
+  'port-taken',
+];
+
+export function diagnose(all: Facts): readonly Finding[] {
+  const removed = all.nodes.filter((node) => isRemoved(node, all));
+  const facts = { ...all, nodes: all.nodes.filter((node) => !removed.includes(node)) };
+  const addresses = addressFindings(facts);
+  // The remedy is the right address, and not a certificate for the wrong one.
+  const isMisleading = ({ code, node }: Finding) =>
+    code === 'certificate-wrong-name' && nodesOf(addresses).has(node ?? '');
+  const local = [
+    ...releaseFindings(facts),
+    ...dataFindings(facts),
+    ...configurationFindings(facts),
+    ...certificateFindings(facts).filter((one) => !isMisleading(one)),
+    ...addresses,
+    ...clockFindings(facts),
+    ...facts.nodes.flatMap(serviceFindings),
+  ].filter((one) => !isPlannedStop(one, facts));
+  const traffic = trafficFindings(
+    facts,
+    nodesOf(local.filter(({ code }) => unaddressable.includes(code))),
+  );
+  const causes = foldCrashes([...local, ...traffic], facts);
+  const silent = facts.nodes.filter(
+    (node) => !nodesOf(causes).has(node.id) && !isAway(node, facts),
+  );
+  const known = [...causes, ...silent.flatMap(silence), ...answerFindings(facts)];
+  const explained = new Set(
+    known.filter(isCritical).flatMap(({ node, affects }) => [node ?? '', ...affects]),
+  );
+  const effects = clusterFindings(facts, explained);
+  const isDown = effects.some(({ code }) => code === 'majority-lost');
+  return [
+    ...known,
+    ...effects,
+    ...monitoringFindings(facts, isDown ? new Set(facts.nodes.map(({ id }) => id)) : explained),
+    ...removed.map(removal),
+  ].sort(
+    (a, b) =>
+      severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
+      order.indexOf(a.code) - order.indexOf(b.code),
+  );
+}
+
+function isCritical({ severity }: Finding): boolean {
+  return severity === 'critical';
+}
+
+/** The nodes with a critical finding. */
+function nodesOf(findings: readonly Finding[]): ReadonlySet<string> {
+  return new Set(findings.filter(isCritical).flatMap(({ node }) => node ?? []));
+}
+
+function isPlannedStop({ code, node: id }: Finding, facts: Facts): boolean {
+  const node = facts.nodes.find((other) => other.id === id);
+  return code === 'service-stopped' && node !== undefined && isInMaintenance(node, facts);
+}
+
+/** Drained, and between its stop and its start. One that hangs is not. */
+function isAway(node: NodeFacts, facts: Facts): boolean {
+  const isClosed = /^connection (refused|reset)$/.test(node.api.failure?.text ?? '');
+  return isInMaintenance(node, facts) && (isClosed || isStarting(node));
+}
+
+/** A crash whose cause is known is no finding of its own; its error becomes evidence for the cause. */
+function foldCrashes(findings: readonly Finding[], { nodes }: Facts): readonly Finding[] {
+  const stopsProcess = ({ code }: Finding) =>
+    order.indexOf(code) <= order.indexOf('service-limited');
+  const isCause = (one: Finding) =>
+    isCritical(one) && (stopsProcess(one) || one.code.startsWith('name-'));
+  const crashing = findings
+    .filter(({ code }) => code === 'service-crashing')
+    .map(({ node }) => node);
+  return findings.flatMap((one) => {
+    const cause = findings.find((other) => other.node === one.node && isCause(other));
+    if (cause === undefined || !crashing.includes(one.node)) return [one];
+    if (one.code === 'service-crashing') return [];
+    const node = nodes.find(({ id }) => id === one.node);
+    const error = node && currentFailure(node)?.error;
+    if (one !== cause || !error || one.evidence.includes(error)) return [one];
+    return [{ ...one, evidence: [...one.evidence, `Last error: ${error}`] }];
+  });
+}
+
+function removal(node: NodeFacts): Finding {
+  return finding('node-removed', 'notice', node, {
+    evidence: ['It does not run, and the cluster does not count it as a member'],
+    command: 'engram-ops node list',
+  });
+}

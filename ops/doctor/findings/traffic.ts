@@ -1,0 +1,145 @@
+// Findings about traffic between the hosts: routes, packet filters, and what slows it down.
+import type { Facts, Interface, NodeFacts } from '../facts.ts';
+import { listensOnLoopback } from './addresses.ts';
+import { hasStaleSecret } from './configuration.ts';
+import { type Finding, finding, list, on } from './finding.ts';
+import { type Broken, blame, brokenLinks } from './links.ts';
+import { isInMaintenance, isStarting, oddOnes, ownLink, responds } from './situation.ts';
+
+/** `explained`: nodes that have a cause already, which would also keep packets from them. */
+export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
+  const isThere = (node: NodeFacts) =>
+    !explained.has(node.id) && !isInMaintenance(node, facts) && !isStarting(node);
+  const unrouted = brokenLinks(facts, ({ link, to }) => link.noRoute !== null && isThere(to));
+  const isRouted = ({ from, to }: Broken) =>
+    !unrouted.some((pair) => [pair.from, pair.to].every((end) => end === from || end === to));
+  const blocked = brokenLinks(
+    facts,
+    (pair) => isThere(pair.to) && isRouted(pair) && (lacksTcp(pair) || lacksUdp(pair)),
+  );
+  const blamed = blame(blocked, (node) => rulesOf(node).length > 0);
+  return [
+    ...facts.nodes.flatMap((node) => routes(node, unrouted)),
+    ...[...blamed].flatMap(([node, links]) => blocks(node, links)),
+    ...facts.nodes.flatMap((node) => (blamed.has(node) || !isThere(node) ? [] : shutOut(node))),
+    ...facts.nodes.flatMap(shaping),
+    ...oddOnes(facts.nodes, (node) => clusterInterface(node)?.mtu).map((odd) =>
+      finding('mtu-differs', 'warning', odd.node, {
+        evidence: [`Its MTU is ${odd.value}, that of ${list(odd.others)} is ${odd.usual}`],
+        command: on(odd.node, 'ip', 'link', 'show', clusterInterface(odd.node)?.name ?? ''),
+      }),
+    ),
+  ];
+}
+
+function lacksTcp({ link, to }: Broken): boolean {
+  return link.tcp === 'blocked' && responds(to) && !listensOnLoopback(to);
+}
+
+/** A node ignores a ping that has another secret than its own, as if it had not arrived. */
+function lacksUdp({ link, from, to }: Broken): boolean {
+  if (link.udp !== false || !responds(to) || hasStaleSecret(to)) return false;
+  const [sender, receiver] = [from, to].map(({ host }) => host?.configuration ?? null);
+  if (receiver?.settings?.clustered === false) return false;
+  return receiver === null || sender?.secretChecksum === receiver?.secretChecksum;
+}
+
+function rulesOf({ host }: NodeFacts): readonly string[] {
+  return host?.network?.dropping ?? [];
+}
+
+function routes(node: NodeFacts, unrouted: readonly Broken[]): readonly Finding[] {
+  const own = unrouted.filter(({ from }) => from === node);
+  const [first] = own;
+  if (first === undefined) return [];
+  return [
+    finding('route-missing', 'critical', node, {
+      evidence: own.map(({ link }) => `No route to ${link.to} at ${link.address}: ${link.noRoute}`),
+      command: on(node, 'ip', 'route', 'get', first.link.address),
+      affects: own.map(({ to }) => to.id),
+    }),
+  ];
+}
+
+function blocks(node: NodeFacts, links: readonly Broken[]): readonly Finding[] {
+  const [tcp, udp] = [links.filter(lacksTcp), links.filter(lacksUdp)];
+  const affects = [...new Set(links.map(({ from, to }) => (from === node ? to : from).id))];
+  const udpLines = describe(node, udp, ({ link }) => `UDP ${link.swimPort}`);
+  const tcpLines = describe(node, tcp, ({ link }) => `TCP ${link.port}`);
+  if (rulesOf(node).length > 0) return [filtered(node, [...udpLines, ...tcpLines], affects)];
+  const none = node.host?.network ? 'No rule on this host drops packets' : undefined;
+  return [
+    ...udp.slice(0, 1).map(({ from, link }) =>
+      finding('udp-blocked', 'critical', node, {
+        evidence: [...udpLines, none],
+        command: on(from, 'sudo', 'engram', 'ping', withPort(link.address, link.swimPort)),
+        affects,
+      }),
+    ),
+    ...tcp.slice(0, 1).map(({ from, to, link }) => {
+      const url = `${new URL(to.url).protocol}//${withPort(link.address, link.port)}/health`;
+      return finding('tcp-blocked', 'critical', node, {
+        evidence: [...tcpLines, none],
+        command: on(from, 'curl', '-ksS', '--max-time', 5, url),
+        affects,
+      });
+    }),
+  ];
+}
+
+export function withPort(address: string, port: number): string {
+  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+}
+
+function describe(node: NodeFacts, links: readonly Broken[], portOf: (pair: Broken) => string) {
+  const inward = links.filter(({ to }) => to === node);
+  const outward = links.filter(({ from }) => from === node);
+  return [
+    ...inward
+      .slice(0, 1)
+      .map(
+        (first) => `${portOf(first)} does not answer ${list(inward.map(({ from }) => from.id))}`,
+      ),
+    ...outward
+      .slice(0, 1)
+      .map(
+        (first) =>
+          `It gets no answer from ${portOf(first)} of ${list(outward.map(({ to }) => to.id))}`,
+      ),
+  ];
+}
+
+function filtered(node: NodeFacts, lines: readonly string[], affects: readonly string[]): Finding {
+  const rules = rulesOf(node);
+  const isIptables = rules.every((rule) => /^[-:]/.test(rule));
+  return finding('packet-filter', 'critical', node, {
+    evidence: [...lines, ...rules.slice(0, 4).map((rule) => `Rule: ${rule}`)],
+    command: isIptables
+      ? on(node, 'sudo', 'iptables-save')
+      : on(node, 'sudo', 'nft', 'list', 'ruleset'),
+    affects,
+  });
+}
+
+/** The other nodes get through, and the operator does not. */
+function shutOut(node: NodeFacts): readonly Finding[] {
+  const { failure, certificate } = node.api;
+  const isShutOut = failure?.kind === 'silent' && certificate === null && responds(node);
+  if (!isShutOut || rulesOf(node).length === 0 || listensOnLoopback(node)) return [];
+  return [filtered(node, [`It answers on its host, but not at ${node.url}: ${failure.text}`], [])];
+}
+
+function clusterInterface(node: NodeFacts): Interface | undefined {
+  return node.host?.network?.interfaces.find(({ address }) => address === ownLink(node)?.address);
+}
+
+function shaping(node: NodeFacts): readonly Finding[] {
+  const { name = '', shaping: rule } = clusterInterface(node) ?? {};
+  if (!rule) return [];
+  return [
+    finding('traffic-shaped', 'warning', node, {
+      evidence: [`Traffic that leaves ${name} is delayed or throttled: ${rule}`],
+      command: on(node, 'sudo', 'tc', 'qdisc', 'show', 'dev', name),
+    }),
+  ];
+}

@@ -1,0 +1,46 @@
+// Time of `engram-ops doctor` for five machines with keys and TLS: all healthy, and with a host that hangs.
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { whyNoMachines } from '../../ops/machines/probe.ts';
+import { figures, header, row } from './figures.ts';
+import { type Goal, sayGoals } from './goal.ts';
+
+const program = resolve(import.meta.dirname, '../../ops/bin/engram-ops');
+const runs = 5;
+
+/** Timed on the operator's machine, in milliseconds. */
+const timed = `start=$(date +%s%3N); engram-ops doctor; echo $(($(date +%s%3N) - start))`;
+const unplug = `ssh node-3 sudo systemd-run --on-active=200ms --timer-property=AccuracySec=1ms ip link set host0 down
+timeout 30 sh -c 'while timeout 2 ssh node-3 true; do :; done' </dev/null >/dev/null 2>&1`;
+
+export async function benchDoctor(): Promise<void> {
+  const obstacle = await whyNoMachines(tmpdir());
+  if (obstacle !== undefined) {
+    console.log('Not measured: this host cannot run test machines');
+    return;
+  }
+  const home = await mkdtemp(join(tmpdir(), 'bench-'));
+  const run = execa({ env: { ENGRAM_OPS_HOME: home } });
+  const operator = async (script: string) =>
+    (await run(program, ['cluster', 'exec', '--', 'sh', '-c', script])).stdout;
+  const measure = async (name: string, limit: number): Promise<Goal> => {
+    const sample: number[] = [];
+    for (let count = 0; count < runs; count += 1)
+      sample.push(Number((await operator(timed)).split('\n').at(-1)));
+    const times = figures(sample);
+    console.log(row(name, times));
+    return { name: `${name}, median`, value: times.median, limit, unit: 'ms' };
+  };
+  try {
+    await run(program, ['cluster', 'up', '--hosts', 'machines', '--nodes', '5', '--keys', '--tls']);
+    console.log(`${runs} runs each\n${header}`);
+    const healthy = await measure('5 nodes', 5_000);
+    await operator(unplug);
+    sayGoals([healthy, await measure('5 nodes, one host hangs', 10_000)]);
+  } finally {
+    await run(program, ['cluster', 'down', '--all']);
+    await rm(home, { recursive: true, force: true });
+  }
+}

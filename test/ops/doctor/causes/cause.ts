@@ -1,0 +1,42 @@
+// One thing that goes wrong, what `doctor` must say of it, and how it ends.
+import type { Code } from '../../../../ops/doctor/codes.ts';
+
+export type Cause = {
+  readonly name: string;
+  /** All that `doctor` reports, in its order, each as `code node`. Missing and lagging copies may come on top. */
+  readonly reports: readonly `${Code} ${string}`[];
+  /** In the evidence. */
+  readonly shows: RegExp;
+  /** Scripts on the operator's host, with the functions of `desk.ts`. */
+  readonly make: string;
+  readonly end: string;
+};
+
+/** A cause that root makes on node-2, and that `undo` and a restart with the original files end. */
+export function onHost(
+  name: string,
+  reports: Code | readonly Code[],
+  shows: RegExp,
+  make: string,
+  undo = '',
+): Cause {
+  return {
+    name,
+    reports: [reports].flat().map((code) => `${code} node-2` as const),
+    shows,
+    make: `on node-2 <<'END'\n${make}\nEND`,
+    end: `on node-2 <<'END'\n${undo}\nrestore\nEND`,
+  };
+}
+
+/** The same, for a cause that ends without a restart. */
+export function inPassing(...words: Required<Parameters<typeof onHost>>): Cause {
+  return { ...onHost(...words), end: `on node-2 <<'END'\n${words[4]}\nEND` };
+}
+
+/** Adds a rule for incoming packets. */
+export function filter(rule: string): string {
+  return `nft 'add table inet site; add chain inet site input { type filter hook input priority 0; }; add rule inet site input ${rule}'`;
+}
+
+export const noFilter = 'nft delete table inet site';

@@ -1,0 +1,92 @@
+import { type Cause, onHost } from './cause.ts';
+
+const data = '/var/lib/engram/data';
+const keep = `systemctl stop engram; cp -a ${data} /root/data`;
+const putBack = `systemctl stop engram; rm -rf ${data}; mv /root/data ${data}`;
+/** Moves the data to a volume of its own. */
+const volume = (options: string) =>
+  `${keep}; mount -t tmpfs -o ${options} data ${data}; cp -a /root/data/. ${data}`;
+const unmount = `systemctl stop engram; cp -a ${data}/node.json ${data}/wal /root/data; umount -l ${data}; ${putBack}`;
+
+export const dataCauses: readonly Cause[] = [
+  onHost(
+    'the data directory was copied as root',
+    'data-directory-owner',
+    /engram cannot use \S+data: owner root/,
+    `${keep}; rm -r ${data}; cp -r /root/data ${data}; restart`,
+    putBack,
+  ),
+  onHost(
+    '`chmod 400` of the log',
+    'data-directory-mode',
+    /wal-0+1\.log: owner engram, mode 400/,
+    `chmod 400 ${data}/wal/*; restart`,
+    `chmod 600 ${data}/wal/*`,
+  ),
+  onHost(
+    'a volume that is mounted read-only',
+    'data-directory-read-only',
+    /data is mounted read-only/,
+    `${volume('size=64m')}; mount -o remount,ro ${data}; restart`,
+    unmount,
+  ),
+  onHost(
+    'a data directory outside of what the unit allows',
+    'data-directory-read-only',
+    /the unit does not let/,
+    `systemctl stop engram; cp -a ${data} /srv/data; edit 's#${data}#/srv/data#'; restart`,
+    'rm -r /srv/data',
+  ),
+  onHost(
+    'a volume in fstab that is not mounted',
+    ['data-volume-not-mounted', 'service-stopped'],
+    /volume for \/var\/lib\/engram/,
+    `systemctl stop engram; echo '/dev/vdb /var/lib/engram ext4 nofail 0 2' >>/etc/fstab`,
+    `sed -i '$d' /etc/fstab`,
+  ),
+  onHost(
+    'a dump beside the data',
+    'disk-filling-up',
+    /56 MiB in \S+\/dump.sql/,
+    `${volume('size=64m')}; fallocate -l 56m ${data}/dump.sql; restart`,
+    unmount,
+  ),
+  onHost(
+    'a deleted file that a process holds open',
+    'disk-full',
+    /trace.log, deleted but held open by tail/,
+    `${volume('size=32m')}; cat /dev/zero >${data}/trace.log 2>/dev/null || true
+systemd-run -q --unit=follower tail -f ${data}/trace.log
+until ls -l /proc/"$(systemctl show follower -p MainPID --value)"/fd | grep -q trace.log; do :; done
+rm ${data}/trace.log; restart`,
+    `systemctl stop follower; ${unmount}`,
+  ),
+  onHost(
+    'many empty files',
+    'inodes-exhausted',
+    /\d+ files in \S+\/spool/,
+    `${volume('size=64m,nr_inodes=200')}; mkdir ${data}/spool; cd ${data}/spool; touch $(seq 200) 2>/dev/null || true; restart`,
+    unmount,
+  ),
+  {
+    ...onHost('the disk of another node', 'data-of-another-node', /data of node-1/, '', putBack),
+    make: `on node-2 <<<'${keep}'
+ssh node-1 sudo tar -C ${data} -c node.json | ssh node-2 sudo tar -C ${data} -x
+on node-2 <<<restart`,
+  },
+  onHost(
+    'the data of a cluster that the host had before',
+    'data-of-another-cluster',
+    /belongs to cluster \w{8}, that of node-1, node-3 to/,
+    `${keep}; rm -r ${data}; edit 's/^enabled = true/enabled = false/'; restart
+until grep -qs '"cluster_id":"' ${data}/node.json; do :; done; restore`,
+    putBack,
+  ),
+  onHost(
+    'bytes of the log were overwritten',
+    'log-damaged',
+    /Unexpected damage in/,
+    `${keep}; echo damage | dd of="$(ls ${data}/wal/* | head -n 1)" bs=1 seek=100 conv=notrunc status=none; restart`,
+    putBack,
+  ),
+];

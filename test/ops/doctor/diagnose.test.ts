@@ -1,0 +1,141 @@
+// What the causes on machines leave open: other shapes, several causes at once, and what must not be a finding.
+import { expect, test } from 'vitest';
+import { diagnose } from '../../../ops/doctor/diagnose.ts';
+import type { Link, NodeFacts } from '../../../ops/doctor/facts.ts';
+import { reportOf, reportText } from '../../../ops/doctor/report.ts';
+import { type Host, healthy, now, type Writable } from './facts.ts';
+
+function cluster(ids: readonly string[] = ['db-a', 'db-b', 'db-c', 'db-d', 'db-e']) {
+  const facts = healthy(ids);
+  const node = (id: string) => facts.nodes[ids.indexOf(id)] as Writable<NodeFacts>;
+  const host = (id: string) => node(id).host as Host;
+  const links = (isMeant: (from: string, to: string) => boolean, change: Partial<Link>) => {
+    for (const from of ids)
+      for (const link of host(from).network.links)
+        if (isMeant(from, link.to)) Object.assign(link, change);
+  };
+  const miss = (id: string) => {
+    for (const { api } of facts.nodes)
+      for (const voter of api.partition?.voters ?? []) if (voter.id === id) voter.state = 'dead';
+  };
+  const stop = (id: string, state: Host['service']['state'] = 'stopped') => {
+    Object.assign(node(id).api, { health: null, members: null, partition: null, settings: null });
+    node(id).api.failure = { kind: 'silent', text: 'connection refused' };
+    Object.assign(host(id).service, { state, pid: null, upMs: null });
+    links((_, to) => to === id, { tcp: 'blocked', udp: false });
+    miss(id);
+  };
+  const reports = () => diagnose(facts).map((one) => `${one.code} ${one.node ?? 'cluster'}`);
+  return { facts, node, host, links, miss, stop, reports };
+}
+
+const failed = { agoMs: 1_000, status: 'status=1/FAILURE', crashed: false, outOfMemory: false };
+
+test.each([[['solo']], [['a', 'b']], [['fra-kv01', 'fra-kv02', 'mem3.prod.example', 'x']]])(
+  'a healthy cluster of %j has no finding',
+  (ids) => expect(cluster(ids).reports()).toEqual([]),
+);
+
+test('a firewall that lets the nodes through, NAT, other CPUs and a moment of suspicion are no findings', () => {
+  const { facts, host, links, reports } = cluster();
+  host('db-a').network.dropping = ['type filter hook input priority filter; policy drop;'];
+  links((_, to) => to === 'db-b', { address: '203.0.113.9' });
+  Object.assign(host('db-c').program, { architecture: 'aarch64', checksum: 'other' });
+  Object.assign(facts.nodes[0]?.api.partition?.voters[3] ?? {}, { state: 'suspect' });
+  facts.cluster.missingCopies = [{ space: 'notes', node: 'db-e', reason: 'lagging' }];
+  expect(reports()).toEqual([]);
+});
+
+test('a cause comes before its effects and before risks, and takes the last error of the crash that it explains', () => {
+  const { facts, host, stop, reports } = cluster();
+  stop('db-d', 'failing');
+  host('db-d').service.exits = [{ ...failed, error: 'EACCES: permission denied' }];
+  host('db-d').data.denied = [{ path: '/var/lib/engram/data/wal', owner: 'root', mode: '700' }];
+  host('db-a').service.startsAtBoot = false;
+  facts.cluster.missingCopies = [{ space: 'notes', node: 'db-d', reason: 'unreachable' }];
+  expect(reports()).toEqual([
+    'data-directory-owner db-d',
+    'copies-missing cluster',
+    'service-disabled db-a',
+  ]);
+  expect(diagnose(facts)[0]?.evidence).toContain('Last error: EACCES: permission denied');
+});
+
+test('a packet filter on two of five hosts is blamed on these two', () => {
+  const { host, links, reports } = cluster();
+  const closed = ['db-b', 'db-e'];
+  links((_, to) => closed.includes(to), { udp: false });
+  for (const id of closed) host(id).network.dropping = ['policy drop;'];
+  expect(reports()).toEqual(['packet-filter db-b', 'packet-filter db-e']);
+});
+
+test('where every host has a firewall, the one that nobody reaches is blamed', () => {
+  const { facts, host, links, reports } = cluster();
+  for (const { id } of facts.nodes) host(id).network.dropping = ['policy drop;'];
+  links((_, to) => to === 'db-c', { tcp: 'blocked' });
+  expect(reports()).toEqual(['packet-filter db-c']);
+});
+
+test('with two secrets on two hosts each, no side is called right, and no firewall is blamed', () => {
+  const { host, links, reports } = cluster(['a', 'b', 'c', 'd']);
+  for (const id of ['c', 'd']) host(id).configuration.secretChecksum = 'new';
+  links((from, to) => from < 'c' !== to < 'c', { udp: false });
+  expect(reports()).toEqual(['a', 'b', 'c', 'd'].map((id) => `cluster-secret-differs ${id}`));
+});
+
+test('a drained node may stop for two hours, but it may not crash', () => {
+  const { host, stop, reports } = cluster();
+  stop('db-b');
+  host('db-b').data.drainedSince = now - 60_000;
+  expect(reports()).toEqual(['node-drained db-b']);
+  Object.assign(host('db-b').service, { state: 'failing', exits: [{ ...failed, error: null }] });
+  expect(reports()).toEqual(['service-crashing db-b', 'node-drained db-b']);
+  host('db-b').service.state = 'stopped';
+  host('db-b').data.drainedSince = now - 3 * 3_600_000;
+  expect(reports()).toEqual(['service-stopped db-b', 'drain-forgotten db-b']);
+});
+
+test('a node that does not answer has a finding, even if nothing explains it', () => {
+  const { host, stop, reports } = cluster();
+  stop('db-b', 'running');
+  host('db-b').service.upMs = 600_000;
+  expect(reports()).toEqual(['node-not-answering db-b']);
+});
+
+test('a wrong clock on the operator’s host, and a slow answer, are no skew of a node', () => {
+  const { facts, node, reports } = cluster();
+  for (const { api } of facts.nodes) api.clock = [59_990, 60_010];
+  node('db-a').api.clock = [52_000, 60_010];
+  expect(reports()).toEqual([]);
+  node('db-a').api.clock = [-5, 5];
+  expect(reports()).toEqual(['clock-skew db-a']);
+});
+
+test('`--node` keeps a cause on another host that cuts this node off, and names what it leaves out', () => {
+  const { facts, host, links } = cluster();
+  links((from, to) => from === 'db-b' && to === 'db-a', {
+    noRoute: 'Network is unreachable',
+    tcp: 'blocked',
+  });
+  host('db-e').service.startsAtBoot = false;
+  expect(reportOf(facts, diagnose(facts), 'db-a')).toMatchObject({
+    ok: false,
+    findings: [
+      { code: 'route-missing', node: 'db-b', link: expect.stringMatching(/#route-missing$/) },
+    ],
+    elsewhere: ['db-e'],
+  });
+  expect(reportText(reportOf(facts, diagnose(facts), 'db-c'))).toBe(
+    'Run without --node to see the findings on db-b, db-e\nNo problem found on db-c',
+  );
+});
+
+test('a path stays one word through both shells of a command, and text on the terminal', () => {
+  const { facts, host } = cluster();
+  host('db-a').data.denied = [
+    { path: '/var/lib/engram/data/a b;$(x)\u001b[2J', owner: 'root', mode: '0' },
+  ];
+  expect(reportText(reportOf(facts, diagnose(facts)))).toContain(
+    String.raw`See: ssh db-a 'sudo namei -l '\''/var/lib/engram/data/a b;$(x)\x1b[2J'\'''`,
+  );
+});

@@ -1,0 +1,94 @@
+// Output of hosts that the test machines cannot produce.
+import { expect, test } from 'vitest';
+import { readVolume } from '../../../ops/doctor/collect/read-data.ts';
+import { readNetwork } from '../../../ops/doctor/collect/read-network.ts';
+import { readLog, readService } from '../../../ops/doctor/collect/read-service.ts';
+import { readSections } from '../../../ops/doctor/collect/sections.ts';
+import { settingsInFile } from '../../../ops/doctor/collect/settings.ts';
+
+function sections(outputs: Readonly<Record<string, readonly string[]>>) {
+  return new Map(Object.entries(outputs).map(([name, lines]) => [name, { lines, code: 0 }]));
+}
+
+test('a greeting, a command that timed out and one that was cut off leave no section', () => {
+  const output = 'Welcome to db-a\na one\nb half\nc late\na two\nc @exit 124\na @exit 3\n';
+  expect([...readSections(output)]).toEqual([['a', { lines: ['one', 'two'], code: 3 }]]);
+});
+
+test('a kill by the kernel is out of memory, with the limits of the unit', () => {
+  const unit = [
+    'LoadState=loaded',
+    'ActiveState=activating',
+    'SubState=auto-restart',
+    'NRestarts=0',
+  ];
+  const output = sections({
+    unit: [...unit, 'MemoryMax=104857600', 'MemoryHigh=infinity', 'CPUQuotaPerSecUSec=200ms'],
+    exits: [
+      "50.0 systemd[1]: engram.service: Failed with result 'exit-code'.",
+      '90.0 systemd[1]: Starting engram.service - Engram node...',
+      '98.0 systemd[1]: engram.service: Main process exited, code=killed, status=9/KILL',
+      "98.0 systemd[1]: engram.service: Failed with result 'oom-kill'.",
+    ],
+    log: ['49.9 engram[5]: engram: An error of an earlier run.'],
+  });
+  expect(readService(output, 100_000)).toMatchObject({
+    state: 'failing',
+    exits: [{ agoMs: 2_000, status: 'status=9/KILL', outOfMemory: true, error: null }],
+    limits: { memory: 104_857_600, cpus: 0.2 },
+  });
+});
+
+test('the log has neither a secret that the node quotes, nor lines of its configuration', () => {
+  const log = [
+    `1.0 engram[5]: engram: Cannot read \`${'ab'.repeat(32)}\``,
+    '1.0 engram[5]: 12:  # was hunter2',
+  ];
+  expect(readLog(sections({ log }))).toEqual([
+    '1970-01-01T00:00:01.000Z engram: Cannot read `[hidden]`',
+  ]);
+});
+
+test('iptables counts as a packet filter, without the rules for containers', () => {
+  const iptables = [
+    ':INPUT DROP [0:0]',
+    ':FORWARD DROP [0:0]',
+    '-A DOCKER-ISOLATION -j DROP',
+    '-A INPUT -p udp -j REJECT',
+  ];
+  expect(readNetwork(sections({ iptables }), []).dropping).toEqual([iptables[0], iptables[3]]);
+});
+
+test('a volume beside the data directory is not its volume, and room is shown where it is used', () => {
+  const volume = readVolume(
+    sections({
+      volume: ['/srv/engram/data', '/', '4096 1000 10 500 400'],
+      mounts: ['/ rw,errors=remount-ro', '/srv/eng ro'],
+      fstab: ['/ defaults', 'none sw', '/srv/engram2 defaults'],
+      largest: [
+        '1000\t/',
+        '900\t/var',
+        '890\t/var/log',
+        '90\t/var/log/a',
+        '80\t/home',
+        '79\t/home/core',
+      ],
+    }),
+  );
+  expect(volume).toMatchObject({ readOnly: false, unmounted: null });
+  expect(volume?.largest.map(({ path }) => path)).toEqual(['/var/log', '/home/core']);
+});
+
+test('settings are read from a file of Windows, variables override them, and a seed cannot be an option', () => {
+  const file =
+    '\uFEFF[cluster]\r\nnode_id = "db-a"\r\ndiscovery.seed_nodes = ["[fd00::1]:1", "-oProxyCommand=x:1", "db-b:1"]\r\n';
+  expect(
+    settingsInFile(file, { ENGRAM_DATA_DIR: '/data/', ENGRAM_HTTP_BIND: '0.0.0.0:80' }),
+  ).toMatchObject({
+    advertised: 'db-a',
+    seeds: ['fd00::1', 'db-b'],
+    data: '/data',
+    httpPort: 80,
+  });
+  expect(settingsInFile('[cluster', {})).toBeNull();
+});
