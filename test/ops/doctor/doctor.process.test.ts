@@ -56,5 +56,7 @@ test('it says what another server answers, and never overwrites a bundle', async
     format: 1,
     report: JSON.parse(out),
   });
-  expect(await ops.run(words)).toMatchObject({ code: 2, out: '' });
+  const written = await readFile(bundle, 'utf8');
+  expect((await ops.run(words)).code).toBe(2);
+  expect(await readFile(bundle, 'utf8')).toBe(written);
 });

@@ -17,7 +17,7 @@ async function createHost() {
   const configure = ({ id = 'db-a', root = data, http = `127.0.0.1:${port}`, more = '' } = {}) =>
     writeFile(
       file,
-      `[server]\nhttp_bind = "${http}"\n[persistence]\ndata_root = "${root}"\n[cluster]\nnode_id = "${id}"\n${more}`,
+      `[server]\nhttp_bind = "${http}"\n[persistence]\ndata_root = "${root}"\n[cluster]\nnode_id = "${id}"\nnetwork.advertise_addr = "127.0.0.1:7946"\n${more}`,
     );
   const run = (words: readonly string[], env = {}) =>
     execa(program, [...words, '--config', file], { env, reject: false, all: true });
@@ -28,7 +28,7 @@ async function createHost() {
       await node;
     };
     onTestFinished(stop);
-    await once(node.stdout, 'data');
+    await Promise.race([once(node.stdout, 'data'), node]);
     return stop;
   };
   await configure();
