@@ -11,7 +11,7 @@ export interface Group {
 
 const runner = ['runner/**', 'test/runner/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'];
 const programs = [
-  ...['cluster/**', 'ops/**', 'deployments/**', 'test/ops/**'],
+  ...['cluster/**', 'ops/**', 'deployments/**', 'public/openapi.json', 'test/ops/**'],
   ...['scripts/bundle/**', 'scripts/bundle-*.ts'],
 ];
 const manual = ['content/guides/**', 'content/reference/**', 'public/schemas/**'];
