@@ -9,29 +9,92 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}', values: 3x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}',
+          values: 3x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-b:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}', values: 3x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}',
+          values: 3x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-c:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-c:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-a"}', values: 2x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-b"}', values: 2x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-c"}', values: 0x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-a"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-b"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-c"}',
+          values: 0x10,
+        }
     alert_rule_test:
       - eval_time: 2m
         alertname: EngramClusterPartitioned
@@ -51,27 +114,84 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}', values: 3x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}',
+          values: 3x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-b:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}', values: 3x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}',
+          values: 3x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-c:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-c"}', values: 0x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-c"}',
+          values: 0x10,
+        }
     alert_rule_test:
       - eval_time: 2m
         alertname: EngramClusterPartitioned
@@ -90,27 +210,84 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}', values: 4x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}',
+          values: 4x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-b:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}', values: 4x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}',
+          values: 4x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-c:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-c:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-c"}', values: 0x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-c:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-c:7432", member="db-c"}',
+          values: 0x10,
+        }
     alert_rule_test:
       - { eval_time: 2m, alertname: EngramClusterPartitioned, exp_alerts: [] }
       - { eval_time: 2m, alertname: EngramMajorityLost, exp_alerts: [] }
@@ -120,26 +297,69 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}', values: 2x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}',
+          values: 2x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-b:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}', values: 2x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}',
+          values: 2x10,
+        }
     alert_rule_test:
       - eval_time: 2m
         alertname: EngramNodeDown
         exp_alerts:
-          - exp_labels: { job: engram, cluster: eu, instance: "db-c", node: db-c, severity: warning }
+          - exp_labels:
+              { job: engram, cluster: eu, instance: "db-c", node: db-c, severity: warning }
             exp_annotations:
               summary: Engram node db-c is down
               description: >-
@@ -152,27 +372,70 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}', values: 3x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}',
+          values: 3x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-b:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}', values: 0x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}', values: 2x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}', values: 3x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-b:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-b"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-b:7432", member="db-c"}',
+          values: 3x10,
+        }
       - { series: 'up{job="engram", cluster="eu", instance="db-c:7432"}', values: 0x10 }
     alert_rule_test:
       - eval_time: 2m
         alertname: EngramNodeDown
         exp_alerts:
-          - exp_labels: { job: engram, cluster: eu, instance: "db-c:7432", node: db-c, severity: warning }
+          - exp_labels:
+              { job: engram, cluster: eu, instance: "db-c:7432", node: db-c, severity: warning }
             exp_annotations:
               summary: Engram node db-c:7432 is down
               description: >-
@@ -186,14 +449,38 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
-      - { series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}', values: 0x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}', values: 3x10 }
-      - { series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}', values: 2x10 }
-      - { series: 'engram_cluster_spaces_without_quorum{job="engram", cluster="eu", instance="db-a:7432"}', values: 1x10 }
+      - {
+          series: 'engram_cluster_partitioned{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_partition_reachable{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 1x10,
+        }
+      - {
+          series: 'engram_cluster_partition_total{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_voters{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-a"}',
+          values: 0x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-b"}',
+          values: 3x10,
+        }
+      - {
+          series: 'engram_cluster_member_state{job="engram", cluster="eu", instance="db-a:7432", member="db-c"}',
+          values: 2x10,
+        }
+      - {
+          series: 'engram_cluster_spaces_without_quorum{job="engram", cluster="eu", instance="db-a:7432"}',
+          values: 1x10,
+        }
     alert_rule_test:
       - eval_time: 2m
         alertname: EngramMajorityLost

@@ -43,12 +43,16 @@ export const groups: readonly Group[] = [
     tests: ['test/runner/**'],
     inputs: [...runner, ...manual, 'scripts/bench/**', 'test/site/support/**'],
   },
-  { name: 'cluster', tests: ['test/cluster/**'], inputs: [...programs, 'test/cluster/**'] },
+  {
+    name: 'cluster',
+    tests: ['test/cluster/**'],
+    inputs: [...programs, 'test/cluster/**', 'test/site/support/**'],
+  },
   {
     name: 'ops',
     tests: ['test/ops/**', 'test/repo/{operator-scripts,partition-test}.process.test.ts'],
     inputs: [
-      ...programs,
+      ...[...programs, 'test/cluster/**'],
       ...['scripts/*.sh', 'content/reference/**', 'test/repo/*.ts', 'test/site/support/**'],
     ],
   },
