@@ -1,8 +1,9 @@
 // Makes the search of the built site: an index of what Pagefind read, and our program in the place of Pagefind's.
-import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { close, createIndex } from 'pagefind';
 import { buildIndex, type Filters, type SearchedPage } from '../../src/search/ranking.ts';
 
 /** Pagefind takes the folder of its files from an address that begins like this. */
@@ -11,6 +12,7 @@ const original = 'pagefind.js.original.js';
 /** `site` is the folder of the built site. Returns the pages that can be found. */
 export async function writeSearch(site: string): Promise<readonly SearchedPage[]> {
   const folder = join(site, 'pagefind');
+  await rewritePagefindFiles(site, folder);
   const pages = await readPages(join(folder, 'fragment'));
   await writeFile(join(folder, 'ranking.json'), JSON.stringify(buildIndex(pages)));
   await rename(join(folder, 'pagefind.js'), join(folder, original));
@@ -23,6 +25,28 @@ export async function writeSearch(site: string): Promise<readonly SearchedPage[]
     external: [`./${original}`],
   });
   return pages;
+}
+
+/**
+ * Starlight ends Pagefind as soon as it has answered, and a file that it was still writing stays cut off: a site
+ * without a search. So the files are made once more, and written here.
+ */
+async function rewritePagefindFiles(site: string, folder: string): Promise<void> {
+  try {
+    const { index, errors } = await createIndex();
+    const added = await index?.addDirectory({ path: site });
+    const made = await index?.getFiles();
+    const problems = [...errors, ...(added?.errors ?? []), ...(made?.errors ?? [])];
+    if (made === undefined || problems.length > 0)
+      throw new Error(`Pagefind could not index the site: ${problems.join('; ')}`);
+    await rm(folder, { recursive: true, force: true });
+    for (const { path, content } of made.files) {
+      await mkdir(dirname(join(folder, path)), { recursive: true });
+      await writeFile(join(folder, path), content);
+    }
+  } finally {
+    await close();
+  }
 }
 
 /** What Pagefind keeps of a page. */
