@@ -12,14 +12,14 @@ import { catalogGroup } from '../../model/ids.ts';
 import { type Release, whyUnreadable } from '../../model/release.ts';
 import { dataFolder } from '../../node/disk/data-folder.ts';
 import { openIdentity } from '../../node/disk/identity.ts';
-import { runningPid } from '../../node/disk/running.ts';
+import { recordedPid } from '../../node/disk/running.ts';
 import { openStorage } from '../../node/disk/storage.ts';
 import { versionInLog, versionInState } from '../../placement/settings.ts';
 import type { Unit } from './unit.ts';
 
 const { R_OK, W_OK, X_OK } = constants;
 
-/** Rejects with what the start would fail with. Resolves with the pid of the node that runs on this data, if any. */
+/** Rejects with what the start would fail with. Resolves with the pid of the node that may run on this data, if any. */
 export async function checkData(
   config: NodeConfig,
   release: Release,
@@ -28,7 +28,7 @@ export async function checkData(
   const { dataRoot, nodeId } = config;
   await checkPlace(dataRoot, unit);
   const disk = withoutWrites(createSystemDisk());
-  const pid = await runningPid(disk, dataRoot);
+  const pid = await recordedPid(disk, dataRoot);
   await openIdentity(disk, dataRoot, nodeId);
   const read = () =>
     openStorage(dataRoot, {

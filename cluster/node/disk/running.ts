@@ -31,6 +31,15 @@ export async function runningPid(disk: Disk, dataRoot: string): Promise<number |
   return mark.started === '' && isAlive(mark.pid) ? mark.pid : null;
 }
 
+/**
+ * The recorded pid, if such a process lives. It may be another process by now; but unlike `runningPid`, this also finds
+ * a node that sees another `/proc` than the caller does.
+ */
+export async function recordedPid(disk: Disk, dataRoot: string): Promise<number | null> {
+  const mark = await readMark(disk, dataRoot);
+  return mark !== null && isAlive(mark.pid) ? mark.pid : null;
+}
+
 async function readMark(disk: Disk, dataRoot: string): Promise<Mark | null> {
   const path = markPath(dataRoot);
   if ((await disk.size(path)) === null) return null;
