@@ -12,7 +12,7 @@ import { catalogGroup } from '../../model/ids.ts';
 import { type Release, whyUnreadable } from '../../model/release.ts';
 import { dataFolder } from '../../node/disk/data-folder.ts';
 import { openIdentity } from '../../node/disk/identity.ts';
-import { recordedPid } from '../../node/disk/running.ts';
+import { runningPid } from '../../node/disk/running.ts';
 import { openStorage } from '../../node/disk/storage.ts';
 import { versionInLog, versionInState } from '../../placement/settings.ts';
 import type { Unit } from './unit.ts';
@@ -28,7 +28,7 @@ export async function checkData(
   const { dataRoot, nodeId } = config;
   await checkPlace(dataRoot, unit);
   const disk = withoutWrites(createSystemDisk());
-  const pid = await recordedPid(disk, dataRoot);
+  const pid = await runningPid(disk, dataRoot);
   await openIdentity(disk, dataRoot, nodeId);
   const read = () =>
     openStorage(dataRoot, {

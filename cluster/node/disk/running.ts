@@ -26,18 +26,18 @@ export async function runningPid(disk: Disk, dataRoot: string): Promise<number |
   const mark = await readMark(disk, dataRoot);
   if (mark === null) return null;
   const started = await startOf(disk, mark.pid);
-  if (started !== null) return started === mark.started ? mark.pid : null;
-  // There is no /proc, or no process with this pid.
-  return mark.started === '' && isAlive(mark.pid) ? mark.pid : null;
+  if (started !== null && mark.started !== '')
+    return ticksOf(started) === ticksOf(mark.started) ? mark.pid : null;
+  // One of the two has no /proc or may not see the other in it, or there is no process with this pid.
+  return isAlive(mark.pid) ? mark.pid : null;
 }
 
 /**
- * The recorded pid, if such a process lives. It may be another process by now; but unlike `runningPid`, this also finds
- * a node that sees another `/proc` than the caller does.
+ * The boot id is recorded for older releases, and not compared: in a system container, a service with a `/proc` of its
+ * own reads another one than a login does.
  */
-export async function recordedPid(disk: Disk, dataRoot: string): Promise<number | null> {
-  const mark = await readMark(disk, dataRoot);
-  return mark !== null && isAlive(mark.pid) ? mark.pid : null;
+function ticksOf(started: string): string | undefined {
+  return started.split(' ').at(-1);
 }
 
 async function readMark(disk: Disk, dataRoot: string): Promise<Mark | null> {

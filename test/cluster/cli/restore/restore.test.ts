@@ -167,6 +167,14 @@ test('a folder that a process works with is left alone, one that a crash has lef
   expect(await restore()).toMatchObject({ state: 'done' });
 });
 
+test('a node that reads another boot id, as a service in a system container does, is seen to run', async () => {
+  const { data, restore } = await makeWorld();
+  await takeFolder(disk, data, process.pid);
+  const mark = await readFile(join(data, 'running.json'), 'utf8');
+  await writeFile(join(data, 'running.json'), mark.replace(/"started":"\S+ /, '"started":"other '));
+  await expect(restore()).rejects.toThrow(`process ${process.pid}`);
+});
+
 test('a node that is not of the snapshot, and the folder of another node, are refused', async () => {
   const stranger = await makeWorld('node-9');
   await expect(stranger.restore()).rejects.toThrow('belongs to node `node-1`');
