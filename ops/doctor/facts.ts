@@ -272,6 +272,7 @@ export type MissingCopy = {
 };
 
 export type Rebalance = {
+  readonly finishedAt: number | null;
   readonly state: string;
   /** Those that are not done. */
   readonly moves: readonly { readonly space: string; readonly from: string; readonly to: string }[];

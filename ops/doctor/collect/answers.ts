@@ -57,6 +57,7 @@ export const convergence = z.object({
 
 export const rebalance = z.object({
   state: z.string(),
+  finished_at: z.string().nullish(),
   moves: z.array(
     z.object({
       space_id: z.string(),

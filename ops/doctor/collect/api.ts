@@ -178,6 +178,7 @@ export async function askCluster(asking: Asking): Promise<ClusterFacts> {
     differing: differing.map(({ space }) => space),
     rebalance: rebalance && {
       state: rebalance.state,
+      finishedAt: Date.parse(rebalance.finished_at ?? '') || null,
       moves: rebalance.moves
         .filter(({ state }) => state !== 'done')
         .map((move) => ({ space: move.space_id, from: move.source_node, to: move.target_node })),

@@ -5,6 +5,8 @@ import { isInMaintenance, isSettling, missedBy } from './situation.ts';
 
 /** Above what a busy replica has for a moment. */
 const lagSeconds = 5;
+/** The cluster tries a failed move again within this time if it is still needed. */
+const retriedMs = 5 * 60_000;
 
 /** `explained`: nodes with a finding that says why they are missing. */
 export function clusterFindings(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
@@ -108,18 +110,26 @@ function lag(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
   });
 }
 
-function rebalance({ cluster }: Facts): readonly Finding[] {
-  const { state, moves = [] } = cluster.rebalance ?? {};
-  const open = moves.slice(0, 3).map(({ space, from, to }) => `${space} from ${from} to ${to}`);
-  const details = (text: string) => ({
-    evidence: [text, ...open],
+function rebalance(facts: Facts): readonly Finding[] {
+  const { state, moves = [], finishedAt } = facts.cluster.rebalance ?? {};
+  const details = (text: string, shown: typeof moves) => ({
+    evidence: [
+      `${text}: ${shown.length}`,
+      ...shown.slice(0, 3).map(({ space, from, to }) => `${space} from ${from} to ${to}`),
+    ],
     command: 'engram-ops rebalance status',
   });
   if (state === 'in_progress')
-    return [
-      finding('rebalance-in-progress', 'notice', null, details(`Open moves: ${moves.length}`)),
-    ];
-  if (state !== 'stuck' && state !== 'failed') return [];
-  const text = `Moves that ${state === 'stuck' ? 'make no progress' : 'have failed'}: ${moves.length}`;
-  return [finding('rebalance-stuck', 'warning', null, details(text))];
+    return [finding('rebalance-in-progress', 'notice', null, details('Open moves', moves))];
+  if (state === 'stuck') {
+    const stuck = details('Moves that make no progress', moves);
+    return [finding('rebalance-stuck', 'warning', null, stuck)];
+  }
+  if (state !== 'failed' || facts.at - (finishedAt ?? facts.at) > retriedMs) return [];
+  // A move to a node that is then drained or restarted is given up.
+  const failed = moves.filter(
+    ({ to }) => !facts.nodes.some((node) => node.id === to && isSettling(node, facts)),
+  );
+  if (failed.length === 0) return [];
+  return [finding('rebalance-stuck', 'warning', null, details('Moves that have failed', failed))];
 }

@@ -102,8 +102,8 @@ describe('five machines with monitoring, of which the operator names one', optio
     await expectHealthy(desk);
     let isOver = false;
     const upgrade = desk
-      .does(`engram-ops load write --space space-1 --rate 200 --for 3m --history load >/dev/null & load=$!
-engram-ops upgrade run --to 0.3.0 --finalize; kill $load`)
+      .does(`engram-ops load write --space space-1 --rate 200 --for 3m --history load >/dev/null &
+trap "kill $!" EXIT; engram-ops upgrade run --to 0.3.0 --finalize`)
       .finally(() => (isOver = true));
     const reports = [];
     while (!isOver) reports.push(await desk.doctor());

@@ -139,3 +139,15 @@ test('a path stays one word through both shells of a command, and text on the te
     String.raw`See: ssh db-a 'sudo namei -l '\''/var/lib/engram/data/a b;$(x)\x1b[2J'\'''`,
   );
 });
+
+test('a failed move is a finding, unless its target is in maintenance or the cluster no longer tries it', () => {
+  const { facts, node, reports } = cluster();
+  const moves = [{ space: 'notes', from: 'db-a', to: 'db-b' }];
+  facts.cluster.rebalance = { state: 'failed', finishedAt: now - 60_000, moves };
+  expect(reports()).toEqual(['rebalance-stuck cluster']);
+  facts.cluster.rebalance.finishedAt = now - 3_600_000;
+  expect(reports()).toEqual([]);
+  facts.cluster.rebalance.finishedAt = now - 60_000;
+  node('db-b').api.drainedSince = now - 70_000;
+  expect(reports()).not.toContain('rebalance-stuck cluster');
+});

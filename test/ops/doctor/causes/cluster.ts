@@ -9,6 +9,8 @@ const behind = (nodes: string) => `engram-ops fault inject clock-skew --node ${n
 const each = (nodes: string, script: string) =>
   `for node in ${nodes}; do on $node <<'END'\n${script}\nEND\ndone`;
 
+const three = 'node-1 node-2 node-3';
+
 /** On three nodes. */
 export const clusterCauses: readonly Cause[] = [
   {
@@ -22,8 +24,10 @@ export const clusterCauses: readonly Cause[] = [
     name: 'a flipped bit',
     reports: ['copies-differ cluster'],
     shows: /space-0/,
-    make: 'retry engram-ops convergence status; engram-ops fault inject merkle-mismatch --node node-3 --space space-0',
-    end: clear,
+    // Otherwise the next round of gossip repairs the copy before anyone can look.
+    make: `${each(three, `printf '[cluster.gossip]\\ninterval = "1h"\\n' >>/etc/engram/engram.toml; restart; served`)}
+retry engram-ops convergence status; engram-ops fault inject merkle-mismatch --node node-3 --space space-0`,
+    end: `${clear}; ${each(three, 'restore')}`,
   },
   {
     name: 'two of three nodes are stopped',
@@ -37,7 +41,7 @@ export const clusterCauses: readonly Cause[] = [
     reports: ['service-stopped node-1', 'service-stopped node-2', 'service-stopped node-3'],
     shows: /stopped/,
     make: `cp .config/engram-ops.env settings; engram-ops config set CLUSTER_NODES node-1; on node-1 <<<'systemctl stop engram'`,
-    end: `mv settings .config/engram-ops.env; ${each('node-1 node-2 node-3', 'restart')}`,
+    end: `mv settings .config/engram-ops.env; ${each(three, 'restart')}`,
   },
   {
     name: 'a host is off the network',
@@ -71,7 +75,7 @@ export const clusterCauses: readonly Cause[] = [
   },
   {
     name: 'a drain and a consolidation of three hours ago',
-    reports: ['consolidation-stale node-2', 'drain-forgotten node-2'],
+    reports: ['config-differs node-2', 'consolidation-stale node-2', 'drain-forgotten node-2'],
     shows: /3 h ago/,
     make: `on node-2 <<<'printf "[consolidation]\\ninterval = \\"4h\\"\\n" >>/etc/engram/engram.toml'
 ${behind('node-2')}; on node-2 <<<'restart; served'; retry engram-ops node drain node-2; ${clear}`,
@@ -81,8 +85,8 @@ ${behind('node-2')}; on node-2 <<<'restart; served'; retry engram-ops node drain
     name: 'new nodes with other names, before they are initialized',
     reports: ['cluster-not-initialized cluster'],
     shows: /db-1, db-2, db-3/,
-    make: `${each('node-1 node-2 node-3', `systemctl stop engram; rm -r /var/lib/engram/data; edit '/^node_id/s/node-/db-/'`)}
-${each('node-1 node-2 node-3', 'restart')}`,
+    make: `${each(three, `systemctl stop engram; rm -r /var/lib/engram/data; edit '/^node_id/s/node-/db-/'`)}
+${each(three, 'restart')}`,
     end: `retry engram-ops api POST /cluster/initialize --body '{}'`,
   },
   {
