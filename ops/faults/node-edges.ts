@@ -18,6 +18,8 @@ export class NodeEdges {
   /** Per node, as JSON: the faults that it should have, and those that its process has. */
   readonly #wanted = new Map<string, string>();
   readonly #had = new Map<string, string>();
+  /** Nodes whose file has changed while they did not serve: a process that was starting has read the earlier one. */
+  readonly #missed = new Set<string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -36,6 +38,7 @@ export class NodeEdges {
       this.#wanted.set(host.id, text);
       writeFaultsFile(this.#cluster.folder, host.id, text);
       if (host.state.state === 'serving') await this.#apply(host, own, text);
+      else this.#missed.add(host.id);
     });
     const failed = (await Promise.allSettled(requests)).find(({ status }) => status === 'rejected');
     if (failed?.status === 'rejected') throw failed.reason;
@@ -48,7 +51,12 @@ export class NodeEdges {
     if (state === 'stopped') this.#had.delete(host.id);
     if (state !== 'serving') return;
     const had = this.#had.get(host.id);
-    if (had === undefined && (JSON.parse(wanted) as NodeFaultsInput).rot?.length === 0) {
+    const hasMissed = this.#missed.delete(host.id);
+    if (
+      had === undefined &&
+      !hasMissed &&
+      (JSON.parse(wanted) as NodeFaultsInput).rot?.length === 0
+    ) {
       this.#had.set(host.id, wanted);
     } else if (had !== wanted) {
       const own = this.#cluster.record.hosts.find(({ id }) => id === host.id);
