@@ -9,7 +9,7 @@ import {
 import { parseDuration } from '../duration.ts';
 import { Failure } from '../failure.ts';
 import { print, printJson, table } from '../output.ts';
-import { waitUntil } from '../wait.ts';
+import { retryConflicts } from '../retry-conflicts.ts';
 
 export type WaitOptions = CommonOptions & { readonly wait?: boolean; readonly within: string };
 
@@ -67,27 +67,6 @@ export async function nodeUndrain(node: string, options: CommonOptions): Promise
     const { status } = await retryConflicts(end, returnMs);
     return say(options, { node: id, state: status }, `${id} is active`);
   });
-}
-
-/** Retries for a while: a service manager reports a node as started before it is an active member again. */
-async function retryConflicts<Answer>(
-  order: () => Promise<Answer>,
-  deadline: number,
-): Promise<Answer> {
-  let refusal: unknown;
-  let answer: Answer | undefined;
-  const isDone = async (): Promise<boolean> => {
-    try {
-      answer = await order();
-    } catch (error) {
-      if (!(error instanceof Failure) || error.code !== 'STATE_CONFLICT') throw error;
-      refusal = error;
-    }
-    return answer !== undefined;
-  };
-  await waitUntil(isDone, { deadline, every: 250 });
-  if (answer === undefined) throw refusal;
-  return answer;
 }
 
 export async function nodeDecommission(

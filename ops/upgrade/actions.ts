@@ -5,6 +5,7 @@ import { waitFor } from '../cluster-client.ts';
 import { Failure } from '../failure.ts';
 import { askPath, orderPath } from '../node-api.ts';
 import { type Remote, remoteOn } from '../remote.ts';
+import { retryConflicts } from '../retry-conflicts.ts';
 import { answering, type Target } from '../targets.ts';
 import { waitUntil } from '../wait.ts';
 import { type AwayHost, hasEnded, type UpgradingNode } from './next-task.ts';
@@ -171,8 +172,9 @@ readlink ${home}/current || true`;
   }
 
   async #order<Name extends EndpointName>(path: string): Promise<ResponseOf<Name>> {
-    const door = await this.#door();
-    return await orderPath<ResponseOf<Name>>(door, 'POST', `${clusterPath}${path}`, undefined);
+    const give = async () =>
+      orderPath<ResponseOf<Name>>(await this.#door(), 'POST', `${clusterPath}${path}`, undefined);
+    return await retryConflicts(give, Math.min(calmMs, this.#needs.within.ms));
   }
 
   async #wait(isSo: () => Promise<boolean>, what: () => string): Promise<void> {
