@@ -17,7 +17,9 @@ const samples = z.object({
   }),
 });
 
-const failingProbes = 'probe_http_status_code{job="engram-probe"} and probe_success == 0';
+/** A single probe may fail while a primary is handed over. */
+const failingProbes =
+  'probe_http_status_code{job="engram-probe"} and probe_success == 0 and probe_success offset 10s == 0';
 
 export async function askPrometheus(base: string, deadline: number): Promise<MonitoringFacts> {
   const ask = (path: string) => get({ url: `${base}/api/v1/${path}`, deadline, anonymous: true });
