@@ -9,9 +9,9 @@
 import type { Clock } from '../io/clock.ts';
 
 /** How long admitted work should take at most, milliseconds: well below the timeouts of clients. */
-const queueMs = 400;
+const queueMs = 250;
 /** Time is counted in slots of this length, milliseconds. */
-const slotMs = 100;
+const slotMs = 50;
 /** Work that is older waits for a primary or a client, and must not keep other spaces out. Milliseconds. */
 const stalledMs = 1_000;
 /** So many requests and so much work are always admitted, however slow the node was. */
@@ -21,7 +21,7 @@ const workMin = 512;
 const burstWork = 4_096;
 /** The node is busy for `busyMs` after a request that took `lateMs`, while the process was idle for less than this share. */
 const busyMs = 3_000;
-const lateMs = 300;
+const lateMs = 200;
 const idleShareMin = 0.5;
 
 /** What a request costs before its first operation, and the bytes that count as one more. */

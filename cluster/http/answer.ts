@@ -79,6 +79,7 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
     clock: parts.clock,
     deadlineMs: parts.config.requestDeadlineMs,
     admit: admitOperations(parts, metrics),
+    mayWait: isOperation,
     onStarted: (endpoint) => {
       if (isOperation(endpoint)) parts.inFlight.enter();
     },

@@ -13,6 +13,7 @@ import { requestSpace } from './demands.ts';
 import { createRouteFinder, type Found } from './find-route.ts';
 import type { Guard } from './guard.ts';
 import { parseCall } from './parse-call.ts';
+import { createRefuser, overloaded } from './refusals.ts';
 import { createRequestIds, requestIdHeader } from './request-id.ts';
 import type { Answer, Call, Route } from './route.ts';
 import { send, sendError } from './send.ts';
@@ -44,12 +45,19 @@ export type DispatchDeps = {
   readonly deadlineMs: number;
   /** Null: the node has no time for the request. */
   readonly admit: (endpoint: Endpoint, bodyBytes: number) => Leave | null;
+  /** False for probes and the operator's commands, which go first. */
+  readonly mayWait: (endpoint: Endpoint) => boolean;
   readonly onStarted: (endpoint: Endpoint) => void;
   /** Called once for each started request, for metrics, logs and the audit. */
   readonly onFinished: (finished: Finished) => void;
 };
 
-export type Dispatch = (request: IncomingMessage, response: ServerResponse) => void;
+/** `turn` resolves when the server has read its sockets once more, and has time for an operation. */
+export type Dispatch = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  turn?: () => Promise<void>,
+) => void;
 
 /** What is known about a request while it is handled. */
 type Progress = Found & {
@@ -58,19 +66,15 @@ type Progress = Found & {
   memoryId: string | null;
 };
 
-/** One for all requests: a refusal must cost next to nothing. */
-const overloaded = new ApiError('MEMORY_CLUSTER_UNAVAILABLE', 'The node is overloaded.', {
-  retryAfterSeconds: 1,
-  outcome: 'not_applied',
-  hint: 'Try again after the time in the Retry-After header. If this lasts, send less or add nodes.',
-});
+const gone = new ApiError('QUERY_TIMEOUT', 'The client has gone.', { outcome: 'not_applied' });
 
 export function createDispatch(deps: DispatchDeps): Dispatch {
   const find = createRouteFinder(deps.routes);
   const requestIdOf = createRequestIds();
+  const refuse = createRefuser();
   const node = { 'x-engram-node': deps.nodeId };
 
-  return (request, response) => {
+  return (request, response, turn) => {
     const requestId = requestIdOf(request);
     const headers = { ...node, [requestIdHeader]: requestId };
     let progress: Progress | null = null;
@@ -89,17 +93,22 @@ export function createDispatch(deps: DispatchDeps): Dispatch {
         progress = { ...find(request), principal: unauthenticated, space: null, memoryId: null };
         deps.onStarted(progress.route.endpoint);
         leave = deps.admit(progress.route.endpoint, bodyBytesOf(request));
-        if (leave === null) throw overloaded;
+        if (leave === null) {
+          refuse(request, response, headers);
+          finish(progress, overloaded.status, overloaded);
+          return;
+        }
+        if (turn !== undefined && deps.mayWait(progress.route.endpoint)) {
+          await turn();
+          if (!request.socket.writable) throw gone;
+        }
         const answer = await work(deps, progress, request, response);
         const status = answer.status ?? progress.route.endpoint.status;
         send(response, status, answer, headers);
         finish(progress, status, null);
       } catch (thrown) {
         const error = toApiError(thrown);
-        // A new connection would cost more than the rest of the body.
-        const skipsBody =
-          error === overloaded && Number(request.headers['content-length']) <= bodyBytesMax;
-        sendError(response, error, skipsBody ? { complete: true } : request, headers);
+        sendError(response, error, request, headers);
         if (progress !== null) finish(progress, error.status, error);
       }
     };

@@ -2,6 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { errorHeaders, toEnvelope } from '../contract/envelope.ts';
 import type { ApiError } from '../errors.ts';
+import { bodyBytesMax } from '../model/limits.ts';
 import type { Answer } from './route.ts';
 
 type Headers = Readonly<Record<string, string>>;
@@ -18,6 +19,25 @@ export function sendError(
   send(response, error.status, { body }, { ...errorHeaders(error), ...headers, ...close });
 }
 
+/** For an error that is sent thousands of times a second, before the body has been read. */
+export function prepareError(error: ApiError) {
+  const bytes = asLine(JSON.stringify(toEnvelope(error)));
+  const fixed = Object.entries({
+    ...commonHeaders('application/json', bytes),
+    ...errorHeaders(error),
+  }).flat();
+  return (request: IncomingMessage, response: ServerResponse, headers: Headers): void => {
+    // A new connection would cost more than the rest of the body.
+    const close =
+      Number(request.headers['content-length'] ?? 0) <= bodyBytesMax &&
+      request.headers['transfer-encoding'] === undefined
+        ? []
+        : ['connection', 'close'];
+    response.writeHead(error.status, [...fixed, ...Object.entries(headers).flat(), ...close]);
+    response.end(bytes);
+  };
+}
+
 export function send(
   response: ServerResponse,
   status: number,
@@ -27,15 +47,19 @@ export function send(
   if (response.headersSent || response.destroyed) return;
   const isText = typeof body === 'string';
   const bytes = isText ? Buffer.from(body) : asLine(JSON.stringify(body));
-  response.writeHead(status, {
-    'content-type': isText ? (contentType ?? 'text/plain; charset=utf-8') : 'application/json',
-    'content-length': bytes.length,
+  const type = isText ? (contentType ?? 'text/plain; charset=utf-8') : 'application/json';
+  response.writeHead(status, { ...commonHeaders(type, bytes), ...headers });
+  response.end(bytes);
+}
+
+function commonHeaders(type: string, body: Buffer): Headers {
+  return {
+    'content-type': type,
+    'content-length': `${body.length}`,
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
     'x-frame-options': 'DENY',
-    ...headers,
-  });
-  response.end(bytes);
+  };
 }
 
 /** Writes text and line feed into one buffer: concatenating them first would copy a long text once more. */

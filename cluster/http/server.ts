@@ -3,7 +3,7 @@
  * upgrade their connections, which `server-connection.ts` serves.
  */
 import { once } from 'node:events';
-import type { IncomingMessage, Server, ServerOptions, ServerResponse } from 'node:http';
+import type { Server, ServerOptions } from 'node:http';
 import type { Socket } from 'node:net';
 import { toEnvelope } from '../contract/envelope.ts';
 import { ApiError, StartError, sentenceOf } from '../errors.ts';
@@ -11,6 +11,7 @@ import { createServer, https } from '../io/node-http.ts';
 import { peerProtocol } from '../rpc/frame.ts';
 import { type PeerHandler, ServerConnections } from '../rpc/server-connection.ts';
 import { Arrivals } from './arrivals.ts';
+import type { Dispatch } from './dispatch.ts';
 
 export type HttpServer = {
   /** Port that it listens on. */
@@ -25,7 +26,7 @@ export type HttpServerOptions = {
   /** Certificate with its chain and its key, PEM; null for plain HTTP. */
   readonly tls: { readonly cert: string; readonly key: string } | null;
   /** Handles requests from clients. */
-  readonly handle: (request: IncomingMessage, response: ServerResponse) => void;
+  readonly handle: Dispatch;
   /** Handles requests from other nodes. */
   readonly peers: PeerHandler;
 };
@@ -46,13 +47,13 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   });
   // The server's own list lacks connections in their TLS handshake, and those that were upgraded.
   const sockets = new Set<Socket>();
-  const arrivals = new Arrivals(options.handle);
+  const arrivals = new Arrivals();
   server.on('connection', (socket: Socket) => {
     arrivals.noteConnection();
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
   });
-  server.on('request', (request, response) => arrivals.add(request, response));
+  server.on('request', (request, response) => options.handle(request, response, arrivals.turn));
   const lines = new ServerConnections(options.peers);
   server.on('upgrade', (_request, socket: Socket, first: Buffer) => lines.take(socket, first));
   server.on('clientError', refuseMalformed);

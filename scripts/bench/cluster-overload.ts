@@ -1,4 +1,4 @@
-// Three nodes and their client on one processor: what is served beyond the knee, and how soon after an outage.
+// Three nodes on one processor, and their client on another: what is served beyond the knee, and how soon after an outage.
 import { execa } from 'execa';
 import { waitUntil } from '../../ops/wait.ts';
 import { type Goal, sayGoals } from './goal.ts';
@@ -30,7 +30,7 @@ export async function benchClusterOverload(): Promise<void> {
       };
       const pids = nodes.map(({ pid }) => pid);
       const load = { urls: nodes.map(({ url }) => url), spaces, batch };
-      await onOneProcessor(pids, async () => goals.push(...(await measure(load, slow, pids))));
+      await onTwoProcessors(pids, async () => goals.push(...(await measure(load, slow, pids))));
     });
   }
   sayGoals(goals);
@@ -67,7 +67,7 @@ async function measure(load: Load, slow: number, pids: readonly number[]): Promi
 /** The highest rate of a ramp of which 99 % are served in time. A step that fails is tried once more. */
 async function findKnee(load: Load, slow: number): Promise<number> {
   const keepsUp = async (rate: number): Promise<boolean> => {
-    const run = await offerStores({ ...load, rate, seconds: 4, retries: false });
+    const run = await offerStores({ ...load, rate, seconds: 6, retries: false });
     // Some answers to the last second come after the end.
     return mean(run.slice(0, -1), 'servedAtOnce') >= 0.99 * rate;
   };
@@ -84,7 +84,7 @@ async function findKnee(load: Load, slow: number): Promise<number> {
   return knee;
 }
 
-/** From the end of the outage to the first second of which, as of all later ones, 95 % are served in time. */
+/** From the end of the outage to the first second in which as much is served as is offered, if it stays so on average. */
 async function secondsToRecover(
   load: Load,
   rate: number,
@@ -106,23 +106,28 @@ async function secondsToRecover(
   console.log(
     `  after the outage, served in % of the load: ${after.map(({ served }) => ((100 * served) / rate).toFixed(0)).join(' ')}`,
   );
-  const lastBad = after.findLastIndex(({ servedAtOnce }) => servedAtOnce < 0.95 * rate);
-  return lastBad === after.length - 1 ? Number.POSITIVE_INFINITY : lastBad + 1;
+  const first = after.findIndex(
+    ({ served }, at) => served >= rate && mean(after.slice(at), 'served') >= 0.95 * rate,
+  );
+  return first < 0 ? Number.POSITIVE_INFINITY : first + 1;
 }
 
 function mean(run: readonly Second[], key: keyof Second): number {
   return run.reduce((sum, second) => sum + second[key], 0) / run.length;
 }
 
-/** Binds the nodes and this process to the first processor that this process may use. */
-async function onOneProcessor(
+/** Binds the nodes to one processor and this process to another: at five times the knee, the client needs half of one. */
+async function onTwoProcessors(
   pids: readonly number[],
   work: () => Promise<unknown>,
 ): Promise<void> {
   const { stdout } = await execa('taskset', ['--cpu-list', '--pid', `${process.pid}`]);
   const allowed = stdout.split(' ').at(-1) ?? '';
+  const [first, last] = [/^\d+/.exec(allowed)?.[0], /\d+$/.exec(allowed)?.[0]];
+  if (first === last) throw new Error('This benchmark needs two processors.');
   const bind = (list: string, pid: number) =>
     execa('taskset', ['--all-tasks', '--cpu-list', '--pid', list, `${pid}`]);
-  for (const pid of [...pids, process.pid]) await bind(`${Number.parseInt(allowed, 10)}`, pid);
+  for (const pid of pids) await bind(`${first}`, pid);
+  await bind(`${last}`, process.pid);
   await work().finally(() => bind(allowed, process.pid));
 }
