@@ -229,8 +229,8 @@ export const clusterTable = z.strictObject({
     .describe('If false, the node runs alone, without SWIM, and initializes itself.'),
   node_id: z
     .string()
-    .regex(/^(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?)?$/, {
-      error: 'expected a host name: `a-z`, `0-9` and inner `-`, 1 to 63 characters',
+    .regex(/^(?:[a-z0-9](?:[a-z0-9.-]{0,61}[a-z0-9])?)?$/, {
+      error: 'expected a host name: `a-z`, `0-9` and inner `-` or `.`, 1 to 63 characters',
     })
     .optional()
     .describe(

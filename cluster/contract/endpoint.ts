@@ -64,8 +64,8 @@ export function endpoint<const Described extends Endpoint>(described: Described)
 export const noFields = z.strictObject({});
 
 /** Name of a node, equal to its host name. 1 to 63 characters. */
-export const nodeId = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/, {
-  error: 'expected a host name: `a-z`, `0-9` and inner `-`, 1 to 63 characters',
+export const nodeId = z.string().regex(/^[a-z0-9](?:[a-z0-9.-]{0,61}[a-z0-9])?$/, {
+  error: 'expected a host name: `a-z`, `0-9` and inner `-` or `.`, 1 to 63 characters',
 });
 
 /** Name of a space. Surrounding blanks are cut. `_catalog` is the cluster's own. */

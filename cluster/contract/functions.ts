@@ -1,6 +1,7 @@
 /** Second entry point of the cluster: functions without its schemas, which take a command 40 ms to load. */
 
 export { parseEnvFile } from '../io/env-file.ts';
+export { createSeededRandom, type Random, randomInteger, shuffle } from '../io/random.ts';
 export { decodeUtf8 } from '../io/utf8.ts';
 export { findRelease, whyIncompatible } from '../model/release.ts';
 export { visibleText } from '../model/visible-text.ts';

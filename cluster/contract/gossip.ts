@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { count, endpoint, moment, nodeId, noFields, spaceId } from './endpoint.ts';
 
 const fraction = z.number().min(0).max(1);
-const syncId = z.string().regex(/^sync_[a-z0-9-]+_[0-9a-z]+$/, {
+const syncId = z.string().regex(/^sync_[a-z0-9.-]+_[0-9a-z]+$/, {
   error: 'expected the `sync_id` that a full sync returned',
 });
 const conflictId = z.string().regex(/^conf_[0-9a-f]{16}$/, {

@@ -120,7 +120,7 @@ export const getReplicationStatus = endpoint({
   errors: [],
 });
 
-const repairId = z.string().regex(/^repair_[a-z0-9-]+_[0-9a-z]+$/, {
+const repairId = z.string().regex(/^repair_[a-z0-9.-]+_[0-9a-z]+$/, {
   error: 'expected the `repair_id` that a repair returned',
 });
 

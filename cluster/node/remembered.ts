@@ -59,7 +59,7 @@ export class Remembered<Row extends { readonly id: string }> {
   /** The row as the node where it was ordered knows it; null if forgotten. Throws if that node does not answer. */
   async find(id: string, deadline: Deadline): Promise<Row | null> {
     const { prefix, path, peers } = this.#deps;
-    const [, kind, node] = /^([a-z]+)_([a-z0-9-]+)_[0-9a-z]+$/.exec(id) ?? [];
+    const [, kind, node] = /^([a-z]+)_([a-z0-9.-]+)_[0-9a-z]+$/.exec(id) ?? [];
     if (kind !== prefix || node === undefined || peers.addressOf(node) === null) return null;
     if (node === peers.self) return this.own(id);
     try {

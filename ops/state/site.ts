@@ -83,7 +83,7 @@ function namedSite(targets: readonly Target[]): Site {
     all: async () => (await membersOf(targets)).map(toNode),
     requireNode: (id) => {
       // The id becomes part of a URL path. The cluster itself checks whether the node exists.
-      if (/^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/.test(id)) return id;
+      if (/^[a-z0-9](?:[a-z0-9.-]{0,61}[a-z0-9])?$/.test(id)) return id;
       throw new Failure('usage', `Unexpected node \`${id}\`, expected the id of a node`, {
         hint: 'such as `node-1`; `engram-ops health` shows the ids',
       });

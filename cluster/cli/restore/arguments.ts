@@ -92,7 +92,7 @@ function toUntil({ until, archive }: Values): RestoreWork['until'] | string {
   return typeof place === 'string' ? place : { ms, archive: place };
 }
 
-const nodeName = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
+const nodeName = /^[a-z0-9](?:[a-z0-9.-]{0,61}[a-z0-9])?$/;
 
 function toRenames(texts: readonly string[]): Renames | string {
   const renames = new Map<string, string>();

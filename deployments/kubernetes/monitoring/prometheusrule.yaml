@@ -49,7 +49,11 @@ spec:
             max without (member) (
               label_replace(min by (cluster, job, member) (engram_cluster_member_state{job="engram"}) > 0, "instance", "$1", "member", "(.+)")
               unless on (cluster, member)
-              label_replace(up{job="engram"}, "member", "$1", "instance", "([^:.]+).*")
+              (
+                label_replace(up{job="engram"}, "member", "$1", "instance", "([^:.]+).*")
+                or
+                label_replace(up{job="engram"}, "member", "$1", "instance", "([^:]+).*")
+              )
               and on (cluster)
               max by (cluster) (engram_cluster_voters{job="engram"}) > count by (cluster) (up{job="engram"})
             )

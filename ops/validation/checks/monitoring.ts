@@ -49,7 +49,7 @@ const checks: readonly Check[] = [
           const { host, hostname } = new URL(scrapeUrl);
           return (
             labels.job === 'engram' &&
-            (host === new URL(address).host || hostname.split('.')[0] === id)
+            (host === new URL(address).host || `${hostname}.`.startsWith(`${id}.`))
           );
         });
         const observed = target?.health ?? 'not a target of the job "engram"';

@@ -126,7 +126,7 @@ describe('a fault is a sentence with the key', () => {
     ],
     [
       'cluster.node_id = "Node 1"',
-      'engram.toml: Unexpected value for `cluster.node_id`: expected a host name: `a-z`, `0-9` and inner `-`, 1 to 63 characters',
+      'engram.toml: Unexpected value for `cluster.node_id`: expected a host name: `a-z`, `0-9` and inner `-` or `.`, 1 to 63 characters',
     ],
     [
       'cluster.network.swim_bind = "10.0.1.11"',
