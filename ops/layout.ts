@@ -45,6 +45,10 @@ export function clusterFiles(folder: string) {
     unreadable: join(folder, 'unreadable'),
     /** The part of this folder that the operator's machine sees. */
     door: join(folder, 'door'),
+    /** Generated script that runs its arguments on the operator's machine, without sight of the door. */
+    hide: join(folder, 'door', 'hide'),
+    /** Stands for `~/.config` of an operator who has no machine. */
+    settings: join(folder, '_settings'),
     /** Mounted on `/mnt/backups` of all hosts, like a network share. */
     share: join(folder, 'share'),
     /** The CA certificate and the nodes' certificate; they exist only if the cluster uses TLS. */

@@ -12,6 +12,7 @@ export const settings = {
   ENGRAM_API_KEY_FILE: 'file with the API key, instead of the key itself',
   ENGRAM_CA_FILE: 'CA certificates to verify the nodes, PEM; default: those of the system',
   PROMETHEUS_URL: 'the Prometheus that watches the cluster, for `doctor`',
+  ALERTMANAGER_URL: 'the Alertmanager that gets its alerts, for `alert`',
 } as const;
 
 export type SettingName = keyof typeof settings;

@@ -4,6 +4,7 @@ import { askOutside } from '../answers/outside.ts';
 import { parseDuration } from '../duration.ts';
 import { Failure } from '../failure.ts';
 import { call, NoAnswer } from '../http.ts';
+import { isInside } from '../isolation/place.ts';
 import { repeatInside } from '../isolation/run-in-place.ts';
 import {
   type Alert,
@@ -90,7 +91,14 @@ async function whereWatched(
   { alertmanager, cluster }: Common,
   work: (watched: Watched | undefined) => Promise<number>,
 ): Promise<number> {
-  if (alertmanager !== undefined) return await work({ alertmanager: baseOf(alertmanager) });
+  if (alertmanager !== undefined) {
+    const base = baseOf(alertmanager);
+    // The operator's machine of a test cluster has the address in its settings.
+    const own = allClusters().find(
+      ({ record }) => record.monitoring?.alertmanager === base && isInside(record),
+    );
+    return await work(own?.record.monitoring ?? { alertmanager: base });
+  }
   if (cluster === undefined && allClusters().length === 0) return await work(undefined);
   const chosen = chooseCluster(cluster);
   return (await repeatInside(chosen)) ?? (await work(chosen.record.monitoring));

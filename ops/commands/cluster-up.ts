@@ -4,6 +4,7 @@ import { parseDuration } from '../duration.ts';
 import { Failure } from '../failure.ts';
 import { interruptible } from '../interruption.ts';
 import { operatorPrefix } from '../isolation/place.ts';
+import { plainOperatorPrefix } from '../isolation/plain-operator.ts';
 import { whyNoNamespaces } from '../isolation/probe.ts';
 import { provideBase } from '../machines/base.ts';
 import { whyNoMachines } from '../machines/probe.ts';
@@ -15,23 +16,21 @@ import { withRoomIn } from '../state/no-room.ts';
 import { identifyProcess, pidView } from '../state/process.ts';
 import type { ClusterRecord, Isolation, Profile } from '../state/record.ts';
 import { sweep } from '../state/sweep.ts';
-import type { NodeStatus } from '../supervisor/control-contract.ts';
 import { launchSupervisor } from '../supervisor/launch.ts';
 import type { Installed, Order, Ready } from '../supervisor/order.ts';
 import { reuseIdleMachines } from '../supervisor/reuse.ts';
 import { makeSecrets } from '../supervisor/secrets.ts';
 import { outsidePid } from '../visible-pid.ts';
 import { quoteWord } from '../words.ts';
+import { drawWorld, type World, type WorldOptions } from '../world/draw.ts';
 
-export type UpOptions = {
-  readonly nodes: string;
+export type UpOptions = WorldOptions & {
   readonly version?: string;
   readonly name?: string;
   readonly profile: Profile;
   /** Takes precedence over `isolation`, the older option, which does not support machines. */
   readonly hosts?: keyof typeof isolationOf | 'auto';
   readonly isolation: Isolation | 'auto';
-  readonly start: boolean;
   readonly keys?: boolean;
   readonly tls?: boolean;
   readonly monitoring?: boolean;
@@ -39,8 +38,6 @@ export type UpOptions = {
   readonly samples?: string;
   readonly installed: Installed;
   readonly reuseWhile?: string;
-  readonly spare: string;
-  readonly spaces: string;
   readonly ttl: string;
   readonly json?: boolean;
 };
@@ -54,25 +51,16 @@ const isolationOf = {
 const loopbackWarning =
   'engram-ops: on loopback, nodes are not kept apart from this machine: a command on a node can change your files. Only `sudo` is guarded: it refuses paths outside the node\n';
 
-const mostNodes = 100;
-const mostSpaces = 1_000;
 /** Milliseconds. Timers do not support much longer delays. */
 const longestTtl = 168 * 3_600_000;
 
 export async function clusterUp(options: UpOptions): Promise<void> {
   const began = performance.now();
-  const nodes = readCount(options.nodes, '--nodes', 1, mostNodes);
-  const spaces = readCount(options.spaces, '--spaces', 0, mostSpaces);
-  const spare = readCount(options.spare, '--spare', 0, mostNodes - nodes);
+  const drawn = drawWorld(options);
   const version = readRelease(options.version);
   const ttl = parseDuration(options.ttl, '--ttl');
   if (ttl > longestTtl)
     throw new Failure('usage', `Unexpected --ttl \`${options.ttl}\`, expected at most 168h`);
-  if (spaces > 0 && !options.start) {
-    throw new Failure('usage', 'Unexpected --spaces with --no-start: spaces need running nodes', {
-      hint: 'omit one of them',
-    });
-  }
   const { hosts = 'auto', installed } = options;
   if (installed !== 'all' && options.start)
     throw new Failure(
@@ -86,6 +74,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
     throw new Failure('could-not', 'Only machines can be without Engram', {
       hint: 'add `--hosts machines`',
     });
+  const world = fitToHosts(drawn, options, isolation);
   const monitoring = readMonitoring(options, isolation);
   const base = isolation === 'machine' ? await provideBase() : undefined;
   const secrets = options.keys ? await makeSecrets() : undefined;
@@ -93,19 +82,27 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   // Monitoring runs in the supervisor until that ends, and installing Engram changes too much for a reset.
   const isReusable = base !== undefined && installed === 'all' && !monitoring;
   const owner = isReusable ? options.reuseWhile : undefined;
-  const hostsAre = { nodes, version, start, spaces, base, secrets, tls, installed, monitoring };
+  const hostsAre = { version, start, base, secrets, tls, installed, monitoring, owner };
+  const { nodes, spares, spaces, dataVolume } = world;
   const { folder, ready } = await startCluster(home, options.name, (name) => ({
-    ...{ ...hostsAre, owner },
+    ...{ ...hostsAre, nodes: nodes.length, spaces, dataVolume },
     record: draftRecord({
-      ...{ name, isolation, profile, nodes: nodes + spare, ttl },
+      ...{ name, isolation, profile, ids: [...nodes, ...spares], ttl },
       apiKey: secrets?.apiKey,
     }),
   }));
   const started = Math.round(performance.now() - began);
-  const shell = operatorPrefix(ready.record, folder, process.cwd()).map(quoteWord).join(' ');
   if (isolation === 'loopback') process.stderr.write(loopbackWarning);
-  if (options.json) printJson({ ...asJson(ready.record, ready.nodes, shell, started), folder });
-  else print(asText(ready.record, ready.nodes, started));
+  if (options.json) printJson(asJson(ready, world, folder, started));
+  else print(asText(ready, world, started));
+}
+
+function fitToHosts(world: World, { dataVolume }: UpOptions, isolation: Isolation): World {
+  if (isolation === 'machine') return world;
+  if (dataVolume !== 'yes') return { ...world, dataVolume: false };
+  throw new Failure('could-not', 'Only machines can have a volume for the data', {
+    hint: 'add `--hosts machines`, or omit --data-volume',
+  });
 }
 
 async function startCluster(
@@ -168,7 +165,7 @@ function draftRecord(given: {
   readonly name: string;
   readonly isolation: Isolation;
   readonly profile: Profile;
-  readonly nodes: number;
+  readonly ids: readonly string[];
   readonly ttl: number;
   readonly apiKey: string | undefined;
 }): ClusterRecord {
@@ -176,7 +173,6 @@ function draftRecord(given: {
   if (keeper === undefined) throw new Error('this process cannot see itself');
   const { name, isolation, profile } = given;
   const createdAt = Date.now();
-  const ids = Array.from({ length: given.nodes }, (_, index) => `node-${index + 1}`);
   return {
     name,
     phase: 'starting',
@@ -188,31 +184,35 @@ function draftRecord(given: {
     endsAt: createdAt + given.ttl,
     place: {},
     ...(given.apiKey === undefined ? {} : { apiKey: given.apiKey }),
-    hosts: ids.map((id) => ({ id, address: '', url: '' })),
+    hosts: given.ids.map((id) => ({ id, address: '', url: '' })),
   };
 }
 
-function asJson(
-  record: ClusterRecord,
-  nodes: readonly NodeStatus[],
-  shell: string,
-  started: number,
-) {
+function asJson({ record, nodes }: Ready, world: World, folder: string, started: number) {
+  const directory = process.cwd();
+  const line = (words: readonly string[]): string => words.map(quoteWord).join(' ');
   return {
     cluster: record.name,
     isolation: record.isolation,
     profile: record.profile,
-    shell,
+    shell: line(operatorPrefix(record, folder, directory)),
+    operator_shell: line(plainOperatorPrefix(record, folder, { directory, members: world.nodes })),
+    seed: world.seed ?? null,
     nodes: record.hosts.map(({ id, url }) => {
       const pid = outsidePid(record, nodes.find((node) => node.id === id)?.pid);
       return { id, url, ...(pid === undefined ? {} : { pid }) };
     }),
+    spares: world.spares,
+    spaces: world.spaces,
+    drawn_order: world.drawnOrder,
+    data_volume: world.dataVolume,
     ...(record.monitoring && { monitoring: record.monitoring }),
     started_ms: started,
+    folder,
   };
 }
 
-function asText(record: ClusterRecord, nodes: readonly NodeStatus[], started: number): string {
+function asText({ record, nodes }: Ready, world: World, started: number): string {
   const rows = record.hosts.map(({ id, url }) => {
     const node = nodes.find((candidate) => candidate.id === id);
     return [id, node?.state, url, outsidePid(record, node?.pid)];
@@ -220,16 +220,13 @@ function asText(record: ClusterRecord, nodes: readonly NodeStatus[], started: nu
   return [
     `Cluster ${record.name} is up after ${started} ms  ${dim(`${record.isolation} · ${record.profile} profile`)}`,
     table(['NODE', 'STATE', 'URL', 'PID'], rows),
+    ...(world.seed === undefined ? [] : [describeDraw(world)]),
     dim(`Work in it: engram-ops cluster exec --cluster ${record.name} -- bash`),
     dim(`Stop it:    engram-ops cluster down --cluster ${record.name}`),
   ].join('\n');
 }
 
-function readCount(text: string, option: string, least: number, most: number): number {
-  const value = Number(text);
-  if (/^\d+$/.test(text) && value >= least && value <= most) return value;
-  throw new Failure(
-    'usage',
-    `Unexpected ${option} \`${text}\`, expected a number from ${least} to ${most}`,
-  );
+function describeDraw({ seed, spaces, dataVolume }: World): string {
+  const volume = dataVolume ? ' · the data has a volume of its own' : '';
+  return `Seed ${seed} · spaces: ${spaces.join(', ') || 'none'}${volume}`;
 }

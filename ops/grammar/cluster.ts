@@ -18,7 +18,18 @@ export function clusterCommands(exit: SetExitCode): Command {
 function upCommand(): Command {
   const command = new Command('up')
     .description('Start a cluster and wait until every node sees all others alive.')
-    .option('--nodes <count>', 'number of nodes, 1 to 100', '3')
+    .option(
+      '--nodes <count>',
+      'number of nodes, 1 to 100, or with --seed a range; default: 3, with --seed 3-5',
+    )
+    .option(
+      '--names <names>',
+      'host names of the nodes and then of the spare hosts, separated by commas; default: node-1, node-2, …',
+    )
+    .option(
+      '--seed <number>',
+      'draw what no other option fixes: the number and names of nodes and spaces, and --data-volume',
+    )
     .option(
       '--name <name>',
       'name of the cluster; default: the first free name of engram, engram-2, …',
@@ -53,6 +64,8 @@ function upCommand(): Command {
       examples([
         'cluster up --nodes 3',
         'cluster up --nodes 5 --profile fast --spaces 10 --json',
+        'cluster up --names db-a,fra-kv01,mem3.prod.example',
+        'cluster up --seed 7 --nodes 4-6',
         'cluster up --version 0.1.0',
         'cluster up --nodes 3 --spare 1',
         'cluster up --no-start --ttl 30m',
@@ -102,7 +115,16 @@ function withFurniture(command: Command): Command {
       ).env('ENGRAM_TEST_REUSE_WHILE'),
     )
     .option('--spare <count>', 'additional empty hosts, which you can add as nodes later', '0')
-    .option('--spaces <count>', 'create this many spaces: space-0, space-1, …', '0')
+    .option(
+      '--spaces <count>',
+      'create this many spaces: space-0, space-1, …; with --seed a range, and drawn names; default: 0, with --seed 2-8',
+    )
+    .addOption(
+      new Option(
+        '--data-volume <answer>',
+        'on machines, whether /var/lib/engram is a volume of its own, of 256 MiB; default: no, with --seed drawn',
+      ).choices(['yes', 'no']),
+    )
     .option('--ttl <duration>', 'stop the cluster automatically after this time', '2h');
 }
 

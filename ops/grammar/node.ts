@@ -9,6 +9,7 @@ const nodeVerbs = {
   kill: 'kill a node immediately with SIGKILL',
   pause: 'freeze a node with SIGSTOP; it keeps its sockets, but does not answer',
   resume: 'resume a paused node with SIGCONT',
+  boot: 'switch on a test machine that is off, and wait until it accepts logins',
 } as const;
 
 export function nodeCommands(exit: SetExitCode): Command {

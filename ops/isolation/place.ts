@@ -60,15 +60,21 @@ export function operatorPrefix(
   folder: string,
   directory: string,
 ): readonly string[] {
-  const { pid, operator } = record.place;
-  if (pid === undefined || operator === undefined) return placePrefix(record, folder, directory);
+  const machine = ontoOperatorMachine(record);
+  if (machine === undefined) return placePrefix(record, folder, directory);
   return [
-    ...nsenter(pid, []),
-    ...nsenter(operator.pid, ['--uts', '--ipc']),
+    ...machine,
     ...asOperator,
     // Only commands about test clusters need it.
     `ENGRAM_OPS_HOME=${doorFolder}`,
   ];
+}
+
+/** Command prefix for root on the operator's machine; undefined if the hosts are not machines. */
+export function ontoOperatorMachine({ place }: ClusterRecord): readonly string[] | undefined {
+  const { pid, operator } = place;
+  if (pid === undefined || operator === undefined) return undefined;
+  return [...nsenter(pid, []), ...nsenter(operator.pid, ['--uts', '--ipc'])];
 }
 
 function nsenter(pid: number, more: readonly string[]): readonly string[] {

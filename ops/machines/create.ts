@@ -1,6 +1,6 @@
 // Creates the machines of a cluster: one per node, and one for the operator. Runs in the supervisor's own mount,
 // network and pid namespaces, so everything ends with the supervisor.
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeScript } from '../isolation/enter-script.ts';
 import { asOperator, doorFolder } from '../isolation/place.ts';
@@ -8,16 +8,26 @@ import { clusterFiles, nodeFiles, programs } from '../layout.ts';
 import { namespaceOf } from '../state/process.ts';
 import type { ClusterRecord } from '../state/record.ts';
 import { NodeHost } from '../supervisor/node-host.ts';
-import type { Installed } from '../supervisor/order.ts';
+import type { Installed, Order } from '../supervisor/order.ts';
 import { type Base, provideArchive } from './base.ts';
 import { groupOf, removeGroups } from './control-groups.ts';
-import { Machine, run } from './machine.ts';
+import { linkMachine, writeHostNames, writeKnownHosts } from './identity.ts';
+import { Machine } from './machine.ts';
+import { createBridge } from './network.ts';
 import { configOnMachine, dataOnMachine, linkNodeFiles } from './node-files.ts';
-import { bringArchive, createKey, letIn, writeNewcomer, writeOperator } from './operator.ts';
-import { prepareReset, type Reset } from './reset.ts';
+import {
+  bringArchive,
+  createKey,
+  type Key,
+  letIn,
+  writeNewcomer,
+  writeOperator,
+} from './operator.ts';
+import { prepareReset } from './reset.ts';
+import { run } from './run.ts';
 import { UnitLauncher } from './unit-launcher.ts';
+import { detachVolume } from './volume.ts';
 
-const prefixBits = 24;
 /** A folder that all machines share, like a network share. */
 const sharedFolder = '/mnt/backups';
 
@@ -25,6 +35,9 @@ const rootPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 const operatorName = 'operator';
 const operatorHost = 9;
+
+/** Takes the order that has ended. Resolves to undefined if all is as it was, otherwise to the first difference. */
+type Reset = (order: Order) => Promise<string | undefined>;
 
 export type Site = {
   readonly nodes: readonly Machine[];
@@ -51,60 +64,86 @@ export async function createMachines(options: SiteOptions): Promise<{
   readonly record: ClusterRecord;
   readonly site: Site;
 }> {
-  const { record, folder, base, version, gateway } = options;
+  const { record, folder, gateway } = options;
   const files = clusterFiles(folder);
   mkdirSync(files.door, { mode: 0o755 });
-  const nodes = record.hosts.map(({ id }) => id);
-  const places = [
-    ...record.hosts.map(({ id, address }) => ({ name: id, address })),
-    { name: operatorName, address: gateway.replace(/\d+$/, String(operatorHost)) },
-  ];
-  await connectMachines(places, gateway);
-  const { installed } = options;
-  const [, debian] = base;
-  const machines = places.map(({ name, address }) => {
-    const door = name === operatorName ? [`${files.door}:${doorFolder}/${record.name}`] : [];
-    return new Machine({
-      name,
-      address,
-      folder: join(folder, name),
-      group: groupOf(record, name),
-      shared: [`${files.share}:${sharedFolder}`, ...door],
-    });
+  await createBridge(gateway);
+  const share = `${files.share}:${sharedFolder}`;
+  // No host name has an underscore.
+  const placeOf = (slot: string) => ({
+    slot,
+    folder: join(folder, `_${slot}`),
+    group: groupOf(record, slot),
   });
-  const names = ['127.0.0.1 localhost', ...places.map(({ name, address }) => `${address} ${name}`)];
+  const nodes = record.hosts.map(
+    ({ id, address }, index) =>
+      new Machine({
+        ...{ name: id, address, shared: [share], ...placeOf(`machine-${index + 1}`) },
+        onUp: (machine) => writeEntrances(machine, folder),
+      }),
+  );
+  const operator = new Machine({
+    ...{ name: operatorName, ...placeOf(operatorName), onUp: () => {} },
+    address: gateway.replace(/\d+$/, String(operatorHost)),
+    shared: [share, `${files.door}:${doorFolder}/${record.name}`],
+  });
   const key = await createKey(folder);
-  for (const machine of machines) {
-    const isOperator = machine.name === operatorName;
-    const isReady = installed === 'all' || (installed === 'operator' && isOperator);
-    await machine.mount(isReady ? base : [debian]);
-    machine.write('etc/hostname', `${machine.name}\n`);
-    machine.write('etc/hosts', `${names.join('\n')}\n`);
-    machine.write('etc/machine-id', '');
-    // The account that the documentation page for the operator's host creates.
-    if (!isReady && (isOperator || installed === 'operator'))
-      await machine.script(programs.accounts);
-    letIn(machine, key, isOperator || installed !== 'nothing' ? 'ops' : 'debian');
-    if (isOperator && isReady) await writeOperator(machine, key, nodes);
-    else if (isOperator) writeNewcomer(machine, key);
-    else linkNodeFiles(folder, machine.name);
-    if (isOperator && installed !== 'all') bringArchive(machine, await provideArchive(version));
-    machine.boot();
+  const all = [...nodes, operator];
+  for (const machine of all) {
+    await install(machine, key, options);
+    writeHostNames(machine, all);
+    if (machine === operator && options.installed !== 'nothing') writeKnownHosts(operator, nodes);
+    await machine.boot();
   }
-  await Promise.all(machines.map((machine) => machine.up()));
-  const [operator] = machines.splice(-1);
-  if (operator === undefined) throw new Error('there is no operator');
-  for (const machine of machines) {
-    const { enter, login } = nodeFiles(folder, machine.name);
-    writeScript(enter, asRoot(machine));
-    writeScript(login, machine.enter(asOperator));
-  }
+  await Promise.all(all.map((machine) => machine.up()));
   const place = {
     ...record.place,
     operator: { pid: operator.leader, network: namespaceOf('net', operator.leader) },
   };
-  const reset = options.owner ? await resetOf([...machines, operator], files.share) : undefined;
-  return { record: { ...record, place }, site: { nodes: machines, operator, reset } };
+  const reset = options.owner ? await resetOf(nodes, operator, files.share) : undefined;
+  return { record: { ...record, place }, site: { nodes, operator, reset } };
+}
+
+/** Mounts the machine's disk, and writes what it has at its first boot. */
+async function install(machine: Machine, key: Key, options: SiteOptions): Promise<void> {
+  const { folder, base, version, installed } = options;
+  const [, debian] = base;
+  const isOperator = machine.name === operatorName;
+  const isReady = installed === 'all' || (installed === 'operator' && isOperator);
+  await machine.mount(isReady ? base : [debian]);
+  machine.write('etc/machine-id', '');
+  allowReboots(machine);
+  // The account that the documentation page for the operator's host creates.
+  if (!isReady && (isOperator || installed === 'operator')) await machine.script(programs.accounts);
+  letIn(machine, key, isOperator || installed !== 'nothing' ? 'ops' : 'debian');
+  if (isOperator && isReady) await writeOperator(machine, key);
+  else if (isOperator) writeNewcomer(machine, key);
+  else {
+    linkMachine(machine, folder);
+    linkNodeFiles(folder, machine.name);
+  }
+  if (isOperator && installed !== 'all') bringArchive(machine, await provideArchive(version));
+}
+
+/** Switches on what the image leaves out for a fast boot: /etc/fstab, and logind when `systemctl reboot` calls it. */
+function allowReboots({ root }: Machine): void {
+  const masks = [
+    'system-generators/systemd-fstab-generator',
+    'system/systemd-logind.service',
+    'system/dbus-org.freedesktop.login1.service',
+  ];
+  for (const mask of masks) rmSync(join(root, 'etc/systemd', mask));
+  symlinkSync(
+    '/dev/null',
+    join(root, 'etc/systemd/system/multi-user.target.wants/systemd-logind.service'),
+  );
+}
+
+/** The scripts that lead onto a node's machine; they hold for one boot. */
+function writeEntrances(machine: Machine, folder: string): void {
+  const { enter, login } = nodeFiles(folder, machine.name);
+  writeScript(enter, asRoot(machine));
+  writeScript(login, machine.enter(asOperator));
 }
 
 /** Begins to follow the `engram` unit of every node, with an empty log. */
@@ -116,9 +155,14 @@ export function followNodes({ nodes }: Site, folder: string): readonly NodeHost[
   });
 }
 
-async function resetOf(machines: readonly Machine[], share: string): Promise<Reset> {
-  const resets = await Promise.all(machines.map(prepareReset));
-  return async () => {
+async function resetOf(
+  nodes: readonly Machine[],
+  operator: Machine,
+  share: string,
+): Promise<Reset> {
+  const resets = await Promise.all([...nodes, operator].map(prepareReset));
+  return async ({ dataVolume }) => {
+    if (dataVolume) await Promise.all(nodes.map(detachVolume));
     const differences = await Promise.all(resets.map((reset) => reset()));
     for (const name of readdirSync(share)) rmSync(join(share, name), { recursive: true });
     return differences.find(Boolean);
@@ -126,9 +170,12 @@ async function resetOf(machines: readonly Machine[], share: string): Promise<Res
 }
 
 /** Unmounts the disks of stopped machines, so that their folders can be removed, and removes their control groups. */
-export async function removeMachines(record: ClusterRecord, folder: string): Promise<void> {
-  for (const name of [...record.hosts.map(({ id }) => id), operatorName])
-    await run(['umount', '--lazy', join(folder, name, 'root')]).catch(() => undefined);
+export async function removeMachines(
+  { nodes, operator }: Site,
+  record: ClusterRecord,
+): Promise<void> {
+  for (const { root } of [...nodes, operator])
+    await run(['umount', '--lazy', root]).catch(() => undefined);
   removeGroups(record);
 }
 
@@ -140,29 +187,4 @@ function asRoot(machine: Machine): readonly string[] {
     `ENGRAM_DATA_DIR=${dataOnMachine}`,
   ];
   return machine.enter(['env', '--ignore-environment', '--chdir=/root', ...environment]);
-}
-
-async function connectMachines(
-  places: readonly { readonly name: string; readonly address: string }[],
-  gateway: string,
-): Promise<void> {
-  for (const { name } of places) await run(['ip', 'netns', 'add', name]);
-  const lines = [
-    'link add br0 type bridge',
-    `address add ${gateway}/${prefixBits} dev br0`,
-    'link set br0 up',
-    ...places.flatMap(({ name }, index) => [
-      `link add veth${index + 1} type veth peer name host0 netns ${name}`,
-      `link set veth${index + 1} master br0 up`,
-    ]),
-  ];
-  await run(['ip', '-batch', '-'], `${lines.join('\n')}\n`);
-  for (const { name, address } of places) {
-    const own = [
-      'link set lo up',
-      `address add ${address}/${prefixBits} dev host0`,
-      'link set host0 up',
-    ];
-    await run(['ip', '-netns', name, '-batch', '-'], `${own.join('\n')}\n`);
-  }
 }

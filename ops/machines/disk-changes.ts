@@ -74,6 +74,8 @@ function statsOf(path: string): Stats | undefined {
 
 /** The times of a folder change with its entries, which are compared one by one. */
 function fingerprint(stats: Stats): string {
+  // An overlay marks removed files with links to one device file, whose time changes with every further link.
+  if (stats.isCharacterDevice() && stats.rdev === 0) return 'removed';
   const { mode, uid, gid, ino, size, ctimeMs } = stats;
   return [mode, uid, gid, ...(stats.isDirectory() ? [] : [ino, size, ctimeMs])].join();
 }

@@ -1,15 +1,31 @@
 // The folder through which commands on the operator's machine reach the supervisor.
-import { chmodSync, copyFileSync, existsSync, linkSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, linkSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { doorFolder } from '../isolation/place.ts';
 import { clusterFiles } from '../layout.ts';
 import { type ClusterRecord, usesTls, writeRecord } from '../state/record.ts';
+import type { Machine } from './machine.ts';
+import { addMonitoring } from './operator.ts';
+
+/** Where a test keeps files on the operator's machine that the operator is not to see. */
+const scenarioFolder = '/run/scenario';
+
+const hideScript = `exec unshare --mount --propagation slave sh -ec '
+for folder in ${doorFolder} ${scenarioFolder}; do mount -n -t tmpfs -o ro,mode=755 tmpfs "$folder"; done
+exec "$@"' sh "$@"
+`;
 
 /** The supervisor must be listening already. */
-export function openDoor(record: ClusterRecord, folder: string): void {
-  const { control, ca, door } = clusterFiles(folder);
+export function openDoor(operator: Machine, record: ClusterRecord, folder: string): void {
+  const { control, ca, door, hide } = clusterFiles(folder);
   const socket = join(door, basename(control));
   chmodSync(control, 0o666);
   if (!existsSync(socket)) linkSync(control, socket);
   if (usesTls(record)) copyFileSync(ca, join(door, basename(ca)));
+  const notes = `/proc/${operator.leader}/root${scenarioFolder}`;
+  mkdirSync(notes);
+  chmodSync(notes, 0o777);
+  writeFileSync(hide, hideScript);
+  if (record.monitoring !== undefined) addMonitoring(operator, record.monitoring);
   writeRecord(door, { ...record, phase: 'running' });
 }

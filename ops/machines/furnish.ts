@@ -1,4 +1,4 @@
-// Writes what depends on the order to machines with Engram: the current release, the operator's settings, no faults.
+// Writes what depends on the order to machines with Engram: volumes, the current release, the operator's settings, no faults.
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFaultsFile } from '../faults/faults-file.ts';
@@ -7,13 +7,21 @@ import { type ClusterRecord, usesTls } from '../state/record.ts';
 import type { Order } from '../supervisor/order.ts';
 import { secretsOfCluster } from '../supervisor/secrets.ts';
 import type { Site } from './create.ts';
+import { serviceUser } from './node-files.ts';
 import { writeSettings } from './operator.ts';
+import { attachVolume } from './volume.ts';
 
-export function furnishMachines(
+export async function furnishMachines(
   { nodes, operator }: Site,
   order: Order,
   { record, folder }: { readonly record: ClusterRecord; readonly folder: string },
-): void {
+): Promise<void> {
+  if (order.dataVolume)
+    for (const machine of nodes)
+      await attachVolume(
+        machine,
+        order.installed === 'all' ? serviceUser(folder, machine.name) : [0, 0],
+      );
   if (order.installed === 'nothing') return;
   const withEngram = order.installed === 'all' ? nodes : [];
   for (const { root } of [...withEngram, operator])

@@ -1,21 +1,26 @@
 // One Debian machine: its disk on top of the shared base, boot, and access.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { Failure } from '../failure.ts';
 import { programs } from '../layout.ts';
-import { runProgram } from '../run-program.ts';
 import { childrenOf } from '../visible-pid.ts';
 import { waitUntil } from '../wait.ts';
+import { plugIn, unplug } from './network.ts';
+import { run } from './run.ts';
 
 /** Milliseconds until a machine accepts logins; many may boot at the same time. */
 const bootDeadline = 60_000;
 const loginPort = 22;
+/** With this exit code, systemd-nspawn asks to be started again. */
+const rebootCode = 133;
 
 export type MachineOptions = {
   readonly name: string;
+  /** Tells it from the other machines, whatever its name is. */
+  readonly slot: string;
   readonly address: string;
   /** Folder with all files of this machine. */
   readonly folder: string;
@@ -23,21 +28,52 @@ export type MachineOptions = {
   readonly group: string;
   /** Bind mounts shared with other machines, as `HOST-PATH:MACHINE-PATH`. */
   readonly shared: readonly string[];
+  /** Called after every boot. */
+  readonly onUp: (machine: Machine) => void;
+};
+
+export type PowerListener = {
+  /** It has shut down, and may boot again. */
+  readonly onOff: () => void;
+  /** It has booted again. */
+  readonly onUp: () => void;
+  /** It has been ended for good. */
+  readonly onGone: (reason: string) => void;
 };
 
 export class Machine {
+  /** Its host name. */
+  name: string;
   readonly #options: MachineOptions;
   #child: ChildProcess | undefined;
   #leader: number | undefined;
-  #onGone: ((reason: string) => void) | undefined;
+  #listener: PowerListener | undefined;
+  #boots = 0;
+  #isEnded = false;
+  /** The shutdown or boot that is under way. */
+  #switching: Promise<unknown> = Promise.resolve();
   #layers: readonly string[] = [];
 
   constructor(options: MachineOptions) {
     this.#options = options;
+    this.name = options.name;
   }
 
-  get name(): string {
-    return this.#options.name;
+  get address(): string {
+    return this.#options.address;
+  }
+
+  get folder(): string {
+    return this.#options.folder;
+  }
+
+  get isUp(): boolean {
+    return this.#leader !== undefined;
+  }
+
+  /** Whether it has been running without a break since it was created. */
+  get isInFirstBoot(): boolean {
+    return this.isUp && this.#boots === 1;
   }
 
   /** The root folder of its disk, as seen from the host. */
@@ -63,12 +99,14 @@ export class Machine {
 
   /** Mounts its disk: a writable layer on top of these read-only layers, the upper one first. */
   async mount(layers: readonly string[]): Promise<void> {
-    const { folder, name } = this.#options;
+    const { folder, slot } = this.#options;
     this.#layers = layers;
     const [upper, work] = [this.upper, join(folder, 'work')];
     for (const path of [upper, work, this.root]) mkdirSync(path, { recursive: true });
     const options = `lowerdir=${layers.join(':')},upperdir=${upper},workdir=${work}`;
-    await run(['mount', '-t', 'overlay', name, '-o', options, this.root]);
+    await run(['mount', '-t', 'overlay', slot, '-o', options, this.root]);
+    // What is mounted below it later appears in the running machine.
+    await run(['mount', '--make-shared', this.root]);
   }
 
   write(path: string, text: string, mode = 0o644): void {
@@ -80,10 +118,15 @@ export class Machine {
     await run(['chroot', this.root, 'sh', '-eu'], readFileSync(path, 'utf8'));
   }
 
-  boot(): void {
-    const { name, folder, group, shared } = this.#options;
+  /** Starts the boot, and does not wait for its end. */
+  async boot(): Promise<void> {
+    const { slot, folder, group, shared } = this.#options;
+    await plugIn(this.#options);
+    if (this.#isEnded) return;
+    this.#boots += 1;
     const console = openSync(join(folder, 'console'), 'a', 0o600);
-    const words = [group, this.root, name, `/run/netns/${name}`];
+    // The control group of an earlier boot has children, and so cannot take a process.
+    const words = [`${group}-${this.#boots}`, this.root, slot, `/run/netns/${slot}`];
     const binds = shared.map((paths) => `--bind=${paths}`);
     this.#child = spawn('sh', [programs.bootMachine, ...words, ...binds], {
       stdio: ['ignore', console, console],
@@ -91,30 +134,25 @@ export class Machine {
     });
     closeSync(console);
     this.#child.on('error', () => {});
-    this.#child.once('exit', (code, signal) => this.#onGone?.(`it is off (${signal ?? code})`));
+    this.#child.once('exit', (code, signal) => this.#wentOff(signal ?? code));
   }
 
   /** Resolves when the machine accepts logins. */
   async up(): Promise<void> {
-    const isUp = await waitUntil(
-      async () => this.#child?.exitCode === null && (await this.#letsIn()),
-      { deadline: bootDeadline, every: 20 },
-    );
-    const [leader] = childrenOf(this.#child?.pid ?? 0);
-    if (isUp && leader !== undefined) {
-      this.#leader = leader;
-      return;
-    }
-    const output = readFileSync(join(this.#options.folder, 'console'), 'utf8');
-    throw new Failure('could-not', `The machine \`${this.name}\` did not come up`, {
-      details: output.trim().split('\n').slice(-12),
-      hint: 'try `--hosts namespaces`',
-    });
+    await this.#await(() => this.#letsIn());
+    if (!this.isUp) await this.#meetLeader();
   }
 
-  /** Called when the machine has stopped for any reason. Replaces an earlier listener. */
-  onGone(listener: (reason: string) => void): void {
-    this.#onGone = listener;
+  /** Resolves when the machine accepts logins; to false if it was on already. */
+  async switchOn(): Promise<boolean> {
+    const isChanged = await this.#inTurn(() => this.#bootAgain());
+    await this.up();
+    return isChanged;
+  }
+
+  /** Replaces an earlier listener. */
+  listen(listener: PowerListener): void {
+    this.#listener = listener;
   }
 
   /** Command prefix that runs a command as root on the machine. */
@@ -124,8 +162,59 @@ export class Machine {
 
   /** Stops the machine abruptly, as in a power failure. */
   end(): void {
-    if (this.#leader !== undefined) killNow(this.#leader);
-    else if (this.#child?.pid !== undefined) killNow(this.#child.pid);
+    this.#isEnded = true;
+    const pid = this.#leader ?? this.#child?.pid;
+    if (pid === undefined) this.#listener?.onGone('it is off');
+    else killNow(pid);
+  }
+
+  #wentOff(how: string | number | null): void {
+    this.#child = undefined;
+    this.#leader = undefined;
+    if (this.#isEnded) {
+      this.#listener?.onGone(`it is off (${how})`);
+      return;
+    }
+    this.#listener?.onOff();
+    this.#inTurn(async () => {
+      await unplug(this.#options);
+      if (how === rebootCode) await this.#bootAgain();
+    }).catch((error) => process.stderr.write(`${this.name} stays off: ${error}\n`));
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#switching.then(work);
+    this.#switching = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Does not wait for logins, which the machine's own configuration may prevent by now. */
+  async #bootAgain(): Promise<boolean> {
+    if (this.#child !== undefined) return false;
+    await this.boot();
+    await this.#meetLeader();
+    this.#listener?.onUp();
+    return true;
+  }
+
+  /** Waits until the machine's systemd runs and has a journal. */
+  async #meetLeader(): Promise<void> {
+    await this.#await(() => {
+      this.#leader = childrenOf(this.#child?.pid ?? 0).find(hasJournal);
+      return this.isUp;
+    });
+    this.#options.onUp(this);
+  }
+
+  async #await(condition: () => boolean | Promise<boolean>): Promise<void> {
+    const isOff = (): boolean => this.#child === undefined;
+    const isOver = async (): Promise<boolean> => isOff() || (await condition());
+    if ((await waitUntil(isOver, { deadline: bootDeadline, every: 20 })) && !isOff()) return;
+    const output = readFileSync(join(this.folder, 'console'), 'utf8');
+    throw new Failure('could-not', `The machine \`${this.name}\` did not come up`, {
+      details: output.trim().split('\n').slice(-12),
+      hint: 'try `--hosts namespaces`',
+    });
   }
 
   async #letsIn(): Promise<boolean> {
@@ -145,20 +234,24 @@ export class Machine {
 /** The namespaces that each machine has for itself. */
 const namespaces = ['--mount', '--uts', '--ipc', '--net', '--pid'] as const;
 
+function hasJournal(pid: number): boolean {
+  try {
+    // Until it is systemd, the process may still see the files of the real host.
+    if (readFileSync(`/proc/${pid}/comm`, 'utf8') !== 'systemd\n') return false;
+    const root = `/proc/${pid}/root`;
+    const id = readFileSync(`${root}/etc/machine-id`, 'utf8').trim();
+    return ['run', 'var'].some((top) =>
+      existsSync(`${root}/${top}/log/journal/${id}/system.journal`),
+    );
+  } catch {
+    return false;
+  }
+}
+
 function killNow(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
     // It has ended already.
   }
-}
-
-/** Runs a short command and returns its stdout; throws if it fails. `input` is written to its stdin. */
-export async function run(words: readonly string[], input = ''): Promise<string> {
-  const { code, out, err } = await runProgram(words, process.env, 30_000, input);
-  if (code === 0) return out;
-  throw new Failure('could-not', `\`${words.join(' ')}\` failed`, {
-    details: err.trim().split('\n'),
-    hint: 'try `--hosts namespaces`',
-  });
 }

@@ -1,5 +1,6 @@
 // Sets up the operator's machine: an ssh key that all nodes accept, `engram-ops`, and the address of the cluster.
 import {
+  appendFileSync,
   chownSync,
   copyFileSync,
   lstatSync,
@@ -12,11 +13,14 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ports } from '../layout.ts';
-import { type Machine, run } from './machine.ts';
+import type { MonitoringRecord } from '../state/record.ts';
+import type { Machine } from './machine.ts';
+import { run } from './run.ts';
 
 export type Key = { readonly secret: string; readonly public: string };
 
 const home = 'home/ops';
+const settingsFile = `${home}/.config/engram-ops.env`;
 const authority = 'etc/engram/ca.pem';
 
 /** Reuses connections: a login takes a second on a busy machine, further ones over it almost no time. */
@@ -52,22 +56,9 @@ export function bringArchive(machine: Machine, files: readonly string[]): void {
   own(join(machine.root, home));
 }
 
-/** `nodes`: the names of all other machines. */
-export async function writeOperator(
-  machine: Machine,
-  key: Key,
-  nodes: readonly string[],
-): Promise<void> {
-  // All of them, or ssh would add the others at the first login, and the machine could not be reset.
-  const hostKeys = ['ed25519', 'ecdsa', 'rsa'].map((type) =>
-    readFileSync(join(machine.root, `etc/ssh/ssh_host_${type}_key.pub`), 'utf8').trim(),
-  );
+export async function writeOperator(machine: Machine, key: Key): Promise<void> {
   machine.write(`${home}/.ssh/id_ed25519`, key.secret, 0o600);
   machine.write(`${home}/.ssh/id_ed25519.pub`, key.public);
-  machine.write(
-    `${home}/.ssh/known_hosts`,
-    nodes.flatMap((node) => hostKeys.map((hostKey) => `${node} ${hostKey}\n`)).join(''),
-  );
   machine.write(`${home}/.ssh/config`, loginSettings, 0o600);
   mkdirSync(join(machine.root, home, '.config'));
   own(join(machine.root, home));
@@ -101,7 +92,19 @@ export function writeSettings(machine: Machine, { members, apiKey, ca, secrets }
     ...(apiKey === undefined ? [] : [`ENGRAM_API_KEY=${apiKey}\n`]),
     ...(ca === undefined ? [] : [`ENGRAM_CA_FILE=/${authority}\n`]),
   ];
-  machine.write(`${home}/.config/engram-ops.env`, settings.join(''), 0o600);
+  machine.write(settingsFile, settings.join(''), 0o600);
+  own(join(machine.root, home));
+}
+
+/** Adds the addresses of the monitoring to the operator's settings. */
+export function addMonitoring(machine: Machine, monitoring: MonitoringRecord): void {
+  const lines = `PROMETHEUS_URL=${monitoring.prometheus}\nALERTMANAGER_URL=${monitoring.alertmanager}\n`;
+  appendFileSync(join(machine.root, settingsFile), lines);
+}
+
+/** Writes a file in the operator's home folder. */
+export function writeAsOperator(machine: Machine, path: string, text: string): void {
+  machine.write(path, text);
   own(join(machine.root, home));
 }
 

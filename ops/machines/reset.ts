@@ -4,14 +4,17 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { programs } from '../layout.ts';
 import { changesSince, type Inventory, type Tree, takeInventory } from './disk-changes.ts';
-import { type Machine, run } from './machine.ts';
+import { filesWithNames } from './identity.ts';
+import type { Machine } from './machine.ts';
+import { run } from './run.ts';
 
 /** Resolves to undefined if the machine is as it was, otherwise to the first difference. */
-export type Reset = () => Promise<string | undefined>;
+type Reset = () => Promise<string | undefined>;
 
 /** In /run: the state of systemd and the journal, which is reset by their commands, and what the host has mounted. */
 const runningState = /^\/(?:systemd\/(?!system\b|transient)|log$|host$|engram-ops$)/;
 const nothing = /$^/;
+const withNames = new RegExp(`^/(?:${filesWithNames.join('|').replaceAll('.', '\\.')})$`);
 /** systemd would remember a unit after its file is gone. Whether `engram` is enabled is read from the disk. */
 const unitFile = /\/systemd\/(?!system\/multi-user\.target\.wants\/engram\.service$)/;
 
@@ -21,7 +24,9 @@ export async function prepareReset(machine: Machine): Promise<Reset> {
   const pids = before.flatMap((line) => /^\/proc\/(\d+)$/.exec(line)?.[1] ?? []);
   const inventories = treesOf(machine).map((tree) => [tree, takeInventory(tree)] as const);
   return async () => {
+    if (!machine.isInFirstBoot) return `${machine.name}: it has been shut down`;
     const after = await runningOn(machine, pids);
+    for (const path of filesWithNames) rmSync(join(machine.root, path), { force: true });
     const other = [...without(after, before), ...without(before, after)];
     const [first] = [...other, ...inventories.flatMap((pair) => removeAdded(...pair))];
     return first && `${machine.name}: ${first}`;
@@ -39,7 +44,7 @@ function treesOf(machine: Machine): readonly Tree[] {
     ...{ layers: [], ignored },
   });
   return [
-    { written: machine.upper, merged: view, layers: machine.layers, ignored: nothing },
+    { written: machine.upper, merged: view, layers: machine.layers, ignored: withNames },
     inMemory('/run', runningState),
     ...['/tmp', '/dev/shm'].map((path) => inMemory(path, nothing)),
   ];
@@ -54,7 +59,7 @@ function removeAdded(tree: Tree, inventory: Inventory): readonly string[] {
   return lasting;
 }
 
-/** Units, processes, mounts and routes, a line each. Ends all processes but `kept`, unless that is empty. */
+/** Units, network settings, processes and mounts, a line each. Ends all processes but `kept`, unless that is empty. */
 async function runningOn(machine: Machine, kept: readonly string[]): Promise<readonly string[]> {
   const script = readFileSync(programs.resetMachine, 'utf8');
   const listed = await run(machine.enter(['sh', '-euc', script, 'reset.sh', ...kept]));

@@ -1,5 +1,5 @@
 // Runs `engram` as a systemd service of a machine, and follows its state in the journal.
-import { type ChildProcess, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import type { Launcher } from '../supervisor/launcher.ts';
 import type { Machine } from './machine.ts';
@@ -24,28 +24,23 @@ type Entry = Readonly<Partial<Record<(typeof fields)[number], string>>>;
 
 export class UnitLauncher implements Launcher {
   readonly #machine: Machine;
-  readonly #journal: ChildProcess;
   readonly #log: string;
+  #onLine: (line: string) => void = () => {};
 
   /** `log`: file that receives the node's log, one line per entry. */
   constructor(machine: Machine, log: string) {
     this.#machine = machine;
     this.#log = log;
-    const follow = ['journalctl', '--follow', '--no-tail', '--output=json', '--unit=engram'];
-    const [program = '', ...words] = machine.enter([
-      ...follow,
-      `--output-fields=${fields.join(',')}`,
-    ]);
-    this.#journal = spawn(program, words, { stdio: ['ignore', 'pipe', 'ignore'] });
-    this.#journal.on('error', () => {});
   }
 
-  get pid(): number {
-    return this.#machine.leader;
+  get pid(): number | undefined {
+    return this.#machine.isUp ? this.#machine.leader : undefined;
   }
 
   start(): void {
-    this.#systemctl('systemctl reset-failed engram; systemctl start engram');
+    if (this.#machine.isUp)
+      this.#systemctl('systemctl reset-failed engram; systemctl start engram');
+    else this.#onLine('@exited 1');
   }
 
   signal(name: string): void {
@@ -59,6 +54,7 @@ export class UnitLauncher implements Launcher {
   }
 
   listen(onLine: (line: string) => void, onGone: (reason: string) => void): void {
+    this.#onLine = onLine;
     let pid: string | undefined;
     const exited = (code: number): void => {
       if (pid === undefined) return;
@@ -81,19 +77,32 @@ export class UnitLauncher implements Launcher {
         exited(entry.EXIT_CODE === 'exited' ? status : 128 + status);
       }
     };
-    if (this.#journal.stdout === null) throw new Error('the journal has no stdout');
+    this.#follow(read);
+    this.#machine.listen({ onOff: () => exited(0), onUp: () => this.#follow(read), onGone });
+    onLine('@listening');
+  }
+
+  /** Reads the journal of this boot until the machine goes off. */
+  #follow(read: (entry: Entry) => void): void {
+    const [program = '', ...words] = this.#machine.enter([
+      // A shutdown stops all processes for a moment. As their parent, nsenter would stop for good, and hold it up.
+      ...['setsid', '--fork'],
+      ...['journalctl', '--follow', '--no-tail', '--output=json', '--unit=engram'],
+      `--output-fields=${fields.join(',')}`,
+    ]);
+    const journal = spawn(program, words, { stdio: ['ignore', 'pipe', 'ignore'] });
+    journal.on('error', () => {});
     // journalctl may be killed in the middle of a line, so only whole ones count.
     let rest = '';
-    this.#journal.stdout.setEncoding('utf8').on('data', (text: string) => {
+    journal.stdout.setEncoding('utf8').on('data', (text: string) => {
       const lines = `${rest}${text}`.split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) read(JSON.parse(line) as Entry);
     });
-    this.#machine.onGone(onGone);
-    onLine('@listening');
   }
 
   #systemctl(script: string): void {
+    if (!this.#machine.isUp) return;
     const [program = '', ...words] = this.#machine.enter(['sh', '-c', script]);
     const child = spawn(program, words, { stdio: 'ignore' });
     child.on('error', () => {});

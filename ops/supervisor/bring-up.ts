@@ -97,7 +97,7 @@ async function viewOf(host: HostRecord, expected: number): Promise<string | unde
  * Retries the initialization, which is idempotent. On a busy host a member may briefly be suspect, and then cannot take
  * part; or the initialization takes longer than a request may.
  */
-async function initialize(url: string, nodes: number, spaces: number): Promise<void> {
+async function initialize(url: string, nodes: number, spaces: readonly string[]): Promise<void> {
   let refusal: Failure | undefined;
   const isDone = await waitUntil(
     async () => {
@@ -113,5 +113,5 @@ async function initialize(url: string, nodes: number, spaces: number): Promise<v
     { deadline: convergenceDeadline, every: pollEvery },
   );
   if (!isDone && refusal !== undefined) throw refusal;
-  for (let n = 0; n < spaces; n += 1) await command(url, '/api/v1/spaces', { id: `space-${n}` });
+  for (const id of spaces) await command(url, '/api/v1/spaces', { id });
 }

@@ -1,4 +1,5 @@
 // Creates a CA for a test cluster, and one certificate that all its nodes share.
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../failure.ts';
 import { clusterFiles } from '../layout.ts';
@@ -23,10 +24,12 @@ export async function makeCertificates(
   const { ca, certificate, certificateKey } = clusterFiles(folder);
   const caKey = keyOf(ca);
   const request = join(folder, 'node.csr');
-  await openssl([
-    ...['req', '-x509', ...newKey, '-days', days, '-subj', '/CN=engram test cluster'],
-    ...['-keyout', caKey, '-out', ca],
-  ]);
+  // On machines that are used again, the supervisor keeps trusting the first certificate authority.
+  if (!existsSync(ca))
+    await openssl([
+      ...['req', '-x509', ...newKey, '-days', days, '-subj', '/CN=engram test cluster'],
+      ...['-keyout', caKey, '-out', ca],
+    ]);
   const names = hosts.map(({ id, address }) => `DNS:${id},IP:${address}`).join();
   await openssl([
     ...['req', ...newKey, '-subj', '/CN=engram node', '-addext', `subjectAltName=${names}`],

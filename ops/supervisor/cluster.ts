@@ -1,5 +1,5 @@
 // Creates and removes the hosts of a cluster, for every isolation mode.
-import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { writeFaultsFile } from '../faults/faults-file.ts';
 import { createLoopbackHosts, takeClusterNumber } from '../isolation/loopback-hosts.ts';
@@ -8,6 +8,7 @@ import { createNamespaceHosts } from '../isolation/namespace-hosts.ts';
 import { clusterFiles, nodeFiles, ports } from '../layout.ts';
 import { createMachines, followNodes, removeMachines, type Site } from '../machines/create.ts';
 import { furnishMachines } from '../machines/furnish.ts';
+import { renameMachines } from '../machines/identity.ts';
 import { serviceUser } from '../machines/node-files.ts';
 import { installReleases } from '../releases.ts';
 import { identifyProcess, namespaceOf } from '../state/process.ts';
@@ -47,9 +48,7 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
     hosts: order.record.hosts.map((host, index) =>
       place(
         host.id,
-        taken === undefined
-          ? `${documentedNetwork}.${firstHost + index}`
-          : `127.0.${taken.number}.${index + 1}`,
+        taken === undefined ? addressOf(index) : `127.0.${taken.number}.${index + 1}`,
         order,
       ),
     ),
@@ -58,11 +57,10 @@ export async function createCluster(order: Order, folder: string): Promise<Clust
   const { share } = clusterFiles(folder);
   mkdirSync(share);
   chmodSync(share, 0o1777);
-  for (const host of record.hosts) {
+  for (const host of isolation === 'machine' ? [] : record.hosts) {
     const files = nodeFiles(folder, host.id);
     mkdirSync(files.root, { recursive: true });
     writeFileSync(files.log, '');
-    if (isolation === 'machine') continue;
     mkdirSync(files.state, { mode: 0o700 });
     mkdirSync(files.loginHome);
     installReleases(files.home, order.version);
@@ -88,20 +86,25 @@ export async function reuseCluster(former: Cluster, order: Order): Promise<Clust
   const { folder, site } = former;
   if (site === undefined) throw new Error('only machines are used again');
   const { name, keeper, pidView, place: where } = former.record;
-  const hosts = former.record.hosts.map(({ id, address }) => place(id, address, order));
+  const hosts = order.record.hosts.map(({ id }, index) => place(id, addressOf(index), order));
   const record = { ...order.record, name, keeper, pidView, place: where, hosts };
   writeRecord(folder, record);
-  // This process keeps trusting the first certificate authority.
-  if (order.tls && !existsSync(clusterFiles(folder).ca)) await makeCertificates(folder, hosts);
+  writeNames(record, folder);
+  await renameMachines(
+    site,
+    hosts.map(({ id }) => id),
+    folder,
+  );
+  if (order.tls) await makeCertificates(folder, hosts);
   return onMachines({ record, folder, site }, order);
 }
 
-function onMachines(
+async function onMachines(
   booted: { readonly record: ClusterRecord; readonly folder: string; readonly site: Site },
   order: Order,
-): Cluster {
+): Promise<Cluster> {
   const { site, folder } = booted;
-  furnishMachines(site, order, booted);
+  await furnishMachines(site, order, booted);
   if (order.installed === 'all') giveSecrets(order, folder, (id) => serviceUser(folder, id));
   return { ...booted, hosts: followNodes(site, folder), mark: undefined };
 }
@@ -126,8 +129,12 @@ export async function removeCluster(cluster: Cluster | undefined): Promise<void>
   for (const host of cluster.hosts) host.remove();
   cluster.site?.operator.end();
   await Promise.all(cluster.hosts.map((host) => host.removed(removeDeadline)));
-  if (cluster.site !== undefined) await removeMachines(cluster.record, cluster.folder);
+  if (cluster.site !== undefined) await removeMachines(cluster.site, cluster.record);
   cluster.mark?.close();
+}
+
+function addressOf(index: number): string {
+  return `${documentedNetwork}.${firstHost + index}`;
 }
 
 function place(id: string, address: string, { tls }: Order): HostRecord {

@@ -6,6 +6,7 @@ import { json } from 'node:stream/consumers';
 import { Failure } from '../failure.ts';
 import { answerFaults, type FaultAnswer } from '../faults/answer.ts';
 import type { FaultRegistry } from '../faults/registry.ts';
+import type { Machine } from '../machines/machine.ts';
 import type { Cluster } from './cluster.ts';
 import type { ClusterStatus } from './control-contract.ts';
 import type { Done, NodeHost } from './node-host.ts';
@@ -81,6 +82,12 @@ export class ControlServer {
     if (resource !== 'nodes' || host === undefined)
       throw new Failure('usage', `Unexpected request \`${url}\``);
     if (method === 'GET') return { changed: false, message: unitState(host) };
+    const machine = cluster.site?.nodes.find(({ name }) => name === id);
+    if (verb === 'boot') return boot(machine);
+    if (machine?.isUp === false && verb === 'start')
+      throw new Failure('could-not', `The machine \`${id}\` is off`, {
+        hint: `run \`engram-ops node boot ${id}\``,
+      });
     return act(host, verb ?? '');
   }
 
@@ -108,6 +115,15 @@ const cleanExits: readonly number[] = [0, 129, 130, 141, 143];
 /** The state in systemd's terms: a node that exited with an error has `failed`. */
 function unitState({ state: { state, exitCode = 0 } }: NodeHost): string {
   return state === 'stopped' && !cleanExits.includes(exitCode) ? 'failed' : state;
+}
+
+async function boot(machine: Machine | undefined): Promise<Done> {
+  if (machine === undefined)
+    throw new Failure('could-not', 'Only machines can be switched off and on', {
+      hint: 'use `engram-ops node start`, or a cluster with `--hosts machines`',
+    });
+  const changed = await machine.switchOn();
+  return { changed, message: `${machine.name} is ${changed ? 'on' : 'already on'}` };
 }
 
 async function act(host: NodeHost, verb: string): Promise<Done> {

@@ -29,8 +29,10 @@ export type Order = {
   readonly monitoring?:
     | { readonly log: string | undefined; readonly samples: string | undefined }
     | undefined;
-  /** Number of spaces to create, named `space-0`, `space-1`, … */
-  readonly spaces: number;
+  /** Names of the spaces to create. */
+  readonly spaces: readonly string[];
+  /** On machines, `/var/lib/engram` is a volume of its own. */
+  readonly dataVolume: boolean;
 };
 
 export type Ready = {

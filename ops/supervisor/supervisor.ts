@@ -57,7 +57,7 @@ export class Supervisor implements Controlled {
       current.cluster = { ...current.cluster, record: { ...record, monitoring } };
     }
     const { record, site } = current.cluster;
-    if (site !== undefined) openDoor(record, folder);
+    if (site !== undefined) openDoor(site.operator, record, folder);
     else
       keepRotating(
         record.hosts.map(({ id }) => nodeFiles(folder, id).log),
@@ -72,11 +72,11 @@ export class Supervisor implements Controlled {
   }
 
   async release(): Promise<boolean> {
-    const { cluster, faults } = this.current;
+    const { order, cluster, faults } = this.current;
     const reset = cluster.site?.reset;
     if (this.#phase !== 'running' || reset === undefined) return false;
     this.#enter('busy');
-    const difference = faults.list()[0]?.id ?? (await reset().catch(String));
+    const difference = faults.list()[0]?.id ?? (await reset(order).catch(String));
     if (difference !== undefined) {
       this.#options.note(`the machines cannot be used again: ${difference}`);
       return false;

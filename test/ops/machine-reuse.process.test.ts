@@ -74,6 +74,12 @@ describe('machines that are used again', needsMachines, () => {
     'touch /etc/systemd/system/other.service',
     'systemctl stop cron',
     'mount -t tmpfs none /srv',
+    'ip link set host0 mtu 1400',
+    'ip address add 10.0.1.99/32 dev host0',
+    'ip route add blackhole 10.0.1.77 table 7',
+    'tc qdisc add dev host0 root pfifo',
+    'systemctl mask --runtime engram',
+    'systemd-run --on-active=1h true',
   ])('are not those on which root ran `%s`', full, async (change) => {
     const { ops, up, down, operator } = await createSite();
     await up('--no-start');
