@@ -6,6 +6,7 @@ export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
 export { UserError } from './errors.ts';
+export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
 export type { Plan, PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
@@ -14,6 +15,7 @@ export type {
   FixtureFacts,
   Runbook,
   RunbookFacts,
+  ScenarioFacts,
   Section,
   Step,
   StepRisk,

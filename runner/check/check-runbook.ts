@@ -16,6 +16,7 @@ import { noStep } from './rules/no-step.ts';
 import { onlyExitCode } from './rules/only-exit-code.ts';
 import { prompt } from './rules/prompt.ts';
 import { repeatedChange } from './rules/repeated-change.ts';
+import { scenario } from './rules/scenario.ts';
 import { secondShell } from './rules/second-shell.ts';
 import { sections } from './rules/sections.ts';
 import { typedSecret } from './rules/typed-secret.ts';
@@ -24,6 +25,7 @@ import { understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
 import { unknownAlert } from './rules/unknown-alert.ts';
+import { unmatchableRow } from './rules/unmatchable-row.ts';
 import { unreachableCommand } from './rules/unreachable-command.ts';
 import { unsafeRemoval } from './rules/unsafe-removal.ts';
 import { unseenBranch } from './rules/unseen-branch.ts';
@@ -33,7 +35,7 @@ import { unverifiedChange } from './rules/unverified-change.ts';
 import { wait } from './rules/wait.ts';
 import { readCommands } from './shell/commands.ts';
 import { applySilences } from './silences.ts';
-import { defaultTemplate, type Template } from './template.ts';
+import { type Template, templateFor } from './template.ts';
 
 const rules: readonly Rule[] = [
   sections,
@@ -47,6 +49,8 @@ const rules: readonly Rule[] = [
   unseenChange,
   unseenBranch,
   fixture,
+  scenario,
+  unmatchableRow,
   wait,
   interactive,
   undetectedFailure,
@@ -66,7 +70,7 @@ const rules: readonly Rule[] = [
 ];
 
 export interface CheckOptions {
-  /** Default: the six sections of `defaultTemplate`. */
+  /** Default: the six sections of `defaultTemplate`, or three for a page with a decision. */
   readonly template?: Template;
   /** Valid alert names for `alerts:`. Default: any. */
   readonly alerts?: ReadonlySet<string>;
@@ -78,7 +82,7 @@ export interface CheckOptions {
 export function checkRunbook(
   runbook: Runbook,
   source: string,
-  { template = defaultTemplate, alerts, rules: chosen = {} }: CheckOptions = {},
+  { template = templateFor(runbook), alerts, rules: chosen = {} }: CheckOptions = {},
 ): readonly Diagnostic[] {
   const lines = source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
   const scripts = scriptsOf(runbook);
@@ -97,11 +101,12 @@ function severityOf(code: CheckCode, chosen: NonNullable<CheckOptions['rules']>)
   return (Object.hasOwn(chosen, code) ? chosen[code] : undefined) ?? checkCodes[code].severity;
 }
 
-function scriptsOf({ runbook, fixture, sections }: Runbook): readonly Script[] {
-  // A reference page has no steps to check.
-  if (runbook === undefined && fixture === undefined) return [];
+function scriptsOf({ sections }: Runbook): readonly Script[] {
   return sections
     .flatMap(({ steps }) => steps)
-    .filter(({ language, skipReason }) => language === 'shell' && skipReason === undefined)
+    .filter(
+      ({ language, skipReason, isByHand }) =>
+        language === 'shell' && skipReason === undefined && !isByHand,
+    )
     .map((step) => ({ step, commands: readCommands(step.code) }));
 }

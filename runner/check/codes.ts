@@ -194,6 +194,16 @@ export const checkCodes = {
     meaning: '`fixture.shell` names a variable that Setup does not capture.',
     fix: 'Capture the variable in Setup with a placeholder such as `<CLUSTER_SHELL>`, or remove `shell`.',
   },
+  'check/scenario-section': {
+    severity: 'error',
+    meaning: 'A scenario does not judge its outcome, or has a step that would never run.',
+    fix: 'Put the steps below `## Cause`, `## By hand`, `## Outcome` or `## Teardown`, and give the Outcome a step with an `expect` block.',
+  },
+  'check/unmatchable-row': {
+    severity: 'error',
+    meaning: 'A row of a decision can never match, because a row above it matches the same output.',
+    fix: 'Move the more specific row up, or remove it.',
+  },
 } as const satisfies Readonly<Record<string, DiagnosticKind>>;
 
 export type CheckCode = keyof typeof checkCodes;

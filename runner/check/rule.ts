@@ -68,14 +68,17 @@ export function codeSpan(
 export interface Path {
   /** Absent: the main path. */
   readonly branch?: string;
-  /** Steps of the main path that run before the branch; empty for the main path itself. */
+  /** Anchor of a section that only a decision leads to. */
+  readonly remedy?: string;
+  /** Steps of the main path that run before the branch or remedy; empty for the main path itself. */
   readonly before: readonly Step[];
   readonly steps: readonly Step[];
 }
 
-/** The main path and every branch. */
+/** The main path, every branch and every remedy. */
 export function pathsOf(sections: readonly Section[]): readonly [Path, ...Path[]] {
-  const all = inOrder(sections);
+  const every = inOrder(sections);
+  const all = every.filter(({ remedy }) => remedy === undefined);
   const main = all.filter(({ branch }) => branch === undefined);
   const names = new Set(all.flatMap(({ branch }) => (branch === undefined ? [] : [branch.name])));
   const branches = [...names].map((name): Path => {
@@ -88,7 +91,15 @@ export function pathsOf(sections: readonly Section[]): readonly [Path, ...Path[]
       leaves >= 0 ? main.slice(0, leaves) : main.filter((step) => all.indexOf(step) < place);
     return { branch: name, before, steps };
   });
-  return [{ before: [], steps: main }, ...branches];
+  const deciding = main.slice(0, main.findIndex(({ decision }) => decision) + 1);
+  const remedies = [...new Set(every.flatMap(({ remedy }) => remedy ?? []))].map(
+    (remedy): Path => ({
+      remedy,
+      before: deciding,
+      steps: every.filter((step) => step.remedy === remedy),
+    }),
+  );
+  return [{ before: [], steps: main }, ...branches, ...remedies];
 }
 
 /** Steps of the main path in run order, without Teardown. */
@@ -105,6 +116,7 @@ function inOrder(sections: readonly Section[]): readonly Step[] {
 /** Whether the step runs and has an expectation about its output, or expects a failure. */
 export function saysWhatComesOut(step: Step): boolean {
   if (step.skipReason !== undefined) return false;
+  if (step.decision !== undefined) return true;
   return step.expectations.some(
     (expectation) =>
       expectation.kind !== 'duration' &&

@@ -1,4 +1,6 @@
 // The sections that every runbook must have, in order. A repository can replace them in its config.
+import { allSteps } from '../model/outline.ts';
+import type { Runbook } from '../model/runbook.ts';
 
 export interface TemplateSection {
   /** Title of the level-2 heading; case-insensitive. */
@@ -21,3 +23,14 @@ export const defaultTemplate: Template = [
   { title: 'Troubleshooting', contains: 'table' },
   { title: 'Success metrics' },
 ];
+
+/** A decision is the page's troubleshooting table, and says when it has succeeded. */
+const decidingTemplate: Template = [
+  { title: 'When to use' },
+  { title: 'Steps', contains: 'steps' },
+  { title: 'Rollback' },
+];
+
+export function templateFor(page: Runbook): Template {
+  return allSteps(page).some(({ decision }) => decision) ? decidingTemplate : defaultTemplate;
+}

@@ -109,7 +109,7 @@ function walk(folder: string, cwd: string): string[] {
 /** `.mdx` files count if they say that they run; most of them are pages of a site with components. */
 function isPage(file: string): boolean {
   if (/\.(?:md|markdown)$/i.test(file)) return true;
-  return /\.mdx$/i.test(file) && /^(?:runbook|fixture):/m.test(readFileSync(file, 'utf8'));
+  return /\.mdx$/i.test(file) && /^(?:runbook|fixture|scenario):/m.test(readFileSync(file, 'utf8'));
 }
 
 function kindOf(path: string): 'file' | 'folder' | 'other' | 'none' {

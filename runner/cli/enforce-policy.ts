@@ -6,9 +6,10 @@ import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { count } from '../report/format-time.ts';
-import { safeLine } from '../report/safe-lines.ts';
+import { safeLine, safeLines } from '../report/safe-lines.ts';
+import type { StepGate } from '../run/context.ts';
 import type { Io } from './io.ts';
-import { type AllowedClass, applyPolicy, classesOf, type JudgedStep } from './policy.ts';
+import { type AllowedClass, applyPolicy, classesOf, decide, type JudgedStep } from './policy.ts';
 import type { ResolvedTarget } from './targets.ts';
 
 export interface Consent {
@@ -52,6 +53,34 @@ export async function enforcePolicy(
   return await ask(open, valuesOf(masked), { ...target, ...masked[0]?.target }, io);
 }
 
+/** Which remedy a run needs is not known before, so the policy is applied to each of its steps when it is reached. */
+export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): StepGate {
+  return async ({ step, phase: { file }, isRouted, elements }) => {
+    const decision = isRouted ? decide(step, target.policy, consent.allow) : 'run';
+    if (decision === 'run' || (decision === 'confirm' && consent.confirm !== undefined))
+      return undefined;
+    const what = `the ${describeClass(step)} step \`${step.id}\``;
+    if (decision === 'refuse') {
+      const refused = classesOf(step).filter((name) => target.policy[name] === 'refuse');
+      return `The policy of target \`${target.name}\` refuses ${what}; \`--allow ${refused.join(' --allow ')}\` lets it run`;
+    }
+    if (!canAsk(io)) return `Pass \`--confirm ${target.name}\` to run ${what}`;
+    const each = Object.entries(elements).map(([name, value]) => ` for ${name}=${safeLine(value)}`);
+    const code = safeLines(step.code).map((line) => `    ${line}\n`);
+    // The lines of the steps above are still on their way to the terminal.
+    await new Promise(setImmediate);
+    await io.stderr.write(
+      `\n${list([{ step, file, decision }])}${each.join('')}\n${code.join('')}Type \`${target.name}\` to run: `,
+    );
+    const typed = await io.stdin.readLine(io.signal);
+    return typed?.trim() === target.name ? undefined : `Nobody confirmed ${what}`;
+  };
+}
+
+function canAsk({ stdin, stderr, env }: Io): boolean {
+  return stdin.isTerminal && stderr.isTerminal && !env['CI'];
+}
+
 /** One line if a policy that guards changes lets some of these steps run only because nobody classed them. */
 export function unclassedNote(steps: readonly Step[], target: ResolvedTarget | undefined): string {
   const { length } = steps.filter(
@@ -80,7 +109,7 @@ async function ask(
   const isSure = open.every(({ step }) => classOf(step) !== 'unclassed');
   const verb = isSure ? `change${open.length === 1 ? 's' : ''}` : 'may change';
   const what = `${count(open.length, 'step')} of this run ${verb} target \`${name}\``;
-  if (!io.stdin.isTerminal || !io.stderr.isTerminal || io.env['CI']) {
+  if (!canAsk(io)) {
     throw new UserError(
       `Confirmation required: pass \`--confirm ${name}\`. ${what}; nothing was run\n${list(open)}`,
       'the prompt appears only on a terminal, and never in CI',

@@ -1,5 +1,5 @@
 // Exit codes by kind of failure. Scripts and CI rely on them.
-import type { RunReport, Totals } from '../model/report.ts';
+import { type RunReport, type Totals, waitsForPerson } from '../model/report.ts';
 
 export const exitCodes = {
   pass: 0,
@@ -9,6 +9,8 @@ export const exitCodes = {
   usage: 2,
   /** No verdict: the host, the runner or the fixture failed, or there was nothing to run. */
   error: 3,
+  /** Nothing has failed, but a person must take over. */
+  handOver: 4,
   /** A bug in the runner. */
   bug: 70,
   interrupted: 130,
@@ -20,6 +22,10 @@ export const exitCodeMeanings: readonly (readonly [code: number, meaning: string
   [exitCodes.fail, 'a step failed: the system does not match the page'],
   [exitCodes.usage, 'invalid page or command line; everything that could run passed'],
   [exitCodes.error, 'no verdict: a step could not be judged, or there was nothing to run'],
+  [
+    exitCodes.handOver,
+    'stopped for a person: a step by hand, an escalation, or a change without consent',
+  ],
   [exitCodes.bug, 'a bug in this program'],
   [exitCodes.interrupted, 'interrupted'],
 ];
@@ -32,7 +38,7 @@ export interface RunEnd {
 
 /** A run without results must not pass: zero runbooks, steps, passed steps or assertions is an error. */
 export function judgeRun(
-  { outcome, totals }: RunReport,
+  { outcome, totals, runbooks }: RunReport,
   { failOnFlaky = false }: { readonly failOnFlaky?: boolean },
   interrupted: boolean,
 ): RunEnd {
@@ -40,6 +46,8 @@ export function judgeRun(
   const reason = emptyLedger(totals);
   const detail = reason === undefined ? {} : { reason };
   if (outcome === 'fail') return { code: exitCodes.fail, ...detail };
+  const open = runbooks.filter((runbook) => runbook.outcome === 'error');
+  if (open.length > 0 && open.every(waitsForPerson)) return { code: exitCodes.handOver };
   if (outcome === 'error' || reason !== undefined) return { code: exitCodes.error, ...detail };
   if (failOnFlaky && totals.flaky > 0) {
     const runbooks = totals.flaky === 1 ? '1 runbook' : `${totals.flaky} runbooks`;

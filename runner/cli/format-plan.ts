@@ -1,6 +1,8 @@
 // Formats a plan for a terminal: target, values, and all steps in run order.
 import pc from 'picocolors';
+import { describeWhen } from '../model/decision.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
+import { type Route, routedSteps, stepKey, type Way } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { describeExpectation } from '../report/describe-expectation.ts';
@@ -18,7 +20,11 @@ export interface PlanFacts {
 
 const phaseTitles: Readonly<Record<PlannedPhase['kind'], string>> = {
   'fixture-setup': 'Fixture setup, in the local shell',
+  cause: 'Cause, in the shell of the scenario',
   steps: 'Steps',
+  'stand-in': 'In place of a step by hand',
+  outcome: 'Outcome, in the shell of the scenario',
+  'scenario-teardown': 'Teardown of the scenario, always run, in a new shell',
   teardown: 'Teardown, always run, in a new shell',
   'fixture-teardown': 'Fixture teardown, always run, in the local shell',
 };
@@ -26,19 +32,74 @@ const phaseTitles: Readonly<Record<PlannedPhase['kind'], string>> = {
 export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boolean): string {
   const { bold, dim } = pc.createColors(color);
   const branch = plan.branch === undefined ? '' : `  branch ${plan.branch}`;
+  const scenario = plan.scenario === undefined ? '' : `  scenario ${safeLine(plan.scenario.title)}`;
   const lines = [
-    `${bold(safeLine(plan.runbook.title))}  ${dim(plan.runbook.file)}${branch}`,
+    `${bold(safeLine(plan.runbook.title))}  ${dim(plan.runbook.file)}${branch}${scenario}`,
     dim(`  at most ${formatTime(plan.timeoutMs)} for the steps${placeOf(plan)}`),
     ...formatValues(values, dim),
   ];
+  const shown = new Set<string>();
   const leftOut = describeLeftOut(plan);
   if (leftOut !== undefined) lines.push(dim(`  ${leftOut}`));
   for (const phase of plan.phases) {
     lines.push('', `${bold(phaseTitles[phase.kind])}  ${dim(phase.file)}`);
-    for (const step of phase.steps)
-      lines.push(formatStep(step, phase.file, { decide, dim }).join('\n'));
+    lines.push(...formatSteps(phase, { route: plan.route, shown, decide, dim }));
   }
+  const worst = worstRouted(plan);
+  if (worst !== undefined)
+    lines.push(
+      '',
+      `The worst that a decision can lead to: ${safeLine(`${worst.step.id}, ${riskOf(worst.step, decide)}`)}  ${dim(`${worst.file}:${worst.step.span.line}`)}`,
+    );
   return `${lines.join('\n')}\n`;
+}
+
+interface Tree {
+  readonly route: Route | undefined;
+  /** Keys of the courses that stand above. */
+  readonly shown: Set<string>;
+  readonly decide: PlanFacts['decide'];
+  readonly dim: (text: string) => string;
+}
+
+/** Below a decision stand its rows, and below each row the steps that it leads to, the first time that one does. */
+function formatSteps(
+  { file, steps }: Pick<PlannedPhase, 'file' | 'steps'>,
+  tree: Tree,
+): readonly string[] {
+  const { route, shown, dim } = tree;
+  return steps.flatMap((step) => [
+    ...formatStep(step, file, tree),
+    ...(step.decision?.rows ?? []).flatMap((row, index) => {
+      const way = route?.ways[stepKey(file, step)]?.[index];
+      const key = way !== undefined && 'course' in way ? way.course : undefined;
+      const course = key === undefined || shown.has(key) ? undefined : route?.courses[key];
+      if (key !== undefined) shown.add(key);
+      const notes = [way && afterwards[way.kind], key !== undefined && !course && 'shown above'];
+      return [
+        `    if ${safeLine(`${describeWhen(row)} → ${row.title}`)}  ${dim(notes.filter(Boolean).join('; '))}`.trimEnd(),
+        ...(course ? formatSteps(course, tree) : []).map((line) => `    ${line}`),
+      ];
+    }),
+  ]);
+}
+
+const afterwards: Readonly<Record<Way['kind'], string>> = {
+  remedy: 'then this step again',
+  next: '',
+  return: '',
+  jump: '',
+  leave: 'instead of the rest of the page',
+  stop: 'then a person takes over',
+};
+
+function worstRouted({ route }: Plan): { readonly file: string; readonly step: Step } | undefined {
+  const rank = (step: Step): number =>
+    ['read-only', 'unclassed', 'mutating', 'destructive'].indexOf(classOf(step));
+  return routedSteps(route)
+    .flatMap(({ file, steps }) => steps.map((step) => ({ file, step })))
+    .filter(({ step }) => step.skipReason === undefined && !step.isByHand)
+    .toSorted((a, b) => rank(b.step) - rank(a.step))[0];
 }
 
 function placeOf({ target, fixture }: Plan): string {
@@ -66,12 +127,14 @@ function formatStep(
   { decide, dim }: { readonly decide: PlanFacts['decide']; readonly dim: (text: string) => string },
 ): readonly string[] {
   const language = step.language === 'shell' ? '' : `${step.language}, `;
+  const loops = (step.each ?? []).map(({ element, list }) => `for each ${element} in ${list}, `);
+  const how = step.isByHand ? 'by hand' : `${language}${riskOf(step, decide)}, ${timesOf(step)}`;
   const facts =
-    step.skipReason === undefined
-      ? `${language}${riskOf(step, decide)}, ${timesOf(step)}`
-      : `skipped: ${step.skipReason}`;
+    step.skipReason === undefined ? `${loops.join('')}${how}` : `skipped: ${step.skipReason}`;
+  const head = `  ${safeLine(step.title)} › ${step.id}  ${dim(`${file}:${step.span.line}  ${safeLine(facts)}`)}`;
+  if (step.isByHand) return [head, ...safeLines(step.code).map((line) => `    ${line}`.trimEnd())];
   return [
-    `  ${safeLine(step.title)} › ${step.id}  ${dim(`${file}:${step.span.line}  ${safeLine(facts)}`)}`,
+    head,
     ...safeLines(step.code).map((line, index) =>
       `    ${index === 0 ? '$ ' : '  '}${line}`.trimEnd(),
     ),

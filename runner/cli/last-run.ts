@@ -2,7 +2,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { UserError } from '../errors.ts';
-import type { RunbookReport, RunReport } from '../model/report.ts';
+import type { Plan } from '../model/plan.ts';
+import { type RunbookReport, type RunReport, variantOf } from '../model/report.ts';
 import type { Io } from './io.ts';
 import { readReport } from './read-report.ts';
 import { stateFolder, writeState } from './state-folder.ts';
@@ -61,10 +62,15 @@ export async function readDurations(
 
 /** Identifies one run of a page. */
 export function runKey(
-  { file, branch }: { readonly file: string; readonly branch?: string },
+  run: Pick<RunbookReport, 'file'> & Parameters<typeof variantOf>[0],
   cwd: string,
 ): string {
-  return JSON.stringify([resolve(cwd, file), branch ?? null]);
+  const variant = run.scenario === undefined ? variantOf(run) : resolve(cwd, run.scenario.file);
+  return JSON.stringify([resolve(cwd, run.file), variant]);
+}
+
+export function planKey(plan: Plan, cwd: string): string {
+  return runKey({ ...plan, file: plan.runbook.file }, cwd);
 }
 
 /** A runbook skipped by `--bail` did not pass either. Single skipped steps do not count. */

@@ -1,175 +1,118 @@
-// Reads, parses and checks all pages and their fixtures before anything runs.
-import { readFileSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
-import type { CheckOptions } from '../check/check-runbook.ts';
-import type { Template } from '../check/template.ts';
-import { UserError } from '../errors.ts';
-import { jqProblem } from '../judge/jq/jq.ts';
+// Reads, parses and checks all pages with their fixtures, scenarios and linked pages before anything runs.
+import { sep } from 'node:path';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
-import type { SourceSpan } from '../model/source.ts';
-import { checkFixture, fixtureNotFound, notAFixture } from '../plan/check-plan.ts';
-import { resolveFixture } from '../plan/resolve-fixture.ts';
-import { buildId } from './build-id.ts';
+import { checkLeaks, type ScenarioFiles } from '../plan/check-scenario.ts';
+import type { Library } from '../plan/library.ts';
 import type { PageFile } from './collect-files.ts';
-import { type CheckedPage, openPageCache, type PageCache } from './page-cache.ts';
+import { Links } from './load-links.ts';
+import { type FoundScenario, Scenarios } from './load-scenarios.ts';
+import { type LoadOptions, PageFiles, type ReadFile } from './page-files.ts';
 
 export interface LoadedPage {
   readonly runbook: Runbook;
   /** Present if the page names a fixture and the file was found. */
   readonly fixture?: Runbook;
+  /** Present if the page has a decision. */
+  readonly library?: Library;
+  /** Absent: none. */
+  readonly scenarios?: readonly ScenarioFiles[];
+  /** Whether only scenarios may test it, its own or those of pages that lead to it. Absent: it runs by itself. */
+  readonly needsScenario?: boolean;
 }
 
 export interface LoadedPages {
   readonly pages: readonly LoadedPage[];
-  /** Of all pages and fixtures, grouped by file. */
+  /** Of the pages and of all that they need, grouped by file. */
   readonly diagnostics: readonly Diagnostic[];
-  /** Content of every file that was read, by the path used in diagnostics. */
+  /** Content of these files, by the path used in diagnostics. */
   readonly sources: ReadonlyMap<string, string>;
 }
 
-export interface LoadOptions {
-  readonly cwd: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
-  /** Default: the runner's own template. */
-  readonly template?: Template;
-  /** Valid alert names. Default: any. */
-  readonly alerts?: ReadonlySet<string>;
-  /** Severity of single checks. Default: their own. */
-  readonly rules?: NonNullable<CheckOptions['rules']>;
+export interface PagesOptions extends LoadOptions {
+  /** The pages will be followed on a live system, so their scenarios do not matter. Default false. */
+  readonly isLive?: boolean;
+  /** Absolute paths that the caller has named. A scenario below one of them is reported even if it has no page. */
+  readonly within?: readonly string[];
 }
 
+/** A scenario among `files` stands for its page with only the scenarios that are named. */
 export async function loadPages(
   files: readonly PageFile[],
-  options: LoadOptions,
+  options: PagesOptions,
 ): Promise<LoadedPages> {
-  const loader = new PageLoader(options);
+  const read = new PageFiles(options);
+  const links = new Links(read);
+  const scenarios = new Scenarios(read, links);
+  const given: ReadFile[] = [];
+  // First, so that they keep the paths by which the caller knows them.
+  for (const file of files) given.push(await read.open(file));
+  const wanted = new Map<ReadFile, 'all' | readonly FoundScenario[]>();
+  for (const file of given) {
+    const found = file.runbook.scenario && !options.isLive ? await scenarios.of(file) : undefined;
+    const earlier = wanted.get(found?.page ?? file) ?? [];
+    wanted.set(found?.page ?? file, found?.page && earlier !== 'all' ? [...earlier, found] : 'all');
+  }
   const pages: LoadedPage[] = [];
-  for (const file of files) pages.push(await loader.load(file));
-  return { pages, diagnostics: loader.diagnostics, sources: loader.sources };
-}
-
-class PageLoader {
-  readonly sources = new Map<string, string>();
-  readonly #options: LoadOptions;
-  /** Cached by absolute path, since several runbooks may use the same fixture. */
-  readonly #read = new Map<
-    string,
-    { readonly runbook: Runbook; readonly diagnostics: Diagnostic[] }
-  >();
-
-  readonly #cache: PageCache | undefined;
-
-  constructor(options: LoadOptions) {
-    this.#options = options;
-    this.#cache = openPageCache({ env: options.env, buildId });
+  const tests = new Map<string, Set<FoundScenario>>();
+  for (const [file, chosen] of wanted) {
+    const isTested = file.runbook.runbook !== undefined && options.isLive !== true;
+    const around = chosen === 'all' ? (isTested ? await scenarios.around(file) : []) : chosen;
+    await noteTests(around, links, tests);
+    const own = around.filter(({ page }) => page === file);
+    const [fixture, library] = [await links.fixtureOf(file), await links.libraryOf(file)];
+    const reaching = [...(tests.get(file.runbook.file) ?? [])];
+    const isBare = file.runbook.runbook?.fixture === undefined;
+    if (isBare && reaching.length > 0) file.diagnostics.push(...checkLeaks(file.runbook, reaching));
+    pages.push({
+      runbook: file.runbook,
+      ...(fixture && { fixture }),
+      ...(library && { library }),
+      ...(own.length > 0 && { scenarios: own }),
+      ...((chosen !== 'all' || (isBare && reaching.length > 0)) && { needsScenario: true }),
+    });
   }
-
-  get diagnostics(): readonly Diagnostic[] {
-    return [...this.#read.values()].flatMap(({ diagnostics }) => diagnostics);
-  }
-
-  async load(file: PageFile): Promise<LoadedPage> {
-    const bytes = readPage(file.absolute);
-    if (bytes === undefined)
-      throw new UserError(`\`${file.path}\` was deleted while it was being read`);
-    const page = await this.#parse(file, bytes);
-    const fixture = await this.#loadFixture(file, bytes, page);
-    return { runbook: page.runbook, ...(fixture && { fixture }) };
-  }
-
-  async #parse(file: PageFile, bytes: Uint8Array) {
-    const known = this.#read.get(file.absolute);
-    if (known !== undefined) return known;
-    const source = new TextDecoder().decode(bytes);
-    this.sources.set(file.path, source);
-    const { template, alerts, rules: severities } = this.#options;
-    const rules = {
-      ...(template && { template }),
-      ...(alerts && { alerts }),
-      ...(severities && { rules: severities }),
-    };
-    const settings = { template, alerts: alerts && [...alerts].toSorted(), severities };
-    const key = { ...file, options: settings };
-    // Every byte matters for the comparison, including byte order marks and invalid UTF-8.
-    const text = Buffer.from(bytes).toString('latin1');
-    const cached = this.#cache?.find(key, text);
-    const checked = cached ?? (await readAndCheck(file.path, bytes, source, rules));
-    if (cached === undefined) this.#cache?.keep(key, text, checked);
-    const page = { runbook: checked.runbook, diagnostics: [...checked.diagnostics] };
-    this.#read.set(file.absolute, page);
-    return page;
-  }
-
-  async #loadFixture(
-    file: PageFile,
-    bytes: Uint8Array,
-    page: { readonly runbook: Runbook; readonly diagnostics: Diagnostic[] },
-  ): Promise<Runbook | undefined> {
-    const name = page.runbook.runbook?.fixture;
-    if (name === undefined) return undefined;
-    const resolved = await resolveFixture(file.absolute, name, async (path) => readPage(path));
-    if (!('path' in resolved)) {
-      const tried = resolved.tried.map((path) => this.#display(path));
-      const at = await locateFixture(bytes);
-      page.diagnostics.push(fixtureNotFound(page.runbook, { tried }, at));
-      page.diagnostics.sort(byPlace);
-      return undefined;
-    }
-    const path = this.#display(resolved.path);
-    const fixture = await this.#parse({ path, absolute: resolved.path }, resolved.text);
-    if (fixture.runbook.fixture === undefined) {
-      const at = await locateFixture(bytes);
-      page.diagnostics.push(notAFixture(page.runbook, fixture.runbook, at));
-    } else page.diagnostics.push(...checkFixture(page.runbook, fixture.runbook));
-    page.diagnostics.sort(byPlace);
-    return fixture.runbook;
-  }
-
-  #display(absolute: string): string {
-    const path = relative(this.#options.cwd, absolute);
-    return path.startsWith('../../..') ? resolve(absolute) : path;
-  }
-}
-
-/** Only called for errors, because locating the key requires the parser. */
-async function locateFixture(bytes: Uint8Array): Promise<SourceSpan> {
-  const { locateFrontMatter } = await import('../parse/parse-runbook.ts');
-  return locateFrontMatter(bytes, ['runbook', 'fixture']);
-}
-
-/** Loads the Markdown parser on first use. */
-async function readAndCheck(
-  path: string,
-  bytes: Uint8Array,
-  source: string,
-  rules: CheckOptions,
-): Promise<CheckedPage> {
-  const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }] = await Promise.all([
-    import('../parse/parse-runbook.ts'),
-    import('../check/check-runbook.ts'),
-    import('../check/changes/recognise.ts'),
-  ]);
-  const { runbook, diagnostics } = parseRunbook({ path, text: bytes, jqProblem });
-  const found = checkRunbook(runbook, source, rules);
+  const isWithin = ({ absolute }: ReadFile): boolean =>
+    (options.within ?? []).some((path) => absolute.startsWith(`${path}${sep}`));
+  for (const { file, page } of scenarios.known)
+    if (page === undefined && !wanted.has(file) && isWithin(file))
+      pages.push({ runbook: file.runbook });
+  const needed = new Set(pages.flatMap(filesOf));
+  const shown = read.all.filter(({ runbook }) => needed.has(runbook.file));
   return {
-    runbook: withRecognisedChanges(runbook),
-    diagnostics: [...diagnostics, ...found].toSorted(byPlace),
+    pages,
+    diagnostics: shown.flatMap(({ diagnostics }) => diagnostics.toSorted(byPlace)),
+    sources: new Map(shown.map(({ runbook, source }) => [runbook.file, source])),
   };
+}
+
+/** The files that must be free of errors for all of its runs. */
+export function filesOf({
+  runbook,
+  fixture,
+  library,
+  scenarios = [],
+}: LoadedPage): readonly string[] {
+  const tests = scenarios.flatMap((each) => [each.scenario, each.fixture]);
+  const linked = [...(library?.pages.values() ?? [])].filter((page) => page.runbook !== undefined);
+  return [runbook, fixture, ...tests, ...linked].flatMap((page) => page?.file ?? []);
+}
+
+/** Adds each scenario to its page, and to the pages to which that one leads. */
+async function noteTests(
+  found: readonly FoundScenario[],
+  links: Links,
+  tests: Map<string, Set<FoundScenario>>,
+): Promise<void> {
+  for (const scenario of found) {
+    const { page } = scenario;
+    if (page === undefined || tests.get(page.runbook.file)?.has(scenario)) continue;
+    const library = await links.libraryOf(page);
+    for (const file of library?.pages.keys() ?? [page.runbook.file])
+      tests.set(file, (tests.get(file) ?? new Set()).add(scenario));
+  }
 }
 
 function byPlace(a: Diagnostic, b: Diagnostic): number {
   return a.span.line - b.span.line || a.span.column - b.span.column;
-}
-
-function readPage(path: string): Uint8Array | undefined {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
-    throw new UserError(`\`${path}\` could not be read (${code})`, undefined, {
-      cause: error,
-    });
-  }
 }

@@ -1,10 +1,12 @@
 // Loads config, files and pages; the first step of most commands.
+import { resolve } from 'node:path';
 import { UserError } from '../errors.ts';
 import { collectFiles } from './collect-files.ts';
 import { type LoadedConfig, loadConfig } from './config.ts';
 import type { Io } from './io.ts';
-import { type LoadedPages, loadPages } from './load-pages.ts';
+import { filesOf, type LoadedPage, type LoadedPages, loadPages } from './load-pages.ts';
 import { select, tagFilter } from './select.ts';
+import { resolveTarget } from './targets.ts';
 
 export interface PageOptions {
   /** From `--config`. */
@@ -13,6 +15,10 @@ export interface PageOptions {
   readonly configVersion?: string;
   /** From `--tag`, for commands that support it. */
   readonly tag?: readonly string[];
+  /** From `--target`. On a target, the scenarios of the pages do not matter. */
+  readonly target?: string;
+  /** The same without a target, for commands that follow a page on the system at hand. */
+  readonly isLive?: boolean;
 }
 
 export interface OpenedPages extends LoadedPages {
@@ -33,6 +39,8 @@ export async function openPages(
   const pages = await loadPages(files, {
     cwd: io.cwd,
     env: io.env,
+    isLive: options.isLive === true || resolveTarget(options.target, settings.config) !== undefined,
+    within: paths.map((path) => resolve(io.cwd, path)),
     ...(template && { template }),
     ...(alerts && { alerts }),
     ...(settings.config.rules && { rules: settings.config.rules }),
@@ -52,18 +60,19 @@ async function knownAlerts({
 /** Removes the pages that `--tag` excludes, with their fixtures. Fixtures and reference pages have no tags. */
 export function onlyTagged(opened: OpenedPages, { tag }: PageOptions): OpenedPages {
   if (tag === undefined) return opened;
-  const pages = select(
-    opened.pages,
-    [tagFilter(tag, opened.pages, ({ runbook }) => runbook.runbook?.tags ?? [])],
-    'page',
-  );
-  const files = new Set(pages.flatMap(({ runbook, fixture }) => [runbook.file, fixture?.file]));
+  const pages = select(opened.pages, [tagFilter(tag, opened.pages, tagsOf)], 'page');
+  const files = new Set(pages.flatMap(filesOf));
   return {
     ...opened,
     pages,
     diagnostics: opened.diagnostics.filter(({ file }) => files.has(file)),
     sources: new Map([...opened.sources].filter(([file]) => files.has(file))),
   };
+}
+
+function tagsOf({ runbook, scenarios = [] }: LoadedPage): readonly string[] {
+  const others = scenarios.flatMap(({ scenario }) => scenario.scenario?.tags ?? []);
+  return [...(runbook.runbook?.tags ?? []), ...others];
 }
 
 /** For commands that need exactly one page of a certain kind. */

@@ -40,5 +40,7 @@ function sourceOf(
   if (Object.hasOwn(plan.parameters, name)) return 'the page’s default';
   const isMissing = problems.some(({ parameter }) => parameter === name);
   if (isMissing) return `missing: --param ${name}=${example}`;
+  if (plan.scenario !== undefined) return `from ${plan.scenario.file}`;
+  if (plan.isLive) return `missing: --param ${name}=${example}`;
   return `captured by ${plan.fixture?.file ?? 'the fixture'}`;
 }

@@ -44,7 +44,7 @@ export function applyPolicy(
   const judged = new Map<string, JudgedStep>();
   for (const { file, steps } of plans.flatMap(({ phases }) => phases)) {
     for (const step of steps) {
-      if (step.skipReason !== undefined) continue;
+      if (step.skipReason !== undefined || step.isByHand) continue;
       const decision = decide(step, policy, allowed);
       judged.set(`${file}:${step.span.line}`, { step, file, decision });
     }

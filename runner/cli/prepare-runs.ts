@@ -1,7 +1,8 @@
 // Preparation shared by all commands that run pages.
 import { resolve } from 'node:path';
 import type { Plan } from '../model/plan.ts';
-import { type Consent, enforcePolicy, refuseIdleConsent } from './enforce-policy.ts';
+import type { StepGate } from '../run/context.ts';
+import { type Consent, enforcePolicy, policyGate, refuseIdleConsent } from './enforce-policy.ts';
 import { shellEnvironment } from './environment.ts';
 import { exitCodes } from './exit-code.ts';
 import { type Io, wantsColor } from './io.ts';
@@ -28,7 +29,6 @@ export interface PrepareOptions
     SelectionOptions,
     PlanningOptions,
     ConsentOptions {
-  readonly target?: string;
   /** A page with a mistake, or without a value, keeps only itself from running. Default: nothing runs then. */
   readonly keepsOthers?: boolean;
 }
@@ -41,6 +41,8 @@ export interface PreparedRuns {
   readonly plans: readonly Plan[];
   /** Environment variables of the shells. */
   readonly env: Readonly<Record<string, string>>;
+  /** Applies the target's policy to the steps that a decision leads to. */
+  readonly gate?: StepGate;
 }
 
 /** Returns the exit code if nothing may run; the reason has been printed then. `before` may refuse the plans. */
@@ -62,7 +64,8 @@ export async function prepareRuns(
   await before(plans);
   if (target !== undefined && !(await enforcePolicy(plans, target, consent, io)))
     return exitCodes.interrupted;
-  return { opened, wrong, plans, env: environmentOf(opened, io) };
+  const gate = target && { gate: policyGate(target, consent, io) };
+  return { opened, wrong, plans, env: environmentOf(opened, io), ...gate };
 }
 
 export function consentOf({ allow = [], confirm }: ConsentOptions): Consent {

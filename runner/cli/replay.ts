@@ -16,12 +16,22 @@ export async function* replay(report: RunReport): AsyncIterable<RunEvent> {
 }
 
 /** The parts of the plan that a report contains. */
-function toPlan({ file, title, sha256, branch }: RunbookReport, { target }: RunReport): Plan {
+function toPlan(
+  { file, title, sha256, branch, scenario }: RunbookReport,
+  { target }: RunReport,
+): Plan {
   return {
     runbook: { file, title, sha256, sections: [] },
     phases: [],
     timeoutMs: 0,
     ...(branch === undefined ? {} : { branch }),
+    ...(scenario && {
+      scenario: {
+        ...scenario,
+        standIn: [],
+        facts: { ...scenario, with: {}, labels: {}, parameters: {}, rollback: false, tags: [] },
+      },
+    }),
     ...(target === undefined ? {} : { target: { name: target, prefix: [], env: {} } }),
     parameters: {},
     secrets: [],

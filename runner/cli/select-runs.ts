@@ -1,19 +1,26 @@
 // Selects the runs to execute from the loaded pages, according to the caller's options.
 import { NothingToDo, UserError } from '../errors.ts';
 import type { Plan, PlannedTarget } from '../model/plan.ts';
-import { rollbackSteps } from '../model/run-order.ts';
+import { variantOf } from '../model/report.ts';
 import type { PlanProblem } from '../plan/parameters.ts';
-import { undeclaredParameters } from '../plan/parameters.ts';
-import { type PlanOptions, planRuns } from '../plan/plan-run.ts';
-import { settersOf, unsetVariables } from '../plan/unset-variables.ts';
+import type { PlanOptions } from '../plan/plan-run.ts';
+import { unsetVariables } from '../plan/unset-variables.ts';
 import { count } from '../report/format-time.ts';
 import { readAlerts } from './alert-labels.ts';
 import { agreedLabels, alertNotes } from './alert-values.ts';
 import type { Io } from './io.ts';
-import { readFailedRuns, runKey } from './last-run.ts';
+import { planKey, readFailedRuns } from './last-run.ts';
 import { leftOutNotes } from './left-out.ts';
 import type { LoadedPage } from './load-pages.ts';
 import type { OpenedPages } from './open-pages.ts';
+import { planPage } from './plan-page.ts';
+import {
+  noBranch,
+  refuseIdleRollback,
+  refuseProblems,
+  refuseUndeclared,
+  withoutScenario,
+} from './refuse-runs.ts';
 import {
   type Filter,
   type Shard,
@@ -49,15 +56,14 @@ export interface PlanningOptions {
   readonly drill?: boolean;
   /** Run the pages' Rollback on a target, instead of their other steps. */
   readonly rollback?: boolean;
+  /** From which fixtures and scenarios draw what may vary. */
+  readonly seed?: number;
 }
 
 interface Candidate {
   readonly plan: Plan;
   readonly problems: readonly PlanProblem[];
 }
-
-/** Value of `--branch` for the main paths only. */
-export const noBranch = 'none';
 
 export interface SelectedRuns {
   /** In the order of the pages, with the main path of each page first. Empty for a shard without runbooks only. */
@@ -77,12 +83,14 @@ export async function selectRuns(
   const planning = planningOptions(opened, options, { target, io });
   refuseUndeclared(runbooks, options, target !== undefined);
   refuseIdleRollback(runbooks, options, target);
-  const candidates = runbooks.flatMap(({ runbook, fixture }) => {
-    const { plans, problems } = planRuns(runbook, fixture, planning);
-    return plans.map(
-      (plan): Candidate => ({ plan, problems: [...problems, ...unsetVariables(plan)] }),
-    );
+  const candidates = runbooks.flatMap((page): readonly Candidate[] => {
+    const { plans, problems, scenarios } = planPage(page, planning);
+    return [
+      ...plans.map((plan) => ({ plan, problems: [...problems, ...unsetVariables(plan)] })),
+      ...scenarios.map((plan) => ({ plan, problems: [] })),
+    ];
   });
+  if (candidates.length === 0) throw withoutScenario(runbooks);
   const left = select(candidates, await filtersOf(options, candidates, io), 'run');
   // Only for the remaining runs: pages that do not run need no parameters.
   const ready = left.filter(({ problems }) => problems.length === 0);
@@ -98,27 +106,6 @@ export async function selectRuns(
   return { plans: limited, lacking: lackingPages(left) };
 }
 
-/** On a fixture Rollback runs anyway, and a page without one would run nothing but its Setup. */
-export function refuseIdleRollback(
-  pages: readonly LoadedPage[],
-  { rollback, branch, drill }: PlanningOptions & Pick<SelectionOptions, 'branch'>,
-  target: ResolvedTarget | undefined,
-): void {
-  if (rollback !== true) return;
-  if (target === undefined)
-    throw new UserError('`--rollback` needs `--target`: a test runs Rollback after the steps');
-  if (drill === true || (branch ?? noBranch) !== noBranch)
-    throw new UserError(
-      `Unexpected \`--rollback\` with \`${drill ? '--drill' : '--branch'}\`, expected one of them`,
-    );
-  const file = pages.find(({ runbook }) => rollbackSteps(runbook).length === 0)?.runbook.file;
-  if (file === undefined) return;
-  throw new UserError(
-    `\`${file}\` has no step of its main path below a heading \`Rollback\``,
-    `\`runbook plan ${file}\` lists its steps and branches`,
-  );
-}
-
 /** One for each page, not for each of its branches. */
 function lackingPages(candidates: readonly Candidate[]): readonly WrongPage[] {
   const pages = new Map(candidates.map((candidate) => [candidate.plan.runbook.file, candidate]));
@@ -132,12 +119,13 @@ function lackingPages(candidates: readonly Candidate[]): readonly WrongPage[] {
 /** Options for the planning phase from config, target and caller. */
 export function planningOptions(
   { settings, pages }: OpenedPages,
-  { param = {}, alert, drill, rollback }: PlanningOptions,
+  { param = {}, alert, drill, rollback, seed }: PlanningOptions,
   { target, io }: { readonly target: ResolvedTarget | undefined; readonly io: Io },
 ): PlanOptions {
   const runbooks = pages.map(({ runbook }) => runbook);
   return {
     given: param,
+    seed,
     ...(alert !== undefined && { labels: agreedLabels(readAlerts(alert, io), runbooks, param) }),
     ...(drill && { drill }),
     ...(rollback && { rollback }),
@@ -162,6 +150,11 @@ function findRunbooks({ pages }: OpenedPages, paths: readonly string[]): readonl
       'run a page that uses it with `fixture:`',
     );
   }
+  const scenario = pages.find(({ runbook }) => runbook.scenario && paths.includes(runbook.file));
+  if (scenario !== undefined)
+    throw new UserError(
+      `Unexpected scenario \`${scenario.runbook.file}\` on a live system, expected a runbook: a scenario would break that system`,
+    );
   const runbooks = pages.filter(({ runbook }) => runbook.runbook !== undefined);
   if (runbooks.length > 0) return runbooks;
   throw new NothingToDo(
@@ -177,7 +170,10 @@ async function filtersOf(
   io: Io,
 ): Promise<readonly Filter<Candidate>[]> {
   const filters: Filter<Candidate>[] = [];
-  const tagsOf = ({ plan }: Candidate): readonly string[] => plan.runbook.runbook?.tags ?? [];
+  const tagsOf = ({ plan }: Candidate): readonly string[] => [
+    ...(plan.runbook.runbook?.tags ?? []),
+    ...(plan.scenario?.facts.tags ?? []),
+  ];
   if (tag !== undefined) filters.push(tagFilter(tag, candidates, tagsOf));
   if (skipTag !== undefined) filters.push(skipTagFilter(skipTag, candidates, tagsOf));
   if (files !== undefined) filters.push(filesFilter(files, ({ plan }) => plan));
@@ -186,49 +182,13 @@ async function filtersOf(
     const runs = await readFailedRuns(report, io);
     filters.push({
       name: '--failed',
-      apply: (left) => left.filter((candidate) => runs.has(keyOf(candidate, io.cwd))),
+      apply: (left) => left.filter((candidate) => runs.has(planKey(candidate.plan, io.cwd))),
     });
   }
   // Relative paths, so that the order is the same on machines with different working directories.
   if (shard !== undefined)
-    filters.push(shardFilter(shard, ({ plan }) => `${plan.runbook.file}\0${plan.branch ?? ''}`));
+    filters.push(shardFilter(shard, ({ plan }) => `${plan.runbook.file}\0${variantOf(plan)}`));
   return filters;
-}
-
-function keyOf({ plan: { runbook, branch } }: Candidate, cwd: string): string {
-  return runKey({ file: runbook.file, ...(branch !== undefined && { branch }) }, cwd);
-}
-
-/** A parameter that no page declares is probably misspelt. A live run also takes the variables that steps set. */
-export function refuseUndeclared(
-  pages: readonly LoadedPage[],
-  { param = {} }: PlanningOptions,
-  isLive = false,
-): void {
-  const setters = isLive ? pages.map(({ runbook }) => settersOf(runbook)) : [];
-  const [name] = undeclaredParameters(
-    pages.map(({ runbook }) => runbook),
-    Object.keys(param).filter((given) => !setters.some((names) => names.has(given))),
-  );
-  if (name === undefined) return;
-  const file = pages.length === 1 ? pages[0]?.runbook.file : undefined;
-  const declared = pages.flatMap(({ runbook }) => runbook.runbook?.parameters ?? []);
-  const names = [...new Set(declared.map((parameter) => `\`${parameter.name}\``))];
-  throw new UserError(
-    `Unexpected \`--param ${name}=…\`, expected a parameter of ${file === undefined ? 'one of the pages' : `\`${file}\``}`,
-    names.length === 0 ? 'there are no parameters' : `known parameters: ${names.join(', ')}`,
-  );
-}
-
-/** Reports all problems at once, so that the caller can fix them in one go. */
-export function refuseProblems(problems: readonly PlanProblem[]): void {
-  if (problems.length === 0) return;
-  const messages = new Set(problems.map(({ message }) => message));
-  const hints = new Set(problems.flatMap(({ hint }) => (hint === undefined ? [] : [hint])));
-  throw new UserError(
-    [...messages].join('\nerror: '),
-    hints.size === 0 ? undefined : [...hints].join('\nhint: '),
-  );
 }
 
 /** Selects among the runs of one page. */

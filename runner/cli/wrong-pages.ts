@@ -1,8 +1,7 @@
 // Pages that cannot run, in a run of several: their mistakes are reported beside the verdicts of the others.
-import type { Diagnostic } from '../model/diagnostic.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Runbook } from '../model/runbook.ts';
-import type { LoadedPage } from './load-pages.ts';
+import { filesOf, type LoadedPage } from './load-pages.ts';
 import type { OpenedPages } from './open-pages.ts';
 
 export interface WrongPage {
@@ -11,21 +10,31 @@ export interface WrongPage {
   readonly reason: string;
 }
 
-/** Splits off the pages with an error in themselves or in their fixture. Undefined if no runbook would be left. */
+/**
+ * Splits off the pages with an error in themselves or in what they need, and the scenarios with one. Undefined if no
+ * runbook would be left.
+ */
 export function splitWrongPages(
   opened: OpenedPages,
 ): { readonly rest: OpenedPages; readonly wrong: readonly WrongPage[] } | undefined {
   const errors = opened.diagnostics.filter(({ severity }) => severity === 'error');
-  const errorOf = ({ runbook, fixture }: LoadedPage): Diagnostic | undefined =>
-    errors.find(({ file }) => file === runbook.file || file === fixture?.file);
-  const rest = opened.pages.filter((page) => errorOf(page) === undefined);
-  if (!rest.some(({ runbook }) => runbook.runbook !== undefined)) return undefined;
-  const wrong = opened.pages.flatMap((page) => {
-    const error = errorOf(page);
-    if (error === undefined) return [];
+  const wrong: WrongPage[] = [];
+  const isRight = (page: LoadedPage): boolean => {
+    const files = filesOf(page);
+    const error = errors.find(({ file }) => files.includes(file));
+    if (error === undefined) return true;
     const place = `${error.file === page.runbook.file ? '' : `${error.file} `}line ${error.span.line}`;
-    return [wrongPage(page.runbook, `${error.message} (${place}, ${error.code})`)];
+    wrong.push(wrongPage(page.runbook, `${error.message} (${place}, ${error.code})`));
+    return false;
+  };
+  const rest = opened.pages.flatMap(({ scenarios, ...page }): readonly LoadedPage[] => {
+    if (!isRight(page)) return [];
+    const right = scenarios?.filter(({ scenario, ...others }) =>
+      isRight({ ...others, runbook: scenario }),
+    );
+    return [{ ...page, ...(right && { scenarios: right }) }];
   });
+  if (!rest.some(({ runbook }) => runbook.runbook !== undefined)) return undefined;
   return { rest: { ...opened, pages: rest }, wrong };
 }
 

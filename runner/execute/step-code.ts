@@ -5,6 +5,8 @@ import { quoteForBash } from './quote.ts';
 /** Bash code that executes the step. One line, unless the step itself is shell code. */
 export function shellTextOf(step: Step): string {
   switch (step.language) {
+    case 'text':
+      throw new Error('Cannot execute a step by hand');
     case 'shell':
       // `eval` limits the redirection to this code, even if the code has syntax errors.
       return step.mergesStderr ? `\\builtin eval ${quoteForBash(step.code)} 2>&1` : step.code;

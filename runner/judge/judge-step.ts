@@ -6,6 +6,7 @@ import type { Ending, Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Mismatch, Outcome, Verdict } from '../model/verdict.ts';
 import { matchAbsent } from './matchers/absent.ts';
+import { matchDecision } from './matchers/decision.ts';
 import { matchDuration } from './matchers/duration.ts';
 import { matchExitCode } from './matchers/exit-code.ts';
 import { matchJq } from './matchers/jq.ts';
@@ -55,18 +56,23 @@ function compare(
   const found = observation.missing ?? findNegatedMissing(step.code, observation.stderr);
   const missing = found && { ...found, line: found.line - (observation.lineShift ?? 0) };
   const seen = { ...observation, missing: isMissingShown(step) ? undefined : missing };
-  const results = ordered.map((expectation) => match(expectation, seen, ending, variables));
+  const decided = step.decision && matchDecision(step.decision, seen, variables);
+  const results = [
+    ...ordered.map((expectation) => match(expectation, seen, ending, variables)),
+    ...(decided ? [decided] : []),
+  ];
   const mismatches = results.flatMap((result) => result.mismatches ?? []);
   const captured = collect(results.flatMap((result) => result.captured ?? []));
   // Reports all failures at once, not only the first.
   const failures = [...mismatches.map(({ message }) => message), ...captured.conflicts];
   const unjudged = results.flatMap((result) => result.unjudged ?? []);
-  const assertions = ordered.length;
+  const assertions = results.length;
   if (failures.length + unjudged.length === 0) {
     const { failure, warnings } = findPassedOver(step, observation);
     if (failure !== undefined) return { ...withoutComparison('fail', failure), assertions };
     const named = warnings.length > 0 && { warnings };
-    return { outcome: 'pass', mismatches, assertions, captured: captured.values, ...named };
+    const row = decided?.row !== undefined && { row: decided.row };
+    return { outcome: 'pass', mismatches, assertions, captured: captured.values, ...named, ...row };
   }
   return {
     outcome: failures.length > 0 ? 'fail' : 'error',

@@ -19,6 +19,8 @@ export type ValueType =
   | 'bytes'
   /** `55%`, `0.3 %`; compared by the number before the sign. */
   | 'percent'
+  /** Words, separated by white space or commas; in JSON also an array of them. */
+  | 'list'
   /** Like `word`, but masked in all output and reports. */
   | 'secret';
 
@@ -127,10 +129,10 @@ export type Expectation =
       readonly span: SourceSpan;
       readonly source: string;
     }
-  /** Exit code; 0 by default. `failure`: any other code, or death by a signal. */
+  /** Exit code; 0 by default. `failure`: any other code. `any`: a decision judges the output instead. */
   | {
       readonly kind: 'exit-code';
-      readonly code: number | 'failure';
+      readonly code: number | 'failure' | 'any';
       readonly span: SourceSpan;
     }
   /** Minimum or maximum duration of one attempt, on the monotonic clock. Operands are durations. */

@@ -1,4 +1,5 @@
 // Validates the value of a parameter.
+import { elementsOf } from './decision.ts';
 import type { ValueType } from './expectation.ts';
 import type { Parameter } from './parameter.ts';
 import { isOfType } from './value-type.ts';
@@ -25,10 +26,12 @@ export function wantedInstead(
   if (type === 'secret' && value.length < shortestSecret)
     return `at least ${shortestSecret} characters: shorter secrets cannot be masked`;
   if (!isOfType(type, value)) return nouns[type];
-  if (choices !== undefined && !choices.includes(value))
-    return choices.map((choice) => `\`${choice}\``).join(' or ');
-  if (pattern !== undefined && !new RegExp(`^(?:${pattern})$`, 'u').test(value))
-    return `a match of \`${pattern}\``;
+  const [values, each] = type === 'list' ? [elementsOf(value), ' for each element'] : [[value], ''];
+  if (choices !== undefined && !values.every((one) => choices.includes(one)))
+    return `${choices.map((choice) => `\`${choice}\``).join(' or ')}${each}`;
+  const form = pattern === undefined ? undefined : new RegExp(`^(?:${pattern})$`, 'u');
+  if (form !== undefined && !values.every((one) => form.test(one)))
+    return `a match of \`${pattern}\`${each}`;
   return undefined;
 }
 
@@ -37,6 +40,7 @@ const nouns: Readonly<Record<ValueType, string>> = {
   string: 'some text',
   word: 'one word without white space',
   secret: 'one word without white space',
+  list: 'words separated by spaces or commas',
   integer: 'an integer such as `3`',
   number: 'a number such as `0.25`',
   boolean: '`true` or `false`',

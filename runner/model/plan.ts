@@ -1,10 +1,30 @@
-import type { Runbook, Step } from './runbook.ts';
+import type { Route } from './route.ts';
+import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 import { classOf, isChange } from './step-class.ts';
+
+/** In run order. `stand-in` runs in place of a step by hand. */
+export const phaseKinds = [
+  'fixture-setup',
+  'cause',
+  'steps',
+  'stand-in',
+  'teardown',
+  'outcome',
+  'scenario-teardown',
+  'fixture-teardown',
+] as const;
+
+export type PhaseKind = (typeof phaseKinds)[number];
+
+/** Whose steps a phase has. Each of the three has its own shells and variables. */
+export function ownerOf(kind: PhaseKind): 'fixture' | 'scenario' | 'page' {
+  if (kind === 'steps' || kind === 'teardown') return 'page';
+  return kind === 'fixture-setup' || kind === 'fixture-teardown' ? 'fixture' : 'scenario';
+}
 
 /** Steps that run in the same shell. */
 export interface PlannedPhase {
-  /** `fixture-setup` and `fixture-teardown` run in the local shell, the others on the target. */
-  readonly kind: 'fixture-setup' | 'steps' | 'teardown' | 'fixture-teardown';
+  readonly kind: PhaseKind;
   /** The Markdown file that contains the steps. */
   readonly file: string;
   readonly steps: readonly Step[];
@@ -12,7 +32,7 @@ export interface PlannedPhase {
 
 /** Teardown is not interrupted by signals; it has its own deadlines. */
 export function isTeardown({ kind }: PlannedPhase): boolean {
-  return kind === 'teardown' || kind === 'fixture-teardown';
+  return kind.endsWith('teardown');
 }
 
 /**
@@ -21,7 +41,7 @@ export function isTeardown({ kind }: PlannedPhase): boolean {
  */
 export type WorkingFolder = 'caller' | 'page' | 'new';
 
-/** Everything that a run will do, in order. All decisions have been made. */
+/** Everything that a run will do, in order, and everything that its decisions can lead to. */
 export interface Plan {
   readonly runbook: Runbook;
   readonly fixture?: Runbook;
@@ -30,6 +50,12 @@ export interface Plan {
   readonly timeoutMs: number;
   /** Name of the branch that runs. Absent: the main path. */
   readonly branch?: string;
+  /** Absent: no step of the run has a decision. */
+  readonly route?: Route;
+  /** The trouble that the page is run against. Absent: none but that of its own drill. */
+  readonly scenario?: PlannedScenario;
+  /** The caller's seed, and the one that this run draws from. Absent: it draws nothing. */
+  readonly seed?: { readonly given: number; readonly own: number };
   /** Values of parameters known before the run. Captures of the fixture are added later. */
   readonly parameters: Readonly<Record<string, string>>;
   /** Shell variables whose values are masked in all output and reports. */
@@ -42,6 +68,15 @@ export interface Plan {
   readonly leftOut?: readonly LeftOut[];
   /** If present, the steps run there, without a fixture. */
   readonly target?: PlannedTarget;
+}
+
+export interface PlannedScenario {
+  readonly file: string;
+  readonly title: string;
+  readonly sha256: string;
+  readonly facts: ScenarioFacts;
+  /** Its section *By hand*. */
+  readonly standIn: readonly Step[];
 }
 
 /** A named environment from the config. */

@@ -1,4 +1,5 @@
 import type { Estimate } from './estimate.ts';
+import type { PhaseKind } from './plan.ts';
 import type { Mismatch, Outcome } from './verdict.ts';
 
 /** One attempt of a repeated step. */
@@ -14,7 +15,7 @@ export interface AttemptReport {
 export interface StepReport {
   readonly id: string;
   readonly title: string;
-  readonly phase: 'fixture-setup' | 'steps' | 'teardown' | 'fixture-teardown';
+  readonly phase: PhaseKind;
   readonly file: string;
   /** Line of the opening fence. */
   readonly line: number;
@@ -22,6 +23,12 @@ export interface StepReport {
   readonly reason?: string;
   readonly durationMs: number;
   readonly assertions: number;
+  /** The elements for which it was repeated, by variable. Absent: it is in no loop. */
+  readonly each?: Readonly<Record<string, string>>;
+  /** The row of its decision that matched. With it comes the output. */
+  readonly row?: RowReport;
+  /** It was not executed: a person did it, or the stand-in of a scenario. */
+  readonly byHand?: true;
   /** What went wrong although the step passed, one sentence each. With them comes `stderr`. Absent: nothing. */
   readonly warnings?: readonly string[];
   /** The executed commands. Only for steps that did not pass. */
@@ -34,8 +41,54 @@ export interface StepReport {
   readonly stderr?: string;
 }
 
+export interface RowReport {
+  /** From 0. */
+  readonly index: number;
+  readonly line: number;
+  /** Its condition and its action, for display. */
+  readonly when: string;
+  readonly action: string;
+}
+
+/** The run has stopped because it needs a person. */
+export interface HandOver {
+  /** `escalation`: a row of a decision says so. `consent`: the next step may not run unasked. */
+  readonly kind: 'by-hand' | 'escalation' | 'consent';
+  readonly reason: string;
+  readonly file: string;
+  readonly step: string;
+  readonly line: number;
+}
+
+export interface ScenarioReport {
+  readonly file: string;
+  readonly title: string;
+  readonly sha256: string;
+  readonly alert?: string;
+  /** Those that the page was given. */
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly ends: 'mended' | 'escalated';
+  readonly source?: string;
+}
+
+/** A step, or a row of its decision, that no run has reached and passed. */
+export interface Unproved {
+  readonly file: string;
+  readonly line: number;
+  readonly step: string;
+  /** The condition of the row. Absent: the step itself. */
+  readonly row?: string;
+}
+
 export interface RunbookReport {
   readonly file: string;
+  /** The trouble that the page was run against. Absent: none but that of its own drill. */
+  readonly scenario?: ScenarioReport;
+  /** The `--seed` that repeats the run. Absent: it drew nothing. */
+  readonly seed?: number;
+  /** Other pages that its decisions led to, with their hashes. Absent: none. */
+  readonly linked?: Readonly<Record<string, string>>;
+  readonly handOver?: HandOver;
   /** Name of the branch that ran. Absent: the main path. */
   readonly branch?: string;
   /** Failed runs before a retry passed (`--retry`), one entry each. */
@@ -88,4 +141,21 @@ export interface RunReport {
   /** Operating system, Node, bash, commit if known, and what the fixtures captured about the target. */
   readonly environment: Readonly<Record<string, string>>;
   readonly runbooks: readonly RunbookReport[];
+  /** Of the pages with scenarios or decisions. Absent: nothing. */
+  readonly unproved?: readonly Unproved[];
+}
+
+/** Whether the run has no verdict only because it needs a person. In a scenario that is a verdict. */
+export function waitsForPerson({ handOver, outcome, steps }: RunbookReport): boolean {
+  return (
+    handOver !== undefined && outcome === 'error' && steps.every((step) => step.outcome !== 'error')
+  );
+}
+
+/** What tells the runs of one page apart. Empty for its main path. */
+export function variantOf(run: {
+  readonly branch?: string;
+  readonly scenario?: { readonly file: string };
+}): string {
+  return run.scenario?.file ?? run.branch ?? '';
 }

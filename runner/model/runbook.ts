@@ -1,3 +1,4 @@
+import type { Decision, Loop } from './decision.ts';
 import type { Expectation } from './expectation.ts';
 import type { Parameter } from './parameter.ts';
 import type { SourceSpan } from './source.ts';
@@ -12,8 +13,8 @@ export interface RecognisedChange {
   readonly command: string;
 }
 
-/** Interpreter of the code: the page's shell itself, or a child process of it. */
-export type StepLanguage = 'shell' | 'python' | 'node';
+/** Interpreter of the code: the page's shell itself, or a child process of it. `text` is for a person. */
+export type StepLanguage = 'shell' | 'python' | 'node' | 'text';
 
 /** One executable code block. */
 export interface Step {
@@ -67,6 +68,14 @@ export interface Step {
    * first step: the step of the main path before which the branch starts. Default: its position on the page.
    */
   readonly branch?: { readonly name: string; readonly leavesBefore?: string };
+  /** Whether only a person can do it, so that it is never executed. Absent: no. */
+  readonly isByHand?: boolean;
+  /** The loops around it, the outermost first. Absent: none. */
+  readonly each?: readonly Loop[];
+  /** Anchor of its section, if only a decision leads there. Absent: it is on the main path or in a branch. */
+  readonly remedy?: string;
+  /** The table below it that says what comes next. */
+  readonly decision?: Decision;
   /** Contains at least the exit code. */
   readonly expectations: readonly Expectation[];
   /** Shell variables that the expectations capture, in order. */
@@ -86,6 +95,15 @@ export interface Section {
   readonly steps: readonly Step[];
   /** Whether the section contains a Markdown table. Absent: no. */
   readonly hasTable?: boolean;
+}
+
+/** A heading of any level. Its section lasts until the next heading that is not deeper. */
+export interface Heading {
+  /** The part of a link after `#`. */
+  readonly anchor: string;
+  readonly title: string;
+  readonly line: number;
+  readonly lastLine: number;
 }
 
 /** The `runbook:` key of the front matter. */
@@ -116,9 +134,37 @@ export interface RunbookFacts {
 export interface FixtureFacts {
   /** Variable, captured in Setup, with the command prefix that enters the target. Absent: the local shell. */
   readonly shell?: string;
+  /** The same for the shell of a scenario, which may do more than an operator. Absent: the local shell. */
+  readonly scenarioShell?: string;
+  /** The captures that a page gets in a scenario, because an operator's shell has them too. Absent: none. */
+  readonly exports?: readonly string[];
+  /** Commands and names that only a test has, and that `check` therefore refuses in a page. Absent: none. */
+  readonly private?: readonly string[];
 }
 
-/** A parsed page. Without `runbook` and `fixture` it is a reference page, which does not run. */
+/** The `scenario:` key of the front matter. Values may refer to variables of the Cause as `$NAME`. */
+export interface ScenarioFacts {
+  /** Name of the fixture. Absent: the local shell. */
+  readonly fixture?: string;
+  /** Variables for the fixture, such as the smallest system that will do. */
+  readonly with: Readonly<Record<string, string>>;
+  /** The alert that fires. The page is the one that lists it. */
+  readonly alert?: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** Without an alert: path of the page, from the scenario's folder. */
+  readonly page?: string;
+  readonly parameters: Readonly<Record<string, string>>;
+  /** `escalated`: the right end is that the page stops and hands over to a person. */
+  readonly ends: 'mended' | 'escalated';
+  /** Whether the page's Rollback runs after its steps. */
+  readonly rollback: boolean;
+  /** Where such an incident was reported. */
+  readonly source?: string;
+  /** For `--tag`, in addition to those of the page. */
+  readonly tags: readonly string[];
+}
+
+/** A parsed page. Without `runbook`, `fixture` and `scenario` it is a reference page, which does not run. */
 export interface Runbook {
   /** Path as given by the caller. */
   readonly file: string;
@@ -127,7 +173,10 @@ export interface Runbook {
   readonly sha256: string;
   readonly runbook?: RunbookFacts;
   readonly fixture?: FixtureFacts;
+  readonly scenario?: ScenarioFacts;
   readonly sections: readonly Section[];
+  /** Absent: none. */
+  readonly headings?: readonly Heading[];
   /** Number of blocks that `run: marked` leaves out. Absent: none. */
   readonly unmarkedBlocks?: number;
 }

@@ -9,9 +9,20 @@ export function assignedNames(code: string): readonly string[] {
   return [...new Set([...code.matchAll(assignment)].flatMap(([, name]) => name ?? []))];
 }
 
-/** What the step captures or assigns. */
-export function namesSetBy({ captures, code, language }: Step): readonly string[] {
-  return [...captures, ...(language === 'shell' ? assignedNames(code) : [])];
+/** What the step captures or assigns, what the rows of its decision capture, and the elements of its loops. */
+export function namesSetBy({
+  captures,
+  code,
+  language,
+  decision,
+  each = [],
+}: Step): readonly string[] {
+  return [
+    ...captures,
+    ...(decision?.rows ?? []).flatMap((row) => row.captures),
+    ...each.map(({ element }) => element),
+    ...(language === 'shell' ? assignedNames(code) : []),
+  ];
 }
 
 export interface VariableUse {
@@ -20,9 +31,23 @@ export interface VariableUse {
   readonly hasFallback: boolean;
 }
 
-export function variablesUsedBy({ code }: Step): readonly VariableUse[] {
-  return [...code.matchAll(use)].map(([, braced, fallback, bare]) => ({
-    name: braced ?? bare ?? '',
-    hasFallback: fallback !== undefined,
-  }));
+export function variablesUsedBy({ code, each = [] }: Step): readonly VariableUse[] {
+  return [
+    ...each.map(({ list }) => ({ name: list, hasFallback: false })),
+    ...[...code.matchAll(use)].map(([, braced, fallback, bare]) => ({
+      name: braced ?? bare ?? '',
+      hasFallback: fallback !== undefined,
+    })),
+  ];
+}
+
+/** Also the variables that its expectations and its decision compare with. */
+export function namesNeededBy(step: Step): readonly string[] {
+  const texts = [
+    ...step.expectations.map((each) => ('source' in each ? each.source : '')),
+    ...(step.decision?.rows ?? []).map(({ cells }) => cells[0] ?? ''),
+  ];
+  const compared = texts.flatMap((text) => [...text.matchAll(/<[^<>\n]*\$([A-Z][A-Z0-9_]*)/g)]);
+  const used = variablesUsedBy(step).map(({ name }) => name);
+  return [...new Set([...used, ...compared.map(([, name = '']) => name)])];
 }

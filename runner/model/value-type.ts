@@ -14,11 +14,12 @@ export const valueTypes: readonly ValueType[] = [
   'duration',
   'bytes',
   'percent',
+  'list',
   'secret',
 ];
 
 /** Types whose length in a line is determined by their own characters: the longest match at a position. */
-export type FixedType = Exclude<ValueType, 'any' | 'string' | 'word' | 'secret'>;
+export type FixedType = Exclude<ValueType, 'any' | 'string' | 'list' | 'word' | 'secret'>;
 
 // The repetition limits keep the matching time linear, even for a line of a million digits.
 const tokens: Readonly<Record<FixedType, RegExp>> = {
@@ -45,6 +46,8 @@ export function isOfType(type: ValueType, text: string): boolean {
     case 'any':
     case 'string':
       return text.length > 0;
+    case 'list':
+      return /[^\s,]/.test(text);
     case 'word':
     case 'secret':
       return /^\S+$/.test(text);

@@ -20,7 +20,7 @@ export interface DiffLine {
 
 /** An expectation that did not hold. */
 export interface Mismatch {
-  readonly expectation: Expectation['kind'];
+  readonly expectation: Expectation['kind'] | 'decision';
   /** Position of the expectation on the page. */
   readonly span: SourceSpan;
   /** One complete sentence: *Unexpected X, expected Y*. */
@@ -40,6 +40,8 @@ export interface Verdict {
   readonly assertions: number;
   /** Shell variables captured from the output; only if the step passed. */
   readonly captured: Readonly<Record<string, string>>;
+  /** Index of the row of its decision that matches; only if the step passed. */
+  readonly row?: number;
   /** The step may have set a secret whose value could not be read, so its output must not be shown. */
   readonly isWithheld?: true;
 }

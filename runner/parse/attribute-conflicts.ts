@@ -31,6 +31,22 @@ export function complainConflicts(step: Words, complain: Complain): void {
     );
   }
   if (step.words.has('background')) complainBackground(step, complain);
+  if (step.words.has('by')) complainByHand(step, complain);
+}
+
+const notByHand = ['timeout', 'within', 'stays', 'exit', 'duration', 'background'] as const;
+
+function complainByHand({ words }: Words, complain: Complain): void {
+  for (const name of notByHand) {
+    const word = words.get(name);
+    if (word === undefined) continue;
+    complain(
+      'parse/attribute-conflict',
+      word.nameSpan,
+      `Unexpected \`${name}\` on a step by hand, expected it on a step that is executed`,
+      'check the result in a read-only step below this one',
+    );
+  }
 }
 
 /** A repeated step must not change anything. */

@@ -3,6 +3,7 @@ import type { Condition } from '../model/expectation.ts';
 import { readCondition } from './condition.ts';
 import { parseWait } from './duration.ts';
 import type { InfoWord } from './info-string.ts';
+import { expectedLoop, readLoop } from './loop.ts';
 
 export interface Attribute {
   readonly accepts: (value: string) => boolean;
@@ -55,6 +56,8 @@ export const attributes = {
     expected: 'lower-case letters, digits and hyphens, such as `no-quorum`, and not `none`',
   },
   before: slug('list-nodes'),
+  each: { accepts: (value) => readLoop(value) !== undefined, expected: expectedLoop },
+  by: { accepts: (value) => value === 'hand', expected: '`hand`', choices: ['hand'] },
 } as const satisfies Readonly<Record<string, Attribute>>;
 
 export type AttributeName = keyof typeof attributes;

@@ -1,4 +1,5 @@
 // Parses the attributes after the language of a step.
+import type { Loop } from '../model/decision.ts';
 import type { Condition, Expectation } from '../model/expectation.ts';
 import type { Step, StepRisk } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
@@ -18,6 +19,7 @@ import type { Complain } from './complain.ts';
 import { parseWait } from './duration.ts';
 import type { Fence } from './fence.ts';
 import { type InfoWord, readInfoWords } from './info-string.ts';
+import { readLoop } from './loop.ts';
 
 /** Default time limit for one attempt, in milliseconds. */
 const defaultTimeoutMs = 60_000;
@@ -38,6 +40,8 @@ export interface StepAttributes {
   readonly duration?: Condition;
   readonly skipReason?: string;
   readonly branch?: NonNullable<Step['branch']>;
+  readonly loop?: Omit<Loop, 'scope'>;
+  readonly isByHand: boolean;
   /** Positions of the values; for attributes without a value, of the word. */
   readonly spans: ReadonlyMap<AttributeName | FlagName, SourceSpan>;
 }
@@ -48,7 +52,8 @@ export function readAttributes(fence: Fence, kind: BlockKind, complain: Complain
   const text = (name: AttributeName): string | undefined => words.get(name)?.value;
   const ms = (name: AttributeName, otherwise: number): number =>
     parseWait(text(name) ?? '') ?? otherwise;
-  const risk = (text('risk') ?? 'read-only') as StepRisk;
+  const risk = (text('risk') ?? (words.has('by') ? 'mutating' : 'read-only')) as StepRisk;
+  const loop = readLoop(text('each') ?? '');
   complainConflicts({ kind, risk, words, given }, complain);
   const isBackground = words.has('background');
   const everyMs = ms('every', defaultEveryMs);
@@ -71,6 +76,8 @@ export function readAttributes(fence: Fence, kind: BlockKind, complain: Complain
     ...(branch !== undefined && {
       branch: { name: branch, ...(before !== undefined && { leavesBefore: before }) },
     }),
+    ...(loop && { loop }),
+    isByHand: words.has('by'),
     spans: new Map(
       [...words].map(([known, word]) => [
         known,

@@ -1,7 +1,8 @@
 // Lists the blocks of a page that matter for a runbook, in reading order.
-import type { Heading as MarkdownHeading, Parents, Root } from 'mdast';
+import type { Heading as MarkdownHeading, Parents, Root, RootContent } from 'mdast';
 import type { SourceSpan } from '../model/source.ts';
 import { type Fence, readFence } from './fence.ts';
+import { loopComment } from './loop.ts';
 import { plainText } from './markdown.ts';
 import { spanInLine, toLines } from './source-text.ts';
 
@@ -13,24 +14,43 @@ export interface Heading {
   readonly span: SourceSpan;
 }
 
+export interface Table {
+  readonly kind: 'table';
+  /** The header first, without the line below it. */
+  readonly rows: readonly { readonly cells: readonly string[]; readonly span: SourceSpan }[];
+  readonly span: SourceSpan;
+  /** The fence directly before it in the same container. */
+  readonly above: Fence | undefined;
+}
+
 export type PageBlock =
   | Heading
   /** `above` is the fence directly before this one in the same container. */
   | { readonly kind: 'fence'; readonly fence: Fence; readonly above?: Fence }
-  | { readonly kind: 'table' };
+  | Table
+  /** `<!-- each=… -->`. `headingLine`: that of the heading directly before it. */
+  | {
+      readonly kind: 'loop';
+      readonly value: string;
+      readonly span: SourceSpan;
+      readonly headingLine: number | undefined;
+    };
 
 /** Headings inside lists and quotes do not start a section. */
 export function listBlocks(root: Root, lines: readonly string[]): readonly PageBlock[] {
   const found: PageBlock[] = [];
   const visit = (parent: Parents): void => {
     let above: Fence | undefined;
-    for (const block of parent.children) {
+    for (const [index, block] of parent.children.entries()) {
       const fence = block.type === 'code' ? readFence(block, lines) : undefined;
       if (fence !== undefined) found.push({ kind: 'fence', fence, ...(above && { above }) });
-      above = fence;
       if (block.type === 'heading' && parent.type === 'root') found.push(readHeading(block, lines));
-      else if (block.type === 'paragraph' && isTable(block, lines)) found.push({ kind: 'table' });
+      else if (block.type === 'paragraph' && isTable(block, lines))
+        found.push(readTable(block, lines, above));
+      else if (block.type === 'html')
+        found.push(...readLoop(block, parent.children[index - 1], lines));
       else if ('children' in block && block.type !== 'paragraph') visit(block);
+      above = fence;
     }
   };
   visit(root);
@@ -55,6 +75,35 @@ function readHeading(heading: MarkdownHeading, lines: readonly string[]): Headin
     ),
     span: spanInLine(line, column, Math.max(endColumn - column, 0)),
   };
+}
+
+function readLoop(
+  { position }: RootContent,
+  before: RootContent | undefined,
+  lines: readonly string[],
+): readonly PageBlock[] {
+  const line = position?.start.line ?? 1;
+  const text = lines[line - 1] ?? '';
+  const value = loopComment(text);
+  if (value === undefined) return [];
+  const headingLine = before?.type === 'heading' ? before.position?.start.line : undefined;
+  return [{ kind: 'loop', value, span: spanInLine(line, 1, text.trimEnd().length), headingLine }];
+}
+
+function readTable({ position }: RootContent, lines: readonly string[], above?: Fence): Table {
+  const { line = 1, column = 1 } = position?.start ?? {};
+  const rows = lines.slice(line - 1, position?.end.line).map((whole, index) => {
+    const start = index === 0 ? column - 1 : (/^[\s>]*/.exec(whole)?.[0].length ?? 0);
+    const text = whole.slice(start).trimEnd();
+    const cells = text.replaceAll(/^\||(?<!\\)\|$/g, '').split(/(?<!\\)\|/);
+    return {
+      cells: cells.map((cell) => cell.trim().replaceAll('\\|', '|')),
+      span: spanInLine(line + index, start + 1, text.length),
+    };
+  });
+  const { endLine = line, endColumn = column } = rows.at(-1)?.span ?? {};
+  const span = { line, column, endLine, endColumn };
+  return { kind: 'table', rows: rows.toSpliced(1, 1), span, above };
 }
 
 /** Without the GFM extension, tables are parsed as paragraphs. Recognizes them by their second line. */

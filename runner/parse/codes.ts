@@ -188,6 +188,22 @@ export const parseCodes = {
     'A capture would overwrite a variable that the shell needs.',
     'Choose another name.',
   ),
+  'parse/decision-row': error(
+    'A row of a decision has a condition or an action that a run cannot follow.',
+    'In the first column, write output in backticks, `nothing` or `anything else`. In the last, write one link, `Continue`, `Return` or `Stop`.',
+  ),
+  'parse/decision-place': error(
+    'A decision is below a step that cannot have one.',
+    'Put it below a read-only step of a runbook, outside Setup, Teardown and the drill.',
+  ),
+  'parse/not-a-decision': overlooked(
+    'A table looks like a decision, but no run would follow it.',
+    'Put it directly below a step, and call its first column `If it reports` and its last one `Then`.',
+  ),
+  'parse/loop': error(
+    'An `each` is misspelt, or in a place where nothing is repeated.',
+    'Write `each=NODE` in the fence of a step, or `<!-- each=NODE -->` directly below a heading.',
+  ),
 } as const satisfies Readonly<Record<string, DiagnosticKind>>;
 
 export type ParseCode = keyof typeof parseCodes;

@@ -5,9 +5,10 @@ import type { Complain } from './complain.ts';
 import { fixtureKeys, runbookKeys } from './front-matter.ts';
 import type { FrontMatterYaml } from './front-matter-yaml.ts';
 import { parameterKeys } from './parameter-facts.ts';
+import { scenarioKeys } from './scenario-facts.ts';
 import { spanInLine } from './source-text.ts';
 
-export type FactsKey = 'runbook' | 'fixture';
+export type FactsKey = 'runbook' | 'fixture' | 'scenario';
 
 export function complainIssue(
   yaml: FrontMatterYaml,
@@ -65,7 +66,7 @@ export function complainIssue(
 }
 
 function knownKeys(key: FactsKey, path: readonly PropertyKey[]): readonly string[] {
-  if (key === 'fixture') return fixtureKeys;
+  if (key !== 'runbook') return key === 'fixture' ? fixtureKeys : scenarioKeys;
   return path[0] === 'parameters' ? parameterKeys : runbookKeys;
 }
 

@@ -28,20 +28,18 @@ export class FrontMatterYaml {
     });
   }
 
-  /** Keeps values such as `007`, `1e3` and `true` as text, because they become shell variables. */
-  keepAsWritten(path: readonly string[], keys: ReadonlySet<string>): void {
-    const owner = this.node(path);
-    if (!isMap(owner)) return;
-    for (const { value } of owner.items) {
-      if (!isMap(value)) continue;
-      for (const { key, value: facts } of value.items) {
-        if (!isScalar(key) || !keys.has(String(key.value))) continue;
-        for (const scalar of isSeq(facts) ? facts.items : [facts]) {
-          const isText = !isScalar(scalar) || typeof scalar.value === 'string';
-          if (!isText && scalar.value !== null && scalar.source !== undefined)
-            scalar.value = scalar.source;
-        }
-      }
+  /** Keeps values such as `007`, `1e3` and `true` as text, because they become shell variables. `*`: every key. */
+  keepAsWritten([first, ...rest]: readonly string[], node: unknown = this.root): void {
+    if (first !== undefined) {
+      for (const { key, value } of isMap(node) ? node.items : [])
+        if (first === '*' || (isScalar(key) && key.value === first))
+          this.keepAsWritten(rest, value ?? null);
+      return;
+    }
+    for (const scalar of isSeq(node) ? node.items : [node]) {
+      const isText = !isScalar(scalar) || typeof scalar.value === 'string';
+      if (!isText && scalar.value !== null && scalar.source !== undefined)
+        scalar.value = scalar.source;
     }
   }
 

@@ -74,16 +74,25 @@ export const runbookFactsSchema = z
     }),
   );
 
+const variable = (example: string) =>
+  form(/^[A-Z][A-Z0-9_]*$/, `expected the name of a variable, such as \`${example}\``);
+
 /** The `fixture:` key. Unknown keys are errors. */
 export const fixtureFactsSchema = z
   .strictObject({
     /** Variable, captured in Setup, with the command prefix that enters the target. Default: the local shell. */
-    shell: form(
-      /^[A-Z][A-Z0-9_]*$/,
-      'expected the name of a variable, such as `TARGET_SHELL`',
-    ).optional(),
+    shell: variable('TARGET_SHELL').exactOptional(),
+    /** The same for the shell of a scenario. Default: the local shell. */
+    scenarioShell: variable('TEST_SHELL').exactOptional(),
+    /** The captures that a page gets in a scenario. Default: none. */
+    exports: list(variable('DATABASE_URL'), 'expected a list of variables').exactOptional(),
+    /** Commands and names that only a test has. Default: none. */
+    private: list(
+      sentence('expected a command or a name'),
+      'expected a list of commands and names',
+    ).exactOptional(),
   })
-  .transform(({ shell }): FixtureFacts => (shell === undefined ? {} : { shell }));
+  .transform((facts): FixtureFacts => facts);
 
 export const runbookKeys: readonly string[] = [
   'risk',
@@ -98,4 +107,4 @@ export const runbookKeys: readonly string[] = [
   'parameters',
   'timeout',
 ];
-export const fixtureKeys: readonly string[] = ['shell'];
+export const fixtureKeys: readonly string[] = ['shell', 'scenarioShell', 'exports', 'private'];

@@ -8,6 +8,7 @@ import { listBlocks, type PageBlock } from './blocks.ts';
 import { type Complain, collectDiagnostics } from './complain.ts';
 import { readDrillRegions } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
+import { readHeadings, withOutline } from './outline.ts';
 import { complainOverlooked } from './overlooked-blocks.ts';
 import { type FrontMatter, locateFact, readFrontMatter } from './read-front-matter.ts';
 import { readSections } from './sections.ts';
@@ -37,11 +38,24 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   const blocks = root === undefined ? [] : listBlocks(root, source.lines);
   const facts = root === undefined ? {} : readFacts(root, source, complain);
   const title = facts.title ?? firstHeading(blocks) ?? fileName(path);
-  const runs = facts.runbook !== undefined || facts.fixture !== undefined;
+  const runs =
+    facts.runbook !== undefined || facts.fixture !== undefined || facts.scenario !== undefined;
   const parameters = new Set(facts.runbook?.parameters.map(({ name }) => name));
   const isMarked = facts.runbook?.run === 'marked';
   if (root !== undefined && runs) complainOverlooked(root, source.lines, isMarked, complain);
   const drillRegions = root === undefined ? [] : readDrillRegions(root, source.lines, complain);
+  const isRunbook = facts.runbook !== undefined;
+  const options = {
+    runs,
+    isMarked,
+    isRunbook,
+    pageTitle: title,
+    parameters,
+    drillRegions,
+    jqProblem,
+  };
+  const read = readSections(blocks, options, complain);
+  const headings = readHeadings(blocks, source.lines.length);
   return {
     runbook: {
       file: path,
@@ -49,11 +63,10 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       sha256: source.sha256,
       ...(facts.runbook && { runbook: facts.runbook }),
       ...(facts.fixture && { fixture: facts.fixture }),
-      ...readSections(
-        blocks,
-        { runs, isMarked, pageTitle: title, parameters, drillRegions, jqProblem },
-        complain,
-      ),
+      ...(facts.scenario && { scenario: facts.scenario }),
+      ...read,
+      ...(runs && { sections: withOutline(read.sections, headings, blocks, complain) }),
+      ...(headings.length > 0 && { headings }),
     },
     diagnostics: inOrder(),
   };
@@ -110,7 +123,7 @@ function readFacts(root: Root, source: SourceText, complain: Complain): FrontMat
 const factLine = /^(?:\s|[\w"'.-]+\s*[:=]|\[|[{}#-]|$)/;
 /** The key that makes a page run, in any of the three. */
 const runsLine =
-  /^\s*(?:(?:runbook|fixture)\s*[:=]|\[(?:params\.)?(?:runbook|fixture)[\].]|"(?:runbook|fixture)"\s*:)/;
+  /^\s*(?:(?:runbook|fixture|scenario)\s*[:=]|\[(?:params\.)?(?:runbook|fixture|scenario)[\].]|"(?:runbook|fixture|scenario)"\s*:)/;
 
 /**
  * Reports front matter that is not at the top, not closed, or not YAML: the page would be treated as a reference page.

@@ -1,17 +1,20 @@
 // Parses the front matter and reports all problems with line and column.
 import { isScalar, type YAMLMap } from 'yaml';
-import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
+import type { ZodType } from 'zod';
+import type { FixtureFacts, RunbookFacts, ScenarioFacts } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { editDistance } from './closest-word.ts';
 import type { Complain } from './complain.ts';
 import { complainIssue, type FactsKey } from './complain-facts.ts';
 import { fixtureFactsSchema, runbookFactsSchema } from './front-matter.ts';
 import { FrontMatterYaml } from './front-matter-yaml.ts';
+import { scenarioFactsSchema } from './scenario-facts.ts';
 
 export interface FrontMatter {
   readonly title?: string;
   readonly runbook?: RunbookFacts;
   readonly fixture?: FixtureFacts;
+  readonly scenario?: ScenarioFacts;
 }
 
 /** `lines`: the YAML between the `---` lines. `firstLine`: its first line number in the file. */
@@ -33,24 +36,33 @@ export function readFrontMatter(
   }
   const root = yaml.root;
   if (root === undefined) return {};
-  yaml.keepAsWritten(['runbook', 'parameters'], new Set(['example', 'default', 'choices']));
+  for (const key of ['example', 'default', 'choices'])
+    yaml.keepAsWritten(['runbook', 'parameters', '*', key]);
+  for (const key of ['with', 'labels', 'parameters']) yaml.keepAsWritten(['scenario', key, '*']);
   complainMisspelt(yaml, root, complain);
-  const runbook = readFacts(yaml, 'runbook', complain);
-  const fixture = readFacts(yaml, 'fixture', complain);
+  const runbook = readFacts(yaml, 'runbook', runbookFactsSchema, unreadableRunbook, complain);
+  const fixture = readFacts(yaml, 'fixture', fixtureFactsSchema, {}, complain);
+  // Other pages may use the key for a text of their own.
+  const isScenario = runbook === undefined && yaml.value(['scenario'])?.constructor === Object;
+  const scenario = isScenario
+    ? readFacts(yaml, 'scenario', scenarioFactsSchema, unreadableScenario, complain)
+    : undefined;
   const key = yaml.key(['fixture']);
-  if (runbook !== undefined && fixture !== undefined && key !== undefined) {
+  if ((runbook ?? scenario) !== undefined && fixture !== undefined && key !== undefined) {
+    const owner = runbook === undefined ? 'scenario' : 'runbook';
     complain(
       'parse/runbook-and-fixture',
       yaml.spanOf(key),
-      'Unexpected `fixture` on a page with `runbook`, expected one of them',
-      'to set the fixture of a runbook, indent the key below `runbook`',
+      `Unexpected \`fixture\` on a page with \`${owner}\`, expected one of them`,
+      `to set the fixture of a ${owner}, indent the key below \`${owner}\``,
     );
   }
   const title = yaml.value(['title']);
   return {
     ...(typeof title === 'string' && title.trim() !== '' && { title }),
     ...(runbook && { runbook }),
-    ...(fixture && runbook === undefined && { fixture }),
+    ...(scenario && { scenario }),
+    ...(fixture && (runbook ?? scenario) === undefined && { fixture }),
   };
 }
 
@@ -65,30 +77,30 @@ export function locateFact(
   return node && yaml.spanOf(node);
 }
 
-function readFacts(
-  yaml: FrontMatterYaml,
-  key: 'runbook',
-  complain: Complain,
-): RunbookFacts | undefined;
-function readFacts(
-  yaml: FrontMatterYaml,
-  key: 'fixture',
-  complain: Complain,
-): FixtureFacts | undefined;
-function readFacts(
+/** After a mistake the page is still parsed, with `unreadable`, to report further problems. It does not run then. */
+function readFacts<Facts>(
   yaml: FrontMatterYaml,
   key: FactsKey,
+  schema: ZodType<Facts>,
+  unreadable: Facts,
   complain: Complain,
-): RunbookFacts | FixtureFacts | undefined {
+): Facts | undefined {
   if (yaml.key([key]) === undefined) return undefined;
-  const schema = key === 'runbook' ? runbookFactsSchema : fixtureFactsSchema;
   // `fixture:` without a value is valid, because all of its keys are optional.
   const read = schema.safeParse(yaml.value([key]) ?? (key === 'fixture' ? {} : undefined));
   if (read.success) return read.data;
   for (const issue of read.error.issues) complainIssue(yaml, key, issue, complain);
-  // The page is still parsed as a runbook to report further problems. It does not run after an error.
-  return key === 'runbook' ? unreadableRunbook : {};
+  return unreadable;
 }
+
+const unreadableScenario: ScenarioFacts = {
+  with: {},
+  labels: {},
+  parameters: {},
+  ends: 'mended',
+  rollback: false,
+  tags: [],
+};
 
 const unreadableRunbook: RunbookFacts = {
   risk: 'high',

@@ -24,6 +24,8 @@ export function readSections(
     readonly runs: boolean;
     /** Only blocks with the word `run` are steps. */
     readonly isMarked: boolean;
+    /** Whether it is a runbook, and not a fixture or a scenario. */
+    readonly isRunbook: boolean;
     readonly pageTitle: string;
     /** Names of the page's parameters. */
     readonly parameters: ReadonlySet<string>;
@@ -45,7 +47,10 @@ export function readSections(
       const role = options.runs ? readRole(block, complain) : 'body';
       current = openSection(block.title, block.span.line, role);
       sections.push(current);
-    } else if (block.kind === 'table') current.hasTable = true;
+    } else if (block.kind === 'table') {
+      current.hasTable = true;
+      if (options.runs) steps.readTable(block);
+    } else if (block.kind === 'loop') continue;
     else if (options.runs) {
       if (options.isMarked && isLeftOut(block.fence, current.role, complain)) unmarkedBlocks++;
       const inDrill = isDrill(current);

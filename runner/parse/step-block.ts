@@ -5,7 +5,7 @@ import type { Fence } from './fence.ts';
 
 /** An expectation needs no mark of its own: it belongs to the step above it. */
 export function isMarkedFence({ info }: Fence): boolean {
-  return /(?:^|\s)(?:run|expect)(?=\s|$)/.test(info);
+  return /(?:^|\s)(?:run|expect|by=hand)(?=\s|$)/.test(info);
 }
 
 /** The word `run` is an attribute of other languages only. A blank takes its place, so that columns stay right. */
@@ -22,6 +22,7 @@ export interface Block {
 export function kindOf({ language, info }: Fence): Block | undefined {
   if (language === 'bash' || language === 'sh') return { kind: 'shell', language: 'shell' };
   if (language === 'console') return { kind: 'console', language: 'shell' };
+  if (language === 'text' && /(?:^|\s)by=/.test(info)) return { kind: 'shell', language: 'text' };
   const code = codeLanguages[language];
   return code !== undefined && info.split(/\s+/).includes('run')
     ? { kind: 'code', language: code }

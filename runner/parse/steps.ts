@@ -1,19 +1,22 @@
 // Converts fences to steps and attaches the expectations that follow them. One instance per page.
-import { describeCondition } from '../model/describe-condition.ts';
 import type { Expectation } from '../model/expectation.ts';
 import type { SectionRole, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { readAttributes, type StepAttributes } from './attributes.ts';
+import type { Table } from './blocks.ts';
 import { complainBranches } from './branches.ts';
 import { complainCaptures } from './captures.ts';
 import type { Complain } from './complain.ts';
+import { kindOfTable, readDecision } from './decision.ts';
 import { classifyFence, readExpectation } from './expectation.ts';
 import { type Fence, fenceLine } from './fence.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { complainLanguage } from './language.ts';
 import type { PlacedCapture, PlacedStep } from './placed-step.ts';
+import { complainPlaces, isDecisionPlace } from './places.ts';
 import { spanInLine } from './source-text.ts';
 import { type Block, isMarkedFence, kindOf, outputLanguages, withoutMark } from './step-block.ts';
+import { isSameKind, mayRepeat, ownExpectations, whereItBelongs } from './step-expectations.ts';
 import { readTranscript } from './transcript.ts';
 
 /** Position of a fence. */
@@ -29,6 +32,13 @@ export interface FencePlace {
   readonly isDrillOnly: boolean;
 }
 
+interface StepOptions {
+  readonly jqProblem?: JqProblem | undefined;
+  /** Only blocks with the word `run` are steps. */
+  readonly isMarked: boolean;
+  readonly isRunbook: boolean;
+}
+
 /** A step while the page is being parsed. */
 interface GrowingStep extends PlacedStep {
   readonly captures: PlacedCapture[];
@@ -36,9 +46,7 @@ interface GrowingStep extends PlacedStep {
 
 export class StepReader {
   readonly #complain: Complain;
-  readonly #jqProblem: JqProblem | undefined;
-  /** Only blocks with the word `run` are steps. */
-  readonly #isMarked: boolean;
+  readonly #options: StepOptions;
   readonly #names = new Map<string, number>();
   readonly #placed: GrowingStep[] = [];
   /** Number of steps so far, with and without a name. */
@@ -46,16 +54,9 @@ export class StepReader {
   /** The step that the next expectations belong to, and the fence that they must directly follow. */
   #open: { readonly placed: GrowingStep; below: Fence } | undefined;
 
-  constructor(
-    complain: Complain,
-    {
-      jqProblem,
-      isMarked,
-    }: { readonly jqProblem?: JqProblem | undefined; readonly isMarked: boolean },
-  ) {
+  constructor(complain: Complain, options: StepOptions) {
     this.#complain = complain;
-    this.#jqProblem = jqProblem;
-    this.#isMarked = isMarked;
+    this.#options = options;
   }
 
   /** Returns the steps of the fence. Later fences add to their `expectations` and `captures`. */
@@ -68,9 +69,10 @@ export class StepReader {
         'close the block with a fence of the same character, at least as long and not indented further',
       );
     }
-    if (this.#isMarked && !isMarkedFence(fence)) return [];
+    if (this.#options.isMarked && !isMarkedFence(fence)) return [];
     const block = kindOf(fence);
-    const marked = this.#isMarked && block?.language === 'shell' ? withoutMark(fence) : fence;
+    const marked =
+      this.#options.isMarked && block?.language === 'shell' ? withoutMark(fence) : fence;
     if (block?.kind === 'console') return this.#readTranscript(marked, place);
     if (block !== undefined) return [this.#readStep(marked, place, block)];
     complainLanguage(fence, this.#complain);
@@ -80,18 +82,22 @@ export class StepReader {
     return [];
   }
 
+  /** Gives the step directly above the table its decision, if the table is one. */
+  readTable(table: Table): void {
+    const open = this.#open;
+    const placed = open?.below.line === table.above?.line ? open?.placed : undefined;
+    if (!isDecisionPlace(kindOfTable(table), table, placed, this.#complain) || !placed) return;
+    const { step, spans } = placed;
+    // A command that diagnoses usually says by its exit code that it has found something.
+    const expectations = step.expectations.map((each) =>
+      each.kind === 'exit-code' && !spans.has('exit') ? { ...each, code: 'any' as const } : each,
+    );
+    Object.assign(step, { decision: readDecision(table, this.#complain), expectations });
+  }
+
   /** Checks that need the whole page. */
   finish(parameters: ReadonlySet<string>): void {
-    for (const { step, spans } of this.#placed) {
-      const word = spans.get('background');
-      if (word === undefined || step.expectations.length > 1) continue;
-      this.#complain(
-        'parse/background-without-expectation',
-        word,
-        'Unexpected background step without an expectation, expected a block that shows when it is ready',
-        'put a block such as `text expect` directly below it',
-      );
-    }
+    complainPlaces(this.#placed, this.#options.isRunbook, this.#complain);
     complainBranches(this.#placed, this.#complain);
     complainCaptures(this.#placed, parameters, this.#complain);
   }
@@ -200,6 +206,8 @@ export class StepReader {
       ...(background && { background }),
       ...(branch && { branch }),
       ...(skipReason !== undefined && { skipReason }),
+      ...(attributes.isByHand && { isByHand: true }),
+      ...(attributes.loop && { each: [{ ...attributes.loop, scope: id }] }),
       captures: [],
       ...own(id),
     };
@@ -213,7 +221,7 @@ export class StepReader {
     const expectation = readExpectation(fence, {
       complain: this.#complain,
       noteCapture: (capture) => captures.push(capture),
-      jqProblem: this.#jqProblem,
+      jqProblem: this.#options.jqProblem,
     });
     if (open === undefined || above === undefined || above.line !== open.below.line) {
       this.#complain(
@@ -261,32 +269,4 @@ export class StepReader {
       `the first one is on line ${first}`,
     );
   }
-}
-
-/** Expectations from the attributes. Every step has one about the exit code. */
-function ownExpectations(attributes: StepAttributes, fallback: SourceSpan): Expectation[] {
-  const { exitCode, duration, spans } = attributes;
-  const exit: Expectation = {
-    kind: 'exit-code',
-    code: exitCode,
-    span: spans.get('exit') ?? fallback,
-  };
-  const span = spans.get('duration');
-  if (duration === undefined || span === undefined) return [exit];
-  return [
-    exit,
-    { kind: 'duration', condition: duration, span, source: describeCondition(duration) },
-  ];
-}
-
-/** Kinds of expectations that a step may have several times. */
-const mayRepeat: ReadonlySet<Expectation['kind']> = new Set(['absent', 'jq']);
-
-function isSameKind(a: Expectation, b: Expectation): boolean {
-  return a.kind === b.kind && ('stream' in a ? a.stream : '') === ('stream' in b ? b.stream : '');
-}
-
-function whereItBelongs(above: Fence | undefined, step: Step | undefined): string | undefined {
-  if (above?.language === 'console') return 'in a transcript, put output below its command';
-  return step && `move it below the step on line ${step.span.line}, with the same indentation`;
 }

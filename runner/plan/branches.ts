@@ -13,9 +13,9 @@ export function branchesOf({ sections }: Runbook): readonly string[] {
 
 /** `steps`: all steps before Teardown, in run order. `branch` undefined: the main path. */
 export function pathThrough(steps: readonly Step[], branch: string | undefined): PathThrough {
-  if (branch === undefined) return (step) => step.branch === undefined;
+  if (branch === undefined) return (step) => step.branch === undefined && step.remedy === undefined;
   const shared = new Set(sharedSteps(steps, branch));
-  return (step) => step.branch?.name === branch || shared.has(step);
+  return (step) => step.remedy === undefined && (step.branch?.name === branch || shared.has(step));
 }
 
 /** The steps of the main path that run before the branch. */

@@ -3,9 +3,12 @@ import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '
 import { inRunOrder, isDrill } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
 import { branchesOf, pathThrough } from './branches.ts';
+import type { Library } from './library.ts';
 import { type Course, liveCourse } from './live-steps.ts';
 import { type PlanProblem, settleParameters } from './parameters.ts';
+import { ownCourse, planRoute } from './route.ts';
 import { secretNames } from './secrets.ts';
+import { withSeed } from './seed.ts';
 import { settersOf } from './unset-variables.ts';
 
 export interface PlanOptions {
@@ -23,6 +26,10 @@ export interface PlanOptions {
   readonly secrets?: readonly string[];
   /** Where the local shells begin. Default: `caller`. */
   readonly workingFolder?: WorkingFolder;
+  /** The pages that its decisions link to. Default: none, so that a run stops at such a link. */
+  readonly library?: Library | undefined;
+  /** From which fixtures and scenarios draw what may vary. Default 1. */
+  readonly seed?: number | undefined;
 }
 
 export interface PlannedRuns {
@@ -67,29 +74,53 @@ export function planRun(
   const around = usedFixture(fixture, options);
   const isLive = options.target !== undefined || options.drill === false;
   const { steps, teardown, leftOut } = courseOf(page, { ...options, isLive }, branch);
+  const route = planRoute(page, steps, options.library);
+  const linked = Object.keys(route?.pages ?? {}).flatMap(
+    (file) => options.library?.pages.get(file) ?? [],
+  );
   const phases: readonly PlannedPhase[] = [
     { kind: 'fixture-setup', file: around?.file ?? '', steps: stepsOf(around, ['setup']) },
     // Setup of the page runs in the same shell as its steps, so that they can use its definitions.
     { kind: 'steps', file: page.file, steps },
+    ...linked.map((other) => ({
+      kind: 'teardown' as const,
+      file: other.file,
+      steps: ownCourse(other).teardown,
+    })),
     { kind: 'teardown', file: page.file, steps: teardown },
     { kind: 'fixture-teardown', file: around?.file ?? '', steps: stepsOf(around, ['teardown']) },
   ];
-  return {
+  const plan: Plan = {
     runbook: page,
     ...(around && { fixture: around }),
     phases: phases.filter((phase) => phase.steps.length > 0),
     timeoutMs: page.runbook.timeoutMs,
     ...(branch === undefined ? {} : { branch }),
+    ...(route && { route }),
     parameters: {
+      ...givenForLinked(linked, options),
       ...(isLive && givenVariables(page, options)),
       ...settleParameters(runbook, around, options).values,
     },
-    secrets: secretNames(runbook, around, options.secrets ?? []),
+    secrets: secretNames(runbook, around, [
+      ...(options.secrets ?? []),
+      ...linked.flatMap((other) => secretNames(other, undefined, [])),
+    ]),
     ...(options.workingFolder && { workingFolder: options.workingFolder }),
     ...(isLive && { isLive }),
     ...(leftOut.length > 0 && { leftOut }),
     ...(options.target && { target: options.target }),
   };
+  return withSeed(plan, stepsOf(around, ['setup']), options.seed);
+}
+
+/** The caller may give values that only the pages behind a decision need. */
+function givenForLinked(
+  linked: readonly Runbook[],
+  { given = {} }: PlanOptions,
+): Plan['parameters'] {
+  const names = linked.flatMap(({ runbook }) => runbook?.parameters ?? []).map(({ name }) => name);
+  return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
 }
 
 function courseOf(

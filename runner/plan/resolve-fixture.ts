@@ -1,5 +1,6 @@
 // Finds the fixture of a runbook: the nearest `_fixtures/NAME.md` in the runbook's folder or its parents.
 import { dirname, join } from 'node:path';
+import { foldersUpwards } from './resolve-link.ts';
 
 /** Resolves to undefined if the file does not exist. Throws on other errors. */
 export type ReadFile = (path: string) => Promise<Uint8Array | undefined>;
@@ -23,14 +24,4 @@ export async function resolveFixture(
     tried.push(path);
   }
   return { tried };
-}
-
-function* foldersUpwards(start: string): Iterable<string> {
-  let folder = start;
-  for (;;) {
-    yield folder;
-    const above = dirname(folder);
-    if (above === folder) return;
-    folder = above;
-  }
 }

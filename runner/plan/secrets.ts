@@ -11,11 +11,16 @@ export function secretNames(
   const parameters = (runbook.runbook?.parameters ?? [])
     .filter(({ type }) => type === 'secret')
     .map(({ name }) => name);
-  const captures = [runbook, fixture]
+  const steps = [runbook, fixture]
     .flatMap((page) => page?.sections ?? [])
-    .flatMap(({ steps }) => steps)
-    .flatMap(({ expectations }) => expectations)
-    .flatMap(placeholdersOf)
-    .flatMap(({ type, capture }) => (type === 'secret' && capture !== undefined ? [capture] : []));
+    .flatMap(({ steps: own }) => own);
+  const inRows = steps
+    .flatMap(({ decision }) => decision?.rows ?? [])
+    .flatMap(({ when }) => (when.kind === 'lines' ? when.lines : []))
+    .flatMap(({ pieces }) => pieces.filter((piece) => typeof piece !== 'string'));
+  const captures = [
+    ...steps.flatMap(({ expectations }) => expectations).flatMap(placeholdersOf),
+    ...inRows,
+  ].flatMap(({ type, capture }) => (type === 'secret' && capture !== undefined ? [capture] : []));
   return [...new Set([...others, ...parameters, ...captures])];
 }

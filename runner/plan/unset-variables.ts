@@ -1,6 +1,7 @@
 // Variables that a live run needs from steps that it leaves out. Such a variable would be empty, or worse, have whatever
 // value the caller's shell exports.
 import type { Plan } from '../model/plan.ts';
+import { routedSteps } from '../model/route.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf, isChange } from '../model/step-class.ts';
 import { namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
@@ -22,7 +23,7 @@ export function unsetVariables(plan: Plan): readonly PlanProblem[] {
   const known = new Set([
     ...(runbook.runbook?.parameters ?? []).map(({ name }) => name),
     ...Object.keys({ ...parameters, ...target?.env }),
-    ...steps.flatMap(namesSetBy),
+    ...[...steps, ...routedSteps(plan.route).flatMap((part) => part.steps)].flatMap(namesSetBy),
   ]);
   const setters = settersOf(runbook);
   const problems: PlanProblem[] = [];

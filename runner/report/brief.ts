@@ -6,7 +6,8 @@ import { count, formatTime } from './format-time.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';
-import { formatTrouble, type Paint } from './step-trouble.ts';
+import { screenLimits } from './shorten.ts';
+import { formatStream, formatTrouble, type Paint } from './step-trouble.ts';
 import { formatSummary, mark } from './summary.ts';
 import { formatProgress, TerminalLines } from './terminal-lines.ts';
 
@@ -38,9 +39,9 @@ export async function* brief(
 }
 
 function headline(report: RunbookReport, paint: Paint): string {
-  const { outcome, title, branch, steps, durationMs } = report;
+  const { outcome, steps, durationMs } = report;
   const size = `${count(steps.length, 'step')}, ${formatTime(durationMs)}`;
-  return `${mark(outcome, paint)} ${runbookName(title, branch)}  ${paint.dim(size)}`;
+  return `${mark(outcome, paint)} ${runbookName(report)}  ${paint.dim(size)}`;
 }
 
 function detailsOf(report: RunbookReport, paint: Paint, width: number): readonly string[] {
@@ -51,5 +52,9 @@ function detailsOf(report: RunbookReport, paint: Paint, width: number): readonly
       : [`  ${mark(step.outcome, paint)} ${stepName(step)}`, ...trouble];
   });
   if (!hasOwnTrouble(report)) return steps;
-  return [...steps, `  ${safeLine(report.reason ?? 'the runbook did not pass')}`];
+  const last = report.steps.findLast(({ row }) => row !== undefined);
+  const diagnosis = formatStream('last diagnosis', last?.stdout, screenLimits).map((line) =>
+    paint.dim(`    ${line}`),
+  );
+  return [...steps, `  ${safeLine(report.reason ?? 'the runbook did not pass')}`, ...diagnosis];
 }

@@ -35,10 +35,10 @@ export function reportedCases(runbook: RunbookReport): readonly ReportedCase[] {
   };
   const cases = runbook.steps.map((step) => ({ ...ofStep(step), name: unique(stepName(step)) }));
   if (!hasOwnTrouble(runbook)) return cases;
-  const { file, title, branch, outcome, durationMs } = runbook;
+  const { file, outcome, durationMs } = runbook;
   const message = safeLine(runbook.reason ?? 'the runbook did not pass');
   const own = { outcome, file, line: 1, troubleLine: 1, troubleEndLine: 1, durationMs, message };
-  return [...cases, { ...own, name: unique(runbookName(title, branch)), details: message }];
+  return [...cases, { ...own, name: unique(runbookName(runbook)), details: message }];
 }
 
 function ofStep(step: StepReport): Omit<ReportedCase, 'name'> {

@@ -7,6 +7,7 @@ import { count } from './format-time.ts';
 export function describeExpectation(expectation: Expectation): string {
   switch (expectation.kind) {
     case 'exit-code':
+      if (expectation.code === 'any') return 'any exit code';
       return expectation.code === 'failure'
         ? 'any exit code but 0'
         : `exit code ${expectation.code}`;

@@ -41,8 +41,8 @@ export async function* github(
 
 /** Folded if everything passed, because readers of the log usually look for failures. */
 function section(report: RunbookReport, paint: Paint, { token }: ReportOptions): string {
-  const { outcome, title, branch, file, durationMs, steps } = report;
-  const name = `${mark(outcome, paint)} ${runbookName(title, branch)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${reusedLine(report) ?? formatTime(durationMs)}`;
+  const { outcome, file, durationMs, steps } = report;
+  const name = `${mark(outcome, paint)} ${runbookName(report)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${reusedLine(report) ?? formatTime(durationMs)}`;
   const lines = [
     ...flakyLines(report).map((line, index) => (index === 0 ? `  ↻ ${line}` : `    ${line}`)),
     ...steps.flatMap((step) => stepLines(step, paint)),
@@ -72,8 +72,8 @@ function stepLines(step: StepReport, paint: Paint): readonly string[] {
 
 /** One annotation per step, because GitHub shows about ten of each kind per job. Flaky runbooks are warnings. */
 function annotations(runbook: RunbookReport, folder: string): readonly string[] {
-  const { title, branch, file } = runbook;
-  const page = runbookName(title, branch);
+  const { file } = runbook;
+  const page = runbookName(runbook);
   const place = (path: string): string =>
     folder === '' || path.startsWith('/') ? path : `${folder}/${path}`;
   const flaky = flakyLines(runbook);

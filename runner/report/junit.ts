@@ -3,7 +3,7 @@ import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
-import { flakyLines, runbookName } from './name.ts';
+import { flakyLines, runbookName, variantName } from './name.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
 import { fileLimits, shortenLines } from './shorten.ts';
@@ -34,7 +34,7 @@ function suite(
   cases: readonly ReportedCase[],
   report: RunReport,
 ): XmlElement {
-  const { file, title, branch, sha256, startedAt, durationMs } = runbook;
+  const { file, sha256, startedAt, durationMs } = runbook;
   const facts = {
     ...environmentOf(runbook, report),
     ...(report.target !== undefined && { target: report.target }),
@@ -46,7 +46,7 @@ function suite(
   return {
     name: 'testsuite',
     attributes: {
-      name: runbookName(title, branch),
+      name: runbookName(runbook),
       ...counts(cases),
       time: seconds(durationMs),
       timestamp: startedAt,
@@ -89,13 +89,13 @@ function counts(cases: readonly ReportedCase[]) {
  * GitLab shows this as the suite. Jenkins treats everything before the last dot as the package, so folders are
  * separated by dots, and dots in file names are replaced.
  */
-function className({ file, branch }: RunbookReport): string {
+function className({ file, ...variant }: RunbookReport): string {
   const parts = file
     .replace(/\.md$/, '')
     .split(/[\\/]/)
     .filter((part) => part !== '' && part !== '.' && part !== '..')
     .map((part) => part.replaceAll('.', '_'));
-  return `${parts.join('.')}${branch === undefined ? '' : ` › branch ${branch}`}`;
+  return `${parts.join('.')}${variantName(variant)}`;
 }
 
 function testCase(found: ReportedCase, classname: string): XmlElement {

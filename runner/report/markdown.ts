@@ -100,10 +100,10 @@ function ledger(report: RunReport): readonly string[] {
 function runbookTable(report: RunReport): readonly string[] {
   const { runbooks } = report;
   const rows = runbooks.map((runbook) => {
-    const { title, branch, file, steps, durationMs, estimate } = runbook;
+    const { file, steps, durationMs, estimate } = runbook;
     return [
       verdictOf(runbook),
-      markdownText(runbookName(title, branch)),
+      markdownText(runbookName(runbook)),
       markdownText(file),
       `${steps.filter((step) => step.outcome === 'pass').length} of ${steps.length}`,
       formatTime(durationMs),
@@ -134,7 +134,7 @@ function flakyList({ runbooks }: RunReport): readonly string[] {
   const rows = runbooks
     .filter(({ flaky }) => flaky !== undefined)
     .map((runbook) => [
-      markdownText(runbookName(runbook.title, runbook.branch)),
+      markdownText(runbookName(runbook)),
       flakyLines(runbook).slice(1).map(markdownText).join('<br>'),
     ]);
   return rows.length === 0 ? [] : ['### Flaky', table(['Runbook', 'Before it passed'], rows)];
@@ -165,12 +165,12 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
   ].join('\n');
 }
 
-function details(found: ReportedCase, { title, branch }: RunbookReport): string {
+function details(found: ReportedCase, runbook: RunbookReport): string {
   const { outcome, file, troubleLine, name, message, step } = found;
   const place = `${file}:${troubleLine}`;
   return [
     '<details>',
-    `<summary>${words[outcome]} <code>${htmlText(place)}</code> ${htmlText(`${runbookName(title, branch)}: ${name}`)}</summary>`,
+    `<summary>${words[outcome]} <code>${htmlText(place)}</code> ${htmlText(`${runbookName(runbook)}: ${name}`)}</summary>`,
     '',
     markdownText(shortenLine(message)),
     '',

@@ -6,7 +6,11 @@ import { shortenLine } from './shorten.ts';
 
 const phaseNames: Readonly<Record<StepReport['phase'], string>> = {
   'fixture-setup': 'fixture setup: ',
+  cause: 'cause: ',
   steps: '',
+  'stand-in': 'stand-in: ',
+  outcome: 'outcome: ',
+  'scenario-teardown': 'scenario teardown: ',
   teardown: 'teardown: ',
   'fixture-teardown': 'fixture teardown: ',
 };
@@ -26,12 +30,32 @@ export function phaseName({ phase }: StepReport): string {
 
 /** `teardown: Take it away › end-cluster`. */
 export function stepName(report: StepReport): string {
-  return oneLine(`${phaseNames[report.phase]}${report.title} › ${report.id}`);
+  return oneLine(`${phaseNames[report.phase]}${report.title} › ${stepId(report)}`);
 }
 
-/** `Node failure`, `Node failure › branch no-spare-node`. */
-export function runbookName(title: string, branch: string | undefined): string {
-  return oneLine(branch === undefined ? title : `${title} › branch ${branch}`);
+/** `restart`, `restart for db-a`. */
+export function stepId({ id, each }: StepReport): string {
+  return each === undefined ? id : oneLine(`${id} for ${Object.values(each).join(', ')}`);
+}
+
+interface Variant {
+  readonly branch?: string;
+  readonly scenario?: { readonly title: string };
+}
+
+/** `Node failure`, `Node failure › branch no-spare-node`, `Node failure › The disk is full`. */
+export function runbookName(run: Variant & { readonly title: string }): string {
+  return oneLine(`${run.title}${variantName(run)}`);
+}
+
+export function planName(plan: Plan): string {
+  return runbookName({ ...plan, title: plan.runbook.title });
+}
+
+/** Empty for the main path of a page. */
+export function variantName({ branch, scenario }: Variant): string {
+  if (scenario !== undefined) return ` › ${scenario.title}`;
+  return branch === undefined ? '' : ` › branch ${branch}`;
 }
 
 /** The fixture or target: `with Three nodes`, `on production`. */

@@ -10,13 +10,14 @@ import {
   hasOwnTrouble,
   oneLine,
   phaseName,
-  runbookName,
+  planName,
+  stepId,
   surroundings,
 } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
-import { formatTrouble, type Paint } from './step-trouble.ts';
+import { formatRow, formatTrouble, type Paint } from './step-trouble.ts';
 import { formatSummary, mark } from './summary.ts';
 import { formatProgress, type ProgressEvent, TerminalLines } from './terminal-lines.ts';
 
@@ -126,8 +127,8 @@ class Lines {
   #title(plan: Plan): string {
     const { bold, dim } = this.#paint;
     const around = surroundings(plan);
-    const name = runbookName(plan.runbook.title, plan.branch);
-    return `${bold(name)}  ${dim(plan.runbook.file)}${around === undefined ? '' : dim(`  ${around}`)}`;
+    const name = planName(plan);
+    return `${bold(name)}  ${dim((plan.scenario ?? plan.runbook).file)}${around === undefined ? '' : dim(`  ${around}`)}`;
   }
 
   *#step(report: StepReport, note?: string): Iterable<string> {
@@ -135,12 +136,14 @@ class Lines {
     const { dim } = this.#paint;
     const attempts =
       report.attempts.length > 1 ? `  ${count(report.attempts.length, 'attempt')}` : '';
-    const end = dim(note ?? `${formatTime(report.durationMs)}${attempts}`);
+    const end = dim(
+      note ?? (report.byHand ? 'by hand' : `${formatTime(report.durationMs)}${attempts}`),
+    );
     const trouble = formatTrouble(report, this.#paint, this.#out.room(4)).map((text) =>
       `    ${text}`.trimEnd(),
     );
     const line = `  ${mark(report.outcome, this.#paint)} ${this.#name(report)}  ${end}`;
-    yield this.#out.print([line, ...trouble].join('\n'));
+    yield this.#out.print([line, ...formatRow(report, this.#paint), ...trouble].join('\n'));
     // Separates the next step from these details.
     this.#out.gap = trouble.length > 0;
   }
@@ -160,7 +163,7 @@ class Lines {
 
   #name(report: StepReport): string {
     const { dim } = this.#paint;
-    return `${dim(phaseName(report))}${oneLine(report.title)} ${dim(`› ${report.id}`)}`;
+    return `${dim(phaseName(report))}${oneLine(report.title)} ${dim(`› ${stepId(report)}`)}`;
   }
 
   /** Only prints what the steps have not reported already. */

@@ -1,5 +1,6 @@
 // The schema of reports, for programs that read them. Its descriptions are published as part of the JSON Schema.
 import * as z from 'zod';
+import { phaseKinds } from '../model/plan.ts';
 import type { RunReport } from '../model/report.ts';
 
 const outcome = z
@@ -27,7 +28,16 @@ const diffLine = z.object({
 });
 
 const mismatch = z.object({
-  expectation: z.enum(['text', 'absent', 'regex', 'jq', 'json', 'exit-code', 'duration']),
+  expectation: z.enum([
+    'text',
+    'absent',
+    'regex',
+    'jq',
+    'json',
+    'exit-code',
+    'duration',
+    'decision',
+  ]),
   span: span.describe('Position on the page of the expectation that is no longer true.'),
   message: z.string().describe('One sentence that needs no context.'),
   diff: z.array(diffLine),
@@ -44,14 +54,28 @@ const step = z.object({
   id: z.string().describe('Unique in its file.'),
   title: z.string().describe('The nearest heading above the step.'),
   phase: z
-    .enum(['fixture-setup', 'steps', 'teardown', 'fixture-teardown'])
-    .describe('The two phases of the fixture ran in the local shell.'),
+    .enum(phaseKinds)
+    .describe(
+      'steps and teardown are those of the page. The phases of the fixture ran in the local shell; the others are those of a scenario.',
+    ),
   file,
   line: place.describe('Line of the opening fence.'),
   outcome,
   reason: reason.exactOptional(),
   durationMs: time,
   assertions: counter.describe('Number of expectations that were compared.'),
+  each: z
+    .record(z.string(), z.string())
+    .describe('Present in a loop: the elements, by variable.')
+    .exactOptional(),
+  row: z
+    .object({ index: counter, line: place, when: z.string(), action: z.string() })
+    .describe('The row of its decision that matched. With it come code, stdout and stderr.')
+    .exactOptional(),
+  byHand: z
+    .literal(true)
+    .describe('Present if a person did it, or the stand-in of a scenario.')
+    .exactOptional(),
   warnings: z
     .array(z.string())
     .describe(
@@ -90,8 +114,58 @@ const estimate = z
     'For the main path of a page that passed: the time that the page states, and the time that a person needs.',
   );
 
+const scenario = z
+  .object({
+    file,
+    title: z.string(),
+    sha256: z.string(),
+    alert: z.string().exactOptional(),
+    labels: z
+      .record(z.string(), z.string())
+      .describe('Labels of the alert that the page was given.')
+      .exactOptional(),
+    ends: z.enum(['mended', 'escalated']).describe('The end that the scenario expects.'),
+    source: z.string().describe('Where such an incident was reported.').exactOptional(),
+  })
+  .describe('Present if the page was run against a scenario.');
+
+const handOver = z
+  .object({
+    kind: z.enum(['by-hand', 'escalation', 'consent']),
+    reason: z.string(),
+    file,
+    step: z.string(),
+    line: place,
+  })
+  .describe(
+    'Present if the run stopped because it needs a person. Outside a scenario its outcome is then error.',
+  );
+
+const unproved = z
+  .array(
+    z.object({
+      file,
+      line: place,
+      step: z.string(),
+      row: z
+        .string()
+        .describe('The condition of a row of the step. Absent for the step itself.')
+        .exactOptional(),
+    }),
+  )
+  .describe('Steps and rows of pages with scenarios or decisions that no passed run has reached.');
+
 export const runbookReportSchema = z.object({
   file,
+  scenario: scenario.exactOptional(),
+  seed: counter
+    .describe('Present if the run drew its system: the `--seed` that repeats it.')
+    .exactOptional(),
+  linked: z
+    .record(z.string(), z.string())
+    .describe('Other pages that its decisions led to, with their hashes.')
+    .exactOptional(),
+  handOver: handOver.exactOptional(),
   branch: z
     .string()
     .describe('Branch of the page that ran. Absent for the main path.')
@@ -168,4 +242,5 @@ export const runReportSchema: z.ZodType<RunReport> = z.object({
       'Environment of the run. Keys that start with fixture. contain what fixtures captured.',
     ),
   runbooks: z.array(runbookReportSchema),
+  unproved: unproved.exactOptional(),
 });

@@ -38,6 +38,13 @@ export function formatTrouble(
   ]);
 }
 
+/** The row of its decision that the run has followed, if any. */
+export function formatRow({ row }: StepReport, { cyan }: Paint): readonly string[] {
+  return row === undefined
+    ? []
+    : [`    ${shortenLine(safeLine(row.when))} → ${cyan(safeLine(row.action))}`];
+}
+
 function formatWarnings(report: StepReport, paint: Paint, width: number): Block {
   const warnings = warningsOf(report);
   if (warnings.length === 0) return [];

@@ -2,9 +2,10 @@
 import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { count, formatTime } from './format-time.ts';
-import { flakyLines, hasOwnTrouble, runbookName } from './name.ts';
+import { flakyLines, hasOwnTrouble, runbookName, variantName } from './name.ts';
 import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
+import { repeatCommands, scenarioLines, unprovedLines } from './scenario-lines.ts';
 import { shortenLine } from './shorten.ts';
 import { type Paint, troubleLine, troubleMessage } from './step-trouble.ts';
 import { wrapText } from './wrap.ts';
@@ -36,6 +37,8 @@ export function formatSummary(
   if (report.shard !== undefined) facts.unshift(`part ${report.shard.index} of ${report.shard.of}`);
   return [
     formatLedger(report, paint),
+    ...list('scenarios', scenarioLines(report)),
+    ...list('unproved', unprovedLines(report)),
     ...list('reused', reusedLines(report)),
     ...list('flaky', formatFlaky(report, paint)),
     ...list('skipped', formatSkipped(report)),
@@ -45,6 +48,7 @@ export function formatSummary(
     ...(namesLongest ? formatLongest(report, paint) : []),
     ...(facts.length === 0 ? [] : [dim(`  ${safeLine(facts.join(', '))}`)]),
     ...formatRecap(report, paint, width),
+    ...list('repeat', repeatCommands(report)),
     ...nextSteps(report).flatMap((line) => ['', ...wrapText(`next: ${line}`, width, 6).map(dim)]),
   ].join('\n');
 
@@ -81,7 +85,7 @@ function formatFlaky({ runbooks }: RunReport, { cyan }: Paint): readonly string[
     .map((runbook) => {
       const [first = '', ...runs] = flakyLines(runbook);
       const what = first.replace('flaky: ', '');
-      return `${cyan(runbook.file)} ${runbookName(runbook.title, runbook.branch)}  ${what}; ${runs.join('; ')}`;
+      return `${cyan(runbook.file)} ${runbookName(runbook)}  ${what}; ${runs.join('; ')}`;
     });
 }
 
@@ -103,8 +107,8 @@ function formatLongest({ runbooks }: RunReport, { cyan, dim }: Paint): readonly 
   return executed
     .toSorted((left, right) => right.durationMs - left.durationMs)
     .slice(0, longestShown)
-    .map(({ file, title, branch, durationMs }) => {
-      const name = `${cyan(safeLine(file))} ${runbookName(title, branch)}`;
+    .map(({ durationMs, ...runbook }) => {
+      const name = `${cyan(safeLine(runbook.file))} ${runbookName(runbook)}`;
       return `  ${dim('longest')}  ${name}  ${dim(formatTime(durationMs))}`;
     });
 }
@@ -124,8 +128,8 @@ function troubleOf(runbook: RunbookReport, paint: Paint, width: number): readonl
     length + message.length + 2 <= width
       ? [`${place}  ${message}`]
       : [place, ...wrapText(message, width - 4).map((text) => `    ${text}`)];
-  const { title, outcome, reason, file: page } = runbook;
-  const branch = runbook.branch === undefined ? '' : ` › branch ${runbook.branch}`;
+  const { outcome, reason, file: page } = runbook;
+  const branch = safeLine(variantName(runbook));
   const steps = runbook.steps.filter(isBad).flatMap((step) => {
     const { file, line } = troubleLine(step);
     const place = `${file}:${line}`;
@@ -134,7 +138,7 @@ function troubleOf(runbook: RunbookReport, paint: Paint, width: number): readonl
     return say(painted, length, shortenLine(troubleMessage(step)));
   });
   if (!hasOwnTrouble(runbook)) return steps;
-  const name = runbookName(title, runbook.branch);
+  const name = runbookName(runbook);
   const painted = `  ${mark(outcome, paint)} ${paint.cyan(page)} ${name}`;
   const why = shortenLine(safeLine(reason ?? 'the runbook did not pass'));
   return [...steps, ...say(painted, 5 + page.length + name.length, why)];

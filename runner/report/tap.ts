@@ -32,8 +32,8 @@ export async function* tap(events: AsyncIterable<RunEvent>): AsyncIterable<strin
 }
 
 function subtest(runbook: RunbookReport, number: number): string {
-  const { title, branch, file, durationMs, outcome, reason = '' } = runbook;
-  const name = description(`${runbookName(title, branch)} (${file})`);
+  const { file, durationMs, outcome, reason = '' } = runbook;
+  const name = description(`${runbookName(runbook)} (${file})`);
   const cases = reportedCases(runbook);
   const inner = [
     `1..${cases.length}`,

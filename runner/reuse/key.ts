@@ -12,7 +12,16 @@ export interface Surroundings {
 }
 
 /** Fields of steps, expectations and parameters that only say where they are, or what a reader sees. */
-const forReaders = new Set(['span', 'line', 'codeLine', 'title', 'description', 'example']);
+const forReaders = new Set([
+  'span',
+  'line',
+  'codeLine',
+  'title',
+  'description',
+  'example',
+  'cells',
+  'sha256',
+]);
 
 /**
  * Undefined if the verdict must not be reused: a live system changes by itself, and a key that is made from a secret

@@ -1,7 +1,8 @@
 // Combines the reports of all shards into one, as if a single machine had run everything.
-import type { RunbookReport, RunReport } from '../model/report.ts';
+import { type RunbookReport, type RunReport, variantOf } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import { countSkipReasons, countTotals } from './totals.ts';
+import { unproved } from './unproved.ts';
 
 /** At least one report. `missing`: shards without a report, which the result mentions. */
 export function mergeReports(
@@ -12,6 +13,10 @@ export function mergeReports(
   const startedAt = parts.map((part) => part.startedAt).toSorted(byTime)[0] ?? '';
   const target = parts.find((part) => part.target !== undefined)?.target;
   const of = parts[0]?.shard?.of;
+  const open = unproved(
+    parts.flatMap((part) => part.unproved ?? []),
+    runbooks,
+  );
   return {
     schema: 1,
     outcome: worstOutcome(parts.map(({ outcome }) => outcome)),
@@ -25,12 +30,13 @@ export function mergeReports(
       ...(missing.length === 0 ? {} : { 'missing parts': `${missing.join(', ')} of ${of}` }),
     },
     runbooks,
+    ...(open.length > 0 && { unproved: open }),
   };
 }
 
 /** The order in which runbooks are distributed to shards: by path, main path first. */
 function byPage(a: RunbookReport, b: RunbookReport): number {
-  const [left, right] = [a, b].map(({ file, branch = '' }) => `${file}\0${branch}`);
+  const [left, right] = [a, b].map((run) => `${run.file}\0${variantOf(run)}`);
   if (left === right || left === undefined || right === undefined) return 0;
   return left < right ? -1 : 1;
 }

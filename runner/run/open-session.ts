@@ -4,7 +4,7 @@ import { RemoteSession } from '../execute/remote-session.ts';
 import type { Session } from '../execute/session.ts';
 import { ShellSession } from '../execute/shell-session.ts';
 import { splitShellWords } from '../execute/shell-words.ts';
-import type { Plan, PlannedPhase } from '../model/plan.ts';
+import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 
 export interface ShellPlace {
   /** Command prefix that enters it. Empty: the local shell. */
@@ -28,8 +28,9 @@ export function placeOf(
     return { prefix, env, isRemote: prefix.length > 0, isLive: true };
   }
   const local = { prefix: [], env: {}, isRemote: false, isLive: plan.isLive === true };
-  const name = plan.fixture?.fixture?.shell;
-  if (name === undefined || phase.kind.startsWith('fixture-')) return local;
+  const { shell, scenarioShell } = plan.fixture?.fixture ?? {};
+  const name = { page: shell, scenario: scenarioShell, fixture: undefined }[ownerOf(phase.kind)];
+  if (name === undefined) return local;
   const line = captured[name];
   if (line === undefined) {
     return `\`${name}\` has no value: Setup of the fixture must capture the command prefix of the target's shell in this variable`;

@@ -1,7 +1,8 @@
 // Decides from the results so far which phases still run, and the outcome of the run.
-import type { PlannedPhase } from '../model/plan.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
+import type { Ending } from './run-state.ts';
 
 export interface RunSoFar {
   /** Whether the run has a fixture. */
@@ -9,43 +10,78 @@ export interface RunSoFar {
   readonly hasSetUpStarted: boolean;
   /** Whether all steps of the fixture's Setup have passed. */
   readonly isUp: boolean;
+  /** Whether all steps of the scenario's Cause have passed, if there is one. */
+  readonly isCaused: boolean;
+  /** Whether the page has ended as its scenario expects. */
+  readonly hasEndedWell: () => boolean;
   readonly isInterrupted: boolean;
 }
 
 /** The reason why this phase is skipped; undefined if it runs. */
 export function reasonToSkip(
   { kind }: PlannedPhase,
-  { hasFixture, hasSetUpStarted, isUp, isInterrupted }: RunSoFar,
+  { hasFixture, hasSetUpStarted, isUp, isCaused, hasEndedWell, isInterrupted }: RunSoFar,
 ): string | undefined {
   const tooEarly = 'Interrupted before the fixture was brought up';
   switch (kind) {
     case 'fixture-setup':
       return isInterrupted ? tooEarly : undefined;
-    case 'steps':
-    case 'teardown':
-      if (hasFixture && !hasSetUpStarted) return tooEarly;
-      return isUp ? undefined : 'The fixture could not be brought up';
     case 'fixture-teardown':
       return hasFixture && !hasSetUpStarted ? 'The fixture was not brought up' : undefined;
+    default:
+      if (hasFixture && !hasSetUpStarted) return tooEarly;
+      if (!isUp) return 'The fixture could not be brought up';
+      if (kind === 'cause' || kind === 'scenario-teardown') return undefined;
+      if (!isCaused) return 'The scenario could not cause its trouble';
+      return kind === 'outcome' && !hasEndedWell()
+        ? 'The page has not ended as it should'
+        : undefined;
   }
 }
 
-export function outcomeOf(reports: readonly StepReport[]): RunbookReport['outcome'] {
-  const worst = worstOutcome(reports.map(({ outcome }) => outcome));
-  return isBadOutcome(worst) || hasExecuted(reports) ? worst : 'error';
-}
+type Conclusion = Pick<RunbookReport, 'outcome'> & { readonly reason?: string | undefined };
 
-export function firstReason(reports: readonly StepReport[]): string | undefined {
+export function conclude(
+  { scenario }: Plan,
+  reports: readonly StepReport[],
+  ending: Ending | undefined,
+): Conclusion {
   const first = reports.find(isBad);
-  if (first) return `Step \`${first.id}\` (${first.file}:${first.line}): ${first.reason}`;
-  return hasExecuted(reports) ? undefined : 'Nothing was executed, expected at least one step';
+  const worst = worstOutcome(reports.map(({ outcome }) => outcome));
+  if (first !== undefined)
+    return {
+      outcome: worst,
+      reason: `Step \`${first.id}\` (${first.file}:${first.line}): ${first.reason}`,
+    };
+  const ends = scenario?.facts.ends;
+  if (ending === undefined && ends === 'escalated')
+    return {
+      outcome: 'fail',
+      reason: 'The page ran to its end, although it should have stopped and escalated',
+    };
+  if (ending !== undefined) return concludeEarly(ending, ends);
+  return hasExecuted(reports)
+    ? { outcome: worst }
+    : { outcome: 'error', reason: 'Nothing was executed, expected at least one step' };
 }
 
-export function isBad({ outcome }: StepReport): boolean {
-  return isBadOutcome(outcome);
+/** `ends`: what the scenario expects, if there is one. */
+function concludeEarly({ handOver, reason }: Ending, ends: string | undefined): Conclusion {
+  if (handOver === undefined) return { outcome: 'fail', reason };
+  const place = `${handOver.file}:${handOver.line}`;
+  if (ends === undefined)
+    return { outcome: 'error', reason: `A person takes over (${place}): ${reason}` };
+  if (handOver.kind !== 'escalation')
+    return {
+      outcome: 'fail',
+      reason: `${reason} (${place}), and the scenario has no stand-in for it`,
+    };
+  return ends === 'escalated'
+    ? { outcome: 'pass' }
+    : { outcome: 'fail', reason: `The page gave up (${place}): ${reason}` };
 }
 
-function isBadOutcome(outcome: StepReport['outcome']): boolean {
+export function isBad({ outcome }: Pick<StepReport, 'outcome'>): boolean {
   return outcome === 'fail' || outcome === 'error';
 }
 

@@ -1,10 +1,12 @@
 // Reports a run that is not executed, because it passed before and nothing that it depends on has changed.
 import { maskPlan, maskRunbookReport } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
-import type { Plan } from '../model/plan.ts';
-import type { RunbookReport } from '../model/report.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { RunbookReport, StepReport } from '../model/report.ts';
+import { routedSteps } from '../model/route.ts';
+import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
-import { describeStep } from './step-report.ts';
+import { describeStep, reportRow } from './step-report.ts';
 import { RunValues } from './values.ts';
 
 export interface VerdictStore {
@@ -29,18 +31,17 @@ export function reuseVerdict(
 ): RunbookReport | undefined {
   const kept = verdicts?.find(plan);
   if (kept === undefined || !isReusable(kept)) return undefined;
-  const places = plan.phases.flatMap((phase) => phase.steps.map((s) => describeStep(phase, s)));
-  if (places.length !== kept.steps.length) return undefined;
-  if (places.some(({ id }, index) => id !== kept.steps[index]?.id)) return undefined;
-  const steps = kept.steps.map((step, index) => ({ ...step, ...places[index] }));
-  const { file, title, sha256, unmarkedBlocks } = plan.runbook;
-  const { outcome, startedAt, durationMs, facts } = kept;
+  const steps = kept.steps.flatMap((step) => refreshed(step, plan) ?? []);
+  if (steps.length !== kept.steps.length) return undefined;
+  const { outcome, startedAt, durationMs, facts, handOver } = kept;
   const estimate = estimateOfRun(plan, outcome, steps);
   const { masker } = new RunValues(plan, env);
+  const at =
+    handOver && steps.find(({ file, id }) => file === handOver.file && id === handOver.step);
   const unmasked: RunbookReport = {
-    ...{ file, title, sha256, outcome, reused: true, startedAt, durationMs, steps },
-    ...(plan.branch !== undefined && { branch: plan.branch }),
-    ...(unmarkedBlocks && { unmarkedBlocks }),
+    ...describeRun(plan, steps, kept.scenario?.labels),
+    ...{ outcome, reused: true, startedAt, durationMs, steps },
+    ...(handOver && at && { handOver: { ...handOver, line: at.line } }),
     ...(estimate && { estimate }),
     ...(facts && { facts }),
   };
@@ -48,4 +49,18 @@ export function reuseVerdict(
   emit({ kind: 'runbook-started', plan: maskPlan(plan, masker) });
   emit({ kind: 'runbook-finished', report });
   return report;
+}
+
+/** Undefined if the plan has no such step. */
+function refreshed(kept: StepReport, { phases, route, scenario }: Plan): StepReport | undefined {
+  const others: readonly PlannedPhase[] = [
+    ...routedSteps(route).map((part) => ({ ...part, kind: 'steps' as const })),
+    { kind: 'stand-in', file: scenario?.file ?? '', steps: scenario?.standIn ?? [] },
+  ];
+  for (const phase of [...phases, ...others]) {
+    const isSame = phase.kind === kept.phase && phase.file === kept.file;
+    const step = isSame ? phase.steps.find(({ id }) => id === kept.id) : undefined;
+    if (step) return { ...kept, ...describeStep(phase, step), ...reportRow(step, kept.row?.index) };
+  }
+  return undefined;
 }

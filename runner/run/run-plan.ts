@@ -1,31 +1,23 @@
 // Executes the plan of one runbook: fixture setup, steps, teardown, fixture teardown, and cleanup.
 
-import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { endEscapedProcesses, noteBystanders } from '../execute/escaped-processes.ts';
 import { createRunFolder, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
-import type { Session } from '../execute/session.ts';
-import { maskPlan, maskRunbookReport, maskStepReport, maskValues } from '../mask/mask-report.ts';
-import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
+import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts';
+import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
-import { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
+import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
+import { runControlled } from './led.ts';
 import { LedShell } from './led-shell.ts';
-import { firstReason, isBad, outcomeOf, reasonToSkip } from './outcome.ts';
-import { runInShell, type StepLimits } from './run-step.ts';
-import { RunSessions } from './sessions.ts';
-import {
-  type RanStep,
-  type RunStepOptions,
-  runControlled,
-  type StepController,
-} from './step-controller.ts';
-import { reportFailedJob, reportNotRun } from './step-report.ts';
-import { type HeldBack, type StepEnd, StopRule } from './stop-rule.ts';
+import { conclude, isBad, reasonToSkip } from './outcome.ts';
+import { RunState } from './run-state.ts';
+import { valuesForPage } from './scenario-values.ts';
+import type { RanStep, RunStepOptions, StepController } from './step-controller.ts';
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
-import { RunValues } from './values.ts';
+import { runUnattended } from './unattended.ts';
 
 /** Emits all events of the run except the last one, `runbook-finished`: the caller may run the plan again. */
 export async function runPlan(plan: Plan, context: RunbookContext): Promise<RunbookResult> {
@@ -40,231 +32,181 @@ export async function runPlan(plan: Plan, context: RunbookContext): Promise<Runb
 }
 
 class RunbookRun {
-  readonly #plan: Plan;
-  readonly #context: RunbookContext;
+  readonly #state: RunState;
   readonly #folder: RunFolder;
-  readonly #reports: StepReport[] = [];
-  readonly #values: RunValues;
-  readonly #jobs = new BackgroundJobs();
-  readonly #sessions: RunSessions;
   #facts: Pick<RunbookReport, 'facts'> = {};
+  #labels: Readonly<Record<string, string>> = {};
   #hasSetUpStarted = false;
-  #heldBack: HeldBack | undefined;
   readonly #bystanders = noteBystanders();
 
   constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {
-    this.#plan = plan;
-    this.#context = context;
+    this.#state = new RunState(plan, context, folder);
     this.#folder = folder;
-    this.#values = new RunValues(plan, context.env);
-    const run = { plan, context, folder, values: this.#values, jobs: this.#jobs };
-    this.#sessions = new RunSessions(run);
   }
 
   async run(): Promise<RunbookResult> {
+    const { plan, context, values, reports, sessions } = this.#state;
     const startedAt = timestamp();
     const start = performance.now();
-    this.#context.emit({
-      kind: 'runbook-started',
-      plan: maskPlan(this.#plan, this.#values.masker),
-    });
-    for (const phase of this.#plan.phases) await this.#runPhase(phase);
+    context.emit({ kind: 'runbook-started', plan: maskPlan(plan, values.masker) });
+    for (const phase of plan.phases) await this.#runPhase(phase);
     await this.close();
     const notes = await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
-    const { file, title, sha256, unmarkedBlocks } = this.#plan.runbook;
-    const reason = [firstReason(this.#reports), ...notes]
-      .filter((text) => text !== undefined)
-      .join('; ');
-    const { branch } = this.#plan;
-    const outcome = outcomeOf(this.#reports);
-    const estimate = estimateOfRun(this.#plan, outcome, this.#reports);
+    const { ending, heldBack } = this.#state;
+    const { outcome, ...concluded } = conclude(plan, reports, ending);
+    const reason = [concluded.reason, ...notes].filter((text) => text !== undefined).join('; ');
+    const estimate = estimateOfRun(plan, outcome, reports);
     const unmasked: RunbookReport = {
-      file,
-      ...(branch === undefined ? {} : { branch }),
-      title,
-      sha256,
-      ...(unmarkedBlocks && { unmarkedBlocks }),
+      ...describeRun(plan, reports, maskValues(this.#labels, values.masker)),
       outcome,
       ...(reason === '' ? {} : { reason }),
+      ...(ending?.handOver && { handOver: ending.handOver }),
       startedAt,
       durationMs: performance.now() - start,
       ...(estimate === undefined ? {} : { estimate }),
-      steps: this.#reports,
+      steps: reports,
     };
-    const report = maskRunbookReport(unmasked, this.#values.masker);
+    const report = maskRunbookReport(unmasked, values.masker);
     return {
       report: { ...report, ...this.#facts },
-      bash: this.#sessions.bash,
-      ...(this.#heldBack && { heldBack: this.#heldBack }),
+      bash: sessions.bash,
+      ...(heldBack && { heldBack }),
     };
   }
 
   /** Ends all open shells. */
   async close(): Promise<void> {
-    await this.#sessions.closeAll();
+    await this.#state.sessions.closeAll();
   }
 
   async #runPhase(phase: PlannedPhase): Promise<void> {
-    const { refusal } = this.#values;
-    if (refusal !== undefined && phase.kind !== 'fixture-teardown') {
-      const outcome = isTeardown(phase) ? 'skip' : 'error';
-      for (const step of phase.steps) this.#finish(this.#notRun(phase, step, outcome, refusal));
+    const state = this.#state;
+    const { plan, values, reports } = state;
+    const isOfOther = phase.kind === 'teardown' && phase.file !== plan.runbook.file;
+    if (
+      isOfOther &&
+      !reports.some(({ file, outcome }) => file === phase.file && outcome !== 'skip')
+    )
       return;
-    }
+    const leave = (outcome: 'skip' | 'error', reason: string): void => {
+      for (const step of phase.steps) state.finish(state.notRun(phase, step, outcome, reason));
+    };
+    if (values.refusal !== undefined && phase.kind !== 'fixture-teardown')
+      return leave(isTeardown(phase) ? 'skip' : 'error', values.refusal);
     const skipReason = reasonToSkip(phase, {
-      hasFixture: this.#plan.phases.some(({ kind }) => kind === 'fixture-setup'),
+      hasFixture: plan.phases.some(({ kind }) => kind === 'fixture-setup'),
       hasSetUpStarted: this.#hasSetUpStarted,
-      isUp: !this.#reports.some((step) => step.phase === 'fixture-setup' && isBad(step)),
-      isInterrupted: this.#context.signal.aborted,
+      isUp: !reports.some((step) => step.phase === 'fixture-setup' && isBad(step)),
+      isCaused: !reports.some((step) => step.phase === 'cause' && isBad(step)),
+      hasEndedWell: () => !isBad(conclude(plan, reports, state.ending)),
+      isInterrupted: state.context.signal.aborted,
     });
-    if (skipReason !== undefined) {
-      for (const step of phase.steps) this.#finish(this.#notRun(phase, step, 'skip', skipReason));
-      return;
-    }
+    if (skipReason !== undefined) return leave('skip', skipReason);
+    const problem = phase.kind === 'steps' ? await this.#handValues(phase) : undefined;
+    if (problem !== undefined) return leave('error', problem);
     if (phase.kind === 'fixture-setup') this.#hasSetUpStarted = true;
     await this.#runSteps(phase);
-    // The fixture's shell stays open, because its background processes must live as long as the target.
-    if (phase.kind !== 'fixture-setup') return;
-    const shellName = this.#plan.fixture?.fixture?.shell;
-    const facts = Object.entries(this.#values.fixture).filter(([name]) => name !== shellName);
-    if (facts.length > 0)
-      this.#facts = { facts: maskValues(Object.fromEntries(facts), this.#values.masker) };
+    if (phase.kind === 'fixture-setup') this.#noteFacts();
   }
 
-  #runSteps(phase: PlannedPhase): Promise<void> {
-    const { lead } = this.#context;
-    // The hook does not apply to fixtures, which always run as a whole.
-    if (lead !== undefined && !phase.kind.startsWith('fixture-')) return this.#runLed(phase, lead);
-    return isTeardown(phase) ? this.#runTeardown(phase) : this.#runUntilFailure(phase);
-  }
-
-  async #runUntilFailure(phase: PlannedPhase): Promise<void> {
-    const session = await this.#sessions.open(phase);
-    const startedAt = performance.now();
-    const limitMs = this.#plan.timeoutMs;
-    const runbookLimit =
-      phase.kind === 'steps' ? { endsAt: startedAt + limitMs, limitMs } : undefined;
-    const rule = new StopRule(
-      this.#plan,
-      this.#context.keepGoing === true && phase.kind === 'steps',
+  #noteFacts(): void {
+    const { plan, values } = this.#state;
+    const { shell, scenarioShell } = plan.fixture?.fixture ?? {};
+    const facts = Object.entries(values.fixture).filter(
+      ([name]) => name !== shell && name !== scenarioShell,
     );
-    for (const step of phase.steps) {
-      // A background step that has failed since it was ready is a check that does not hold.
-      for (const job of rule.isAtStake(step) ? await this.#checkJobs() : [])
-        rule.note(job, { hasHeld: false, goesOn: false, isShellLost: false });
-      const reason = rule.reasonToSkip(step);
-      if (reason === undefined)
-        rule.note(step, await this.#runStep(phase, step, session, runbookLimit));
-      else this.#finish(this.#notRun(phase, step, 'skip', reason));
-    }
-    this.#heldBack ??= rule.heldBack;
-    if (phase.kind !== 'steps') return;
-    await this.#checkJobs();
-    if (typeof session !== 'string') await this.#sessions.close(session);
+    if (facts.length > 0)
+      this.#facts = { facts: maskValues(Object.fromEntries(facts), values.masker) };
   }
 
-  /** Reports the background steps that have failed since they were ready, and returns them. */
-  async #checkJobs(): Promise<readonly Step[]> {
-    const failures = await this.#jobs.findFailures();
-    for (const failure of failures) {
-      const index = this.#reports.findIndex(
-        ({ phase, id }) => phase === failure.phase.kind && id === failure.step.id,
-      );
-      const earlier = this.#reports[index];
-      if (earlier?.outcome !== 'pass') continue;
-      const report = reportFailedJob(failure, earlier, this.#values);
-      this.#reports[index] = report;
-      this.#context.emit({ kind: 'step-revised', report });
-    }
-    return failures.map(({ step }) => step);
+  /** Resolves to the reason why the page cannot run, if there is one. */
+  async #handValues(phase: PlannedPhase): Promise<string | undefined> {
+    const { plan, values } = this.#state;
+    if (plan.scenario === undefined) return undefined;
+    const shell = await this.#state.scenarioShell({ ...phase, kind: 'cause' });
+    const handed = await valuesForPage(plan, plan.scenario, shell);
+    if (typeof handed === 'string') return handed;
+    this.#labels = handed.labels;
+    values.take(phase, handed.parameters);
+    return undefined;
+  }
+
+  async #runSteps(phase: PlannedPhase): Promise<void> {
+    const state = this.#state;
+    const { lead } = state.context;
+    const owner = ownerOf(phase.kind);
+    // The hook does not apply to fixtures and scenarios, which always run as a whole.
+    if (lead !== undefined && owner === 'page') return this.#runLed(phase, lead);
+    if (isTeardown(phase)) return this.#runTeardown(phase);
+    const session = await (owner === 'scenario'
+      ? state.scenarioShell(phase)
+      : state.sessions.open(phase));
+    await runUnattended(state, phase, session);
+    // The shells of the fixture and the Cause stay open, because their background processes must go on.
+    if (phase.kind !== 'steps' && phase.kind !== 'outcome') return;
+    await state.checkJobs();
+    if (typeof session !== 'string') await state.sessions.close(session);
   }
 
   /** Runs every step. If one ends its shell, the next one gets a new shell. */
   async #runTeardown(phase: PlannedPhase): Promise<void> {
-    let session = await this.#sessions.open(phase);
+    const state = this.#state;
+    let session = await state.sessions.open(phase);
     for (const step of phase.steps) {
-      session = await this.#sessions.renewIfLost(phase, session);
-      await this.#runStep(phase, step, session, undefined);
+      session = await state.sessions.renewIfLost(phase, session);
+      const skipReason = step.skipReason ?? this.#reasonNotToTearDown(phase, step);
+      // Teardown is not interrupted by signals; it has its own deadlines.
+      state.finish(
+        skipReason === undefined
+          ? (await state.execute(phase, step, session, { signal: undefined })).report
+          : state.notRun(phase, step, 'skip', skipReason),
+      );
     }
-    if (typeof session !== 'string') await this.#sessions.close(session);
+    if (typeof session !== 'string') await state.sessions.close(session);
   }
 
   /** If a step ends its shell, the next one gets a new shell. */
   async #runLed(phase: PlannedPhase, lead: StepController): Promise<void> {
-    const [sessions, values] = [this.#sessions, this.#values];
-    const checkJobs = () => this.#checkJobs();
-    const shell = await LedShell.open({ phase, sessions, values, checkJobs });
-    const run = (step: Step, { variables = {}, signal }: RunStepOptions): Promise<RanStep> => {
-      const signals = [this.#context.signal, ...(signal === undefined ? [] : [signal])];
+    const state = this.#state;
+    const { sessions, values } = state;
+    const shell = await LedShell.open({
+      phase,
+      sessions,
+      values,
+      checkJobs: () => state.checkJobs(),
+    });
+    const run = (
+      at: PlannedPhase,
+      step: Step,
+      { variables = {}, signal }: RunStepOptions,
+    ): Promise<RanStep> => {
+      const signals = [state.context.signal, ...(signal === undefined ? [] : [signal])];
       const limits = { signal: AbortSignal.any(signals), keepsOutput: true };
-      return shell.run(step, variables, (session) => this.#execute(phase, step, session, limits));
+      return shell.run(step, variables, (session) => state.execute(at, step, session, limits));
     };
-    const skip = (step: Step, reason: string): StepReport =>
-      this.#notRun(phase, step, 'skip', reason);
+    const skip = (at: PlannedPhase, step: Step, reason: string): StepReport =>
+      state.notRun(at, step, 'skip', reason);
     const guarded: StepController = async (turn) => {
       const reason = this.#reasonNotToTearDown(phase, turn.step);
       return reason === undefined ? await lead(turn) : { kind: 'skip', reason };
     };
-    const steps = { run, skip, inspect: shell.inspect, mask: shell.mask };
-    await runControlled(phase, guarded, steps, (report) => this.#finish(report));
+    await runControlled(state, phase, guarded, {
+      run,
+      skip,
+      inspect: shell.inspect,
+      mask: shell.mask,
+    });
     await shell.close();
-  }
-
-  async #runStep(
-    phase: PlannedPhase,
-    step: Step,
-    session: Session | string,
-    runbookLimit: RunbookLimit | undefined,
-  ): Promise<StepEnd> {
-    const skipReason = step.skipReason ?? this.#reasonNotToTearDown(phase, step);
-    if (skipReason !== undefined) {
-      this.#finish(this.#notRun(phase, step, 'skip', skipReason));
-      return { hasHeld: true, goesOn: true, isShellLost: false };
-    }
-    // Teardown is not interrupted by signals; it has its own deadlines.
-    const signal = isTeardown(phase) ? undefined : this.#context.signal;
-    const limits = { signal, runbookLimit };
-    const { report, ...end } = await this.#execute(phase, step, session, limits);
-    this.#finish(report);
-    return end;
   }
 
   #reasonNotToTearDown(phase: PlannedPhase, step: Step): string | undefined {
     if (phase.kind !== 'teardown') return undefined;
-    return reasonNotToTearDown(step, this.#plan, {
-      reports: this.#reports,
-      values: this.#values.of(phase),
-      kept: this.#values.keptFor(phase),
-      inherited: this.#context.env,
+    const { plan, reports, values, context } = this.#state;
+    return reasonNotToTearDown(step, phase.file, plan, {
+      reports,
+      values: values.of(phase),
+      kept: values.keptFor(phase),
+      inherited: context.env,
     });
-  }
-
-  async #execute(
-    phase: PlannedPhase,
-    step: Step,
-    session: Session | string,
-    options: StepLimits,
-  ): Promise<RanStep & StepEnd> {
-    this.#context.emit({ kind: 'step-started', step, file: phase.file });
-    if (typeof session === 'string') {
-      const report = this.#notRun(phase, step, 'error', session);
-      return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
-    }
-    const run = {
-      plan: this.#plan,
-      context: this.#context,
-      values: this.#values,
-      jobs: this.#jobs,
-    };
-    return await runInShell(run, { phase, step }, session, options);
-  }
-
-  #notRun(phase: PlannedPhase, step: Step, outcome: 'skip' | 'error', reason: string): StepReport {
-    return maskStepReport(reportNotRun(phase, step, outcome, reason), this.#values.masker);
-  }
-
-  #finish(report: StepReport): void {
-    this.#reports.push(report);
-    this.#context.emit({ kind: 'step-finished', report });
   }
 }

@@ -3,7 +3,7 @@ import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { executeStep } from '../execute/execute-step.ts';
 import { readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
-import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
+import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
 import { assignedNames } from '../model/step-variables.ts';
@@ -60,7 +60,8 @@ export async function runInShell(
     },
   });
   const tried = await values.learnSecrets(step, session, executed);
-  const isOfDrill = drillSteps(plan.runbook).some(({ id }) => id === step.id);
+  const isOfDrill =
+    phase.file === plan.runbook.file && drillSteps(plan.runbook).some(({ id }) => id === step.id);
   session.settleProcesses?.(isOfDrill ? 'passing' : 'lasting');
   const { masker } = values;
   const done = { phase, step, ...last.before(tried), variables, masker };
@@ -76,6 +77,7 @@ export async function runInShell(
   return {
     report,
     captured,
+    row: verdict.row,
     isShellLost: session.isLost,
     goesOn,
     hasHeld: tried.verdict.outcome === 'pass',
@@ -88,8 +90,9 @@ async function keepVariables(
   { phase, step }: PlacedStep,
   session: Session,
 ): Promise<void> {
-  const kind = phase.kind === 'steps' ? 'teardown' : 'fixture-teardown';
-  const isNeeded = !isTeardown(phase) && plan.phases.some((each) => each.kind === kind);
+  const isOwnTeardown = (each: PlannedPhase): boolean =>
+    isTeardown(each) && ownerOf(each.kind) === ownerOf(phase.kind);
+  const isNeeded = !isTeardown(phase) && plan.phases.some(isOwnTeardown);
   if (!isNeeded || step.language !== 'shell' || step.background !== undefined) return;
   const names = assignedNames(step.code).filter((name) => !isReservedVariable(name));
   values.keep(phase, await readVariables(names, session));

@@ -3,9 +3,11 @@
 import { maskPlan } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
 import { mayChange, type Plan } from '../model/plan.ts';
-import type { RunbookReport } from '../model/report.ts';
+import { type RunbookReport, waitsForPerson } from '../model/report.ts';
+import { routedSteps } from '../model/route.ts';
 import { type Outcome, worstOutcome } from '../model/verdict.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
+import { describeRun } from './describe-run.ts';
 import { runPlan } from './run-plan.ts';
 import { reportNotRun } from './step-report.ts';
 import { timestamp } from './timestamp.ts';
@@ -21,7 +23,10 @@ export async function runWithRetries(
   for (;;) {
     const result = await runPlan(plan, context);
     const wantsRetry =
-      isBad(result.report.outcome) && bad.length < retries && !context.signal.aborted;
+      isBad(result.report.outcome) &&
+      !waitsForPerson(result.report) &&
+      bad.length < retries &&
+      !context.signal.aborted;
     const change = wantsRetry ? lastingChange(plan, result.report) : undefined;
     const report = change === undefined ? result.report : notRetried(result.report, change);
     if (wantsRetry && change === undefined) {
@@ -43,8 +48,8 @@ function lastingChange(plan: Plan, { steps }: RunbookReport): string | undefined
     plan.phases.some(({ kind }) => kind === 'teardown');
   if (plan.isLive !== true && startsAfresh) return undefined;
   const begun = new Set(steps.flatMap(({ id, outcome }) => (outcome === 'skip' ? [] : id)));
-  return plan.phases
-    .flatMap((phase) => phase.steps)
+  return [...plan.phases, ...routedSteps(plan.route)]
+    .flatMap((part) => part.steps)
     .find((step) => begun.has(step.id) && mayChange(step, plan))?.id;
 }
 
@@ -74,17 +79,13 @@ export function reportPlanNotRun(
   reason: string,
   emit: (event: RunEvent) => void,
 ): RunbookReport {
-  const { file, title, sha256 } = plan.runbook;
   emit({ kind: 'runbook-started', plan: maskPlan(plan, new RunValues(plan, {}).masker) });
   const steps = plan.phases.flatMap((phase) =>
     phase.steps.map((step) => reportNotRun(phase, step, 'skip', reason)),
   );
   for (const report of steps) emit({ kind: 'step-finished', report });
   const report: RunbookReport = {
-    file,
-    ...(plan.branch === undefined ? {} : { branch: plan.branch }),
-    title,
-    sha256,
+    ...describeRun(plan),
     outcome,
     reason,
     startedAt: timestamp(),

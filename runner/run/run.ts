@@ -7,6 +7,7 @@ import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, RunReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import type { AfterStepHook } from './after-step.ts';
+import type { StepGate } from './context.ts';
 import { createEventQueue } from './event-queue.ts';
 import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
@@ -17,6 +18,7 @@ import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
 import { createThrottle } from './throttle.ts';
 import { timestamp } from './timestamp.ts';
 import { countSkipReasons, countTotals } from './totals.ts';
+import { toProve, unproved } from './unproved.ts';
 
 export interface RunOptions {
   /** Environment variables of the shells, usually the caller's own. */
@@ -46,6 +48,8 @@ export interface RunOptions {
   readonly wrong?: readonly { readonly plan: Plan; readonly reason: string }[];
   /** Where passes are kept, so that an unchanged run is not executed again. Default: everything is executed. */
   readonly verdicts?: VerdictStore;
+  /** Asked before each step of a page. Default: all may run. */
+  readonly gate?: StepGate | undefined;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
@@ -98,6 +102,7 @@ async function runAll(
   const executed = [...ran];
   const runbooks = [...wrong, ...reused.flatMap((report) => report ?? executed.shift() ?? [])];
   const target = plans.find((plan) => plan.target !== undefined)?.target?.name;
+  const open = unproved(toProve(plans), runbooks);
   const report: RunReport = {
     schema: 1,
     // A shard may be empty.
@@ -113,12 +118,19 @@ async function runAll(
     ...(options.shard === undefined ? {} : { shard: options.shard }),
     environment: { ...options.environment, ...(bash && { bash }), ...fixtureFacts(runbooks) },
     runbooks,
+    ...(open.length > 0 && { unproved: open }),
   };
   emit({ kind: 'run-finished', report });
 }
 
+/** What each run draws for itself stands only in its own report. */
 function fixtureFacts(runbooks: readonly RunbookReport[]): Readonly<Record<string, string>> {
-  const all = runbooks.flatMap(({ facts = {} }) => Object.entries(facts));
+  const drawn = runbooks.filter(({ seed }) => seed !== undefined);
+  const isCommon = ([name, value]: readonly [string, string]): boolean =>
+    drawn.every(({ facts = {} }) => (facts[name] ?? value) === value);
+  const all = runbooks.flatMap(({ facts = {}, seed }) =>
+    Object.entries(facts).filter((fact) => seed === undefined || isCommon(fact)),
+  );
   return Object.fromEntries(all.map(([name, value]) => [`fixture.${name}`, value]));
 }
 
@@ -134,7 +146,7 @@ async function runEach(
   options: RunOptions,
   emit: (event: RunEvent) => void,
 ): Promise<EachResult> {
-  const { env, signal, retries = 0, bail = false, keepGoing = false, settleFor } = options;
+  const { env, signal, retries = 0, bail = false, keepGoing = false, settleFor, gate } = options;
   const lanes = createOrderedEmitter(emit);
   const runbooks: RunbookReport[] = [];
   let bash = '';
@@ -152,7 +164,14 @@ async function runEach(
       runbooks[index] = reportPlanNotRun(plan, 'skip', stopReason, say);
     } else {
       const settle = settleFor?.(plan);
-      const context = { env, signal, keepGoing, emit: say, ...(settle && { settle }) };
+      const context = {
+        env,
+        signal,
+        keepGoing,
+        emit: say,
+        ...(settle && { settle }),
+        ...(gate && { gate }),
+      };
       const result = await runWithRetries(plan, retries, context);
       runbooks[index] = result.report;
       options.verdicts?.keep(plan, isReusable(result.report) ? result.report : undefined);

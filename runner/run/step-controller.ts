@@ -1,9 +1,8 @@
 // Hook that decides before each step what to do, instead of running all steps until one does not pass.
 
-import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
-import type { Step } from '../model/runbook.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
+import type { Visit } from './walk.ts';
 
 export interface RunStepOptions {
   /** Exported to this step and all later ones. Default: none. */
@@ -16,6 +15,8 @@ export interface RanStep {
   /** Includes the output even if the step passed. */
   readonly report: StepReport;
   readonly captured: Readonly<Record<string, string>>;
+  /** Index of the row of its decision that matches. */
+  readonly row?: number | undefined;
   /** The next step gets a new shell, with the state that this one had before the step. */
   readonly isShellLost: boolean;
   /** What the step changed in its shell, besides its captures. A variable without a value was unset. */
@@ -57,60 +58,21 @@ export interface ShellView {
 }
 
 /** The current step. */
-export interface StepTurn {
-  readonly phase: PlannedPhase;
-  readonly step: Step;
+export interface StepTurn extends Visit {
   /** Replaces a shell that has ended. The next `run` uses the shell that was inspected, or none. */
   readonly inspect: (options?: InspectOptions) => Promise<ShellView>;
   /** Masks all secrets that the run knows so far. */
   readonly mask: (text: string) => string;
-  /** Runs the step. May be called several times to retry, or not at all. */
+  /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
   readonly run: (options?: RunStepOptions) => Promise<RanStep>;
 }
 
 export type StepDecision =
-  /** Continue with the next step, whatever the result was. */
-  | { readonly kind: 'go-on' }
+  /** Continue, whatever the result was. `row`: the one to follow. Default: the one that matched, if any. */
+  | { readonly kind: 'go-on'; readonly row?: number }
   /** Do not run this step. */
   | { readonly kind: 'skip'; readonly reason: string }
   /** Run no further step of this phase. */
   | { readonly kind: 'stop'; readonly reason: string };
 
 export type StepController = (turn: StepTurn) => Promise<StepDecision>;
-
-/** For a step that ran several times, the last result is reported. */
-export async function runControlled(
-  phase: PlannedPhase,
-  lead: StepController,
-  steps: Pick<StepTurn, 'inspect' | 'mask'> & {
-    readonly run: (step: Step, options: RunStepOptions) => Promise<RanStep>;
-    /** Returns the report of a step that does not run. */
-    readonly skip: (step: Step, reason: string) => StepReport;
-  },
-  onReport: (report: StepReport) => void,
-): Promise<void> {
-  let stopReason: string | undefined;
-  for (const step of phase.steps) {
-    let report: StepReport | undefined;
-    if (stopReason === undefined) {
-      const decision = await lead({
-        phase,
-        step,
-        inspect: steps.inspect,
-        mask: steps.mask,
-        run: async (options = {}) => {
-          if (step.skipReason !== undefined) {
-            report = steps.skip(step, step.skipReason);
-            return { report, captured: {}, isShellLost: false };
-          }
-          const ran = await steps.run(step, options);
-          report = ran.report;
-          return ran;
-        },
-      });
-      if (decision.kind === 'stop') stopReason = decision.reason;
-      if (decision.kind === 'skip') report ??= steps.skip(step, decision.reason);
-    }
-    onReport(report ?? steps.skip(step, stopReason ?? 'Not run'));
-  }
-}

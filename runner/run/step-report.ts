@@ -5,7 +5,8 @@ import { decode, printableStart } from '../judge/printable.ts';
 import { maskStepReport } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { mayHoldUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts';
-import type { PlannedPhase } from '../model/plan.ts';
+import { describeWhen } from '../model/decision.ts';
+import { ownerOf, type PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Mismatch, Outcome } from '../model/verdict.ts';
@@ -34,8 +35,10 @@ export function reportExecution(
     mismatches,
     attempts,
     ...(warnings && { warnings }),
+    ...reportRow(step, verdict.row),
   };
-  const isBrief = outcome === 'pass' && !keepsOutput;
+  // The output of a decision is the diagnosis.
+  const isBrief = outcome === 'pass' && !keepsOutput && step.decision === undefined;
   if (isBrief && warnings === undefined) return maskStepReport(base, masker);
   const isWithheld = mayHoldUnknownSecret(step, verdict);
   const show = (bytes: Uint8Array): string =>
@@ -49,6 +52,12 @@ export function reportExecution(
     stderr: show(observation.stderr),
   };
   return maskStepReport(report, masker);
+}
+
+export function reportRow({ decision }: Step, index: number | undefined): Pick<StepReport, 'row'> {
+  const row = index === undefined ? undefined : decision?.rows[index];
+  if (row === undefined || index === undefined) return {};
+  return { row: { index, line: row.span.line, when: describeWhen(row), action: row.title } };
 }
 
 /** Masks before truncating, which could otherwise cut through a secret. */
@@ -87,10 +96,10 @@ export function describeStep(
   return { id, title, phase: phase.kind, file: phase.file, line: span.line };
 }
 
-/** A failed fixture gives no verdict about the page, so it is an `error`. */
-function outcomeIn(phase: PlannedPhase, outcome: Outcome): Outcome {
-  const isFixture = phase.kind === 'fixture-setup' || phase.kind === 'fixture-teardown';
-  return isFixture && outcome === 'fail' ? 'error' : outcome;
+/** A failed fixture or Cause gives no verdict about the page, so it is an `error`. */
+function outcomeIn({ kind }: PlannedPhase, outcome: Outcome): Outcome {
+  const judgesPage = ownerOf(kind) === 'page' || kind === 'outcome';
+  return !judgesPage && outcome === 'fail' ? 'error' : outcome;
 }
 
 /** Replaces the report of a background step that passed, and has failed since. */

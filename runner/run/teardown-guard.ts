@@ -2,10 +2,11 @@
 import type { KeptVariables } from '../execute/kept-variables.ts';
 import type { Plan } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
+import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
 
-export interface RunState {
+export interface SoFar {
   readonly reports: readonly StepReport[];
   /** Parameters and captures. */
   readonly values: Readonly<Record<string, string>>;
@@ -15,10 +16,23 @@ export interface RunState {
 }
 
 /** Why a step of Teardown must not run: `rm -r "$WORK"` would take a `WORK` that the caller happens to export. */
-export function reasonNotToTearDown(step: Step, plan: Plan, run: RunState): string | undefined {
+export function reasonNotToTearDown(
+  step: Step,
+  file: string,
+  plan: Plan,
+  run: SoFar,
+): string | undefined {
   if (plan.isLive !== true) return undefined;
-  const all = plan.runbook.sections.flatMap(({ steps }) => steps);
-  const passed = new Set(run.reports.flatMap(({ id, outcome }) => (outcome === 'pass' ? id : [])));
+  const parts =
+    file === plan.runbook.file
+      ? plan.runbook.sections
+      : routedSteps(plan.route).filter((part) => part.file === file);
+  const all = parts.flatMap(({ steps }) => steps);
+  const passed = new Set(
+    run.reports.flatMap((report) =>
+      report.outcome === 'pass' && report.file === file ? report.id : [],
+    ),
+  );
   for (const { name } of variablesUsedBy(step)) {
     const setters = all.filter((other) => namesSetBy(other).includes(name));
     const [first] = setters;

@@ -18,11 +18,14 @@ import {
 import { nameSecrets, secretValues } from '../mask/unnamed-secrets.ts';
 import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
-import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
+import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
+import { seedVariable } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
 
 type Values = Readonly<Record<string, string>>;
+
+type Owner = ReturnType<typeof ownerOf>;
 
 export class RunValues {
   readonly #plan: Plan;
@@ -30,12 +33,12 @@ export class RunValues {
   readonly masker: Masker;
   /** The reason why no step may run with these values. */
   #refusal: string | undefined;
-  #fixture: Values = {};
-  #page: Values = {};
+  readonly #captured: Record<Owner, Values> = { fixture: {}, scenario: {}, page: {} };
   /** What the steps have set in their shell, for the shell of Teardown. */
-  readonly #kept = { fixture: new Map(), page: new Map() } as {
-    fixture: KeptVariables;
-    page: KeptVariables;
+  readonly #kept: Record<Owner, KeptVariables> = {
+    fixture: new Map(),
+    scenario: new Map(),
+    page: new Map(),
   };
 
   /** `env`: environment of the shells, which may contain secrets named in the config. */
@@ -56,36 +59,55 @@ export class RunValues {
 
   /** Captures of the fixture, for its own Teardown and for the page. */
   get fixture(): Values {
-    return this.#fixture;
+    return this.#captured.fixture;
   }
 
-  /** In the fixture's shells its captures take precedence, in the page's shells the caller's parameters. */
+  /**
+   * In the fixture's shells its captures take precedence, in the page's shells the caller's parameters. In a scenario,
+   * the page gets nothing of the test but what the fixture exports.
+   */
   of(phase: PlannedPhase): Values {
-    const { parameters } = this.#plan;
-    return isOfFixture(phase)
-      ? { ...parameters, ...this.#fixture }
-      : { ...this.#fixture, ...parameters, ...this.#page };
+    const { parameters, scenario, seed, fixture: document } = this.#plan;
+    const { fixture, page } = this.#captured;
+    const owner = ownerOf(phase.kind);
+    if (owner !== 'page') {
+      const drawn = seed && { [seedVariable]: `${seed.own}` };
+      return {
+        ...parameters,
+        ...scenario?.facts.with,
+        ...drawn,
+        ...fixture,
+        ...this.#captured[owner],
+      };
+    }
+    const isExported = ([name]: readonly [string, string]): boolean =>
+      scenario === undefined || document?.fixture?.exports?.includes(name) === true;
+    return {
+      ...Object.fromEntries(Object.entries(fixture).filter(isExported)),
+      ...parameters,
+      ...page,
+    };
   }
 
   /** Stores captured values for the shells of later phases. */
   take(phase: PlannedPhase, captured: Values): void {
     this.#learn(captured);
-    if (isOfFixture(phase)) this.#fixture = { ...this.#fixture, ...captured };
-    else this.#page = { ...this.#page, ...captured };
-    if (phase.kind === 'fixture-setup') this.#checkParameters(captured);
+    const owner = ownerOf(phase.kind);
+    this.#captured[owner] = { ...this.#captured[owner], ...captured };
+    if (phase.kind === 'fixture-setup' && this.#plan.scenario === undefined)
+      this.#checkParameters(captured);
   }
 
   /** Stores variables of the phase's shell for Teardown. */
   keep(phase: PlannedPhase, variables: KeptVariables): void {
     this.#learn(Object.fromEntries([...variables].map(([name, { value }]) => [name, value])));
-    const whose = isOfFixture(phase) ? 'fixture' : 'page';
-    this.#kept[whose] = new Map([...this.#kept[whose], ...variables]);
+    const owner = ownerOf(phase.kind);
+    this.#kept[owner] = new Map([...this.#kept[owner], ...variables]);
   }
 
   /** Empty but for Teardown. */
   keptFor(phase: PlannedPhase): KeptVariables {
-    if (!isTeardown(phase)) return new Map();
-    return this.#kept[isOfFixture(phase) ? 'fixture' : 'page'];
+    return isTeardown(phase) ? this.#kept[ownerOf(phase.kind)] : new Map();
   }
 
   /** Masks secrets in the verdict, except in the captured values. */
@@ -172,10 +194,6 @@ export class RunValues {
       if (refused !== undefined) this.#refusal ??= `${refused} (captured by the fixture)`;
     }
   }
-}
-
-function isOfFixture({ kind }: PlannedPhase): boolean {
-  return kind === 'fixture-setup' || kind === 'fixture-teardown';
 }
 
 function refuseShortSecret(name: string, value: string): string | undefined {

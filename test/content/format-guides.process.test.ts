@@ -16,6 +16,7 @@ const guides = [
   'expectations',
   'waiting-and-background',
   'branches-and-parameters',
+  'decisions',
 ] as const;
 
 const kinds = ['runs', 'fails', 'wrong', 'needs-cluster'] as const;

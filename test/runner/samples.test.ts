@@ -22,6 +22,7 @@ async function report(sample: string): Promise<string> {
   const { diagnostics, sources } = await loadPages(files, {
     cwd,
     env: {},
+    within: [cwd],
     ...template,
     ...alerts,
   });

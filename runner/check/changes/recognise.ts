@@ -40,6 +40,7 @@ export function tracePage({ sections }: Runbook): readonly StepTrace[] {
     .flatMap((role) => inRunOrder(sections, role))
     .flatMap(({ steps }) => steps)
     .map((step) => {
+      if (step.language === 'text' || step.isByHand) return { step, events: [], changes: [] };
       if (step.language !== 'shell') {
         const change = programChange(step.language, step.code, shellChange);
         const changes = change && [

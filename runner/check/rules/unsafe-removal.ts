@@ -42,7 +42,7 @@ function isDangerous(
 
 /** Undefined if a fixture may set any variable. */
 function knownVariables({ runbook, scripts }: CheckedPage): ReadonlySet<string> | undefined {
-  if (runbook.runbook?.fixture !== undefined) return undefined;
+  if ((runbook.runbook ?? runbook.scenario)?.fixture !== undefined) return undefined;
   const steps = runbook.sections.flatMap((section) => section.steps);
   const assigned = scripts.flatMap(({ commands }) =>
     commands.flatMap(({ words, assignments }) => [

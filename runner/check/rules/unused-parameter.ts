@@ -6,8 +6,12 @@ export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Find
   // The parameter may be used in the fixture, which is another file.
   if (facts === undefined || facts.fixture !== undefined) return;
   const steps = runbook.sections.flatMap((section) => section.steps);
-  const texts = steps.flatMap(({ code, expectations }) => [
+  // Or by a page that a decision leads to.
+  if (steps.some(({ decision }) => decision?.rows.some(({ link }) => link?.page))) return;
+  const texts = steps.flatMap(({ code, expectations, decision, each = [] }) => [
     code,
+    ...each.map(({ list }) => list),
+    ...(decision?.rows ?? []).flatMap(({ cells }) => cells[0] ?? []),
     ...expectations.map((expectation) => ('source' in expectation ? expectation.source : '')),
   ]);
   for (const { name } of facts.parameters) {

@@ -3,7 +3,9 @@ import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } f
 /** A later step must check the result of a change. */
 export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Finding> {
   if (runbook.runbook === undefined) return;
-  for (const { branch, steps } of pathsOf(runbook.sections)) {
+  for (const { branch, remedy, steps } of pathsOf(runbook.sections)) {
+    // The step that led to a remedy runs again after it.
+    if (remedy !== undefined) continue;
     // A branch without any check is reported once, by a rule of its own.
     if (branch !== undefined && !steps.some(saysWhatComesOut)) continue;
     const lastLook = steps.findLastIndex(
@@ -11,7 +13,7 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Fin
     );
     for (const step of steps.slice(lastLook + 1)) {
       // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
-      if (step.risk === 'unknown') continue;
+      if (step.risk === 'unknown' || step.decision !== undefined) continue;
       if (step.risk === 'read-only' || step.skipReason !== undefined) continue;
       yield {
         code: 'check/unverified-change',

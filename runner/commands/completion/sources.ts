@@ -6,7 +6,7 @@ import type { Io } from '../../cli/io.ts';
 import type { LoadedPage } from '../../cli/load-pages.ts';
 import { openPages } from '../../cli/open-pages.ts';
 import { allowedClasses } from '../../cli/policy.ts';
-import { noBranch } from '../../cli/select-runs.ts';
+import { noBranch } from '../../cli/refuse-runs.ts';
 import { localTarget } from '../../cli/targets.ts';
 import { branchesOf } from '../../plan/branches.ts';
 import { reporters } from '../../report/reporters.ts';

@@ -27,6 +27,8 @@ const guides = [
   'guides/runbook-format',
   'guides/expectations',
   'guides/branches-and-parameters',
+  'guides/decisions',
+  'guides/scenarios',
   'guides/waiting-and-background',
   'guides/updating-samples',
   'guides/vacuity',

@@ -2,7 +2,8 @@
 
 import { alertNotes } from '../../cli/alert-values.ts';
 import { unclassedNote } from '../../cli/enforce-policy.ts';
-import { planningOptions, refuseUndeclared } from '../../cli/select-runs.ts';
+import { refuseUndeclared } from '../../cli/refuse-runs.ts';
+import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';

@@ -2,7 +2,8 @@
 
 import type { Io } from '../../cli/io.ts';
 import { environmentOf } from '../../cli/prepare-runs.ts';
-import { planningOptions, refuseProblems, refuseUndeclared } from '../../cli/select-runs.ts';
+import { refuseProblems, refuseUndeclared } from '../../cli/refuse-runs.ts';
+import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';

@@ -31,6 +31,12 @@ export const jobsOption = [
   wholeNumber(1),
 ] as const;
 
+export const seedOption = [
+  '--seed <n>',
+  'number from which fixtures and scenarios draw their systems (default: 1)',
+  wholeNumber(0),
+] as const;
+
 export function allowOption(): Option {
   return new Option(
     '--allow <class>',
@@ -80,7 +86,8 @@ export function addPlace(command: Command): Command {
       '--drill',
       'also run the Drill section on a target; it causes the problem that the page solves',
     )
-    .option('--rollback', 'on a target, run the Rollback section instead of the other steps');
+    .option('--rollback', 'on a target, run the Rollback section instead of the other steps')
+    .option(...seedOption);
 }
 
 export function addConsent(command: Command): Command {

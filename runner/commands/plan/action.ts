@@ -4,6 +4,7 @@ import { exitCodes } from '../../cli/exit-code.ts';
 import { formatPlan } from '../../cli/format-plan.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { onlyPage, openPages, type PageOptions } from '../../cli/open-pages.ts';
+import { planPage } from '../../cli/plan-page.ts';
 import { plannedValues } from '../../cli/planned-values.ts';
 import { type AllowedClass, decide, policyOf } from '../../cli/policy.ts';
 import { environmentOf } from '../../cli/prepare-runs.ts';
@@ -13,20 +14,14 @@ import {
   printDiagnostics,
   summarize,
 } from '../../cli/print-diagnostics.ts';
-import {
-  limitRuns,
-  type PlanningOptions,
-  planningOptions,
-  refuseIdleRollback,
-  refuseProblems,
-  refuseUndeclared,
-} from '../../cli/select-runs.ts';
+import { refuseIdleRollback, refuseProblems, refuseUndeclared } from '../../cli/refuse-runs.ts';
+import { limitRuns, type PlanningOptions, planningOptions } from '../../cli/select-runs.ts';
 import { resolveTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { maskPlan } from '../../mask/mask-report.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
-import type { Plan } from '../../model/plan.ts';
-import { planRuns } from '../../plan/plan-run.ts';
+import type { Plan, PlannedPhase } from '../../model/plan.ts';
+import { planRun } from '../../plan/plan-run.ts';
 import { unsetVariables } from '../../plan/unset-variables.ts';
 
 export interface PlanCommandOptions extends PageOptions, PlanningOptions {
@@ -34,7 +29,6 @@ export interface PlanCommandOptions extends PageOptions, PlanningOptions {
   readonly step?: string;
   /** `none`: only the main path. */
   readonly branch?: string;
-  readonly target?: string;
   readonly allow?: readonly AllowedClass[];
 }
 
@@ -66,7 +60,13 @@ export async function planCommand(
   refuseUndeclared([page], options, target !== undefined);
   refuseIdleRollback([page], options, target);
   const planning = planningOptions(opened, options, { target, io });
-  const { plans: all, problems } = planRuns(page.runbook, page.fixture, planning);
+  const { plans: own, scenarios, problems } = planPage(page, planning);
+  // All scenarios of a page follow the same steps, so they are shown only when one is named.
+  const isNamed = scenarios.some(({ scenario }) => scenario?.file === path);
+  const asRead = () => [
+    planRun(page.runbook, undefined, { ...planning, library: page.library, drill: false }),
+  ];
+  const all = isNamed ? scenarios : page.needsScenario ? asRead() : own;
   const plans = limitRuns(all, options);
   const policy = target?.policy ?? policyOf('open');
   const print = options.json ? asJson : asText;
@@ -97,13 +97,27 @@ function asText(plans: readonly Plan[], { color, valuesOf, decide: decideStep }:
 }
 
 function asJson(plans: readonly Plan[], { valuesOf, decide: decideStep }: Printing): string {
+  // In this document `decision` is that of the policy, so the table of a step is called `table`.
+  const judged = <Part extends Pick<PlannedPhase, 'steps'>>(part: Part) => ({
+    ...part,
+    steps: part.steps.map((step) => ({
+      ...step,
+      table: step.decision,
+      decision: decideStep(step),
+    })),
+  });
   const shown = plans.map((plan) => ({
     ...plan,
     values: valuesOf(plan),
-    phases: plan.phases.map((phase) => ({
-      ...phase,
-      steps: phase.steps.map((step) => ({ ...step, decision: decideStep(step) })),
-    })),
+    phases: plan.phases.map(judged),
+    ...(plan.route && {
+      route: {
+        ...plan.route,
+        courses: Object.fromEntries(
+          Object.entries(plan.route.courses).map(([key, course]) => [key, judged(course)]),
+        ),
+      },
+    }),
   }));
   return `${JSON.stringify({ schema: 1, plans: shown }, null, 2)}\n`;
 }

@@ -3,7 +3,7 @@
 import { describeEnvironment } from '../../cli/environment.ts';
 import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
 import { type Io, isLive } from '../../cli/io.ts';
-import { keepLastRun, readDurations, runKey } from '../../cli/last-run.ts';
+import { keepLastRun, planKey, readDurations } from '../../cli/last-run.ts';
 import type { OpenedVerdicts } from '../../cli/open-verdicts.ts';
 import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import {
@@ -72,7 +72,13 @@ async function verdictsFor(
 }
 
 async function runPlans(
-  { plans, wrong, env, verdicts }: PreparedRuns & { readonly verdicts: VerdictStore | undefined },
+  {
+    plans,
+    wrong,
+    env,
+    verdicts,
+    gate,
+  }: PreparedRuns & { readonly verdicts: VerdictStore | undefined },
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
   io: Io,
@@ -94,8 +100,8 @@ async function runPlans(
     ...(shard !== undefined && { shard }),
     ...(verdicts !== undefined && { verdicts }),
     ...(isWatched && { progressEveryMs: 1_000 }),
-    durationOf: ({ runbook: { file }, branch }) =>
-      durations?.get(runKey({ file, ...(branch !== undefined && { branch }) }, io.cwd)),
+    gate,
+    durationOf: (plan) => durations?.get(planKey(plan, io.cwd)),
   });
   return await reportRun(events, choices, io);
 }

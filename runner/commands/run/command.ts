@@ -28,6 +28,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ['runbook run content --tag disk --jobs 4', 'runbooks with a tag, four at a time'],
         ['runbook run content --jobs auto', 'all runbooks, as fast as this host can run them'],
         ['runbook run content --reuse', 'what has changed since it passed'],
+        ['runbook run content/_scenarios/full-disk.md --seed 7', 'one scenario, on another system'],
         ['runbook run content --failed', 'what did not pass last time'],
         ['runbook run disk.md --target staging', 'on a target from the config'],
         ['runbook run disk.md --target staging --rollback', 'undo it there'],

@@ -4,7 +4,7 @@ import pc from 'picocolors';
 import type { Plan } from '../../model/plan.ts';
 import { formatFrame } from '../../report/code-frame.ts';
 import { count, formatTime } from '../../report/format-time.ts';
-import { runbookName, surroundings } from '../../report/name.ts';
+import { planName, surroundings } from '../../report/name.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { shortenLine } from '../../report/shorten.ts';
 import type { VacuityAssertion, VacuityDocument } from '../../report/vacuity-schema.ts';
@@ -23,7 +23,7 @@ export function formatRun(plan: Plan, tally: RunTally, color: boolean): string {
   ].filter((text) => text !== '');
   const around = surroundings(plan);
   const where = [plan.runbook.file, ...(around === undefined ? [] : [around])].join('  ');
-  return `${mark} ${bold(runbookName(plan.runbook.title, plan.branch))}  ${dim(where)}  ${list.join(', ')}\n`;
+  return `${mark} ${bold(planName(plan))}  ${dim(where)}  ${list.join(', ')}\n`;
 }
 
 /** `sources`: content of the pages by file. */

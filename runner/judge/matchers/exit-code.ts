@@ -24,10 +24,7 @@ export function matchExitCode(
     message,
     diff: [],
   });
-  const isExpected =
-    expectation.code === 'failure'
-      ? signal === null && isAnswer(code)
-      : signal === null && code === expectation.code;
+  const isExpected = signal === null && accepts(expectation, code);
   if (!isExpected) {
     const what =
       signal === null
@@ -41,11 +38,17 @@ export function matchExitCode(
   );
 }
 
+function accepts({ code: expected }: ExitCodeExpectation, code: number | null): boolean {
+  if (expected === 'any') return code === 0 || isAnswer(code);
+  return expected === 'failure' ? isAnswer(code) : code === expected;
+}
+
 function isAnswer(code: number | null): boolean {
   return code !== 0 && code !== 126 && code !== 127 && signalOfCode(code ?? 0) === undefined;
 }
 
 function wanted({ code: expected }: ExitCodeExpectation, code: number | null): string {
+  if (expected === 'any') return 'an answer of the program itself';
   if (expected !== 'failure') return `\`${expected}\``;
   return code === 0 ? 'any but `0`' : 'a failure that the program itself reports';
 }

@@ -18,17 +18,25 @@ import {
   type Variables,
 } from './placeholder.ts';
 
+type Captured = readonly (readonly [name: string, value: string])[];
+
 export type Occurrence =
-  | { readonly kind: 'found' }
+  | { readonly kind: 'found'; readonly captured: Captured }
   | { readonly kind: 'none' }
   /** A required variable was never captured. */
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /**
  * Tries every possible start: in `error 3, error 7`, the first match of `error <integer above 5>` does not hold, but
- * the second does. A placeholder at either end matches a whole word.
+ * the second does. A placeholder at either end matches a whole word. `wholeWords`: so does text, and `connected` is
+ * not found in `disconnected`.
  */
-export function findInLine(wanted: PiecesLine, line: string, variables: Variables): Occurrence {
+export function findInLine(
+  wanted: PiecesLine,
+  line: string,
+  variables: Variables,
+  { wholeWords = false } = {},
+): Occurrence {
   const missing = findUnset(wanted, variables);
   if (missing !== undefined) return { kind: 'unknown', reason: missing };
   const pieces = toPieces(wanted, variables);
@@ -38,9 +46,19 @@ export function findInLine(wanted: PiecesLine, line: string, variables: Variable
   const next = ends.map(nextOnes);
   for (let at = next[0]?.[0] ?? -1; at >= 0; at = next[0]?.[at + 1] ?? -1) {
     if (!canBegin(pieces[0], line, at)) continue;
-    if (holdsAt(pieces, line, at, next, variables)) return { kind: 'found' };
+    const held = holdsAt(pieces, line, at, next, variables);
+    if (held === undefined) continue;
+    if (wholeWords && (isInsideWord(line, at) || isInsideWord(line, held.end))) continue;
+    return { kind: 'found', captured: held.captured };
   }
   return { kind: 'none' };
+}
+
+/** Hyphens and inner dots belong to a word: `db-1` is neither `db-10` nor `db-1.example`. */
+function isInsideWord(line: string, at: number): boolean {
+  const [before, after] = [line.slice(Math.max(0, at - 2), at), line.slice(at, at + 2)];
+  if (/\w\.$/.test(before)) return /^\w/.test(after);
+  return /[\p{L}\d_-]$/u.test(before) && /^(?:[\p{L}\d_-]|\.\w)/u.test(after);
 }
 
 function findUnset({ pieces }: PiecesLine, variables: Variables): string | undefined {
@@ -78,7 +96,8 @@ function holdsAt(
   at: number,
   next: readonly Int32Array[],
   variables: Variables,
-): boolean {
+): { readonly end: number; readonly captured: Captured } | undefined {
+  const captured: [string, string][] = [];
   let from = at;
   for (const [index, piece] of pieces.entries()) {
     const isLast = index === pieces.length - 1;
@@ -87,13 +106,13 @@ function holdsAt(
         ? endOfFree(piece.placeholder, line, from)
         : (next[index + 1]?.[from + 1] ?? -1)
       : (fixedEnd(piece, line, from) ?? -1);
-    if (end < 0) return false;
-    const { placeholder } = piece;
-    if (placeholder && rejectValue(placeholder, line.slice(from, end), variables) !== undefined)
-      return false;
+    if (end < 0) return undefined;
+    const [{ placeholder }, text] = [piece, line.slice(from, end)];
+    if (placeholder && rejectValue(placeholder, text, variables) !== undefined) return undefined;
+    if (placeholder?.capture !== undefined) captured.push([placeholder.capture, text]);
     from = end;
   }
-  return true;
+  return { end: from, captured };
 }
 
 function endOfFree(placeholder: Placeholder | undefined, line: string, from: number): number {

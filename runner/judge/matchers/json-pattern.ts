@@ -70,7 +70,8 @@ function isSameLiteral(expected: LiteralPattern, value: JsonValue): boolean {
 }
 
 function comparePlaceholder(placeholder: Placeholder, value: JsonValue, place: Place): Comparison {
-  const text = toText(value);
+  const isList = placeholder.type === 'list' && isArray(value);
+  const text = isList ? value.map(toText).join(' ') : toText(value);
   const isRightType = hasType(placeholder, value);
   const reason = isRightType
     ? rejectByCondition(placeholder, text, place.variables)
@@ -95,6 +96,10 @@ function hasType({ type }: Placeholder, value: JsonValue): boolean {
       return value instanceof JsonNumber && isWhole(value.source);
     case 'boolean':
       return typeof value === 'boolean';
+    case 'list':
+      return isArray(value)
+        ? value.every((item) => /^[^\s,[{]+$/.test(toText(item)))
+        : typeof value === 'string';
     case 'bytes':
       // A number without a unit is a number of bytes, like in text.
       return isOfType('bytes', toText(value));

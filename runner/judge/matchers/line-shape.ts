@@ -82,7 +82,7 @@ export function isFree(piece: Piece): boolean {
 }
 
 function isFreeType(type: ValueType): type is Exclude<ValueType, FixedType> {
-  return type === 'any' || type === 'string' || isWithoutBlanks(type);
+  return type === 'any' || type === 'string' || type === 'list' || isWithoutBlanks(type);
 }
 
 export function isWithoutBlanks(type: ValueType | undefined): boolean {

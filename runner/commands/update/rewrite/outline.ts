@@ -13,7 +13,7 @@ export function outline(runbook: Runbook, samples: ReadonlySet<string>): string 
   );
 }
 
-const places: ReadonlySet<string> = new Set(['span', 'line', 'codeLine', 'sha256']);
+const places: ReadonlySet<string> = new Set(['span', 'line', 'lastLine', 'codeLine', 'sha256']);
 
 function outlineStep(step: Step, samples: ReadonlySet<string>): unknown {
   const kept = step.expectations.filter(

@@ -68,6 +68,7 @@ const samples: Readonly<Record<ValueType, readonly string[]>> = {
   any: ['x', 'y z'],
   word: ['x', 'y'],
   string: ['x', 'y z'],
+  list: ['x'],
   secret: ['x', 'y'],
   integer: ['7', '0', '-1000000007', '1000000007'],
   number: ['7.5', '0', '-1000000007', '1000000007'],

@@ -1,0 +1,25 @@
+import { scenarioSections, scenarioSteps } from '../../model/scenario.ts';
+import { type CheckedPage, type Finding, lineSpan, saysWhatComesOut, stepSpan } from '../rule.ts';
+
+/** A scenario judges its outcome, and has no steps that would never run. */
+export function* scenario({ runbook, lines }: CheckedPage): Iterable<Finding> {
+  if (runbook.scenario === undefined) return;
+  if (!scenarioSteps(runbook, 'Outcome').some(saysWhatComesOut)) {
+    yield {
+      code: 'check/scenario-section',
+      span: lineSpan(lines, runbook.sections.find(({ title }) => title === 'Outcome')?.line ?? 1),
+      message:
+        'Unexpected scenario that judges nothing, expected a step with an `expect` block below `## Outcome`',
+    };
+  }
+  for (const { title, steps } of runbook.sections) {
+    if (scenarioSections.some((known) => known === title)) continue;
+    for (const step of steps) {
+      yield {
+        code: 'check/scenario-section',
+        span: stepSpan(lines, step),
+        message: `Unexpected step in the section \`${title}\` of a scenario, expected it in Cause, By hand, Outcome or Teardown`,
+      };
+    }
+  }
+}

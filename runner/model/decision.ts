@@ -1,0 +1,61 @@
+import type { TextLine } from './expectation.ts';
+import type { SourceSpan } from './source.ts';
+
+/** A table directly below a step that says what to do next, by what the step printed. */
+export interface Decision {
+  /** The first one that matches is followed. */
+  readonly rows: readonly DecisionRow[];
+  /** The whole table. */
+  readonly span: SourceSpan;
+}
+
+export interface DecisionRow {
+  /** `lines`: one of them occurs in the output. `nothing`: there is no output. `anything`: always. */
+  readonly when:
+    | { readonly kind: 'lines'; readonly lines: readonly Extract<TextLine, { kind: 'pieces' }>[] }
+    | { readonly kind: 'nothing' | 'anything' };
+  /**
+   * `remedy`: follow the link, then run the step again. `continue`: go on below the table, or at the link.
+   * `return`: end this remedy, or this page. `stop`: follow the link, if there is one, and hand over to a person.
+   */
+  readonly action: 'remedy' | 'continue' | 'return' | 'stop';
+  readonly link?: RowLink;
+  /** Shell variables that a match sets. */
+  readonly captures: readonly string[];
+  /** All cells as they are written, from the condition to the action. */
+  readonly cells: readonly string[];
+  /** The last cell without its Markdown. */
+  readonly title: string;
+  readonly span: SourceSpan;
+}
+
+export interface RowLink {
+  /** The part before `#`, decoded. Empty: the same page. */
+  readonly page: string;
+  readonly anchor?: string;
+}
+
+/** Repeats steps once for each element of a list. */
+export interface Loop {
+  /** Shell variable that holds the element. */
+  readonly element: string;
+  /** Shell variable that holds the list. */
+  readonly list: string;
+  /** Neighbouring steps with the same scope repeat together: `#anchor` of their section, or the id of one step. */
+  readonly scope: string;
+}
+
+/** Elements are separated by white space or commas. */
+export function elementsOf(list: string): readonly string[] {
+  return list.split(/[\s,]+/).filter((element) => element !== '');
+}
+
+export function isExternal({ page }: RowLink): boolean {
+  return /^[a-z][a-z0-9+.-]*:|^\/\//i.test(page);
+}
+
+/** The condition of a row, for messages. */
+export function describeWhen({ when }: DecisionRow): string {
+  if (when.kind !== 'lines') return when.kind === 'nothing' ? 'nothing' : 'anything else';
+  return when.lines.map(({ source }) => `\`${source}\``).join(' or ');
+}

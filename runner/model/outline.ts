@@ -1,0 +1,26 @@
+// The steps that belong to a heading, and those that the main path leaves to decisions.
+import { inRunOrder } from './run-order.ts';
+import type { Heading, Runbook, Step } from './runbook.ts';
+
+export function allSteps({ sections }: Pick<Runbook, 'sections'>): readonly Step[] {
+  return sections.flatMap(({ steps }) => steps);
+}
+
+export function findHeading({ headings = [] }: Runbook, anchor: string): Heading | undefined {
+  return headings.find((heading) => heading.anchor === anchor);
+}
+
+export function isBelow(heading: Heading, { span }: Pick<Step, 'span'>): boolean {
+  return heading.line < span.line && span.line <= heading.lastLine;
+}
+
+/** What a link to the heading runs: not the remedies further down in its section, nor what only a test runs. */
+export function stepsBelow(page: Runbook, heading: Heading): readonly Step[] {
+  return inRunOrder(page.sections, 'body')
+    .flatMap(({ steps }) => steps)
+    .filter((step) => {
+      const remedy = step.remedy === undefined ? undefined : findHeading(page, step.remedy);
+      const isDeeper = remedy !== undefined && remedy.line > heading.line;
+      return isBelow(heading, step) && !isDeeper && step.branch === undefined && !step.isDrillOnly;
+    });
+}

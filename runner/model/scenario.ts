@@ -1,0 +1,35 @@
+import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
+
+/** The level-2 headings of a scenario that have steps. */
+export const scenarioSections = ['Cause', 'By hand', 'Outcome', 'Teardown'] as const;
+
+export function scenarioSteps(
+  { sections }: Runbook,
+  title: (typeof scenarioSections)[number],
+): readonly Step[] {
+  return sections.flatMap((section) => (section.title === title ? section.steps : []));
+}
+
+const reference = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
+
+/** The variables that the labels and parameters refer to. */
+export function referencedNames({
+  labels,
+  parameters,
+}: Pick<ScenarioFacts, 'labels' | 'parameters'>): readonly string[] {
+  const values = [...Object.values(labels), ...Object.values(parameters)];
+  const found = values.flatMap((value) => [...value.matchAll(reference)]);
+  return [...new Set(found.map(([, braced, bare]) => braced ?? bare ?? ''))];
+}
+
+export function expandValues(
+  values: Readonly<Record<string, string>>,
+  variables: ReadonlyMap<string, string>,
+): Readonly<Record<string, string>> {
+  const expand = (value: string): string =>
+    value.replaceAll(reference, (_, braced, bare) => variables.get(braced ?? bare) ?? '');
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, expand(value)]));
+}
+
+/** The variable from which fixtures and scenarios draw what may vary. */
+export const seedVariable = 'RUNBOOK_SEED';

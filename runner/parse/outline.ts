@@ -1,0 +1,70 @@
+// The headings of a page, and what they mean for the steps below them: loops, and remedies off the main path.
+import Slugger from 'github-slugger';
+import type { Loop } from '../model/decision.ts';
+import { isBelow } from '../model/outline.ts';
+import type { Heading, Section, Step } from '../model/runbook.ts';
+import type { PageBlock } from './blocks.ts';
+import type { Complain } from './complain.ts';
+import { expectedLoop, readLoop } from './loop.ts';
+
+/** Anchors are those of GitHub and of most site generators. */
+export function readHeadings(blocks: readonly PageBlock[], lineCount: number): readonly Heading[] {
+  const slugger = new Slugger();
+  const found = blocks.filter((block) => block.kind === 'heading');
+  return found.map(({ title, depth, span: { line } }, index) => {
+    const next = found.find((other, at) => at > index && other.depth <= depth);
+    const anchor = /\{#([^\s}]+)\}$/.exec(title)?.[1] ?? slugger.slug(title);
+    return { anchor, title, line, lastLine: next === undefined ? lineCount : next.span.line - 1 };
+  });
+}
+
+export function withOutline(
+  sections: readonly Section[],
+  headings: readonly Heading[],
+  blocks: readonly PageBlock[],
+  complain: Complain,
+): readonly Section[] {
+  const loops = readSectionLoops(headings, blocks, complain);
+  const linked = new Set(
+    sections
+      .flatMap(({ steps }) => steps)
+      .flatMap(({ decision }) => decision?.rows ?? [])
+      .flatMap(({ action, link }) =>
+        (action === 'remedy' || action === 'stop') && link?.page === '' ? link.anchor : [],
+      ),
+  );
+  if (loops.length === 0 && linked.size === 0) return sections;
+  const place = (step: Step): Step => {
+    const remedy = headings.findLast((each) => linked.has(each.anchor) && isBelow(each, step));
+    // A remedy inside a repeated section serves the element whose step led to it.
+    const around = loops.filter(
+      ({ heading }) => isBelow(heading, step) && heading.line >= (remedy?.line ?? 0),
+    );
+    const each = [...around.map(({ loop }) => loop), ...(step.each ?? [])];
+    return { ...step, ...(remedy && { remedy: remedy.anchor }), ...(each.length > 0 && { each }) };
+  };
+  return sections.map((section) => ({ ...section, steps: section.steps.map(place) }));
+}
+
+function readSectionLoops(
+  headings: readonly Heading[],
+  blocks: readonly PageBlock[],
+  complain: Complain,
+): readonly { readonly heading: Heading; readonly loop: Loop }[] {
+  return blocks.flatMap((block) => {
+    if (block.kind !== 'loop') return [];
+    const heading = headings.find(({ line }) => line === block.headingLine);
+    const loop = readLoop(block.value);
+    if (heading !== undefined && loop !== undefined)
+      return [{ heading, loop: { ...loop, scope: `#${heading.anchor}` } }];
+    complain(
+      'parse/loop',
+      block.span,
+      loop === undefined
+        ? `Unexpected comment, expected ${expectedLoop}`
+        : 'Unexpected `each` comment, expected it directly below a heading',
+      'the comment repeats the whole section; to repeat one step, write `each=` in its fence',
+    );
+    return [];
+  });
+}

@@ -1,0 +1,77 @@
+// Reports decisions, loops, steps by hand and background steps that stand where they cannot work.
+import type { Table } from './blocks.ts';
+import type { Complain } from './complain.ts';
+import type { PlacedStep } from './placed-step.ts';
+
+/** `placed`: the step that the table is directly below. Reports a table that is followed by readers only. */
+export function isDecisionPlace(
+  kind: 'decision' | 'lookalike' | 'plain',
+  { rows: [header], span }: Table,
+  placed: PlacedStep | undefined,
+  complain: Complain,
+): boolean {
+  if (kind === 'decision' && placed !== undefined) return true;
+  if (kind === 'plain' || (kind === 'lookalike' && placed === undefined)) return false;
+  complain(
+    'parse/not-a-decision',
+    header?.span ?? span,
+    kind === 'decision'
+      ? 'Unexpected table of a decision, expected it directly below a step: no run would follow it'
+      : 'Unexpected header of a decision, expected `If it reports` and `Then`: no run would follow it',
+    kind === 'decision'
+      ? 'move the text between them above the step; a `console` transcript cannot have a decision'
+      : 'if the table is only an illustration, put a sentence between the step and the table',
+  );
+  return false;
+}
+
+export function complainPlaces(
+  steps: readonly PlacedStep[],
+  isRunbook: boolean,
+  complain: Complain,
+): void {
+  for (const placed of steps) {
+    const { step, spans } = placed;
+    const background = spans.get('background');
+    if (background !== undefined && step.expectations.length === 1) {
+      complain(
+        'parse/background-without-expectation',
+        background,
+        'Unexpected background step without an expectation, expected a block that shows when it is ready',
+        'put a block such as `text expect` directly below it',
+      );
+    }
+    const decision = step.decision && wrongPlaceOfDecision(placed, isRunbook);
+    if (decision !== undefined && step.decision !== undefined)
+      complain('parse/decision-place', step.decision.span, `Unexpected decision ${decision}`);
+    const [by, each] = [spans.get('by'), spans.get('each')];
+    const byHand = by && wrongPlaceOfHand(placed, isRunbook);
+    if (by !== undefined && byHand !== undefined)
+      complain('parse/attribute-conflict', by, `Unexpected step by hand ${byHand}`);
+    if (each !== undefined && placed.role === 'teardown')
+      complain('parse/loop', each, 'Unexpected `each` in Teardown, expected a loop of the shell');
+  }
+}
+
+function wrongPlaceOfDecision(
+  { step, role, inDrill }: PlacedStep,
+  isRunbook: boolean,
+): string | undefined {
+  if (!isRunbook) return 'in a fixture or a scenario, expected it in a runbook';
+  if (role !== 'body' || inDrill || step.isDrillOnly)
+    return 'in Setup, Teardown or a drill, expected it among the steps of the operator';
+  if (step.background !== undefined || step.isByHand)
+    return 'below a step that is not waited for, expected it below one that prints its answer and ends';
+  const repeats = step.decision?.rows.some(({ action }) => action === 'remedy');
+  return repeats && step.risk !== 'read-only'
+    ? `with a remedy below a ${step.risk} step, expected it below a read-only one: the step runs again after each remedy`
+    : undefined;
+}
+
+function wrongPlaceOfHand({ step, role }: PlacedStep, isRunbook: boolean): string | undefined {
+  if (!isRunbook || role === 'teardown')
+    return 'where no person is asked, expected it among the steps of a runbook';
+  return step.expectations.length > 1
+    ? 'with an expectation, expected a read-only step below it that checks the result'
+    : undefined;
+}

@@ -1,0 +1,66 @@
+// The schema of the `scenario:` key. Messages complete the sentence *Unexpected X, …*.
+import * as z from 'zod';
+import type { ScenarioFacts } from '../model/runbook.ts';
+
+const form = (pattern: RegExp, expected: string) =>
+  z.string({ error: expected }).regex(pattern, { error: expected });
+
+const slug = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
+
+const values = (example: string) =>
+  z
+    .record(
+      z.string().regex(/^[A-Za-z_]\w*$/),
+      z
+        .union([z.string(), z.number(), z.boolean()], { error: 'expected a value' })
+        .transform(String),
+      { error: `expected names with values, such as \`{ ${example} }\`` },
+    )
+    .default({});
+
+const shape = {
+  fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
+  with: values('NODE_COUNT: 5'),
+  alert: form(/^[A-Za-z_]\w*$/, 'expected the name of an alert, such as `DiskFull`').optional(),
+  labels: values('node: $HIT'),
+  page: form(
+    /\.(?:mdx?|markdown)$/i,
+    'expected the path of a page, such as `../upgrade.md`',
+  ).optional(),
+  parameters: values('NODE: $HIT'),
+  ends: z
+    .enum(['mended', 'escalated'], { error: 'expected `mended` or `escalated`' })
+    .default('mended'),
+  rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
+  source: form(/\S/, 'expected where such an incident was reported').optional(),
+  tags: z
+    .array(form(slug, 'expected lower-case letters, digits and hyphens'), {
+      error: 'expected a list of tags, such as `[weekly]`',
+    })
+    .default([]),
+};
+
+export const scenarioKeys: readonly string[] = Object.keys(shape);
+
+/** Unknown keys are errors. */
+export const scenarioFactsSchema = z
+  .strictObject(shape)
+  .superRefine(({ alert, page, labels }, context) => {
+    const refuse = (key: string, message: string): void =>
+      context.addIssue({ code: 'custom', path: [key], message });
+    if (alert === undefined && page === undefined)
+      refuse('alert', 'expected the alert that fires, or `page` for planned work');
+    if (alert !== undefined && page !== undefined)
+      refuse('page', 'expected none beside `alert`: the alert leads to the page');
+    if (alert === undefined && Object.keys(labels).length > 0)
+      refuse('labels', 'expected `parameters`: only an alert has labels');
+  })
+  .transform(
+    ({ fixture, alert, page, source, ...facts }): ScenarioFacts => ({
+      ...facts,
+      ...(fixture !== undefined && { fixture }),
+      ...(alert !== undefined && { alert }),
+      ...(page !== undefined && { page }),
+      ...(source !== undefined && { source }),
+    }),
+  );

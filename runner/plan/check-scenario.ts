@@ -1,0 +1,124 @@
+// Checks that a scenario and its page share nothing but an alert's labels and the page's parameters.
+import type { Diagnostic } from '../model/diagnostic.ts';
+import { allSteps } from '../model/outline.ts';
+import { drillSteps } from '../model/run-order.ts';
+import type { Runbook, Step } from '../model/runbook.ts';
+import { referencedNames, scenarioSteps, seedVariable } from '../model/scenario.ts';
+import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
+import { planDiagnostic } from './check-plan.ts';
+
+export interface ScenarioFiles {
+  readonly scenario: Runbook;
+  readonly fixture?: Runbook;
+}
+
+/** What the scenario hands over must be what the page asks for. `key`: where the mistake is, below `scenario:`. */
+export function checkHandOver(
+  page: Runbook,
+  { scenario, fixture }: ScenarioFiles,
+): readonly { readonly key: string; readonly message: string }[] {
+  const facts = scenario.scenario;
+  if (facts === undefined) return [];
+  const declared = page.runbook?.parameters ?? [];
+  const refuse = (key: string, message: string) => ({ key, message });
+  const set = new Set([
+    ...scenarioSteps(scenario, 'Cause').flatMap(namesSetBy),
+    ...(fixture === undefined ? [] : allSteps(fixture)).flatMap(({ captures }) => captures),
+  ]);
+  const key = facts.alert === undefined ? 'page' : 'alert';
+  return [
+    ...Object.keys(facts.parameters)
+      .filter((name) => !declared.some((parameter) => parameter.name === name))
+      .map((name) =>
+        refuse('parameters', `Unexpected \`${name}\`, expected a parameter of \`${page.file}\``),
+      ),
+    ...referencedNames(facts)
+      .filter((name) => !set.has(name))
+      .map((name) =>
+        refuse(
+          key,
+          `Unexpected \`$${name}\`, expected a variable that the Cause sets or the fixture captures`,
+        ),
+      ),
+    ...declared
+      .filter(({ name, default: given }) => given === undefined && !(name in facts.parameters))
+      .filter(({ label }) => label === undefined || !(label in facts.labels))
+      .map(({ name, label }) => {
+        const how = label && facts.alert ? `the label \`${label}\`` : 'it in `parameters`';
+        return refuse(
+          key,
+          `Unexpected scenario without a value for \`${name}\` of \`${page.file}\`, expected ${how}`,
+        );
+      }),
+  ];
+}
+
+/** What the page takes from its tests, and an operator would not have. */
+export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): readonly Diagnostic[] {
+  const drill = drillSteps(page);
+  const steps = allSteps(page).filter((step) => !drill.includes(step));
+  const own = new Set([
+    ...(page.runbook?.parameters ?? []).map(({ name }) => name),
+    ...steps.flatMap(namesSetBy),
+    ...steps.flatMap(functionsOf),
+    ...tests.flatMap(({ fixture }) => fixture?.fixture?.exports ?? []),
+  ]);
+  const files = [
+    ...new Set(tests.flatMap(({ scenario, fixture }) => [fixture ?? [], scenario].flat())),
+  ];
+  const providers = (namesOf: (step: Step) => readonly string[]) =>
+    files.flatMap((file) =>
+      allSteps(file)
+        .flatMap(namesOf)
+        .map((name) => [name, file.file] as const),
+    );
+  const variables = new Map([...providers(namesSetBy).toReversed(), [seedVariable, 'a test']]);
+  const words = new Map([
+    ...providers(functionsOf).filter(([name]) => !own.has(name)),
+    ...files.flatMap(({ file, fixture }) =>
+      (fixture?.private ?? []).map((word) => [word, file] as const),
+    ),
+  ]);
+  return steps.flatMap((step) => {
+    const texts = [
+      step.code,
+      ...step.expectations.map((each) => ('source' in each ? each.source : '')),
+    ];
+    const leaks = [
+      ...namesNeededBy(step)
+        .filter((name) => !own.has(name) && variables.has(name) && !isOwnLocal(name, step))
+        .map((name) => [`$${name}`, variables.get(name)]),
+      ...[...words].filter(([word]) => texts.some((text) => hasWords(text, word))),
+    ];
+    return leaks.map(([what, file]) =>
+      planDiagnostic(
+        'plan/leak',
+        page,
+        { ...step.span, endLine: step.span.line },
+        {
+          message: `Unexpected \`${what}\` in step \`${step.id}\`, expected what an operator has: only \`${file}\` provides it`,
+          hint: 'make it a parameter, or capture it from the output of a step',
+        },
+      ),
+    );
+  });
+}
+
+function functionsOf({ code }: Step): readonly string[] {
+  return [...code.matchAll(/^\s*([A-Za-z_][\w-]*)\s*\(\)/gm)].map(([, name = '']) => name);
+}
+
+/** Set by `for`, `read`, or an option of jq. */
+function isOwnLocal(name: string, { code }: Step): boolean {
+  return new RegExp(`(?:\\bfor|\\bread\\b[^\\n;|]*|--arg(?:json)?|\\bas) \\$?${name}\\b`).test(
+    code,
+  );
+}
+
+function hasWords(text: string, words: string): boolean {
+  const form = words
+    .trim()
+    .replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+    .replaceAll(/\s+/g, '\\s+');
+  return new RegExp(`(?<![\\w-])${form}(?![\\w-])`).test(text);
+}

@@ -1,0 +1,51 @@
+// Creates the plan of a scenario: its Cause, then the page as an operator follows it, then its Outcome.
+
+import { allSteps } from '../model/outline.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import { rollbackSteps } from '../model/run-order.ts';
+import type { Runbook } from '../model/runbook.ts';
+import { scenarioSteps } from '../model/scenario.ts';
+import type { ScenarioFiles } from './check-scenario.ts';
+import { type PlanOptions, planRun } from './plan-run.ts';
+import { secretNames } from './secrets.ts';
+import { withSeed } from './seed.ts';
+
+export function planScenario(
+  page: Runbook,
+  { scenario, fixture }: ScenarioFiles,
+  options: PlanOptions = {},
+): Plan {
+  const facts = scenario.scenario;
+  if (facts === undefined) throw new Error(`Cannot plan \`${scenario.file}\` as a scenario`);
+  const { isLive: _, leftOut: __, ...own } = planRun(page, fixture, { ...options, drill: false });
+  const ofKind = (kind: PlannedPhase['kind']) => own.phases.filter((phase) => phase.kind === kind);
+  const { file, title, sha256 } = scenario;
+  const part = (kind: PlannedPhase['kind'], section: Parameters<typeof scenarioSteps>[1]) => ({
+    kind,
+    file,
+    steps: scenarioSteps(scenario, section),
+  });
+  const steps = ofKind('steps').map((phase) => ({
+    ...phase,
+    steps: [...phase.steps, ...(facts.rollback ? rollbackSteps(page) : [])],
+  }));
+  const phases = [
+    ...ofKind('fixture-setup'),
+    part('cause', 'Cause'),
+    ...steps,
+    ...ofKind('teardown'),
+    part('outcome', 'Outcome'),
+    part('scenario-teardown', 'Teardown'),
+    ...ofKind('fixture-teardown'),
+  ];
+  const isGiven = ([name]: readonly [string, string]) => Object.hasOwn(options.given ?? {}, name);
+  const plan: Plan = {
+    ...own,
+    phases: phases.filter((phase) => phase.steps.length > 0),
+    // The others are settled after the Cause.
+    parameters: Object.fromEntries(Object.entries(own.parameters).filter(isGiven)),
+    secrets: secretNames(scenario, undefined, own.secrets),
+    scenario: { file, title, sha256, facts, standIn: scenarioSteps(scenario, 'By hand') },
+  };
+  return withSeed(plan, [scenario, fixture ?? []].flat().flatMap(allSteps), options.seed);
+}

@@ -1,0 +1,81 @@
+// Works out where each row of each decision leads, as far as a run can get.
+import type { DecisionRow } from '../model/decision.ts';
+import { findHeading, stepsBelow } from '../model/outline.ts';
+import { type Course, type LinkedPage, type Route, stepKey, type Way } from '../model/route.ts';
+import { inRunOrder } from '../model/run-order.ts';
+import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
+import { namesNeededBy } from '../model/step-variables.ts';
+import { type Library, targetOf } from './library.ts';
+import { liveCourse } from './live-steps.ts';
+
+/** Undefined if none of the steps has a decision. */
+export function planRoute(
+  page: Runbook,
+  steps: readonly Step[],
+  library: Library | undefined,
+): Route | undefined {
+  const ways: Record<string, readonly Way[]> = {};
+  const courses: Record<string, Course> = {};
+  const pages: Record<string, LinkedPage> = {};
+  const explore = (from: Runbook, reached: readonly Step[]): void => {
+    for (const step of reached) {
+      const key = stepKey(from.file, step);
+      if (step.decision === undefined || Object.hasOwn(ways, key)) continue;
+      const leads = step.decision.rows.map((row) => leadOf(from, row, library));
+      ways[key] = leads.map(({ way }) => way);
+      for (const { way, to } of leads) {
+        if (to === undefined || !('course' in way) || way.course === undefined) continue;
+        courses[way.course] = to.course;
+        const { file, title, sha256 } = to.page;
+        if (file !== page.file) pages[file] ??= { title, sha256, setup: stepsOf(to.page, 'setup') };
+        explore(to.page, to.course.steps);
+      }
+    }
+  };
+  explore(page, steps);
+  return Object.keys(ways).length === 0 ? undefined : { ways, courses, pages };
+}
+
+export interface Lead {
+  readonly way: Way;
+  /** What the way's course is, and whose. */
+  readonly to?: { readonly page: Runbook; readonly course: Course };
+}
+
+/** A row that leads nowhere stops the run; `check` refuses such a page before. */
+export function leadOf(from: Runbook, row: DecisionRow, library: Library | undefined): Lead {
+  const { action, link } = row;
+  const page = targetOf(from, row, library);
+  if (action === 'return') return { way: { kind: 'return' } };
+  if (link === undefined && action === 'continue') return { way: { kind: 'next' } };
+  if (page?.runbook === undefined) return { way: { kind: 'stop' } };
+  const heading = link?.anchor === undefined ? undefined : findHeading(page, link.anchor);
+  if (heading === undefined && link?.anchor !== undefined) return { way: { kind: 'stop' } };
+  if (action === 'continue' && page.file === from.file) {
+    const below = (step: Step): boolean => step.span.line > (heading?.line ?? 0);
+    const inside = heading === undefined ? [] : stepsBelow(page, heading);
+    const step = inside[0] ?? stepsOf(page, 'body').find((each) => below(each) && !each.remedy);
+    return { way: { kind: 'jump', ...(step && { step: step.id }) } };
+  }
+  const steps = heading === undefined ? ownCourse(page).body : stepsBelow(page, heading);
+  if (steps.length === 0) return { way: { kind: 'stop' } };
+  const needed = new Set([...stepsOf(page, 'setup'), ...steps].flatMap(namesNeededBy));
+  const parameters = page.runbook.parameters.filter(({ name }) => !heading || needed.has(name));
+  const course = { file: page.file, title: (heading ?? page).title, steps, parameters };
+  const key = heading === undefined ? page.file : `${page.file}#${heading.anchor}`;
+  const kind = action === 'continue' ? 'leave' : action;
+  return { way: { kind, course: key }, to: { page, course } };
+}
+
+/** What an operator does on a page: neither its drill, nor its branches, nor its Rollback. */
+export function ownCourse(page: Runbook): Record<'body' | 'teardown', readonly Step[]> {
+  const [setup, body] = [stepsOf(page, 'setup'), stepsOf(page, 'body')];
+  const main = body.filter(({ branch, remedy }) => branch === undefined && remedy === undefined);
+  const whole = { steps: [...setup, ...main], teardown: stepsOf(page, 'teardown') };
+  const { steps, teardown } = liveCourse(page, whole, { drill: false, rollback: false });
+  return { body: steps.filter(({ id }) => !setup.some((step) => step.id === id)), teardown };
+}
+
+function stepsOf({ sections }: Runbook, role: SectionRole): readonly Step[] {
+  return inRunOrder(sections, role).flatMap(({ steps }) => steps);
+}

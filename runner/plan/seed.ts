@@ -1,0 +1,15 @@
+// Gives each run a seed of its own, derived from the caller's, so that the runs of one call see different systems.
+import { basename } from 'node:path';
+import type { Plan } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
+import { seedVariable } from '../model/scenario.ts';
+
+/** Without a seed if none of the steps draws from it. The result does not depend on where the files are. */
+export function withSeed(plan: Plan, steps: readonly Step[], given = 1): Plan {
+  if (!steps.some(({ code }) => code.includes(seedVariable))) return plan;
+  const name = `${given} ${basename((plan.scenario ?? plan.runbook).file)} ${plan.branch ?? ''}`;
+  // FNV-1a, cut to what every shell and language can calculate with.
+  let hash = 0x811c9dc5;
+  for (const byte of Buffer.from(name)) hash = Math.imul(hash ^ byte, 0x01000193);
+  return { ...plan, seed: { given, own: hash >>> 1 } };
+}

@@ -1,0 +1,52 @@
+// What the scenarios of a run have proved, what they have not, and how to repeat one. For summaries.
+import type { RunReport } from '../model/report.ts';
+import { count } from './format-time.ts';
+import { safeLine } from './safe-lines.ts';
+
+/** One line, or none. */
+export function scenarioLines({ runbooks }: RunReport): readonly string[] {
+  const all = runbooks.filter(({ scenario }) => scenario !== undefined);
+  const passed = all.filter(({ outcome }) => outcome === 'pass');
+  const byHand = passed.filter(({ steps }) => steps.some((step) => step.byHand)).length;
+  const escalated = passed.filter(({ scenario }) => scenario?.ends === 'escalated').length;
+  const apart = [
+    ...(byHand === 0 ? [] : [`${byHand} with a step by hand`]),
+    ...(escalated === 0 ? [] : [`${escalated} by escalating`]),
+  ];
+  const ofThem = apart.length === 0 ? '' : ` (${apart.join(', ')})`;
+  return all.length === 0 ? [] : [`${passed.length} of ${all.length} ended by the book${ofThem}`];
+}
+
+/** One line for each page. A single run reaches little, so then there is one for all. */
+export function unprovedLines({ unproved = [], runbooks }: RunReport): readonly string[] {
+  const size = (open: typeof unproved): string => {
+    const rows = open.filter(({ row }) => row !== undefined).length;
+    return `${count(open.length - rows, 'step')} and ${count(rows, 'row')}`;
+  };
+  if (unproved.length === 0) return [];
+  if (runbooks.length === 1) return [`${size(unproved)} that this run did not reach`];
+  return [...new Set(unproved.map(({ file }) => file))].map((file) => {
+    const open = unproved.filter((each) => each.file === file);
+    const lines = open
+      .slice(0, 8)
+      .map(({ line }) => line)
+      .join(', ');
+    return `${safeLine(file)}: ${size(open)} (line ${lines}${open.length > 8 ? ', …' : ''})`;
+  });
+}
+
+/** For each run that drew its system and did not pass. */
+export function repeatCommands({ runbooks }: RunReport): readonly string[] {
+  return runbooks.flatMap(({ outcome, seed, scenario, file, branch }) => {
+    if (seed === undefined || outcome === 'pass' || outcome === 'skip') return [];
+    const path = (scenario?.file ?? file).replace(
+      /^.*[^\w./-].*$/s,
+      (text) => `'${text.replaceAll("'", "'\\''")}'`,
+    );
+    return [
+      safeLine(
+        `runbook run ${path}${branch === undefined ? '' : ` --branch ${branch}`} --seed ${seed}`,
+      ),
+    ];
+  });
+}

@@ -1,0 +1,34 @@
+// The part of a report that says which run it is about.
+import type { Plan } from '../model/plan.ts';
+import type { RunbookReport, StepReport } from '../model/report.ts';
+
+type Described = Omit<RunbookReport, 'outcome' | 'startedAt' | 'durationMs' | 'steps'>;
+
+/** `labels`: those that the scenario has handed to the page. */
+export function describeRun(
+  { runbook, branch, scenario, seed, route }: Plan,
+  steps: readonly StepReport[] = [],
+  labels: Readonly<Record<string, string>> = {},
+): Described {
+  const { file, title, sha256, unmarkedBlocks } = runbook;
+  const linked = Object.entries(route?.pages ?? {})
+    .filter(([other]) => steps.some((step) => step.file === other))
+    .map(([other, page]) => [other, page.sha256]);
+  const { alert, ends = 'mended', source } = scenario?.facts ?? {};
+  return {
+    file,
+    ...(branch !== undefined && { branch }),
+    ...(scenario && {
+      scenario: {
+        ...{ file: scenario.file, title: scenario.title, sha256: scenario.sha256, ends },
+        ...(alert !== undefined && { alert, labels }),
+        ...(source !== undefined && { source }),
+      },
+    }),
+    ...(seed && { seed: seed.given }),
+    ...(linked.length > 0 && { linked: Object.fromEntries(linked) }),
+    title,
+    sha256,
+    ...(unmarkedBlocks && { unmarkedBlocks }),
+  };
+}

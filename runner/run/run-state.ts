@@ -1,0 +1,112 @@
+// What one run of a plan has done so far, and the operations on single steps that all its phases share.
+import type { RunFolder } from '../execute/run-folder.ts';
+import type { Session } from '../execute/session.ts';
+import { maskStepReport, maskValues } from '../mask/mask-report.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { HandOver, StepReport } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
+import { BackgroundJobs } from './background-jobs.ts';
+import type { RunbookContext } from './context.ts';
+import { runInShell, type StepLimits } from './run-step.ts';
+import { RunSessions } from './sessions.ts';
+import type { RanStep } from './step-controller.ts';
+import { reportFailedJob, reportNotRun } from './step-report.ts';
+import type { HeldBack, StepEnd } from './stop-rule.ts';
+import { RunValues } from './values.ts';
+import type { Halt, Visit } from './walk.ts';
+
+/** Why the page's steps have ended early, although none of them has failed. */
+export interface Ending {
+  /** Absent: the page has failed. */
+  readonly handOver?: HandOver;
+  readonly reason: string;
+  /** For the steps that are left. */
+  readonly skipReason: string;
+}
+
+export class RunState {
+  readonly plan: Plan;
+  readonly context: RunbookContext;
+  readonly values: RunValues;
+  readonly jobs = new BackgroundJobs();
+  readonly sessions: RunSessions;
+  readonly reports: StepReport[] = [];
+  ending: Ending | undefined;
+  heldBack: HeldBack | undefined;
+  /** A scenario stands in for one step by hand. */
+  hasStoodIn = false;
+  #scenarioShell: Session | string | undefined;
+
+  constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {
+    this.plan = plan;
+    this.context = context;
+    this.values = new RunValues(plan, context.env);
+    this.sessions = new RunSessions({
+      plan,
+      context,
+      folder,
+      values: this.values,
+      jobs: this.jobs,
+    });
+  }
+
+  /** One shell from the Cause to the Outcome, so that what the Cause starts runs beside the page. */
+  async scenarioShell(phase: PlannedPhase): Promise<Session | string> {
+    this.#scenarioShell ??= await this.sessions.open(phase);
+    return this.#scenarioShell;
+  }
+
+  halt({ kind, reason, at }: Halt): void {
+    if (kind === 'escalation') this.handOver(kind, reason, at);
+    else this.ending ??= { reason, skipReason: `The run ended at step \`${at.step.id}\`` };
+  }
+
+  handOver(kind: HandOver['kind'], why: string, { phase, step }: Halt['at']): void {
+    const reason = this.values.masker.mask(why);
+    const handOver = { kind, reason, file: phase.file, step: step.id, line: step.span.line };
+    this.ending ??= { handOver, reason, skipReason: `A person takes over at step \`${step.id}\`` };
+  }
+
+  async execute(
+    phase: PlannedPhase,
+    step: Step,
+    session: Session | string,
+    options: StepLimits,
+  ): Promise<RanStep & StepEnd> {
+    this.context.emit({ kind: 'step-started', step, file: phase.file });
+    if (typeof session !== 'string')
+      return await runInShell(this, { phase, step }, session, options);
+    const report = this.notRun(phase, step, 'error', session);
+    return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
+  }
+
+  /** Reports the background steps that have failed since they were ready, and returns them. */
+  async checkJobs(): Promise<readonly Step[]> {
+    const failures = await this.jobs.findFailures();
+    for (const failure of failures) {
+      const index = this.reports.findLastIndex(
+        ({ phase, file, id }) =>
+          phase === failure.phase.kind && file === failure.phase.file && id === failure.step.id,
+      );
+      const earlier = this.reports[index];
+      if (earlier?.outcome !== 'pass') continue;
+      const report = reportFailedJob(failure, earlier, this.values);
+      this.reports[index] = report;
+      this.context.emit({ kind: 'step-revised', report });
+    }
+    return failures.map(({ step }) => step);
+  }
+
+  notRun(phase: PlannedPhase, step: Step, outcome: 'skip' | 'error', reason: string): StepReport {
+    return maskStepReport(reportNotRun(phase, step, outcome, reason), this.values.masker);
+  }
+
+  finish(plain: StepReport, { elements = {} }: Partial<Pick<Visit, 'elements'>> = {}): void {
+    const isRepeated = Object.keys(elements).length > 0;
+    const report = isRepeated
+      ? { ...plain, each: maskValues(elements, this.values.masker) }
+      : plain;
+    this.reports.push(report);
+    this.context.emit({ kind: 'step-finished', report });
+  }
+}
