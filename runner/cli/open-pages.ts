@@ -70,7 +70,8 @@ export function onlyTagged(opened: OpenedPages, { tag }: PageOptions): OpenedPag
   };
 }
 
-function tagsOf({ runbook, scenarios = [] }: LoadedPage): readonly string[] {
+/** With those of its scenarios. */
+export function tagsOf({ runbook, scenarios = [] }: LoadedPage): readonly string[] {
   const others = scenarios.flatMap(({ scenario }) => scenario.scenario?.tags ?? []);
   return [...(runbook.runbook?.tags ?? []), ...others];
 }

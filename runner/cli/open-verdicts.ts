@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { readInputFiles } from '../reuse/input-files.ts';
-import { verdictKey } from '../reuse/key.ts';
+import { routeKey, verdictKey } from '../reuse/key.ts';
 import { entryFile, entryText, readEntry, removeUnusedEntries } from '../reuse/store.ts';
 import type { VerdictStore } from '../run/reused-verdicts.ts';
 import { buildId } from './build-id.ts';
@@ -37,7 +37,8 @@ export function openVerdicts(
   return {
     find(plan) {
       const key = isFresh ? undefined : verdictKey(plan, surroundings);
-      return key === undefined ? undefined : readEntry(store, key);
+      const entry = key === undefined ? undefined : readEntry(store, key);
+      return entry && entry.route === routeKey(plan, entry.report) ? entry.report : undefined;
     },
     keep(plan, report) {
       const key = verdictKey(plan, surroundings);
@@ -45,7 +46,8 @@ export function openVerdicts(
       const file = entryFile(store, key);
       try {
         if (report === undefined) rmSync(file, { force: true });
-        else if (!files.haveChanged()) writeState(folder, file, entryText(key, report));
+        else if (!files.haveChanged())
+          writeState(folder, file, entryText(key, { route: routeKey(plan, report), report }));
         else
           notes.add('a file of `inputs` changed during the run, so later verdicts were not kept');
       } catch (error) {

@@ -19,6 +19,8 @@ export interface LoadOptions {
   readonly template?: Template;
   /** Valid alert names. Default: any. */
   readonly alerts?: ReadonlySet<string>;
+  /** By absolute path, text that an editor has not saved yet. Default: none. */
+  readonly unsaved?: ReadonlyMap<string, string>;
   /** Severity of single checks. Default: their own. */
   readonly rules?: NonNullable<CheckOptions['rules']>;
 }
@@ -56,8 +58,10 @@ export class PageFiles {
   /** Undefined if there is no such file. */
   async find(absolute: string, path = this.display(absolute)): Promise<ReadFile | undefined> {
     const known = this.#read.get(absolute);
-    const bytes = known === undefined ? readPage(absolute) : undefined;
-    if (bytes === undefined) return known;
+    if (known !== undefined) return known;
+    const unsaved = this.#options.unsaved?.get(absolute);
+    const bytes = unsaved === undefined ? readPage(absolute) : Buffer.from(unsaved);
+    if (bytes === undefined) return undefined;
     const source = new TextDecoder().decode(bytes);
     const { template, alerts, rules: severities } = this.#options;
     const rules = {

@@ -41,7 +41,7 @@ export interface SelectionOptions {
   readonly branch?: string;
   readonly failed?: boolean;
   readonly shard?: Shard;
-  /** Restricts the runs to these pages. */
+  /** Restricts the runs to these pages and scenarios. */
   readonly files?: ReadonlySet<string>;
   /** Another location of the last report, besides the default one. */
   readonly report?: string;
@@ -220,7 +220,11 @@ function branchFilters<T>(
 function filesFilter<T>(files: ReadonlySet<string>, planOf: (item: T) => Plan): Filter<T> {
   return {
     name: [...files].join(' '),
-    apply: (left) => left.filter((item) => files.has(planOf(item).runbook.file)),
+    apply: (left) =>
+      left.filter((item) => {
+        const { runbook, scenario } = planOf(item);
+        return files.has(runbook.file) || (scenario !== undefined && files.has(scenario.file));
+      }),
   };
 }
 

@@ -1,6 +1,6 @@
 // Masks secrets in reports and events. Fields with a fixed format are left unchanged.
 import type { Plan } from '../model/plan.ts';
-import type { AttemptReport, RunbookReport, StepReport } from '../model/report.ts';
+import type { AttemptReport, RunbookReport, ScenarioReport, StepReport } from '../model/report.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
 import type { Masker } from './masker.ts';
 
@@ -19,13 +19,15 @@ export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
 
 export function maskStepReport(report: StepReport, masker: Masker): StepReport {
   if (masker.isEmpty) return report;
-  const { title, code, stdout, stderr } = report;
+  const { title, code, stdout, stderr, each, row } = report;
   const inLines = masker.within(stdout ?? '', stderr ?? '');
   const mask: Mask = (text) => inLines.mask(text);
   return {
     ...report,
     ...maskReason(report, mask),
     title: mask(title),
+    ...(each && { each: maskValues(each, masker) }),
+    ...(row && { row: { ...row, when: mask(row.when), action: mask(row.action) } }),
     ...(report.warnings && { warnings: report.warnings.map(mask) }),
     ...(code === undefined ? {} : { code: mask(code) }),
     ...(stdout === undefined ? {} : { stdout: mask(stdout) }),
@@ -46,10 +48,22 @@ export function maskAttempts(
 /** Repeated at the end of a run, because a secret may become known after a step has printed it. */
 export function maskRunbookReport(report: RunbookReport, masker: Masker): RunbookReport {
   if (masker.isEmpty) return report;
+  const { handOver, scenario } = report;
   return {
     ...report,
     ...maskReason(report, (text) => masker.mask(text)),
+    ...(handOver && { handOver: { ...handOver, reason: masker.mask(handOver.reason) } }),
+    ...(scenario && { scenario: maskScenario(scenario, masker) }),
     steps: report.steps.map((step) => maskStepReport(step, masker)),
+  };
+}
+
+function maskScenario(scenario: ScenarioReport, masker: Masker): ScenarioReport {
+  const { labels, source } = scenario;
+  return {
+    ...scenario,
+    ...(labels && { labels: maskValues(labels, masker) }),
+    ...(source !== undefined && { source: masker.mask(source) }),
   };
 }
 

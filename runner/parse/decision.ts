@@ -27,7 +27,21 @@ export function readDecision(table: Table, complain: Complain): Decision {
   const [header, ...rows] = table.rows;
   if (header !== undefined && rows.length === 0)
     complain('parse/decision-row', header.span, 'Unexpected decision without a row, expected one');
-  return { span: table.span, rows: rows.flatMap((row) => readRow(row, complain) ?? []) };
+  const fits = ({ cells, span }: Table['rows'][number]): boolean => {
+    const most = header?.cells.length ?? 0;
+    if (cells.length <= most) return true;
+    complain(
+      'parse/decision-row',
+      span,
+      `Unexpected row with ${cells.length} cells, expected ${most}: readers would not see its action`,
+      'write a pipe inside a cell as `\\|`, also between backticks',
+    );
+    return false;
+  };
+  return {
+    span: table.span,
+    rows: rows.filter(fits).flatMap((row) => readRow(row, complain) ?? []),
+  };
 }
 
 function readRow({ cells, span }: Table['rows'][number], complain: Complain) {

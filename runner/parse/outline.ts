@@ -12,7 +12,9 @@ export function readHeadings(blocks: readonly PageBlock[], lineCount: number): r
   const slugger = new Slugger();
   const found = blocks.filter((block) => block.kind === 'heading');
   return found.map(({ title, depth, span: { line } }, index) => {
-    const next = found.find((other, at) => at > index && other.depth <= depth);
+    let after = index + 1;
+    while ((found[after]?.depth ?? 0) > depth) after += 1;
+    const next = found[after];
     const anchor = /\{#([^\s}]+)\}$/.exec(title)?.[1] ?? slugger.slug(title);
     return { anchor, title, line, lastLine: next === undefined ? lineCount : next.span.line - 1 };
   });

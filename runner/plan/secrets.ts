@@ -22,5 +22,8 @@ export function secretNames(
     ...steps.flatMap(({ expectations }) => expectations).flatMap(placeholdersOf),
     ...inRows,
   ].flatMap(({ type, capture }) => (type === 'secret' && capture !== undefined ? [capture] : []));
-  return [...new Set([...others, ...parameters, ...captures])];
+  const names = new Set([...others, ...parameters, ...captures]);
+  for (const { element, list } of steps.flatMap(({ each = [] }) => each))
+    if (names.has(list)) names.add(element);
+  return [...names];
 }

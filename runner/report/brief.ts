@@ -6,9 +6,10 @@ import { count, formatTime } from './format-time.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';
+import { trailLines } from './scenario-lines.ts';
 import { screenLimits } from './shorten.ts';
 import { formatStream, formatTrouble, type Paint } from './step-trouble.ts';
-import { formatSummary, mark } from './summary.ts';
+import { formatSummary, mark, markOf } from './summary.ts';
 import { formatProgress, TerminalLines } from './terminal-lines.ts';
 
 export async function* brief(
@@ -39,9 +40,9 @@ export async function* brief(
 }
 
 function headline(report: RunbookReport, paint: Paint): string {
-  const { outcome, steps, durationMs } = report;
+  const { steps, durationMs } = report;
   const size = `${count(steps.length, 'step')}, ${formatTime(durationMs)}`;
-  return `${mark(outcome, paint)} ${runbookName(report)}  ${paint.dim(size)}`;
+  return `${markOf(report, paint)} ${runbookName(report)}  ${paint.dim(size)}`;
 }
 
 function detailsOf(report: RunbookReport, paint: Paint, width: number): readonly string[] {
@@ -51,10 +52,17 @@ function detailsOf(report: RunbookReport, paint: Paint, width: number): readonly
       ? []
       : [`  ${mark(step.outcome, paint)} ${stepName(step)}`, ...trouble];
   });
-  if (!hasOwnTrouble(report)) return steps;
+  const isGood = report.outcome === 'pass' || report.outcome === 'skip';
+  const trail = isGood ? [] : trailLines(report).map((line) => `  ${line}`);
+  if (!hasOwnTrouble(report)) return [...trail, ...steps];
   const last = report.steps.findLast(({ row }) => row !== undefined);
   const diagnosis = formatStream('last diagnosis', last?.stdout, screenLimits).map((line) =>
     paint.dim(`    ${line}`),
   );
-  return [...steps, `  ${safeLine(report.reason ?? 'the runbook did not pass')}`, ...diagnosis];
+  return [
+    ...trail,
+    ...steps,
+    `  ${safeLine(report.reason ?? 'the runbook did not pass')}`,
+    ...diagnosis,
+  ];
 }

@@ -1,6 +1,6 @@
 // Converts a run to test suites and cases. Failures outside of steps also become cases, so that a failed run never
 // consists of passed cases only.
-import type { RunbookReport, StepReport } from '../model/report.ts';
+import { type RunbookReport, type StepReport, waitsForPerson } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import { safeLine } from './safe-lines.ts';
@@ -23,6 +23,8 @@ export interface ReportedCase {
   readonly details: string;
   /** Absent for a failure outside of steps. */
   readonly step?: StepReport;
+  /** The `error` is only that the run waits for a person. */
+  readonly isWaiting?: true;
 }
 
 export function reportedCases(runbook: RunbookReport): readonly ReportedCase[] {
@@ -35,10 +37,12 @@ export function reportedCases(runbook: RunbookReport): readonly ReportedCase[] {
   };
   const cases = runbook.steps.map((step) => ({ ...ofStep(step), name: unique(stepName(step)) }));
   if (!hasOwnTrouble(runbook)) return cases;
-  const { file, outcome, durationMs } = runbook;
+  const { outcome, durationMs, handOver } = runbook;
+  const { file, line } = handOver ?? { file: runbook.file, line: 1 };
   const message = safeLine(runbook.reason ?? 'the runbook did not pass');
-  const own = { outcome, file, line: 1, troubleLine: 1, troubleEndLine: 1, durationMs, message };
-  return [...cases, { ...own, name: unique(runbookName(runbook)), details: message }];
+  const own = { outcome, file, line, troubleLine: line, troubleEndLine: line, durationMs, message };
+  const waiting = waitsForPerson(runbook) && { isWaiting: true as const };
+  return [...cases, { ...own, ...waiting, name: unique(runbookName(runbook)), details: message }];
 }
 
 function ofStep(step: StepReport): Omit<ReportedCase, 'name'> {

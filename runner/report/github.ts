@@ -10,8 +10,8 @@ import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
-import { formatTrouble, type Paint, warningsOf } from './step-trouble.ts';
-import { formatSummary, mark } from './summary.ts';
+import { formatRow, formatTrouble, type Paint, warningsOf } from './step-trouble.ts';
+import { formatSummary, mark, markOf } from './summary.ts';
 import { annotation, endGroup, group, inert } from './workflow-command.ts';
 
 /** GitHub silently truncates long messages. */
@@ -41,13 +41,14 @@ export async function* github(
 
 /** Folded if everything passed, because readers of the log usually look for failures. */
 function section(report: RunbookReport, paint: Paint, { token }: ReportOptions): string {
-  const { outcome, file, durationMs, steps } = report;
-  const name = `${mark(outcome, paint)} ${runbookName(report)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${reusedLine(report) ?? formatTime(durationMs)}`;
+  const { outcome, durationMs, steps } = report;
+  const { file } = report.scenario ?? report;
+  const name = `${markOf(report, paint)} ${runbookName(report)}  ${safeLine(file)}  ${count(steps.length, 'step')}, ${reusedLine(report) ?? formatTime(durationMs)}`;
   const lines = [
     ...flakyLines(report).map((line, index) => (index === 0 ? `  ↻ ${line}` : `    ${line}`)),
     ...steps.flatMap((step) => stepLines(step, paint)),
     ...(hasOwnTrouble(report)
-      ? [`  ${mark(outcome, paint)} ${safeLine(report.reason ?? 'the runbook did not pass')}`]
+      ? [`  ${markOf(report, paint)} ${safeLine(report.reason ?? 'the runbook did not pass')}`]
       : []),
   ];
   const isGood = outcome === 'pass' || outcome === 'skip';
@@ -63,9 +64,12 @@ function stepLines(step: StepReport, paint: Paint): readonly string[] {
   const end =
     outcome === 'skip'
       ? `skipped: ${shortenLine(safeLine(reason ?? ''))}`
-      : `${formatTime(durationMs)}${times}`;
+      : step.byHand
+        ? 'by hand'
+        : `${formatTime(durationMs)}${times}`;
   return [
     `  ${mark(outcome, paint)} ${stepName(step)}  ${paint.dim(end)}`,
+    ...formatRow(step, paint),
     ...formatTrouble(step, paint).map((line) => `    ${line}`.trimEnd()),
   ];
 }
@@ -83,7 +87,7 @@ function annotations(runbook: RunbookReport, folder: string): readonly string[] 
     .filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
     .map((found) =>
       annotation(
-        'error',
+        found.isWaiting ? 'warning' : 'error',
         {
           file: place(found.file),
           line: found.troubleLine,

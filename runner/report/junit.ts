@@ -6,6 +6,7 @@ import { type ReportedCase, reportedCases } from './cases.ts';
 import { flakyLines, runbookName, variantName } from './name.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
+import { rowLines, unprovedLines } from './scenario-lines.ts';
 import { fileLimits, shortenLines } from './shorten.ts';
 import { warningsOf } from './step-trouble.ts';
 import { type XmlElement, xmlDocument } from './xml.ts';
@@ -40,9 +41,13 @@ function suite(
     ...(report.target !== undefined && { target: report.target }),
     ...(report.shard && { shard: `${report.shard.index}/${report.shard.of}` }),
     sha256,
+    ...(runbook.scenario && { scenario: runbook.scenario.file }),
+    ...(runbook.seed !== undefined && { seed: String(runbook.seed) }),
     ...(runbook.reused && { reused: startedAt }),
   };
   const reused = reusedLine(runbook);
+  // The format has no place for text about the whole run.
+  const unproved = runbook === report.runbooks.at(-1) ? unprovedLines(report) : [];
   return {
     name: 'testsuite',
     attributes: {
@@ -61,7 +66,10 @@ function suite(
         })),
       },
       ...cases.map((found) => testCase(found, className(runbook))),
-      ...output('system-out', reused === undefined ? flakyLines(runbook) : [reused]),
+      ...output('system-out', [
+        ...(reused === undefined ? flakyLines(runbook) : [reused]),
+        ...unproved.map((line) => `unproved: ${line}`),
+      ]),
     ],
   };
 }
@@ -95,7 +103,7 @@ function className({ file, ...variant }: RunbookReport): string {
     .split(/[\\/]/)
     .filter((part) => part !== '' && part !== '.' && part !== '..')
     .map((part) => part.replaceAll('.', '_'));
-  return `${parts.join('.')}${variantName(variant)}`;
+  return `${parts.join('.')}${variantName(variant).replaceAll('.', '_')}`;
 }
 
 function testCase(found: ReportedCase, classname: string): XmlElement {
@@ -108,8 +116,15 @@ function testCase(found: ReportedCase, classname: string): XmlElement {
   };
 }
 
-function verdict({ outcome, message, details, step }: ReportedCase): readonly XmlElement[] {
-  const type = step?.mismatches[0]?.expectation ?? (outcome === 'fail' ? 'deadline' : 'error');
+function verdict({
+  outcome,
+  message,
+  details,
+  step,
+  isWaiting,
+}: ReportedCase): readonly XmlElement[] {
+  const other = outcome === 'fail' ? 'deadline' : isWaiting ? 'hand-over' : 'error';
+  const type = step?.mismatches[0]?.expectation ?? other;
   switch (outcome) {
     case 'pass':
       return [];
@@ -127,7 +142,7 @@ function streams(step: StepReport): readonly XmlElement[] {
   const { attempts, stdout = '', stderr = '' } = step;
   const out = stdout.trim() === '' ? [] : shortenLines(safeLines(stdout), fileLimits);
   const err = stderr.trim() === '' ? [] : shortenLines(safeLines(stderr), fileLimits);
-  const timeline = formatAttempts(attempts);
+  const timeline = [...rowLines(step), ...formatAttempts(attempts)];
   const gap = timeline.length > 0 && out.length > 0 ? [''] : [];
   return [
     ...output('system-out', [...timeline, ...gap, ...out]),

@@ -1,7 +1,7 @@
 // Summary for the page of a CI job: totals, a table of the runbooks, failures, and reasons for skipped steps.
 import type { Estimate } from '../model/estimate.ts';
 import type { RunEvent } from '../model/event.ts';
-import type { RunbookReport, RunReport } from '../model/report.ts';
+import { type RunbookReport, type RunReport, waitsForPerson } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
@@ -10,6 +10,14 @@ import { fenced, htmlText, markdownText } from './markdown-text.ts';
 import { flakyLines, runbookName } from './name.ts';
 import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
+import {
+  handOverLines,
+  onlyWaits,
+  repeatCommands,
+  scenarioLines,
+  trailLines,
+  unprovedLines,
+} from './scenario-lines.ts';
 import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
 
 /** In UTF-8. GitHub drops summaries larger than 1 MiB completely. */
@@ -18,12 +26,16 @@ const documentBytes = 900 * 1024;
 const tableRows = 500;
 const detailLimits: TextLimits = { lines: 100, lineLength: 500 };
 
+const trailLimits: TextLimits = { lines: 8, lineLength: 120 };
+
 const words: Readonly<Record<Outcome, string>> = {
   pass: '✅ pass',
   fail: '❌ fail',
   error: '⚠️ error',
   skip: '⏭️ skip',
 };
+
+const waiting = '✋ stopped for a person';
 
 export async function* markdown(events: AsyncIterable<RunEvent>): AsyncIterable<string> {
   for await (const event of events) {
@@ -34,12 +46,16 @@ export async function* markdown(events: AsyncIterable<RunEvent>): AsyncIterable<
 function summary(report: RunReport): string {
   const troubles = report.runbooks.flatMap((runbook) =>
     reportedCases(runbook)
-      .filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
+      .filter(({ outcome, isWaiting }) => (outcome === 'fail' || outcome === 'error') && !isWaiting)
       .map((found) => details(found, runbook)),
   );
   const blocks = [
     ...ledger(report),
     ...runbookTable(report),
+    ...lineList('A person takes over', handOverLines(report)),
+    ...trailTable(report),
+    ...lineList('Unproved', unprovedLines(report)),
+    ...repeatBlock(report),
     ...flakyList(report),
     ...skipTable(report),
     ...lineList('Left out', leftOutLines(report)),
@@ -65,7 +81,7 @@ function ledger(report: RunReport): readonly string[] {
     ...Object.entries(environment).map(([name, value]) => `${name} ${value}`),
   ];
   return [
-    `## Runbooks: ${words[outcome]}`,
+    `## Runbooks: ${onlyWaits(report) ? waiting : words[outcome]}`,
     table(
       [
         'Runbooks',
@@ -92,6 +108,7 @@ function ledger(report: RunReport): readonly string[] {
         ].map(String),
       ],
     ),
+    ...scenarioLines(report).map((line) => `Scenarios: ${line}.`),
     ...(totals.assertions === 0 ? ['Nothing was proved: there were no assertions.'] : []),
     ...(facts.length === 0 ? [] : [markdownText(facts.join(', '))]),
   ];
@@ -120,7 +137,22 @@ function runbookTable(report: RunReport): readonly string[] {
   ];
 }
 
-function verdictOf({ outcome, flaky, reused, startedAt }: RunbookReport): string {
+function trailTable({ runbooks }: RunReport): readonly string[] {
+  const rows = runbooks.flatMap((runbook) => {
+    const trail = shortenLines(trailLines(runbook), trailLimits).map(markdownText);
+    return trail.length === 0 ? [] : [[markdownText(runbookName(runbook)), trail.join('<br>')]];
+  });
+  return rows.length === 0 ? [] : ['### Decisions', table(['Runbook', 'Rows followed'], rows)];
+}
+
+function repeatBlock(report: RunReport): readonly string[] {
+  const commands = block(repeatCommands(report), 'sh');
+  return commands.length === 0 ? [] : ['### Repeat', commands.join('\n').trimEnd()];
+}
+
+function verdictOf(runbook: RunbookReport): string {
+  const { outcome, flaky, reused, startedAt } = runbook;
+  if (waitsForPerson(runbook)) return waiting;
   if (reused) return `${words[outcome]}, reused from ${formatDate(startedAt)}`;
   return flaky === undefined ? words[outcome] : `${words[outcome]}, flaky`;
 }

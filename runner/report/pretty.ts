@@ -18,7 +18,7 @@ import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import { formatRow, formatTrouble, type Paint } from './step-trouble.ts';
-import { formatSummary, mark } from './summary.ts';
+import { formatSummary, mark, markOf } from './summary.ts';
 import { formatProgress, type ProgressEvent, TerminalLines } from './terminal-lines.ts';
 
 export async function* pretty(
@@ -180,7 +180,7 @@ class Lines {
         : [`  ${this.#paint.yellow(`↻ ${first}`)}`, ...runs.map((run) => `    ${run}`)];
     if (!hasOwnTrouble(report)) return flaky;
     const reason = safeLine(report.reason ?? 'the runbook did not pass');
-    return [...flaky, `  ${mark(report.outcome, this.#paint)} ${reason}`];
+    return [...flaky, `  ${markOf(report, this.#paint)} ${reason}`];
   }
 
   *#running(text: string): Iterable<string> {

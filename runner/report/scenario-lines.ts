@@ -1,7 +1,38 @@
-// What the scenarios of a run have proved, what they have not, and how to repeat one. For summaries.
-import type { RunReport } from '../model/report.ts';
+// The rows that a run has followed, where it waits, what its scenarios have proved, and how to repeat one.
+import {
+  type RunbookReport,
+  type RunReport,
+  type StepReport,
+  waitsForPerson,
+} from '../model/report.ts';
 import { count } from './format-time.ts';
+import { stepId } from './name.ts';
 import { safeLine } from './safe-lines.ts';
+import { shortenLine } from './shorten.ts';
+
+/** The row of its decision that the run has followed: one line, or none. */
+export function rowLines({ row }: StepReport): readonly string[] {
+  return row === undefined ? [] : [shortenLine(safeLine(`${row.when} → ${row.action}`))];
+}
+
+/** All rows that the run has followed, each with its step. */
+export function trailLines({ steps }: RunbookReport): readonly string[] {
+  return steps.flatMap((step) => rowLines(step).map((line) => `${stepId(step)}: ${line}`));
+}
+
+/** Where and why, for each run that waits for a person. */
+export function handOverLines({ runbooks }: Pick<RunReport, 'runbooks'>): readonly string[] {
+  return runbooks
+    .filter(waitsForPerson)
+    .flatMap(({ handOver }) => handOver ?? [])
+    .map(({ file, line, reason }) => shortenLine(safeLine(`${file}:${line}  ${reason}`)));
+}
+
+/** Whether a person is all that the run lacks for a verdict. */
+export function onlyWaits({ outcome, runbooks }: RunReport): boolean {
+  const open = runbooks.filter((runbook) => runbook.outcome === 'error');
+  return outcome === 'error' && open.length > 0 && open.every(waitsForPerson);
+}
 
 /** One line, or none. */
 export function scenarioLines({ runbooks }: RunReport): readonly string[] {

@@ -1,11 +1,16 @@
 // The summary at the end of a run: totals, one line per problem, and suggested next steps.
-import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
+import {
+  type RunbookReport,
+  type RunReport,
+  type StepReport,
+  waitsForPerson,
+} from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { count, formatTime } from './format-time.ts';
-import { flakyLines, hasOwnTrouble, runbookName, variantName } from './name.ts';
+import { flakyLines, hasOwnTrouble, runbookName, stepId, variantName } from './name.ts';
 import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
-import { repeatCommands, scenarioLines, unprovedLines } from './scenario-lines.ts';
+import { onlyWaits, repeatCommands, scenarioLines, unprovedLines } from './scenario-lines.ts';
 import { shortenLine } from './shorten.ts';
 import { type Paint, troubleLine, troubleMessage } from './step-trouble.ts';
 import { wrapText } from './wrap.ts';
@@ -22,6 +27,13 @@ const marks: Readonly<Record<Outcome, string>> = { pass: '✓', fail: '✗', err
 export function mark(outcome: Outcome, { green, red, yellow }: Paint): string {
   const tones = { pass: green, fail: red, error: red, skip: yellow } as const;
   return tones[outcome](marks[outcome]);
+}
+
+const waitMark = '→';
+
+/** A run that waits for a person has no trouble. */
+export function markOf(runbook: RunbookReport, paint: Paint): string {
+  return waitsForPerson(runbook) ? paint.yellow(waitMark) : mark(runbook.outcome, paint);
 }
 
 /** Several lines without a final newline. */
@@ -59,18 +71,22 @@ export function formatSummary(
   }
 }
 
-function formatLedger({ totals, outcome, durationMs }: RunReport, paint: Paint): string {
+function formatLedger(report: RunReport, paint: Paint): string {
+  const { totals, outcome, durationMs, runbooks } = report;
+  const waiting = runbooks.filter(waitsForPerson).length;
   const { bold, green, red, yellow, dim } = paint;
   const counts = [
     totals.failed > 0 ? red(`${totals.failed} failed`) : '',
     totals.errored > 0 ? red(`${totals.errored} could not be judged`) : '',
+    waiting > 0 ? yellow(`${count(waiting, 'runbook')} stopped for a person`) : '',
     totals.flaky > 0 ? yellow(`${totals.flaky} flaky`) : '',
     totals.skipped > 0 ? yellow(`${totals.skipped} skipped`) : '',
     totals.passed > 0 ? green(`${totals.passed} passed`) : '',
   ].filter((text) => text !== '');
   const scope = `${count(totals.runbooks, 'runbook')}, ${count(totals.steps, 'step')}, ${count(totals.assertions, 'assertion')}`;
   const text = counts.length === 0 ? 'nothing ran' : counts.join(', ');
-  return `${mark(outcome, paint)} ${bold(text)}  ${dim(`${scope}, ${formatTime(durationMs)}`)}`;
+  const sign = onlyWaits(report) ? yellow(waitMark) : mark(outcome, paint);
+  return `${sign} ${bold(text)}  ${dim(`${scope}, ${formatTime(durationMs)}`)}`;
 }
 
 function formatSkipped({ skipReasons }: RunReport): readonly string[] {
@@ -128,18 +144,18 @@ function troubleOf(runbook: RunbookReport, paint: Paint, width: number): readonl
     length + message.length + 2 <= width
       ? [`${place}  ${message}`]
       : [place, ...wrapText(message, width - 4).map((text) => `    ${text}`)];
-  const { outcome, reason, file: page } = runbook;
+  const { reason, file: page } = runbook;
   const branch = safeLine(variantName(runbook));
   const steps = runbook.steps.filter(isBad).flatMap((step) => {
     const { file, line } = troubleLine(step);
     const place = `${file}:${line}`;
-    const painted = `  ${mark(step.outcome, paint)} ${paint.cyan(place)} ${step.id}${paint.dim(branch)}`;
-    const length = 5 + place.length + step.id.length + branch.length;
+    const painted = `  ${mark(step.outcome, paint)} ${paint.cyan(place)} ${stepId(step)}${paint.dim(branch)}`;
+    const length = 5 + place.length + stepId(step).length + branch.length;
     return say(painted, length, shortenLine(troubleMessage(step)));
   });
   if (!hasOwnTrouble(runbook)) return steps;
   const name = runbookName(runbook);
-  const painted = `  ${mark(outcome, paint)} ${paint.cyan(page)} ${name}`;
+  const painted = `  ${markOf(runbook, paint)} ${paint.cyan(page)} ${name}`;
   const why = shortenLine(safeLine(reason ?? 'the runbook did not pass'));
   return [...steps, ...say(painted, 5 + page.length + name.length, why)];
 }

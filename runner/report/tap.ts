@@ -7,6 +7,7 @@ import { type ReportedCase, reportedCases } from './cases.ts';
 import { flakyLines, runbookName } from './name.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine, safeLines } from './safe-lines.ts';
+import { rowLines, scenarioLines, unprovedLines } from './scenario-lines.ts';
 import { fileLimits, shortenLine, shortenLines } from './shorten.ts';
 import { warningsOf } from './step-trouble.ts';
 
@@ -24,6 +25,8 @@ export async function* tap(events: AsyncIterable<RunEvent>): AsyncIterable<strin
         yield subtest(event.report, ++number);
         break;
       case 'run-finished':
+        yield* scenarioLines(event.report).map((line) => comment(`scenarios: ${line}`));
+        yield* unprovedLines(event.report).map((line) => comment(`unproved: ${line}`));
         for (const [name, value] of Object.entries(event.report.environment))
           yield comment(`${name} ${value}`);
         break;
@@ -57,9 +60,10 @@ function point(found: ReportedCase, number: number): readonly string[] {
   const directive =
     outcome === 'skip' ? ` # SKIP ${description(message)}` : ` # time=${durationMs.toFixed(3)}ms`;
   const line = `${result(outcome)} ${number} - ${description(name)}${directive}`;
-  const warnings = found.step === undefined ? [] : warningsOf(found.step);
+  const notes =
+    found.step === undefined ? [] : [...rowLines(found.step), ...warningsOf(found.step)];
   if (outcome === 'pass' || outcome === 'skip')
-    return [line, ...warnings.map((text) => comment(text).trimEnd())];
+    return [line, ...notes.map((text) => comment(text).trimEnd())];
   return [line, ...diagnostic(found).map((text) => `  ${text}`)];
 }
 
@@ -68,7 +72,7 @@ function diagnostic(found: ReportedCase): readonly string[] {
   return [
     '---',
     `message: ${JSON.stringify(message)}`,
-    `severity: ${outcome}`,
+    `severity: ${found.isWaiting ? 'hand-over' : outcome}`,
     'at:',
     `  file: ${JSON.stringify(safeLine(file))}`,
     `  line: ${troubleLine}`,

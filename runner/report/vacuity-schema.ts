@@ -8,7 +8,7 @@ export interface VacuityAssertion {
   readonly file: string;
   readonly span: SourceSpan;
   readonly step: string;
-  readonly kind: Expectation['kind'];
+  readonly kind: Expectation['kind'] | 'decision';
   readonly stream?: OutputStream;
   readonly source: string;
   readonly result: 'can-fail' | 'vacuous' | 'not-examined';
@@ -34,6 +34,7 @@ export interface VacuityDocument {
   readonly runbooks: readonly {
     readonly file: string;
     readonly branch?: string;
+    readonly scenario?: string;
     readonly outcome: Outcome;
     readonly reason?: string;
   }[];
@@ -53,7 +54,7 @@ const assertion = z.object({
     ),
   step: z.string().describe('ID of the step that the assertion belongs to.'),
   kind: z
-    .enum(['text', 'absent', 'regex', 'jq', 'json', 'exit-code', 'duration'])
+    .enum(['text', 'absent', 'regex', 'jq', 'json', 'exit-code', 'duration', 'decision'])
     .describe('In absent and jq blocks, each line is an assertion.'),
   stream: z
     .enum(['stdout', 'stderr'])
@@ -86,7 +87,7 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   durationMs: z.number().min(0),
   totals: z
     .object({
-      runbooks: counter.describe('Number of runs: main paths and branches.'),
+      runbooks: counter.describe('Number of runs: main paths, branches and scenarios.'),
       steps: counter.describe('Steps with assertions, each counted once.'),
       assertions: counter,
       canFail: counter,
@@ -98,6 +99,7 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
     z.object({
       file,
       branch: z.string().describe('Absent for the main path.').exactOptional(),
+      scenario: z.string().describe('File of the scenario, if the run had one.').exactOptional(),
       outcome: z.enum(['pass', 'fail', 'error', 'skip']).describe('Outcome of the run.'),
       reason: z.string().describe('Why the run did not pass.').exactOptional(),
     }),

@@ -8,8 +8,15 @@ import { runbookReportSchema } from '../report/report-schema.ts';
 const entrySchema = z.object({
   schema: z.literal(1),
   key: z.string(),
+  route: z.string().optional(),
   report: runbookReportSchema,
 });
+
+export interface Entry {
+  readonly report: RunbookReport;
+  /** Its `routeKey`. */
+  readonly route?: string | undefined;
+}
 
 /** An entry that nobody has used for so long is removed. */
 const unusedMs = 30 * 24 * 60 * 60 * 1000;
@@ -18,17 +25,17 @@ export function entryFile(store: string, key: string): string {
   return join(store, `${key}.json`);
 }
 
-export function entryText(key: string, report: RunbookReport): string {
-  return `${JSON.stringify({ schema: 1, key, report })}\n`;
+export function entryText(key: string, { route, report }: Entry): string {
+  return `${JSON.stringify({ schema: 1, key, route, report })}\n`;
 }
 
 /** Undefined if the entry is missing or damaged. */
-export function readEntry(store: string, key: string): RunbookReport | undefined {
+export function readEntry(store: string, key: string): Entry | undefined {
   const file = entryFile(store, key);
   const entry = quietly(() => entrySchema.parse(JSON.parse(readFileSync(file, 'utf8'))));
   if (entry?.key !== key) return undefined;
   quietly(() => utimesSync(file, new Date(), new Date()));
-  return entry.report;
+  return entry;
 }
 
 export function removeUnusedEntries(store: string): void {

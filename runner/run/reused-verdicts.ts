@@ -37,11 +37,14 @@ export function reuseVerdict(
   const estimate = estimateOfRun(plan, outcome, steps);
   const { masker } = new RunValues(plan, env);
   const at =
-    handOver && steps.find(({ file, id }) => file === handOver.file && id === handOver.step);
+    handOver && steps.findLast(({ file, id }) => file === handOver.file && id === handOver.step);
   const unmasked: RunbookReport = {
     ...describeRun(plan, steps, kept.scenario?.labels),
     ...{ outcome, reused: true, startedAt, durationMs, steps },
-    ...(handOver && at && { handOver: { ...handOver, line: at.line } }),
+    ...(handOver &&
+      at && {
+        handOver: { ...handOver, line: at.line, reason: at.row?.action ?? handOver.reason },
+      }),
     ...(estimate && { estimate }),
     ...(facts && { facts }),
   };

@@ -33,6 +33,8 @@ export class RunState {
   readonly reports: StepReport[] = [];
   ending: Ending | undefined;
   heldBack: HeldBack | undefined;
+  /** The first step that did not hold, in any phase. */
+  doubted: Step | undefined;
   /** A scenario stands in for one step by hand. */
   hasStoodIn = false;
   #scenarioShell: Session | string | undefined;

@@ -102,7 +102,7 @@ async function runAll(
   const executed = [...ran];
   const runbooks = [...wrong, ...reused.flatMap((report) => report ?? executed.shift() ?? [])];
   const target = plans.find((plan) => plan.target !== undefined)?.target?.name;
-  const open = unproved(toProve(plans), runbooks);
+  const open = unproved(toProve(plans, options.env), runbooks);
   const report: RunReport = {
     schema: 1,
     // A shard may be empty.

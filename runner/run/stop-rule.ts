@@ -26,7 +26,9 @@ export class StopRule {
   /** The first step that did not hold. */
   #doubted: Step | undefined;
 
-  constructor(plan: Plan, keepsGoing: boolean) {
+  /** `doubted`: a step of an earlier phase that did not hold. */
+  constructor(plan: Plan, keepsGoing: boolean, doubted?: Step) {
+    this.#doubted = doubted;
     this.#plan = plan;
     this.#waiting = keepsGoing ? new WaitingSteps(plan) : undefined;
   }

@@ -2,6 +2,7 @@
 import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
+import { maskValues } from '../mask/mask-report.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { RunState } from './run-state.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
@@ -15,7 +16,7 @@ export async function runUnattended(
   const limitMs = run.plan.timeoutMs;
   const isPage = phase.kind === 'steps';
   const limit = isPage ? { endsAt: performance.now() + limitMs, limitMs } : undefined;
-  const rule = new StopRule(run.plan, run.context.keepGoing === true && isPage);
+  const rule = new StopRule(run.plan, run.context.keepGoing === true && isPage, run.doubted);
   let isStopped = false;
   const visit = async (visited: Visit): Promise<Visited> => {
     const { step } = visited;
@@ -29,6 +30,7 @@ export async function runUnattended(
     }
     const { row, captured, ...end } = await take(run, visited, session, limit);
     rule.note(step, end);
+    if (!end.hasHeld) run.doubted ??= step;
     isStopped ||= !end.goesOn;
     return { isStopped, row, ...(captured && { captured }) };
   };
@@ -63,7 +65,8 @@ async function take(
     return held;
   }
   if (step.isByHand) return takeByHand(run, visit);
-  const refusal = phase.kind === 'steps' ? await run.context.gate?.(visit) : undefined;
+  const shown = { ...visit, elements: maskValues(visit.elements, run.values.masker) };
+  const refusal = phase.kind === 'steps' ? await run.context.gate?.(shown) : undefined;
   if (refusal !== undefined) {
     run.handOver('consent', refusal, visit);
     run.finish(run.notRun(phase, step, 'skip', refusal), visit);

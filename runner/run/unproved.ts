@@ -1,4 +1,6 @@
 // The steps and rows of pages with scenarios or decisions that no run has reached.
+import type { Masker } from '../mask/masker.ts';
+import { maskerOf } from '../mask/plan-masker.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, Unproved } from '../model/report.ts';
@@ -6,25 +8,31 @@ import { routedSteps } from '../model/route.ts';
 import { rollbackSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
 
-/** Everything that the plans could reach. A live run proves nothing. */
-export function toProve(plans: readonly Plan[]): readonly Unproved[] {
-  const parts = plans
-    .filter(({ isLive, scenario, route }) => !isLive && (scenario ?? route) !== undefined)
-    .flatMap(({ phases, route, runbook }) => [
+/** Everything that the plans could reach. A live run proves nothing. `env`: that of the shells, for its secrets. */
+export function toProve(
+  plans: readonly Plan[],
+  env: Readonly<Record<string, string>>,
+): readonly Unproved[] {
+  const steps = new Map<Step, { readonly file: string; readonly masker: Masker }>();
+  for (const plan of plans) {
+    const { isLive, scenario, phases, route, runbook } = plan;
+    if (isLive || (scenario ?? route) === undefined) continue;
+    const masker = maskerOf(plan, env);
+    const parts = [
       ...phases.filter(({ kind }) => kind === 'steps'),
       { file: runbook.file, steps: rollbackSteps(runbook) },
       ...routedSteps(route),
-    ]);
-  const steps = new Map<Step, string>(
-    parts.flatMap(({ file, steps: own }) => own.map((step) => [step, file] as const)),
-  );
-  return [...steps].flatMap(([{ id, span, decision }, file]) => [
+    ];
+    for (const { file, steps: own } of parts)
+      for (const step of own) steps.set(step, { file, masker });
+  }
+  return [...steps].flatMap(([{ id, span, decision }, { file, masker }]) => [
     { file, step: id, line: span.line },
     ...(decision?.rows ?? []).map((row) => ({
       file,
       step: id,
       line: row.span.line,
-      row: describeWhen(row),
+      row: masker.mask(describeWhen(row)),
     })),
   ]);
 }

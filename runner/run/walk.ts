@@ -86,10 +86,8 @@ class Walk {
   ): Promise<Jump | undefined> {
     for (let at = 0, step = steps[0]; step !== undefined; step = steps[at]) {
       const loop = step.each?.[place.depth];
-      const after = steps.findIndex(
-        (other, index) => index > at && (!loop || other.each?.[place.depth]?.scope !== loop.scope),
-      );
-      const end = after < 0 ? steps.length : after;
+      let end = at + 1;
+      while (loop && steps[end]?.each?.[place.depth]?.scope === loop.scope) end += 1;
       const jump = await (loop === undefined
         ? this.#decide(file, step, place)
         : this.#repeat({ file, steps: steps.slice(at, end) }, step, loop, place));

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { loadConfig } from '../../cli/config.ts';
 import type { Io } from '../../cli/io.ts';
 import type { LoadedPage } from '../../cli/load-pages.ts';
-import { openPages } from '../../cli/open-pages.ts';
+import { openPages, tagsOf } from '../../cli/open-pages.ts';
 import { allowedClasses } from '../../cli/policy.ts';
 import { noBranch } from '../../cli/refuse-runs.ts';
 import { localTarget } from '../../cli/targets.ts';
@@ -48,7 +48,7 @@ export function createSources(io: Io): CompletionSources {
 }
 
 function tags(pages: readonly LoadedPage[]): readonly Candidate[] {
-  return pages.flatMap(({ runbook }) => (runbook.runbook?.tags ?? []).map((value) => ({ value })));
+  return pages.flatMap(tagsOf).map((value) => ({ value }));
 }
 
 function steps(pages: readonly LoadedPage[]): readonly Candidate[] {
@@ -57,7 +57,7 @@ function steps(pages: readonly LoadedPage[]): readonly Candidate[] {
       .filter(({ role }) => role !== 'teardown')
       .flatMap((section) =>
         section.steps
-          .filter(({ skipReason }) => skipReason === undefined)
+          .filter(({ skipReason, remedy }) => skipReason === undefined && remedy === undefined)
           .map(({ id, title }) => ({ value: id, about: title })),
       ),
   );
@@ -69,7 +69,11 @@ function branches(pages: readonly LoadedPage[]): readonly Candidate[] {
 }
 
 function parameters(pages: readonly LoadedPage[], current: string): readonly Candidate[] {
-  const all = pages.flatMap(({ runbook }) => runbook.runbook?.parameters ?? []);
+  const reached = pages.flatMap(({ runbook, library }) => [
+    runbook,
+    ...(library?.pages.values() ?? []),
+  ]);
+  const all = [...new Set(reached)].flatMap(({ runbook }) => runbook?.parameters ?? []);
   const [name, ...rest] = current.split('=');
   if (rest.length > 0) {
     const choices = all.filter((parameter) => parameter.name === name);

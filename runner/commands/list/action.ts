@@ -15,7 +15,7 @@ export interface ListCommandOptions extends PageOptions {
 interface ListedPage {
   readonly file: string;
   readonly title: string;
-  readonly kind: 'runbook' | 'fixture' | 'reference';
+  readonly kind: 'runbook' | 'fixture' | 'scenario' | 'reference';
   readonly steps: number;
   readonly risk?: string;
   readonly duration?: string;
@@ -25,6 +25,8 @@ interface ListedPage {
   /** Names only; `runbook plan` shows their values. */
   readonly parameters?: readonly string[];
   readonly branches?: readonly string[];
+  /** Their files. Absent: none. */
+  readonly scenarios?: readonly string[];
   /** Number of diagnostics with severity error. A page with errors does not run. */
   readonly errors: number;
 }
@@ -35,11 +37,12 @@ export async function listCommand(
   io: Io,
 ): Promise<number> {
   const { pages, diagnostics } = onlyTagged(await openPages(paths, options, io), options);
-  const listed = pages.map(({ runbook }) => {
+  const listed = pages.map(({ runbook, scenarios = [] }) => {
+    const files = scenarios.map(({ scenario }) => scenario.file);
     const own = diagnostics.filter(
-      ({ file, severity }) => file === runbook.file && severity === 'error',
+      ({ file, severity }) => [runbook.file, ...files].includes(file) && severity === 'error',
     );
-    return describePage(runbook, own.length);
+    return { ...describePage(runbook, own.length), ...(files.length > 0 && { scenarios: files }) };
   });
   if (options.json) {
     await io.stdout.write(`${JSON.stringify({ schema: 1, pages: listed }, null, 2)}\n`);
@@ -52,10 +55,10 @@ export async function listCommand(
 }
 
 function describePage(page: Runbook, errors: number): ListedPage {
-  const { runbook, fixture, file, title, sections } = page;
+  const { runbook, fixture, scenario, file, title, sections } = page;
   const steps = sections.reduce((sum, section) => sum + section.steps.length, 0);
   if (runbook === undefined) {
-    const kind = fixture === undefined ? 'reference' : 'fixture';
+    const kind = fixture ? 'fixture' : scenario ? 'scenario' : 'reference';
     return { file, title, kind, steps, errors };
   }
   return {
@@ -91,6 +94,7 @@ function format(pages: readonly ListedPage[], color: boolean): readonly string[]
       ...(page.tags ?? []).map((tag) => `#${tag}`),
       named('parameter', page.parameters),
       named('branch', page.branches, 'branches'),
+      page.scenarios === undefined ? '' : count(page.scenarios.length, 'scenario'),
     ].filter((fact) => fact !== '');
     const errors = page.errors > 0 ? `  ${red(count(page.errors, 'error'))}` : '';
     const name = `${page.kind.padEnd(9)}  ${page.file.padEnd(width)}  ${bold(safeLine(page.title))}`;

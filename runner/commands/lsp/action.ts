@@ -1,8 +1,8 @@
-// `runbook lsp`: answers an editor until it hangs up. The editor holds the text; only the last report is read from disk.
+// `runbook lsp`: answers an editor until it hangs up. The editor holds the text of the open pages.
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
-  CodeLens,
+  type CodeLens,
   createConnection,
   type Diagnostic,
   DiagnosticSeverity,
@@ -14,11 +14,13 @@ import {
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
+import type { Runbook } from '../../model/runbook.ts';
 import type { SourceSpan } from '../../model/source.ts';
+import { withOtherFiles } from './across-files.ts';
 import { complete } from './complete.ts';
 import { ConfigState } from './config-state.ts';
 import { describeVerdict, LastVerdicts } from './last-verdicts.ts';
-import { PageReader, type ReadPage, stepsOf } from './page-reader.ts';
+import { optionsOf, PageReader, type ReadPage, stepsOf } from './page-reader.ts';
 
 const capabilities: InitializeResult['capabilities'] = {
   textDocumentSync: TextDocumentSyncKind.Full,
@@ -49,7 +51,10 @@ export function lspCommand(io: Io): Promise<number> {
     uri.startsWith('file:') ? relative(root, fileURLToPath(uri)) : uri;
   const show = async ({ document }: { readonly document: TextDocument }): Promise<void> => {
     const { uri, version } = document;
-    const page = await pages.read(nameOf(uri), document.getText());
+    const text = document.getText();
+    const own = await pages.read(nameOf(uri), text);
+    const options = { cwd: root, env: io.env, ...optionsOf((await config.current()).config) };
+    const page = uri.startsWith('file:') ? await withOtherFiles(own, text, options) : own;
     // A newer text is on its way, with diagnostics of its own.
     if (documents.get(uri)?.version !== version) return;
     await connection.sendDiagnostics({ uri, version, diagnostics: diagnosticsOf(page) });
@@ -75,18 +80,7 @@ export function lspCommand(io: Io): Promise<number> {
     const text = documents.get(uri)?.getText();
     if (text === undefined) return [];
     const { runbook } = await pages.read(nameOf(uri), text);
-    return stepsOf(runbook).map(({ id, span }) => {
-      const lens = CodeLens.create(
-        rangeOf({ ...span, endLine: span.line, endColumn: span.column }),
-      );
-      // The editor runs it in a terminal, where a person sees it and can stop it.
-      lens.command = {
-        title: `run up to ${id}`,
-        command: 'runbook.runStep',
-        arguments: [join(root, nameOf(uri)), id],
-      };
-      return lens;
-    });
+    return lensesOf(runbook, join(root, nameOf(uri)));
   });
   documents.listen(connection);
   connection.listen();
@@ -94,6 +88,16 @@ export function lspCommand(io: Io): Promise<number> {
     connection.onExit(() => resolve(exitCodes.pass));
     process.stdin.once('end', () => resolve(exitCodes.pass));
   });
+}
+
+/** `--step` takes neither the steps of a remedy nor those of a scenario. */
+function lensesOf(runbook: Runbook, path: string): CodeLens[] {
+  const steps = runbook.scenario ? [] : stepsOf(runbook).filter(({ remedy }) => !remedy);
+  return steps.map(({ id, span }) => ({
+    range: rangeOf({ ...span, endLine: span.line, endColumn: span.column }),
+    // The editor runs it in a terminal, where a person sees it and can stop it.
+    command: { title: `run up to ${id}`, command: 'runbook.runStep', arguments: [path, id] },
+  }));
 }
 
 function diagnosticsOf({ obstacles, diagnostics }: ReadPage): Diagnostic[] {

@@ -1,7 +1,9 @@
-// Completions: attributes and their values behind a fence, placeholders in a sample.
+// Completions: keys of the front matter, attributes and their values behind a fence, placeholders in a sample.
 import { type CompletionItem, CompletionItemKind } from 'vscode-languageserver/node';
 import { valueTypes } from '../../model/value-type.ts';
 import { type Attribute, attributeNames, attributes } from '../../parse/attribute-table.ts';
+import { fixtureKeys, runbookKeys } from '../../parse/front-matter.ts';
+import { scenarioKeys } from '../../parse/scenario-facts.ts';
 
 interface Position {
   /** From 0. */
@@ -20,7 +22,42 @@ export function complete(
     ) ?? [];
   if (info !== undefined) return completeInfo(info);
   if (/<[\w ]*$/.test(before) && isInSample(lines, line)) return placeholders;
-  return [];
+  if (/^[ \t>]*(?:`{3,}|~{3,})[ \t]*text(?: +name=\S+)? +\w*$/.test(before)) return afterText;
+  if (/^<!-- *\w*$/.test(before))
+    return [
+      {
+        label: 'each',
+        insertText: 'each=',
+        detail: 'repeats the section for a list',
+        kind: CompletionItemKind.Property,
+      },
+    ];
+  return /^ {2}\w*$/.test(before) ? completeKey(lines.slice(0, line)) : [];
+}
+
+const afterText: CompletionItem[] = [
+  { label: 'expect', detail: 'the output of the step above', kind: CompletionItemKind.Keyword },
+  {
+    label: 'by=hand',
+    detail: 'a step that only a person can do',
+    kind: CompletionItemKind.Keyword,
+  },
+];
+
+const keys = new Map([
+  ['runbook:', runbookKeys],
+  ['fixture:', fixtureKeys],
+  ['scenario:', scenarioKeys],
+]);
+
+function completeKey([first, ...above]: readonly string[]): CompletionItem[] {
+  if (first?.trim() !== '---' || above.some((line) => line.trimEnd() === '---')) return [];
+  const parent = above.findLast((line) => /^\w/.test(line))?.trimEnd() ?? '';
+  return (keys.get(parent) ?? []).map((label) => ({
+    label,
+    insertText: `${label}: `,
+    kind: CompletionItemKind.Property,
+  }));
 }
 
 function completeInfo(info: string): CompletionItem[] {

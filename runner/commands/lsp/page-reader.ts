@@ -51,7 +51,7 @@ function parse(path: string, text: string, obstacles: string[]): ReturnType<type
   }
 }
 
-function optionsOf({ template, rules }: RunbookConfig): CheckOptions {
+export function optionsOf({ template, rules }: RunbookConfig): CheckOptions {
   return {
     ...(template && {
       template: template.map((section) =>

@@ -2,18 +2,15 @@
 import { resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
-import { type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
-import { UserError } from '../../errors.ts';
+import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
-import { decode } from '../../judge/printable.ts';
 import type { Masker } from '../../mask/masker.ts';
 import type { Plan } from '../../model/plan.ts';
-import { type PageFile, readPageFile, refuseReadOnly, writePageFile } from './page-file.ts';
-import { formatPage, formatTotals, type PageOutcome } from './print-update.ts';
-import { PageUpdate } from './rewrite/page-update.ts';
+import { type RunbookReport, waitsForPerson } from '../../model/report.ts';
+import { FileUpdate, filesOfPlan } from './file-update.ts';
+import { readPageFile, refuseReadOnly } from './page-file.ts';
+import { formatHandOvers, formatPage, formatTotals, type PageOutcome } from './print-update.ts';
 import { runPage } from './run-page.ts';
-import { createUpdateTools } from './update-tools.ts';
-import { withoutSecrets } from './written-secrets.ts';
 
 export interface UpdateCommandOptions extends PrepareOptions {
   /** Also adds samples to steps that have none. Default false. */
@@ -30,77 +27,63 @@ export async function updateCommand(
   io: Io,
 ): Promise<number> {
   const isWriting = options.check !== true && options.dryRun !== true;
-  const files = new Map<string, PageFile>();
+  const files = new Map<string, FileUpdate>();
   const prepared = await prepareRuns(paths, options, io, async (plans) => {
-    for (const { runbook } of plans) {
-      if (files.has(runbook.file)) continue;
-      const absolute = resolve(io.cwd, runbook.file);
-      const file = await readPageFile(runbook.file, absolute, runbook.sha256);
-      if (isWriting) await refuseReadOnly(file);
-      files.set(runbook.file, file);
+    for (const [path, sha256] of new Map(plans.flatMap((plan) => [...filesOfPlan(plan)]))) {
+      const file = await readPageFile(path, resolve(io.cwd, path), sha256);
+      const isPage = plans.some(({ runbook }) => runbook.file === path);
+      if (isWriting && isPage) await refuseReadOnly(file);
+      // `--step` names a step of the page; no step of another file has an empty id.
+      const only = options.step !== undefined && { only: isPage ? options.step : '' };
+      files.set(path, new FileUpdate(file, { ...only, adds: options.add === true }));
     }
   });
   if (typeof prepared === 'number') return prepared;
   await removeStaleRuns();
   const color = wantsColor(io.stdout, io.env);
   const outcomes: PageOutcome[] = [];
-  for (const file of files.values()) {
+  const waiting: RunbookReport[] = [];
+  const done = new Set<string>();
+  for (const [page, plans] of Map.groupBy(prepared.plans, ({ runbook }) => runbook.file)) {
     if (io.signal.aborted) break;
-    const plans = prepared.plans.filter(({ runbook }) => runbook.file === file.path);
-    const outcome = await updatePage(file, plans, { options, env: prepared.env, isWriting }, io);
-    outcomes.push(outcome);
-    await io.stdout.write(formatPage(outcome, color));
+    waiting.push(...(await runAndSettle(plans, files, prepared, io)).filter(waitsForPerson));
+    done.add(page);
+    const left = prepared.plans.filter(({ runbook }) => !done.has(runbook.file));
+    const needed = new Set(left.flatMap((plan) => [...filesOfPlan(plan).keys()]));
+    for (const [path, update] of files) {
+      // A sample is written only after all runs that it must hold for.
+      if (needed.has(path) && !io.signal.aborted) continue;
+      if (needed.has(path)) update.ended({ refusal: 'Interrupted' }, []);
+      files.delete(path);
+      if (!done.has(path) && !update.hasNews) continue;
+      const outcome = await update.finish(isWriting);
+      outcomes.push(outcome);
+      await io.stdout.write(formatPage(outcome, color));
+    }
   }
+  await io.stdout.write(formatHandOvers(waiting, color));
   await io.stdout.write(formatTotals(outcomes, { isWritten: isWriting, color }));
-  return endOf(outcomes, options, io);
+  const code = endOf(outcomes, options, io);
+  return code === exitCodes.pass && waiting.length > 0 ? exitCodes.handOver : code;
 }
 
-async function updatePage(
-  file: PageFile,
+/** Runs the plans of one page, and gives each step to the update of the file that has it. */
+async function runAndSettle(
   plans: readonly Plan[],
-  how: {
-    readonly options: UpdateCommandOptions;
-    readonly env: Readonly<Record<string, string>>;
-    readonly isWriting: boolean;
-  },
-  io: Io,
-): Promise<PageOutcome> {
-  const [plan] = plans;
-  if (plan === undefined) throw new Error('a page is updated with at least one plan');
-  const { step, add } = how.options;
-  const tools = createUpdateTools(file.path);
-  const runbook = tools.readPage(file.text);
-  if (runbook === undefined)
-    throw new UserError(`\`${file.path}\` has changed since it was checked: run the command again`);
-  const update = new PageUpdate(file.text, runbook, tools, {
-    ...(step !== undefined && { only: step }),
-    ...(add !== undefined && { adds: add }),
-  });
-  const context = { env: how.env, signal: io.signal, onStep: () => undefined };
+  files: ReadonlyMap<string, FileUpdate>,
+  { env, gate }: PreparedRuns,
+  { signal }: Io,
+): Promise<readonly RunbookReport[]> {
   const maskers = new Set<Masker>();
-  const ran = await runPage(plans, context, async ({ phase, masker, ...tried }) => {
-    maskers.add(masker);
-    if (phase.kind.startsWith('fixture-')) return { verdict: tried.verdict };
-    const { stdout, stderr } = tried.observation;
-    const inLines = masker.within(decode(stdout), decode(stderr));
-    return await update.settle({ ...tried, findSecrets: (text) => inLines.find(text) });
+  const met = new Set(plans.map(({ runbook }) => runbook.file));
+  const context = { env, signal, gate, onStep: () => undefined };
+  const ran = await runPage(plans, context, async (tried) => {
+    maskers.add(tried.masker);
+    met.add(tried.phase.file);
+    return (await files.get(tried.phase.file)?.settle(tried)) ?? { verdict: tried.verdict };
   });
-  const found: PageOutcome = {
-    path: file.path,
-    before: file.text,
-    after: update.text,
-    rewritten: update.samplesRewritten,
-    added: update.samplesAdded,
-    decisions: update.decisions,
-    hints: update.hints,
-    outdated: [...update.outdated],
-    ...(ran.refusal !== undefined && { refusal: ran.refusal, isHeldBack: ran.isHeldBack === true }),
-  };
-  const outcome = withoutSecrets(found, update.edits, [...maskers]);
-  if (outcome.refusal !== undefined) return outcome;
-  const isChanged = outcome.after !== outcome.before;
-  if (!how.isWriting || !isChanged || (await writePageFile(file, outcome.after))) return outcome;
-  return { ...outcome, refusal: 'The file has changed since it was read; update it again' };
+  for (const path of met) files.get(path)?.ended(ran, maskers);
+  return ran.reports;
 }
 
 function endOf(outcomes: readonly PageOutcome[], { check }: UpdateCommandOptions, io: Io): number {

@@ -42,18 +42,22 @@ export async function readPageFile(
   return { path, real, bytes, text: hasMark ? text.slice(1) : text, hasMark };
 }
 
-/** Checked before the run, so that a long run cannot end with a page that is not writable. */
-export async function refuseReadOnly({ path, real }: PageFile): Promise<void> {
+export async function isWritable({ real }: PageFile): Promise<boolean> {
   try {
     await access(real, constants.W_OK);
     await access(dirname(real), constants.W_OK);
     // Root can write to any file, but a page without write permissions is read-only on purpose.
-    if (((await stat(real)).mode & 0o222) !== 0) return;
+    return ((await stat(real)).mode & 0o222) !== 0;
   } catch {
-    // Reported below.
+    return false;
   }
+}
+
+/** Checked before the run, so that a long run cannot end with a page that is not writable. */
+export async function refuseReadOnly(file: PageFile): Promise<void> {
+  if (await isWritable(file)) return;
   throw new UserError(
-    `\`${path}\` is read-only, so it could not be updated; nothing was run`,
+    `\`${file.path}\` is read-only, so it could not be updated; nothing was run`,
     '`--dry-run` shows what would change',
   );
 }

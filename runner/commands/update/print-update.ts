@@ -1,8 +1,10 @@
 // Prints the changes of an update to one page, and what the author has to decide.
 import { createTwoFilesPatch } from 'diff';
 import pc from 'picocolors';
+import type { RunbookReport } from '../../model/report.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import { handOverLines } from '../../report/scenario-lines.ts';
 import type { Decision, UpdateHint } from './rewrite/notes.ts';
 
 export interface PageOutcome {
@@ -20,7 +22,7 @@ export interface PageOutcome {
   readonly refusal?: string;
   /** For the diff, because the page may contain a secret already. Default: unchanged. */
   readonly mask?: (text: string) => string;
-  /** Whether that reason is a check that did not hold above a change. */
+  /** Whether that reason is a failure, such as a check that did not hold above a change. */
   readonly isHeldBack?: boolean;
 }
 
@@ -44,6 +46,13 @@ export function formatPage(page: PageOutcome, color: boolean): string {
     );
   }
   return lines.length === 0 ? '' : `${lines.join('\n')}\n\n`;
+}
+
+/** The samples below such a step were not compared. */
+export function formatHandOvers(runbooks: readonly RunbookReport[], color: boolean): string {
+  const label = pc.createColors(color).yellow('stopped for a person');
+  const lines = handOverLines({ runbooks }).map((line) => `${label}  ${line}\n`);
+  return lines.length === 0 ? '' : `${lines.join('')}\n`;
 }
 
 function formatPatch(

@@ -1,7 +1,10 @@
 // Runs one page and passes the result of every step to a hook.
 import type { Plan } from '../../model/plan.ts';
-import type { RunbookReport, StepReport } from '../../model/report.ts';
+import { type RunbookReport, type StepReport, waitsForPerson } from '../../model/report.ts';
+import type { Step } from '../../model/runbook.ts';
+import { hasOwnTrouble } from '../../report/name.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
+import type { StepGate } from '../../run/context.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import type { HeldBack } from '../../run/stop-rule.ts';
 
@@ -9,7 +12,7 @@ export interface PageRuns {
   readonly reports: readonly RunbookReport[];
   /** The reason why the results cannot be used. */
   readonly refusal?: string;
-  /** Whether the refusal is a check that did not hold above a change. Absent: there is no verdict. */
+  /** Whether the refusal is a failure, such as a check that did not hold above a change. Absent: there is no verdict. */
   readonly isHeldBack?: boolean;
 }
 
@@ -19,40 +22,66 @@ export async function runPage(
   context: {
     readonly env: Readonly<Record<string, string>>;
     readonly signal: AbortSignal;
+    readonly gate?: StepGate | undefined;
     readonly onStep: (report: StepReport) => void;
   },
   settle: AfterStepHook,
 ): Promise<PageRuns> {
+  const { env, signal, gate } = context;
   const reports: RunbookReport[] = [];
   for (const plan of plans) {
+    /** The steps that did not hold, with their files. */
+    const doubted = new Map<Step, string>();
     const { report, heldBack } = await runPlan(plan, {
-      env: context.env,
-      signal: context.signal,
+      ...{ env, signal, ...(gate && { gate }) },
       emit: (event) => {
         if (event.kind === 'step-finished') context.onStep(event.report);
       },
-      settle,
+      settle: (tried) => {
+        if (tried.verdict.outcome !== 'pass') doubted.set(tried.step, tried.phase.file);
+        return settle(tried);
+      },
     });
     reports.push(report);
-    const refusal = context.signal.aborted ? 'Interrupted' : refusalOf(report);
+    const refusal = signal.aborted ? 'Interrupted' : refusalOf(report);
     if (refusal !== undefined) return { reports, refusal };
-    if (heldBack !== undefined)
-      return { reports, refusal: explain(heldBack, plan), isHeldBack: true };
+    const doubt = doubtOf(report, plan, doubted, heldBack);
+    if (doubt !== undefined) return { reports, refusal: doubt, isHeldBack: true };
   }
   return { reports };
 }
 
 /** If the fixture failed or a step has no verdict, the run does not tell anything about the page. */
-function refusalOf({ outcome, reason, steps }: RunbookReport): string | undefined {
+function refusalOf(report: RunbookReport): string | undefined {
+  const { outcome, reason, steps } = report;
   const bad = steps.find((step) => step.outcome === 'error');
   if (bad !== undefined) {
     return `Step \`${bad.id}\` (${bad.file}:${bad.line}): ${bad.reason ?? 'no verdict'}`;
   }
-  return outcome === 'error' ? (reason ?? 'Nothing was executed') : undefined;
+  return outcome === 'error' && !waitsForPerson(report)
+    ? (reason ?? 'Nothing was executed')
+    : undefined;
 }
 
-/** The sample stays too: it may be the guard of the change, and would let the next run through. */
-function explain({ check, change }: HeldBack, { runbook }: Plan): string {
-  const place = `\`${check.id}\` (${runbook.file}:${check.span.line})`;
-  return `Step ${place} did not hold, so the change \`${change.id}\` below it was not run; if its new output is right, take it with \`--step ${check.id}\``;
+/** The sample of a check stays too: it may be the guard of a change, and would let the next run through. */
+function doubtOf(
+  report: RunbookReport,
+  plan: Plan,
+  doubted: ReadonlyMap<Step, string>,
+  heldBack: HeldBack | undefined,
+): string | undefined {
+  const check = heldBack?.check ?? [...doubted.keys()][0];
+  const isGuard = heldBack !== undefined || (waitsForPerson(report) && plan.fixture === undefined);
+  if (check !== undefined && isGuard) {
+    const file = doubted.get(check) ?? plan.runbook.file;
+    const below = heldBack
+      ? `so the change \`${heldBack.change.id}\` below it was not run`
+      : 'and a person takes over below it';
+    const isOnPath = file === plan.runbook.file && check.remedy === undefined;
+    const advice = isOnPath ? `take it with \`--step ${check.id}\`` : 'correct the sample yourself';
+    return `Step \`${check.id}\` (${file}:${check.span.line}) did not hold, ${below}; if its new output is right, ${advice}`;
+  }
+  // No sample makes a remedy help, or a page escalate.
+  if (report.outcome !== 'fail' || !hasOwnTrouble(report)) return undefined;
+  return [report.scenario?.file, report.reason].filter(Boolean).join(': ');
 }

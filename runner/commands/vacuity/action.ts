@@ -1,7 +1,7 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail.
 
 import { describeEnvironment } from '../../cli/environment.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
+import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import type { Plan } from '../../model/plan.ts';
@@ -38,12 +38,15 @@ export async function vacuityCommand(
   if (io.signal.aborted) return exitCodes.interrupted;
   if (document.totals.assertions === 0)
     await io.stderr.write('No step has an assertion, so there was nothing to examine\n');
-  return exitCodes[document.outcome];
+  const isWaiting = judgeRun(report, {}, false).code === exitCodes.handOver;
+  return document.outcome === 'error' && isWaiting
+    ? exitCodes.handOver
+    : exitCodes[document.outcome];
 }
 
 /** Each run is examined as soon as it has finished, so that its output can be released. */
 async function runAndExamine(
-  { plans, env }: PreparedRuns,
+  { plans, env, gate }: PreparedRuns,
   ledger: Ledger,
   { jobs, json }: VacuityCommandOptions,
   io: Io,
@@ -51,6 +54,7 @@ async function runAndExamine(
   const tried = new Map<Plan, AttemptedStep[]>();
   const events = runRunbooks(plans, {
     env,
+    gate,
     signal: io.signal,
     environment: describeEnvironment(io),
     ...(jobs !== undefined && { jobs }),

@@ -1,13 +1,14 @@
 // Examines the assertions of a finished run in small slices, because other runs may still be active.
 import { setImmediate as turn } from 'node:timers/promises';
 import { judgeStep } from '../../judge/judge-step.ts';
-import type { Plan, PlannedPhase } from '../../model/plan.ts';
+import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
-import type { Step } from '../../model/runbook.ts';
+import { routedSteps, stepKey } from '../../model/route.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
 import { type Assertion, assertionsOf } from './examine/assertion.ts';
+import { type DecisionAssertion, decisionOf, examineDecision } from './examine/decision.ts';
 import { type Examined, examine } from './examine/examine.ts';
-import type { Ledger } from './examine/ledger.ts';
+import { type Ledger, notReached } from './examine/ledger.ts';
 import type { Seen } from './examine/seen.ts';
 
 /** Time limit for one assertion in milliseconds: a filter may take seconds for each counter-observation. */
@@ -30,33 +31,54 @@ export async function examineRun(
   signal: AbortSignal,
 ): Promise<RunTally> {
   const tally = { 'can-fail': 0, vacuous: 0, 'not-examined': 0 };
-  for (const [phase, step] of stepsOf(plan)) {
+  const reports = Map.groupBy(report.steps, (step) => stepKey(step.file, step));
+  const executions = Map.groupBy(tried, ({ phase, step }) => stepKey(phase.file, step));
+  for (const [key, { file, step }] of stepsOf(plan)) {
+    const results = reports.get(key) ?? [];
+    // What a run has not reached of another page is a matter for the runs of that page.
+    const isForeign = results.length === 0 && Object.hasOwn(plan.route?.pages ?? {}, file);
     // Skipped by the page itself, so there is nothing to examine.
-    if (step.skipReason !== undefined) continue;
-    const result = report.steps.find((each) => each.phase === phase.kind && each.id === step.id);
-    const done = tried.find((each) => each.phase.kind === phase.kind && each.step.id === step.id);
-    for (const assertion of assertionsOf(step)) {
-      const reason = reasonNotTo(result, signal);
-      const examined =
-        reason === undefined && done !== undefined
-          ? await examineInTurns(assertion, done, tried)
-          : ({ result: 'not-examined', reason: reason ?? 'Its step did not run' } as const);
-      ledger.add(phase, step, assertion, examined);
-      tally[examined.result] += 1;
+    if (step.skipReason !== undefined || isForeign) continue;
+    const passed = (executions.get(key) ?? []).filter(({ verdict }) => verdict.outcome === 'pass');
+    for (const assertion of [...assertionsOf(step), ...decisionOf(step)]) {
+      const examined = whyNot(results, signal) ?? (await examineEach(assertion, passed, tried));
+      ledger.add({ file }, step, assertion, examined);
+      if (examined !== notReached) tally[examined.result] += 1;
     }
   }
   return tally;
 }
 
-function stepsOf({ phases }: Plan): readonly (readonly [PlannedPhase, Step])[] {
-  return phases.flatMap((phase) => phase.steps.map((step) => [phase, step] as const));
+/** All that the run could reach, by `stepKey`. */
+function stepsOf({ phases, route, scenario }: Plan) {
+  const standIn = scenario ? [{ file: scenario.file, steps: scenario.standIn }] : [];
+  return new Map(
+    [...phases, ...routedSteps(route), ...standIn].flatMap(({ file, steps }) =>
+      steps.map((step) => [stepKey(file, step), { file, step }] as const),
+    ),
+  );
 }
 
-/** The reason why a step cannot be examined; undefined if it passed. */
-function reasonNotTo(report: StepReport | undefined, signal: AbortSignal): string | undefined {
-  if (signal.aborted) return 'Interrupted';
-  if (report?.outcome === 'pass') return undefined;
-  return report?.reason ?? 'Its step did not run';
+/** Undefined if the step has passed at least once. */
+function whyNot(results: readonly StepReport[], signal: AbortSignal): Examined | undefined {
+  if (signal.aborted) return { result: 'not-examined', reason: 'Interrupted' };
+  if (results.length === 0) return notReached;
+  if (results.some(({ outcome }) => outcome === 'pass')) return undefined;
+  return { result: 'not-examined', reason: results[0]?.reason ?? 'Its step did not run' };
+}
+
+/** One execution of a repeated step in which the assertion can fail is enough. */
+async function examineEach(
+  assertion: Assertion | DecisionAssertion,
+  passed: readonly AttemptedStep[],
+  tried: readonly AttemptedStep[],
+): Promise<Examined> {
+  let examined: Examined = { result: 'not-examined', reason: 'Its step did not run' };
+  for (const done of passed) {
+    examined = await examineInTurns(assertion, done, tried);
+    if (examined.result !== 'vacuous') break;
+  }
+  return examined;
 }
 
 /** Output of the fixture is not used as a counter-observation for steps of the page, and vice versa. */
@@ -69,12 +91,17 @@ function toSeen(done: AttemptedStep, tried: readonly AttemptedStep[]): Seen {
 }
 
 async function examineInTurns(
-  assertion: Assertion,
+  assertion: Assertion | DecisionAssertion,
   done: AttemptedStep,
   tried: readonly AttemptedStep[],
 ): Promise<Examined> {
   const endsAt = performance.now() + examineMs;
-  const work = examine(assertion, toSeen(done, tried), judgeStep);
+  const { expectation } = assertion;
+  const seen = toSeen(done, tried);
+  const work =
+    expectation.kind === 'decision'
+      ? examineDecision(seen, judgeStep)
+      : examine({ ...assertion, expectation }, seen, judgeStep);
   for (;;) {
     const { done: isOver, value } = work.next();
     if (isOver === true) return mask(value, (text) => done.masker.mask(text));

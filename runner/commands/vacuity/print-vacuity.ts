@@ -22,7 +22,10 @@ export function formatRun(plan: Plan, tally: RunTally, color: boolean): string {
     `${count(tally['can-fail'], 'assertion')} can fail`,
   ].filter((text) => text !== '');
   const around = surroundings(plan);
-  const where = [plan.runbook.file, ...(around === undefined ? [] : [around])].join('  ');
+  const where = [
+    (plan.scenario ?? plan.runbook).file,
+    ...(around === undefined ? [] : [around]),
+  ].join('  ');
   return `${mark} ${bold(planName(plan))}  ${dim(where)}  ${list.join(', ')}\n`;
 }
 
@@ -88,7 +91,7 @@ function formatLedger(
   const bad = [
     ...new Set(
       runbooks.flatMap((run) =>
-        run.outcome === 'fail' || run.outcome === 'error' ? run.file : [],
+        run.outcome === 'fail' || run.outcome === 'error' ? (run.scenario ?? run.file) : [],
       ),
     ),
   ];

@@ -1,5 +1,5 @@
 // `runbook watch`: reruns pages when they change, one round at a time.
-import { relative } from 'node:path';
+import { relative, resolve, sep } from 'node:path';
 import pc from 'picocolors';
 import { collectFiles } from '../../cli/collect-files.ts';
 import { loadConfig } from '../../cli/config.ts';
@@ -18,6 +18,7 @@ import {
   type Dependents,
   findDependents,
   findPages,
+  findScenarios,
   foldersToWatch,
 } from './watched.ts';
 
@@ -91,8 +92,9 @@ class Watch {
 
   #look(): Versions {
     const { paths, io } = this.#request;
-    const pages = findPages(paths, io.cwd).map(({ absolute }) => absolute);
-    return versionsOf(new Set([...pages, ...this.#dependents.keys()]));
+    const pages = findPages(paths, io.cwd);
+    const files = [...pages, ...findScenarios(pages, io.cwd)].map(({ absolute }) => absolute);
+    return versionsOf(new Set([...files, ...this.#dependents.keys()]));
   }
 
   /** Records the current version of new files. */
@@ -121,41 +123,29 @@ class Watch {
     const { paths, options, configs, io } = this.#request;
     const pages = findPages(paths, io.cwd);
     const configVersion = configs.map((path) => this.#versions.get(path) ?? '').join();
-    const wanted = this.#concerned(
-      changes,
-      new Map(pages.map((page) => [page.absolute, page.path])),
-    );
     if (changes !== undefined) await this.#reportChanges(changes);
+    const scenarios = findScenarios(pages, io.cwd);
+    // Those below a watched folder are named, so that one without a page is reported.
+    const named = scenarios.filter(({ absolute }) =>
+      paths.some((path) => absolute.startsWith(`${resolve(io.cwd, path)}${sep}`)),
+    );
     const opened = await openPages(
-      pages.map(({ path }) => path),
+      [...pages, ...(options.target === undefined ? named : [])].map(({ path }) => path),
       { ...options, configVersion },
       io,
     );
+    const before = this.#dependents;
     this.#dependents = await findDependents(opened, configs, io.cwd);
-    this.#keepVersionsOf([...pages.map(({ absolute }) => absolute), ...this.#dependents.keys()]);
-    const round = planRound(opened, wanted, options);
-    this.#standings.are(round.runbooks);
-    this.#standings.wrong(round.broken);
+    const files = [...pages, ...scenarios].map(({ absolute }) => absolute);
+    this.#keepVersionsOf([...files, ...this.#dependents.keys()]);
+    const wanted = changes === undefined ? 'all' : concerned(changes, [before, this.#dependents]);
+    const round = planRound(opened, wanted, this.#standings.broken, options);
+    this.#standings.are(round.runbooks, opened.sources);
+    this.#standings.begin(round);
     const isIdle = round.broken.length + round.good.length === 0 && changes !== undefined;
     if (!isIdle && changes !== undefined) await io.stdout.write('\n');
     const report = isIdle ? undefined : await round.run(paths, io);
     if (report !== undefined) this.#standings.ran(report);
-  }
-
-  #concerned(
-    changes: ReadonlyMap<string, ChangeKind> | undefined,
-    shown: ReadonlyMap<string, string>,
-  ): ReadonlySet<string> | 'all' {
-    if (changes === undefined) return 'all';
-    const wanted = new Set<string>();
-    for (const path of changes.keys()) {
-      const dependents = this.#dependents.get(path) ?? new Set();
-      if (dependents === 'all') return 'all';
-      for (const page of dependents) wanted.add(page);
-      const own = shown.get(path);
-      if (own !== undefined) wanted.add(own);
-    }
-    return wanted;
   }
 
   async #reportChanges(changes: ReadonlyMap<string, ChangeKind>): Promise<void> {
@@ -187,4 +177,14 @@ class Watch {
     await this.#request.io.stdout.write(erase);
     return true;
   }
+}
+
+/** `dependents`: from before and after the changes, which may have added or removed a dependency. */
+function concerned(
+  changes: ReadonlyMap<string, ChangeKind>,
+  dependents: readonly Dependents[],
+): ReadonlySet<string> | 'all' {
+  const found = [...changes.keys()].flatMap((path) => dependents.map((each) => each.get(path)));
+  if (found.includes('all')) return 'all';
+  return new Set(found.flatMap((files) => [...(files ?? [])]));
 }

@@ -10,7 +10,7 @@ export function addWatch(program: Command, io: Io, onExit: OnExit): void {
   const command = program
     .command('watch')
     .description(
-      'run runbooks, and rerun each one when its page, its fixture or the config changes',
+      'run runbooks, and rerun each one when its page, scenario or fixture, a linked page or the config changes',
     )
     .argument(...pathsArgument)
     .option(...tagOption)

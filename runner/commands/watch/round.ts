@@ -1,9 +1,9 @@
 // One round of `runbook watch`: checks the affected pages and runs those without errors.
 
-import { enforcePolicy } from '../../cli/enforce-policy.ts';
+import { enforcePolicy, policyGate } from '../../cli/enforce-policy.ts';
 import { describeEnvironment } from '../../cli/environment.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
-import type { LoadedPage } from '../../cli/load-pages.ts';
+import { filesOf, type LoadedPage } from '../../cli/load-pages.ts';
 import { type OpenedPages, onlyTagged, type PageOptions } from '../../cli/open-pages.ts';
 import { consentOf, environmentOf } from '../../cli/prepare-runs.ts';
 import { onlyErrors, printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
@@ -30,30 +30,39 @@ export interface Round {
   readonly runbooks: readonly string[];
   /** Pages of this round that have errors and do not run. */
   readonly broken: readonly string[];
+  /** Pages that run whole, and scenarios that run without the others of their page. */
   readonly good: readonly string[];
   /** Prints the errors, then runs the other pages. Undefined: nothing ran. */
   readonly run: (paths: readonly string[], io: Io) => Promise<RunReport | undefined>;
 }
 
-/** `wanted` contains the pages' display paths; `all`: every page. */
+/** `wanted`: display paths of pages and scenarios, or `all`. `wereBroken`: pages that have missed a round. */
 export function planRound(
   opened: OpenedPages,
   wanted: ReadonlySet<string> | 'all',
+  wereBroken: ReadonlySet<string>,
   options: RoundOptions,
 ): Round {
   const tagged = onlyTagged(opened, options);
   const bad = new Set(onlyErrors(tagged.diagnostics).map(({ file }) => file));
-  const isBroken = ({ runbook, fixture }: LoadedPage): boolean =>
-    bad.has(runbook.file) || (fixture !== undefined && bad.has(fixture.file));
+  const isBroken = (page: LoadedPage): boolean => filesOf(page).some((file) => bad.has(file));
   const all = tagged.pages.filter((page) => page.runbook.runbook !== undefined || isBroken(page));
-  const concerned = all.filter(({ runbook }) => wanted === 'all' || wanted.has(runbook.file));
+  const dueOf = (page: LoadedPage): readonly string[] => {
+    const { file } = page.runbook;
+    const hasTurned = isBroken(page) !== wereBroken.has(file);
+    if (wanted === 'all' || wanted.has(file) || hasTurned) return [file];
+    return (page.scenarios ?? [])
+      .map(({ scenario }) => scenario.file)
+      .filter((own) => wanted.has(own));
+  };
+  const concerned = all.filter((page) => dueOf(page).length > 0);
   const broken = concerned.filter(isBroken);
-  const good = concerned.filter((page) => !isBroken(page));
+  const good = concerned.filter((page) => !isBroken(page)).flatMap(dueOf);
   const whole = { ...tagged, pages: tagged.pages.filter((page) => !isBroken(page)) };
   return {
     runbooks: all.map(({ runbook }) => runbook.file),
     broken: broken.map(({ runbook }) => runbook.file),
-    good: good.map(({ runbook }) => runbook.file),
+    good,
     run: async (paths, io) => {
       await printBroken(tagged, broken, io);
       if (concerned.length > 0 && good.length === 0) return undefined;
@@ -69,7 +78,7 @@ async function printBroken(
   io: Io,
 ): Promise<void> {
   if (broken.length === 0) return;
-  const files = new Set(broken.flatMap(({ runbook, fixture }) => [runbook.file, fixture?.file]));
+  const files = new Set(broken.flatMap(filesOf));
   const errors = onlyErrors(diagnostics).filter(({ file }) => files.has(file));
   const { docs } = settings.config;
   await printDiagnostics(errors, sources, { output: io.stdout, env: io.env, docs });
@@ -80,15 +89,15 @@ async function printBroken(
 
 async function runGood(
   opened: OpenedPages,
-  good: readonly LoadedPage[],
+  good: readonly string[],
   how: { readonly paths: readonly string[]; readonly options: RoundOptions },
   io: Io,
 ): Promise<RunReport | undefined> {
-  const { step, branch, param, alert, drill, rollback, jobs, retry, bail } = how.options;
+  const { step, branch, param, alert, drill, rollback, seed, jobs, retry, bail } = how.options;
   const target = resolveTarget(how.options.target, opened.settings.config);
-  const files = new Set(good.map(({ runbook }) => runbook.file));
   const selection = {
-    files,
+    files: new Set(good),
+    ...(seed !== undefined && { seed }),
     ...(step !== undefined && { step }),
     ...(branch !== undefined && { branch }),
     ...(param !== undefined && { param }),
@@ -101,6 +110,7 @@ async function runGood(
     return undefined;
   const events = runRunbooks(plans, {
     env: environmentOf(opened, io),
+    gate: target && policyGate(target, consentOf({}), io),
     signal: io.signal,
     environment: describeEnvironment(io),
     ...(jobs !== undefined && { jobs }),

@@ -1,49 +1,76 @@
 // Status line with the latest results of all watched runbooks.
-import type { RunReport } from '../../model/report.ts';
-import { type Outcome, worstOutcome } from '../../model/verdict.ts';
+import {
+  type RunbookReport,
+  type RunReport,
+  variantOf,
+  waitsForPerson,
+} from '../../model/report.ts';
 import { count } from '../../report/format-time.ts';
 
-/** `wrong`: the page has errors and was not run. */
-type Standing = Outcome | 'wrong';
-
-const words: Readonly<Record<Standing, string>> = {
+/** The gravest first. */
+const words = {
   fail: 'failed',
   error: 'could not be judged',
   wrong: 'with errors in the page',
+  waits: 'stopped for a person',
   skip: 'skipped',
   pass: 'passed',
-};
+} as const;
+
+type Standing = keyof typeof words;
+
+const standings = Object.keys(words) as readonly Standing[];
+
+interface Result {
+  readonly standing: Standing;
+  readonly scenario: string | undefined;
+}
 
 export class Standings {
-  #runbooks: ReadonlySet<string> = new Set();
-  readonly #of = new Map<string, Standing>();
+  /** Pages that have errors and were not run. */
+  readonly broken = new Set<string>();
+  /** By page and variant. */
+  #of = new Map<string, Map<string, Result>>();
 
-  /** Sets the current runbooks and drops the results of others. */
-  are(runbooks: readonly string[]): void {
-    this.#runbooks = new Set(runbooks);
-    for (const file of this.#of.keys()) if (!this.#runbooks.has(file)) this.#of.delete(file);
+  /** Sets the current runbooks. Drops the results of others, and of scenarios that are not among `files`. */
+  are(runbooks: readonly string[], files: ReadonlyMap<string, unknown>): void {
+    const isLeft = ([, { scenario }]: [string, Result]) => !scenario || files.has(scenario);
+    const kept = (file: string) => new Map([...(this.#of.get(file) ?? [])].filter(isLeft));
+    this.#of = new Map(runbooks.map((file) => [file, kept(file)]));
+    for (const file of this.broken) if (!this.#of.has(file)) this.broken.delete(file);
   }
 
-  wrong(files: readonly string[]): void {
-    for (const file of files) this.#of.set(file, 'wrong');
-  }
-
-  /** For a page with branches, the worst outcome counts. */
-  ran({ runbooks }: RunReport): void {
-    for (const { file } of runbooks) {
-      const own = runbooks.filter((each) => each.file === file);
-      this.#of.set(file, worstOutcome(own.map(({ outcome }) => outcome)));
+  begin({ broken, good }: Readonly<Record<'broken' | 'good', readonly string[]>>): void {
+    for (const file of broken) this.broken.add(file);
+    for (const file of good) {
+      this.broken.delete(file);
+      this.#of.get(file)?.clear();
     }
   }
 
-  /** `watching 3 runbooks: 1 failed, 2 passed; press Ctrl-C to stop`. */
+  ran({ runbooks }: RunReport): void {
+    for (const run of runbooks)
+      this.#of
+        .get(run.file)
+        ?.set(variantOf(run), { standing: standingOf(run), scenario: run.scenario?.file });
+  }
+
+  /** `watching 3 runbooks: 1 failed, 2 passed; press Ctrl-C to stop`. Of a page's runs, the worst counts. */
   line(): string {
-    const standings = [...this.#of.values()];
-    const counts = (Object.keys(words) as Standing[]).flatMap((kind) => {
-      const many = standings.filter((each) => each === kind).length;
+    const worst = [...this.#of].map(([file, runs]) =>
+      this.broken.has(file)
+        ? 'wrong'
+        : standings.find((kind) => [...runs.values()].some(({ standing }) => standing === kind)),
+    );
+    const counts = standings.flatMap((kind) => {
+      const many = worst.filter((each) => each === kind).length;
       return many === 0 ? [] : [`${many} ${words[kind]}`];
     });
     const text = counts.length === 0 ? '' : `: ${counts.join(', ')}`;
-    return `watching ${count(this.#runbooks.size, 'runbook')}${text}; press Ctrl-C to stop`;
+    return `watching ${count(this.#of.size, 'runbook')}${text}; press Ctrl-C to stop`;
   }
+}
+
+function standingOf(run: RunbookReport): Standing {
+  return waitsForPerson(run) ? 'waits' : run.outcome;
 }

@@ -1,13 +1,17 @@
 // Determines the watched pages, their dependencies, and the folders that contain them.
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { collectFiles, collectFolders, type PageFile } from '../../cli/collect-files.ts';
 import { configFileNames } from '../../cli/config.ts';
+import { scenarioFolder } from '../../cli/load-scenarios.ts';
 import type { OpenedPages } from '../../cli/open-pages.ts';
 import { isUserError } from '../../errors.ts';
+import type { Runbook } from '../../model/runbook.ts';
+import { outgoingLinks } from '../../plan/library.ts';
 import { resolveFixture } from '../../plan/resolve-fixture.ts';
+import { foldersUpwards, linkCandidates } from '../../plan/resolve-link.ts';
 
-/** By absolute path of a file, the pages that depend on it. */
+/** By absolute path of a file, the pages and scenarios that depend on it. */
 export type Dependents = ReadonlyMap<string, ReadonlySet<string> | 'all'>;
 
 /** Arguments without a match are ignored, because a file may briefly be missing while it is saved. */
@@ -34,25 +38,48 @@ export function configFiles(
   return found === undefined ? here : [...new Set([found, ...here])];
 }
 
-/** The page's fixture, and all closer locations where a fixture with the same name could be added. */
+/** Every folder that may have scenarios of the pages, including missing ones. */
+function scenarioFolders(pages: readonly PageFile[]): readonly string[] {
+  const above = new Set(pages.flatMap(({ absolute }) => [...foldersUpwards(dirname(absolute))]));
+  return [...above].map((folder) => join(folder, scenarioFolder));
+}
+
+export function findScenarios(pages: readonly PageFile[], cwd: string): readonly PageFile[] {
+  return findPages(scenarioFolders(pages).filter(existsSync), cwd).map(({ absolute }) => ({
+    absolute,
+    path: relative(cwd, absolute),
+  }));
+}
+
+/** Includes the places where a closer fixture, or a page that a link means, could be added. */
 export async function findDependents(
   { pages }: OpenedPages,
   configs: readonly string[],
   cwd: string,
 ): Promise<Dependents> {
-  const dependents = new Map<string, Set<string> | 'all'>();
-  for (const { runbook: page } of pages) {
-    const name = page.runbook?.fixture;
-    if (name === undefined) continue;
-    await resolveFixture(resolve(cwd, page.file), name, async (path) => {
-      const known = dependents.get(path);
-      if (known === undefined) dependents.set(path, new Set([page.file]));
-      else if (known !== 'all') known.add(page.file);
-      return existsSync(path) ? new Uint8Array() : undefined;
-    });
+  const dependents = new Map<string, Set<string>>();
+  const note = (path: string, { file }: Runbook): void =>
+    void dependents.set(path, (dependents.get(path) ?? new Set<string>()).add(file));
+  for (const { runbook: page, library, scenarios = [] } of pages) {
+    for (const from of library?.pages.values() ?? []) {
+      const links = outgoingLinks(from);
+      for (const path of links.flatMap((link) => linkCandidates(resolve(cwd, from.file), link)))
+        if (path.startsWith(`${cwd}${sep}`) || existsSync(path)) note(path, page);
+    }
+    for (const own of [page, ...scenarios.map(({ scenario }) => scenario)]) {
+      note(resolve(cwd, own.file), own);
+      const name = (own.runbook ?? own.scenario)?.fixture;
+      if (name === undefined) continue;
+      await resolveFixture(resolve(cwd, own.file), name, async (path) => {
+        note(path, own);
+        return existsSync(path) ? new Uint8Array() : undefined;
+      });
+    }
   }
-  for (const file of configs) dependents.set(file, 'all');
-  return dependents;
+  return new Map<string, ReadonlySet<string> | 'all'>([
+    ...dependents,
+    ...configs.map((file) => [file, 'all'] as const),
+  ]);
 }
 
 /** All folders in which a relevant file can change. */
@@ -63,6 +90,10 @@ export function foldersToWatch(
 ): ReadonlySet<string> {
   const folders = new Set(collectFolders(paths, cwd));
   for (const file of files) folders.add(nearestFolder(dirname(file)));
+  for (const folder of scenarioFolders(findPages(paths, cwd))) {
+    if (existsSync(folder)) for (const each of collectFolders([folder], cwd)) folders.add(each);
+    else if (folder.startsWith(`${cwd}${sep}`)) folders.add(dirname(folder));
+  }
   return folders;
 }
 

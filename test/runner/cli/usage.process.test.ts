@@ -23,7 +23,7 @@ describe('help and version', () => {
     const { stdout } = await runCli('/', ['--help']);
     for (const word of ['run', 'check', 'list', 'plan'])
       expect(stdout).toMatch(new RegExp(`^  ${word} `, 'm'));
-    for (const code of [0, 1, 2, 3, 70, 130])
+    for (const code of [0, 1, 2, 3, 4, 70, 130])
       expect(stdout).toMatch(new RegExp(`^  ${code} {2,}`, 'm'));
   });
 

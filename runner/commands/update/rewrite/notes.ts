@@ -30,6 +30,14 @@ export class Notes {
     return [...this.#hints.values()].toSorted((a, b) => a.line - b.line);
   }
 
+  hasDecision({ id }: Step): boolean {
+    return [...this.#decisions.values()].some(({ step }) => step === id);
+  }
+
+  dropHints({ id }: Step): void {
+    for (const [key, { step }] of this.#hints) if (step === id) this.#hints.delete(key);
+  }
+
   /** Reasons quote the output, so secrets in them are masked. */
   decide(
     step: Step,

@@ -1,25 +1,24 @@
 // Collects the edits of one page while its steps run, and the decisions that are left to the author.
 import type { Expectation } from '../../../model/expectation.ts';
-import type { Observation } from '../../../model/observation.ts';
-import { placeholdersOf } from '../../../model/placeholders.ts';
 import type { Runbook, Step } from '../../../model/runbook.ts';
 import type { Verdict } from '../../../model/verdict.ts';
 import { addSample, hasNoSample } from './add-sample.ts';
 import { type Decision, Notes, type UpdateHint } from './notes.ts';
 import { outline } from './outline.ts';
 import { applyEdits, type Edit, type PageText, readPageText } from './page-text.ts';
-import type { FindSecrets, UpdateTools, Variables } from './tools.ts';
+import {
+  findStep,
+  firstReason,
+  hidesSecret,
+  isUnusable,
+  judgeAlone,
+  type StepSeen,
+  secretReason,
+  suits,
+  varyingReason,
+} from './step-seen.ts';
+import type { UpdateTools } from './tools.ts';
 import { type Sample, type Undecided, updateSample, wouldChange } from './update-sample.ts';
-
-export interface StepSeen {
-  readonly step: Step;
-  readonly observation: Observation;
-  /** The previous attempt of a repeated step. */
-  readonly previous?: Observation;
-  readonly variables: Variables;
-  readonly verdict: Verdict;
-  readonly findSecrets: FindSecrets;
-}
 
 export interface StepSettled {
   readonly verdict: Verdict;
@@ -45,6 +44,11 @@ export class PageUpdate {
   /** Updated samples, as `step-id index`. */
   readonly #rewritten = new Map<string, Expectation['kind'] | 'added'>();
   readonly #notes = new Notes();
+  readonly #stepOf = new WeakMap<Edit, string>();
+  /** By step, its executions so far. */
+  readonly #seen = new Map<string, StepSeen[]>();
+  /** Steps whose executions need different samples. */
+  readonly #varying = new Set<string>();
   /** Steps excluded by `only` whose samples do not match either. */
   readonly outdated = new Set<string>();
 
@@ -86,23 +90,20 @@ export class PageUpdate {
   async settle(seen: StepSeen): Promise<StepSettled> {
     const current = findStep(this.#changed, seen.step.id);
     if (current === undefined) return { verdict: seen.verdict, goesOn: false };
-    const isFresh = !this.#isRewritten(seen.step);
-    const verdict = isFresh
-      ? seen.verdict
-      : await this.#tools.judge(current, seen.observation, seen.variables);
+    const verdict = this.#isRewritten(seen.step)
+      ? await this.#tools.judge(current, seen.observation, seen.variables)
+      : seen.verdict;
     if (verdict.outcome === 'pass') {
       if (this.#mayRewrite(seen.step) && this.#options.adds) await this.#add(seen);
+      await this.#reconcile(seen);
       return { verdict, goesOn: true };
     }
     if (verdict.outcome !== 'fail') return { verdict, goesOn: false };
     // A background step is still running, so its output is incomplete, and its failure is not about the sample.
-    if (seen.step.background !== undefined) {
-      this.#decide(seen, seen.step.span.line, firstReason(verdict));
-      return { verdict, goesOn: false };
-    }
-    // After a deadline nothing was compared. After a wrong exit code, the output is from a failure.
-    if (verdict.assertions === 0 || verdict.mismatches.some(isOfExitCode)) {
-      this.#decide(seen, seen.step.span.line, firstReason(verdict));
+    if (seen.step.background !== undefined || isUnusable(verdict)) {
+      const unanswered = verdict.mismatches.find(({ expectation }) => expectation === 'decision');
+      const { span } = (unanswered && seen.step.decision) ?? seen.step;
+      this.#decide(seen, span.line, unanswered?.message ?? firstReason(verdict));
       return { verdict, goesOn: false };
     }
     if (hidesSecret(seen)) {
@@ -110,21 +111,38 @@ export class PageUpdate {
       // Later steps may print the secret, which is not known.
       return { verdict: seen.verdict, goesOn: false };
     }
-    if (!isFresh) {
-      this.#decide(
-        seen,
-        seen.step.span.line,
-        'The step printed different output in another run of the page',
-      );
-      return await this.#conclude(current, seen);
-    }
-    return await this.#rewrite(seen);
+    const isOpen = !this.#isRewritten(seen.step) && !this.#varying.has(seen.step.id);
+    const rewritten = isOpen ? await this.#rewrite(seen) : undefined;
+    await this.#reconcile(seen);
+    const settled = rewritten ?? (await this.#conclude(this.#current(seen), seen));
+    if (!isOpen && settled.verdict.outcome !== 'pass' && !this.#notes.hasDecision(seen.step))
+      this.#decide(seen, seen.step.span.line, firstReason(settled.verdict));
+    return settled;
+  }
+
+  /** Takes the step's new samples back unless they suit all of its executions. */
+  async #reconcile(seen: StepSeen): Promise<void> {
+    const { id, span } = seen.step;
+    const all = this.#seen.get(id) ?? [];
+    this.#seen.set(id, all);
+    all.push(seen);
+    if (all.length === 1 || !this.#isRewritten(seen.step)) return;
+    const written = { step: this.#current(seen), text: this.text };
+    const fits = await Promise.all(all.map((each) => suits(written, each, this.#tools)));
+    if (!fits.includes(false)) return;
+    this.#edits = this.#edits.filter((edit) => this.#stepOf.get(edit) !== id);
+    this.#changed = this.#tools.readPage(this.text) ?? this.#runbook;
+    for (const key of this.#rewritten.keys())
+      if (key.startsWith(`${id} `)) this.#rewritten.delete(key);
+    this.#varying.add(id);
+    this.#notes.dropHints(seen.step);
+    this.#decide(seen, span.line, varyingReason(seen.step));
   }
 
   async #rewrite(seen: StepSeen): Promise<StepSettled> {
     const before = { edits: this.#edits, changed: this.#changed };
     for (const [index, expectation] of seen.step.expectations.entries()) {
-      const own = await this.#judgeAlone(seen.step, expectation, seen);
+      const own = await judgeAlone(seen.step, expectation, seen, this.#tools);
       if (own.outcome === 'pass') continue;
       if (expectation.kind === 'text' || expectation.kind === 'json') {
         await this.#rewriteSample(seen, expectation, index);
@@ -133,7 +151,7 @@ export class PageUpdate {
         this.#decide(seen, (mismatch ?? expectation).span.line, firstReason(own));
       }
     }
-    const settled = await this.#conclude(findStep(this.#changed, seen.step.id) ?? seen.step, seen);
+    const settled = await this.#conclude(this.#current(seen), seen);
     if (!this.#mayRewrite(seen.step)) {
       this.outdated.add(seen.step.id);
       this.#edits = before.edits;
@@ -182,13 +200,14 @@ export class PageUpdate {
     this.#edits = edits;
     this.#changed = changed;
     if (!isMine) return;
+    for (const edit of update.edits) this.#stepOf.set(edit, seen.step.id);
     this.#rewritten.set(`${seen.step.id} ${index}`, sample.kind);
     this.#notes.hint(seen, { line: sample.span.line, written: update.written }, this.#tools);
   }
 
   /** The reason why the updated sample must not be written. */
   async #refuse(seen: StepSeen, granted: Sample): Promise<string | undefined> {
-    const { outcome } = await this.#judgeAlone(seen.step, granted, seen);
+    const { outcome } = await judgeAlone(seen.step, granted, seen, this.#tools);
     return outcome === 'pass' ? undefined : 'The sample cannot be rewritten so that it holds';
   }
 
@@ -198,17 +217,18 @@ export class PageUpdate {
     if (verdict.outcome === 'pass') return { verdict, goesOn: true };
     const captured: Record<string, string> = {};
     for (const expectation of step.expectations) {
-      const own = await this.#judgeAlone(step, expectation, seen);
+      const own = await judgeAlone(step, expectation, seen, this.#tools);
       Object.assign(captured, own.captured);
     }
-    const goesOn = step.captures.every((name) => Object.hasOwn(captured, name));
+    // Only a step that passes has a row, and the steps below its table may be wrong for this output.
+    const goesOn = !step.decision && step.captures.every((name) => Object.hasOwn(captured, name));
     return { verdict: { ...verdict, captured }, goesOn };
   }
 
   async #add(seen: StepSeen): Promise<void> {
     const { step } = seen;
     if (!hasNoSample(step) || step.mergesStderr || this.#rewritten.has(`${step.id} added`)) return;
-    if (hidesSecret(seen)) return;
+    if (hidesSecret(seen) || step.decision !== undefined || this.#varying.has(step.id)) return;
     const added = addSample(step, seen.observation, this.#page, {
       tools: this.#tools,
       variables: seen.variables,
@@ -229,6 +249,7 @@ export class PageUpdate {
     }
     this.#edits = edits;
     this.#changed = changed;
+    for (const edit of added.edits) this.#stepOf.set(edit, step.id);
     this.#rewritten.set(`${step.id} added`, 'added');
     this.#notes.hint(seen, { line: step.span.line, written: added.written }, this.#tools);
   }
@@ -241,9 +262,8 @@ export class PageUpdate {
     return outline(changed, samples) === outline(this.#runbook, samples) ? changed : undefined;
   }
 
-  async #judgeAlone(step: Step, expectation: Expectation, seen: StepSeen): Promise<Verdict> {
-    const alone = { ...step, expectations: [expectation] };
-    return await this.#tools.judge(alone, seen.observation, seen.variables);
+  #current({ step }: StepSeen): Step {
+    return findStep(this.#changed, step.id) ?? step;
   }
 
   #mayRewrite({ id }: Step): boolean {
@@ -258,25 +278,4 @@ export class PageUpdate {
     const shown = hidesSecret(seen) ? secretReason : reason;
     this.#notes.decide(seen.step, { line, reason: shown }, seen.findSecrets);
   }
-}
-
-/** Once a sample does not match, any part of the output may be the secret, or a second one. */
-function hidesSecret({ step, verdict }: StepSeen): boolean {
-  const placeholders = step.expectations.flatMap(placeholdersOf);
-  return verdict.isWithheld === true || placeholders.some(({ type }) => type === 'secret');
-}
-
-const secretReason =
-  'The step does not hold, and its output is neither shown nor written because it may contain a secret: correct the sample yourself';
-
-function findStep({ sections }: Runbook, id: string): Step | undefined {
-  return sections.flatMap(({ steps }) => steps).find((step) => step.id === id);
-}
-
-function isOfExitCode({ expectation }: Verdict['mismatches'][number]): boolean {
-  return expectation === 'exit-code';
-}
-
-function firstReason({ mismatches, reason }: Verdict): string {
-  return mismatches[0]?.message ?? reason ?? 'The expectation does not hold';
 }

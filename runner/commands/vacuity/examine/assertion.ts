@@ -13,12 +13,11 @@ export interface Assertion {
   readonly source: string;
 }
 
-/** In page order. A background step has no exit code while it runs. */
-export function assertionsOf({ expectations, background }: Step): readonly Assertion[] {
-  const ofAll = expectations.flatMap(split);
-  return background === undefined
-    ? ofAll
-    : ofAll.filter(({ expectation }) => expectation.kind !== 'exit-code');
+/** In page order. A step by hand is not judged, and a background step has no exit code while it runs. */
+export function assertionsOf({ expectations, background, isByHand }: Step): readonly Assertion[] {
+  const claims = (expectation: Expectation): boolean =>
+    expectation.kind !== 'exit-code' || (background === undefined && expectation.code !== 'any');
+  return isByHand ? [] : expectations.filter(claims).flatMap(split);
 }
 
 function split(expectation: Expectation): readonly Assertion[] {

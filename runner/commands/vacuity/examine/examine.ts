@@ -35,8 +35,10 @@ export function* examine(
   seen: Seen,
   judge: Judge,
 ): Generator<undefined, Examined, void> {
+  // A table that fails for other output must not cover up for the assertion.
+  const { decision: _, ...step } = seen.step;
   const ask = (expectation: Expectation, observation: Observation): Verdict =>
-    judge({ ...seen.step, expectations: [expectation] }, observation, seen.variables);
+    judge({ ...step, expectations: [expectation] }, observation, seen.variables);
   const own = ask(assertion.expectation, seen.observation);
   if (own.outcome !== 'pass')
     return {

@@ -5,6 +5,7 @@ import type { PlannedPhase } from '../../../model/plan.ts';
 import type { Step } from '../../../model/runbook.ts';
 import type { SourceSpan } from '../../../model/source.ts';
 import type { Assertion } from './assertion.ts';
+import type { DecisionAssertion } from './decision.ts';
 import type { Examined } from './examine.ts';
 
 export interface AssertionFinding {
@@ -12,7 +13,7 @@ export interface AssertionFinding {
   readonly span: SourceSpan;
   /** Id of its step. */
   readonly step: string;
-  readonly kind: Expectation['kind'];
+  readonly kind: Expectation['kind'] | 'decision';
   readonly stream?: OutputStream;
   /** For display. */
   readonly source: string;
@@ -25,6 +26,9 @@ const rank: Readonly<Record<Examined['result'], number>> = {
   'can-fail': 2,
 };
 
+/** Any other result of a run says more. */
+export const notReached: Examined = { result: 'not-examined', reason: 'No run reached its step' };
+
 export class Ledger {
   readonly #findings = new Map<string, AssertionFinding>();
   readonly #steps = new Set<string>();
@@ -33,7 +37,7 @@ export class Ledger {
   add(
     { file }: Pick<PlannedPhase, 'file'>,
     step: Step,
-    { expectation, span, source }: Assertion,
+    { expectation, span, source }: Assertion | DecisionAssertion,
     examined: Examined,
   ): void {
     const { kind } = expectation;
@@ -50,7 +54,8 @@ export class Ledger {
     this.#steps.add(`${file}\0${step.id}`);
     const key = [file, step.id, span.line, kind, stream].join('\0');
     const known = this.#findings.get(key);
-    if (known === undefined || rank[known.examined.result] < rank[examined.result])
+    const isNew = known === undefined || known.examined === notReached;
+    if (isNew || rank[known.examined.result] < rank[examined.result])
       this.#findings.set(key, finding);
   }
 

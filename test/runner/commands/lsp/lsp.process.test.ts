@@ -117,3 +117,46 @@ test('an error in the config is shown, and every change of the config takes effe
   writeFileSync(join(folder, 'runbook.config.mjs'), noTemplate.replace('[]', "['Aftermath']"));
   await expect.poll(() => shown).toContain('Aftermath');
 });
+
+test('scenarios and rows have diagnostics, and a step shows all its runs', async () => {
+  const deciding = page(
+    '```bash name=look\necho "$STATE"\n```\n\n| If it reports | Then |\n| --- | --- |\n| `up` | Continue |\n',
+    '  parameters:\n    STATE: { description: The state., example: up }\n',
+  );
+  const scenario = (state: string): string =>
+    `---\ntitle: It is ${state}\nscenario:\n  page: ../a.md\n  parameters: { STATE: ${state} }\n---\n\n## Outcome\n\n\`\`\`bash\necho ok\n\`\`\`\n\n\`\`\`text expect\nok\n\`\`\`\n`;
+  const folder = await scratchFolder({
+    'a.md': deciding,
+    '_scenarios/a.md': scenario('up'),
+    '_scenarios/b.md': scenario('down'),
+    'runbook.config.mjs': noTemplate,
+  });
+  await runCli(folder, ['run', 'a.md']);
+  const { editor } = await openEditor(folder);
+  const document = (file: string) => ({ uri: pathToFileURL(join(folder, file)).href });
+  const open = (file: string, content: string): Promise<readonly string[]> =>
+    new Promise((resolve) => {
+      editor.onNotification('textDocument/publishDiagnostics', ({ diagnostics }: Shown) =>
+        resolve(diagnostics.map(({ code }) => code)),
+      );
+      const textDocument = { ...document(file), languageId: 'markdown', version: 1, text: content };
+      void editor.sendNotification('textDocument/didOpen', { textDocument });
+    });
+  const ask = (what: string, file: string, line: number, character: number) =>
+    editor.sendRequest(`textDocument/${what}`, {
+      textDocument: document(file),
+      position: { line, character },
+    });
+  expect(await open('a.md', deciding.replace('Continue', '[Mend](b.md)'))).toContain(
+    'plan/dead-row',
+  );
+  const lost = scenario('up').replace('a.md', 'b.md');
+  expect(await open('_scenarios/a.md', lost)).toContain('plan/scenario-page');
+  expect(await ask('completion', '_scenarios/a.md', 3, 2)).toContainEqual(
+    expect.objectContaining({ label: 'ends' }),
+  );
+  const line = deciding.split('\n').indexOf('```bash name=look');
+  expect(JSON.stringify(await ask('hover', 'a.md', line, 0))).toMatch(
+    /failed.*Passed 1 of 2 times.*It is down/,
+  );
+});

@@ -1,0 +1,26 @@
+// The mistakes of a page or scenario that only its links, fixtures and scenarios reveal.
+import { resolve } from 'node:path';
+import { loadPages } from '../../cli/load-pages.ts';
+import type { LoadOptions } from '../../cli/page-files.ts';
+import { isUserError } from '../../errors.ts';
+import type { ReadPage } from './page-reader.ts';
+
+/** `text`: as the editor holds it. All other files are read from disk. */
+export async function withOtherFiles(
+  page: ReadPage,
+  text: string,
+  options: LoadOptions,
+): Promise<ReadPage> {
+  const { file: path, runbook, scenario } = page.runbook;
+  if ((runbook ?? scenario) === undefined || page.obstacles.length > 0) return page;
+  const absolute = resolve(options.cwd, path);
+  try {
+    const unsaved = new Map([[absolute, text]]);
+    const { diagnostics } = await loadPages([{ path, absolute }], { ...options, unsaved });
+    const own = diagnostics.filter(({ file, code }) => file === path && code.startsWith('plan/'));
+    return { ...page, diagnostics: [...page.diagnostics, ...own] };
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    return { ...page, obstacles: [error.message] };
+  }
+}
