@@ -3,9 +3,12 @@ import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 /** The level-2 headings of a scenario that have steps. */
 export const scenarioSections = ['Cause', 'By hand', 'Outcome', 'Teardown'] as const;
 
+/** The section of a fixture that runs in the shell of each scenario, before its Cause. */
+export const beforeEach = 'Before each scenario';
+
 export function scenarioSteps(
   { sections }: Runbook,
-  title: (typeof scenarioSections)[number],
+  title: (typeof scenarioSections)[number] | typeof beforeEach,
 ): readonly Step[] {
   return sections.flatMap((section) => (section.title === title ? section.steps : []));
 }

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../model/diagnostic.ts';
 import { allSteps } from '../model/outline.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
-import { referencedNames, scenarioSteps, seedVariable } from '../model/scenario.ts';
+import { beforeEach, referencedNames, scenarioSteps, seedVariable } from '../model/scenario.ts';
 import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 
@@ -23,6 +23,7 @@ export function checkHandOver(
   const refuse = (key: string, message: string) => ({ key, message });
   const set = new Set([
     ...scenarioSteps(scenario, 'Cause').flatMap(namesSetBy),
+    ...(fixture === undefined ? [] : scenarioSteps(fixture, beforeEach)).flatMap(namesSetBy),
     ...(fixture === undefined ? [] : allSteps(fixture)).flatMap(({ captures }) => captures),
   ]);
   const key = facts.alert === undefined ? 'page' : 'alert';

@@ -4,7 +4,7 @@ import { allSteps } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import { rollbackSteps } from '../model/run-order.ts';
 import type { Runbook } from '../model/runbook.ts';
-import { scenarioSteps } from '../model/scenario.ts';
+import { beforeEach, scenarioSteps } from '../model/scenario.ts';
 import type { ScenarioFiles } from './check-scenario.ts';
 import { type PlanOptions, planRun } from './plan-run.ts';
 import { secretNames } from './secrets.ts';
@@ -31,6 +31,9 @@ export function planScenario(
   }));
   const phases = [
     ...ofKind('fixture-setup'),
+    ...(fixture
+      ? [{ kind: 'cause' as const, file: fixture.file, steps: scenarioSteps(fixture, beforeEach) }]
+      : []),
     part('cause', 'Cause'),
     ...steps,
     ...ofKind('teardown'),

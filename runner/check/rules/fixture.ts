@@ -1,3 +1,4 @@
+import { beforeEach } from '../../model/scenario.ts';
 import { type CheckedPage, type Finding, lineSpan, stepSpan } from '../rule.ts';
 
 /** A fixture starts something in Setup, captures the shell prefix that it declares, and has no other steps. */
@@ -26,7 +27,9 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Finding> {
       hint: `write \`<${shell}>\` where the output of Setup shows the command prefix`,
     };
   }
-  for (const section of sections.filter(({ role }) => role === 'body')) {
+  for (const section of sections.filter(
+    ({ role, title }) => role === 'body' && title !== beforeEach,
+  )) {
     for (const step of section.steps) {
       yield {
         code: 'check/fixture-section',

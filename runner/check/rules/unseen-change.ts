@@ -7,7 +7,7 @@ export function* unseenChange({ runbook, lines }: CheckedPage): Iterable<Finding
     const running = steps.filter(({ skipReason }) => skipReason === undefined);
     for (const [index, step] of running.entries()) {
       const next = running[index + 1];
-      if (step.risk === 'read-only' || saysWhatComesOut(step)) continue;
+      if (step.risk === 'read-only' || step.isByHand || saysWhatComesOut(step)) continue;
       if (next === undefined || next.risk === 'read-only') continue;
       yield {
         code: 'check/unseen-change',

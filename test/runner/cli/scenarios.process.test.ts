@@ -21,13 +21,10 @@ ${fence('bash name=start risk=mutating', 'echo up >"$NODE.state"; { env; declare
 
 ${effect('undo')}`;
 const hosts = page(fence('text name=power by=hand', 'Press the button.'));
-const fixture = `---\nfixture: {}\n---\n\n## Setup\n\n${fence('bash', 'echo "db-$RUNBOOK_SEED$SUFFIX"')}${fence('text expect', '<HIT word>')}`;
+const fixture = `---\nfixture: {}\n---\n\n## Setup\n\n${fence('bash', 'echo "db-$RUNBOOK_SEED$SUFFIX"')}${fence('text expect', '<HIT word>')}## Before each scenario\n\n${fence('bash', 'helper() { :; }')}`;
 
 function scenario(state: string, { keys = '', outcome = 'up', more = '' } = {}) {
-  const cause = fence(
-    'bash risk=mutating',
-    `SECRET_PLAN=1; helper() { :; }; echo ${state} >"$HIT.state"`,
-  );
+  const cause = fence('bash risk=mutating', `SECRET_PLAN=1; echo ${state} >"$HIT.state"`);
   const judge =
     fence('bash name=judge', 'helper; cat "$HIT.state"') + fence('text expect', outcome);
   return `---\ntitle: It is ${state}\nscenario:\n  fixture: world\n  alert: NodeDown\n  labels: { node: $HIT }\n${keys}---\n\n## Cause\n\n${cause}${more}## Outcome\n\n${judge}`;
@@ -66,6 +63,7 @@ test('the page runs once for each scenario, in a world of its own, and sees only
   expect(first.scenario.labels.node).not.toBe(second.scenario.labels.node);
   expect(second.steps.map(({ phase }: never) => phase)).toEqual([
     'fixture-setup',
+    'cause',
     'cause',
     'steps',
     'steps',
