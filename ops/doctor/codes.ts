@@ -8,6 +8,8 @@ export const findingCodes = [
   'program-not-executable',
   'release-damaged',
   'release-incompatible',
+  // Before the data, because the configuration says where that is.
+  'config-invalid',
   'data-volume-not-mounted',
   'data-directory-read-only',
   'disk-full',
@@ -17,7 +19,6 @@ export const findingCodes = [
   'data-of-another-node',
   'data-of-another-cluster',
   'log-damaged',
-  'config-invalid',
   'secret-file-unusable',
   'certificate-key-mismatch',
   'port-taken',
@@ -89,3 +90,10 @@ export type Code = (typeof findingCodes)[number] | (typeof noticeCodes)[number];
 export function linkOf(code: Code): string {
   return `https://docs.engram.example/reference/doctor/#${code}`;
 }
+
+/** Effects that outlast their cause for some seconds: while a node starts, rejoins and catches up, or until a probe. */
+export const passingCodes: readonly Code[] = [
+  ...(['node-starting', 'node-not-answering', 'node-not-joined', 'node-missing'] as const),
+  ...(['majority-lost', 'space-without-quorum', 'copies-missing', 'replication-lag'] as const),
+  ...(['probe-failing', 'scrape-failing'] as const),
+];

@@ -34,8 +34,13 @@ export function reportOf(facts: Facts, all: readonly Finding[], only?: string): 
   };
 }
 
-export function reportText({ nodes, findings, notices, not_checked, elsewhere }: Report): string {
-  const count = findings.length === 1 ? '1 finding' : `${findings.length} findings`;
+/** `total`: the number of findings, if the report has only the first. */
+export function reportText(
+  { nodes, findings, notices, not_checked, elsewhere }: Report,
+  total = findings.length,
+): string {
+  const all = total === 1 ? '1 finding' : `${total} findings`;
+  const count = total > findings.length ? `The first of ${all}` : all;
   const subject = visibleText(list(nodes));
   const end = [
     ...uncheckedLines(not_checked),

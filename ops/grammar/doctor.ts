@@ -7,6 +7,10 @@ export function doctorCommand(exit: SetExitCode): Command {
     .description(
       'Find the cause of a problem: examine every node and its host, over HTTP and ssh. Changes nothing. Exit code 1 if there is a finding.',
     )
+    .option(
+      '--first',
+      'show only the finding to fix first; wait up to 30 s for one that often passes by itself',
+    )
     .option('--node <node>', 'show only what concerns this node or the whole cluster')
     .option('--bundle <file>', 'also write findings, facts and logs to a new file, without secrets')
     .addOption(
@@ -21,6 +25,7 @@ export function doctorCommand(exit: SetExitCode): Command {
       'after',
       examples([
         'doctor',
+        'doctor --first',
         'doctor --node node-2',
         'doctor --json',
         'doctor --bundle incident.json',
