@@ -160,3 +160,22 @@ test(
     expect((await runbook('list a.md')).stdout).toContain('2 scenarios');
   },
 );
+
+test('every report shows the row and the hand-over, and no secret', async () => {
+  const facts =
+    '  parameters:\n    KEYS: { description: Keys., example: some-keys, type: secret }\n';
+  const text =
+    effect('use', 'risk=mutating each=KEY') + body.replace('the owner', 'about sesame-one');
+  const { runbook, folder } = await livePage(text, facts, { 'b.md': other, state: 'odd\n' });
+  const names = ['pretty', 'brief', 'junit', 'tap', 'github', 'markdown', 'json'];
+  const reporters = names.map((name) => `--reporter ${name}:${name}.out`).join(' ');
+  const ran = await runbook(`run a.md --param KEYS=sesame-one,barley-two ${reporters}`);
+  expect(ran.exitCode).toBe(4);
+  for (const name of names) {
+    const report = await readFile(`${folder}/${name}.out`, 'utf8');
+    expect(report, name).not.toMatch(/sesame|barley|could not be judged|⚠️|::error/);
+    expect(report, name).toMatch(/A person takes over/);
+    expect(report, name).toMatch(/unproved/i);
+    if (name !== 'json') expect(report, name).toContain('anything else → Stop and call');
+  }
+});
