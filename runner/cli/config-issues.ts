@@ -14,6 +14,8 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   rules: true,
   reuse: true,
   inputs: true,
+  pages: true,
+  defaultTarget: true,
   targets: true,
 };
 

@@ -68,6 +68,8 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
       env: z.array(variableName).exactOptional(),
     })
     .exactOptional(),
+  pages: z.array(z.string().min(1)).min(1).exactOptional(),
+  defaultTarget: z.string().min(1).exactOptional(),
   targets: z
     .record(
       z.string().regex(/^[A-Za-z][\w.-]*$/, 'expected a name that starts with a letter'),

@@ -17,7 +17,7 @@ export interface PageOptions {
   readonly tag?: readonly string[];
   /** From `--target`. On a target, the scenarios of the pages do not matter. */
   readonly target?: string;
-  /** The same without a target, for commands that follow a page on the system at hand. */
+  /** Whether the same holds, whatever the target is. Default: only on a target, also the default one. */
   readonly isLive?: boolean;
 }
 
@@ -39,7 +39,7 @@ export async function openPages(
   const pages = await loadPages(files, {
     cwd: io.cwd,
     env: io.env,
-    isLive: options.isLive === true || resolveTarget(options.target, settings.config) !== undefined,
+    isLive: options.isLive ?? resolveTarget(options.target, settings.config) !== undefined,
     within: paths.map((path) => resolve(io.cwd, path)),
     ...(template && { template }),
     ...(alerts && { alerts }),

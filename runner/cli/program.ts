@@ -76,8 +76,16 @@ export function createProgram(process: Io, { version, called, onExit }: ProgramO
     return program;
   }
   for (const add of one === undefined ? Object.values(grammars) : [one]) add(program, io, onExit);
+  program.hook('preAction', (_, command) => defaultConfig(command, io));
   program.addHelpText('after', exitCodeHelp);
   return program;
+}
+
+function defaultConfig(command: Command, { env }: Io): void {
+  const file = env['RUNBOOK_CONFIG'];
+  const hasOption = command.options.some(({ long }) => long === '--config');
+  if (file && hasOption && command.getOptionValue('config') === undefined)
+    command.setOptionValueWithSource('config', file, 'env');
 }
 
 /** Evaluated lazily, because the option is only known after parsing. */

@@ -26,6 +26,10 @@ export interface RunbookConfig {
   readonly reuse?: boolean;
   /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
   readonly inputs?: InputsConfig;
+  /** Folders in which the page of an alert is looked for, relative to the config file. Default: the working directory. */
+  readonly pages?: readonly string[];
+  /** The target that applies without `--target`. Default: `local`. */
+  readonly defaultTarget?: string;
   /** Environments for `--target`, by name. `local`, which uses the pages' fixtures, always exists. Default: none. */
   readonly targets?: Readonly<Record<string, TargetConfig>>;
 }

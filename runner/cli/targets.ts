@@ -14,14 +14,15 @@ export interface ResolvedTarget extends PlannedTarget {
   readonly secrets: readonly string[];
 }
 
-/** The default target: the local shell, with the pages' fixtures. */
+/** The target that always exists: the local shell, with the pages' fixtures. */
 export const localTarget = 'local';
 
-/** Undefined: `local`. */
+/** Without a name, the config's `defaultTarget`. Undefined: `local`. */
 export function resolveTarget(
-  name: string | undefined,
-  { targets = {} }: RunbookConfig,
+  given: string | undefined,
+  { targets = {}, defaultTarget }: RunbookConfig,
 ): ResolvedTarget | undefined {
+  const name = given ?? defaultTarget;
   if (name === undefined || name === localTarget) return undefined;
   const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (found === undefined) throw unknownTarget(name, Object.keys(targets));

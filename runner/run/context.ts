@@ -5,7 +5,7 @@ import type { RunbookReport } from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
-import type { Visit } from './walk.ts';
+import type { Halt, Visit } from './walk.ts';
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
 export type StepGate = (visit: Visit) => Promise<string | undefined>;
@@ -20,6 +20,10 @@ export interface RunbookContext {
   readonly keepGoing?: boolean;
   /** Hook that decides about each of the page's steps. Default: run all until one does not pass. */
   readonly lead?: StepController;
+  /** Called when a decision or a loop ends the page's steps. Its reason is not masked. */
+  readonly onHalt?: (halt: Halt) => void;
+  /** Reports the output of steps that pass, too. Default false. */
+  readonly keepsOutput?: boolean;
   /** Asked before each of the page's steps in a run without `lead`. Default: all may run. */
   readonly gate?: StepGate;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */

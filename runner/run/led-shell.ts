@@ -28,6 +28,7 @@ export class LedShell {
   /** The lead has decided on what it saw in this shell, so the step must not run in another. */
   #isInspected = false;
   #isCurrent = false;
+  #keptLoss: ShellLoss | undefined;
 
   private constructor(of: LedShellOf, session: Session | string) {
     this.#of = of;
@@ -45,7 +46,8 @@ export class LedShell {
   readonly inspect = async (options: InspectOptions = {}): Promise<ShellView> => {
     const { variables = {}, directory, probes } = options;
     if (probes === true) await this.#read();
-    const loss = await this.#renewIfLost();
+    const loss = (await this.#renewIfLost()) ?? this.#keptLoss;
+    this.#keptLoss = options.keepsLoss === true ? loss : undefined;
     if (probes === true) await this.#of.checkJobs();
     await this.#set(variables, directory);
     this.#isInspected = true;

@@ -37,16 +37,18 @@ export async function runControlled(
     const reason = decision?.kind === 'skip' ? decision.reason : (stopReason ?? 'Not run');
     state.finish(ran?.report ?? skip(reason), visited);
     const row = decision?.kind === 'go-on' ? (decision.row ?? ran?.row) : undefined;
-    return { isStopped: stopReason !== undefined, row, captured: ran?.captured ?? {} };
+    const captured = { ...ran?.captured, ...(decision?.kind === 'go-on' && decision.captured) };
+    return { isStopped: stopReason !== undefined, row, captured };
   };
   await walk(state.plan, phase, {
     visit,
     async read(names) {
-      const { values } = names.length === 0 ? { values: new Map() } : await steps.inspect();
+      const { values } =
+        names.length === 0 ? { values: new Map() } : await steps.inspect({ keepsLoss: true });
       return new Map([...values].filter(([name]) => names.includes(name)));
     },
     async set(variables) {
-      if (Object.keys(variables).length > 0) await steps.inspect({ variables });
+      if (Object.keys(variables).length > 0) await steps.inspect({ variables, keepsLoss: true });
     },
     halt: (halt) => state.halt(halt),
   });

@@ -59,6 +59,7 @@ export class RunState {
   }
 
   halt({ kind, reason, at }: Halt): void {
+    this.context.onHalt?.({ kind, reason, at });
     if (kind === 'escalation') this.handOver(kind, reason, at);
     else this.ending ??= { reason, skipReason: `The run ended at step \`${at.step.id}\`` };
   }

@@ -73,7 +73,8 @@ export async function runInShell(
   values.take(phase, captured);
   session.export(captured);
   await keepVariables(run, { phase, step }, session);
-  const report = reportExecution(phase, step, execution, masker, options.keepsOutput);
+  const keepsOutput = options.keepsOutput ?? context.keepsOutput;
+  const report = reportExecution(phase, step, execution, masker, keepsOutput);
   return {
     report,
     captured,

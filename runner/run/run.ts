@@ -50,6 +50,8 @@ export interface RunOptions {
   readonly verdicts?: VerdictStore;
   /** Asked before each step of a page. Default: all may run. */
   readonly gate?: StepGate | undefined;
+  /** Reports the output of steps that pass, too. Default false. */
+  readonly keepsOutput?: boolean;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
@@ -171,6 +173,7 @@ async function runEach(
         emit: say,
         ...(settle && { settle }),
         ...(gate && { gate }),
+        ...(options.keepsOutput && { keepsOutput: true }),
       };
       const result = await runWithRetries(plan, retries, context);
       runbooks[index] = result.report;

@@ -34,6 +34,8 @@ export interface InspectOptions {
   readonly directory?: string | undefined;
   /** Asks the shell, which also finds a connection that hangs. Default: trusts what it said last. */
   readonly probes?: boolean;
+  /** The caller does not report a lost shell, so the next one learns of it too. Default: no. */
+  readonly keepsLoss?: boolean;
 }
 
 export interface ShellLoss {
@@ -69,7 +71,12 @@ export interface StepTurn extends Visit {
 
 export type StepDecision =
   /** Continue, whatever the result was. `row`: the one to follow. Default: the one that matched, if any. */
-  | { readonly kind: 'go-on'; readonly row?: number }
+  | {
+      readonly kind: 'go-on';
+      readonly row?: number;
+      /** The values that were set in place of the captures of that row. */
+      readonly captured?: Readonly<Record<string, string>>;
+    }
   /** Do not run this step. */
   | { readonly kind: 'skip'; readonly reason: string }
   /** Run no further step of this phase. */

@@ -17,6 +17,16 @@ export interface Visit {
   readonly elements: Values;
   /** Whether a decision has led here, so that the step is none of the phase's own. */
   readonly isRouted: boolean;
+  /** Where the decision has led, with the Setup that runs before it. */
+  readonly course?: Course | undefined;
+  /** For each of `elements`, its position in the list. */
+  readonly rounds: Readonly<Record<string, Round>>;
+}
+
+export interface Round {
+  /** From 1. */
+  readonly at: number;
+  readonly of: number;
 }
 
 export interface Visited {
@@ -55,8 +65,7 @@ interface Jump {
   readonly isReturn?: true;
 }
 
-interface Place {
-  readonly elements: Values;
+interface Place extends Pick<Visit, 'elements' | 'rounds' | 'course'> {
   /** Keys of the courses that have led here. */
   readonly trail: readonly string[];
   /** How many of a step's loops have been entered. */
@@ -82,7 +91,7 @@ class Walk {
 
   async follow(
     { file, steps }: Pick<Course, 'file' | 'steps'>,
-    place: Place = { elements: {}, trail: [], depth: 0 },
+    place: Place = { elements: {}, rounds: {}, trail: [], depth: 0 },
   ): Promise<Jump | undefined> {
     for (let at = 0, step = steps[0]; step !== undefined; step = steps[at]) {
       const loop = step.each?.[place.depth];
@@ -113,10 +122,12 @@ class Walk {
         first,
       );
     if (this.#isStopped) return this.follow(body, inner);
-    for (const each of elementsOf(value ?? '')) {
+    const all = elementsOf(value ?? '');
+    for (const [index, each] of all.entries()) {
+      const rounds = { ...place.rounds, [element]: { at: index + 1, of: all.length } };
       const elements = { ...place.elements, [element]: each };
       await this.#traveller.set({ [element]: each });
-      const jump = await this.follow(body, { ...inner, elements });
+      const jump = await this.follow(body, { ...inner, elements, rounds });
       if (jump !== undefined || this.#isStopped) return jump;
     }
     return undefined;
@@ -158,10 +169,9 @@ class Walk {
     if (problem !== undefined) return this.#halt('fail', problem, from.file, from.step);
     const setup = this.#entered.has(course.file) ? [] : this.#plan.route?.pages[course.file]?.setup;
     this.#entered.add(course.file);
-    const jump = await this.follow(
-      { file: course.file, steps: [...(setup ?? []), ...course.steps] },
-      { ...place, trail: [...place.trail, key], depth: 0 },
-    );
+    const whole = { ...course, steps: [...(setup ?? []), ...course.steps] };
+    const trail = [...place.trail, key];
+    const jump = await this.follow(whole, { ...place, course: whole, trail, depth: 0 });
     // Another page's way ends with that page.
     return course.file === from.file && jump?.isReturn === undefined ? jump : undefined;
   }
@@ -182,10 +192,14 @@ class Walk {
     return undefined;
   }
 
-  async #visit(file: string, step: Step, { elements, trail }: Place): Promise<Visited> {
+  async #visit(
+    file: string,
+    step: Step,
+    { trail, depth: _depth, ...where }: Place,
+  ): Promise<Visited> {
     const phase = file === this.#phase.file ? this.#phase : { ...this.#phase, file };
     const isRouted = trail.length > 0;
-    const visited = await this.#traveller.visit({ phase, step, elements, isRouted });
+    const visited = await this.#traveller.visit({ phase, step, isRouted, ...where });
     const { decision: _, ...plain } = step;
     for (const name of [...namesSetBy(plain), ...Object.keys(visited.captured ?? {})])
       this.#named.add(name);

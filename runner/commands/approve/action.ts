@@ -19,7 +19,9 @@ export async function approveCommand(id: string, io: Io): Promise<number> {
   const notes = briefingLines({ values: {}, above: request.above, warnings: request.warnings });
   await io.stderr.write(
     [
-      `An assistant wants to run ${kind.startsWith('un') ? 'an' : 'a'} ${kind} step on \`${safeLine(target)}\`:`,
+      request.byHand
+        ? `An assistant waits for you to do a step by hand on \`${safeLine(target)}\`:`
+        : `An assistant wants to run ${kind.startsWith('un') ? 'an' : 'a'} ${kind} step on \`${safeLine(target)}\`:`,
       '',
       `  ${safeLine(title)}  ${safeLine(page)}  step ${safeLine(step)}`,
       ...briefingLines({ ...request, above: [], warnings: [] }),
@@ -28,7 +30,7 @@ export async function approveCommand(id: string, io: Io): Promise<number> {
       '',
       ...notes,
       ...(notes.length === 0 ? [] : ['']),
-      `Type \`${safeLine(target)}\` to let it run once: `,
+      `Type \`${safeLine(target)}\` ${request.byHand ? 'when it is done' : 'to let it run once'}: `,
     ].join('\n'),
   );
   const typed = await io.stdin.readLine(io.signal);

@@ -29,7 +29,7 @@ export async function checkCommand(
   options: CheckCommandOptions,
   io: Io,
 ): Promise<number> {
-  const opened = await openPages(paths, options, io);
+  const opened = await openPages(paths, { ...options, isLive: false }, io);
   if (opened.pages.length === 0) {
     throw new UserError('No `.md` file found in the given paths');
   }

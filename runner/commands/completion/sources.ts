@@ -89,7 +89,10 @@ function parameters(pages: readonly LoadedPage[], current: string): readonly Can
 }
 
 async function targets({ values }: Typed, io: Io): Promise<readonly Candidate[]> {
-  const { config } = await loadConfig(values.get('--config'), io.cwd);
+  const { config } = await loadConfig(
+    values.get('--config') ?? (io.env['RUNBOOK_CONFIG'] || undefined),
+    io.cwd,
+  );
   return Object.entries(config.targets ?? {}).map(([value, { shell = 'the local shell' }]) => ({
     value,
     about: shell,

@@ -1,9 +1,12 @@
 // `runbook guide`: leads one person through one page, step by step.
 
+import { findPage, isFile } from '../../cli/alert-page.ts';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
+import type { LoadedPage } from '../../cli/load-pages.ts';
 import { type OpenedPages, onlyPage, openPages } from '../../cli/open-pages.ts';
 import { onlyOverlooked, printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
+import { localTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import { guidePage } from './guide-page.ts';
@@ -11,27 +14,30 @@ import type { GuideCommandOptions } from './guide-request.ts';
 import { LeftAtStart } from './questions.ts';
 import { refuseEmptyRollback } from './rollback.ts';
 
+/** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
 export async function guideCommand(
-  path: string,
-  options: GuideCommandOptions,
+  wanted: string | undefined,
+  given: GuideCommandOptions,
   io: Io,
 ): Promise<number> {
-  refuseWithoutTerminal(path, io);
-  refuseContradictions(options);
-  const opened = await openPages([path], options, io);
+  refuseWithoutTerminal(wanted, given, io);
+  refuseContradictions(given);
+  const { path, values } = await findPage(wanted, given, io);
+  const isLive = given.fixture !== true;
+  const param = { ...values, ...given.param };
+  // `--fixture` is the caller's choice of a place, so the default target does not apply.
+  const options = { ...given, param, ...(!isLive && { target: localTarget }) };
+  const opened = await openPages([path], { ...options, isLive }, io);
   if (await refusePage(opened, io)) return exitCodes.usage;
-  const { runbook, fixture } = onlyPage(opened, path);
-  if (runbook.runbook === undefined) {
-    throw new UserError(
-      `Unexpected page \`${path}\` without a \`runbook:\` key, expected a runbook`,
-      'reference pages never run, and fixtures run only with their runbooks',
-    );
-  }
+  const page = onlyPage(opened, path);
+  const { runbook, fixture, library } = page;
+  refuseKind(page, path);
+  if (!isLive) refusePractice(page, opened);
   if (options.rollback === true) refuseEmptyRollback(runbook);
   await removeStaleRuns();
   const terminal = await io.stdin.openTerminal(io.signal);
   try {
-    return await guidePage({ opened, runbook, fixture, options, terminal, io });
+    return await guidePage({ opened, runbook, fixture, library, options, terminal, io });
   } catch (error) {
     if (!(error instanceof LeftAtStart)) throw error;
     await terminal.print('Nothing was run.\n');
@@ -39,8 +45,37 @@ export async function guideCommand(
   }
 }
 
-function refuseWithoutTerminal(path: string, io: Io): void {
+function refuseKind({ runbook, scenarios = [] }: LoadedPage, path: string): void {
+  // With `--fixture`, a scenario is loaded as its page.
+  if (runbook.scenario !== undefined || scenarios.some(({ scenario }) => scenario.file === path))
+    throw new UserError(
+      `Unexpected scenario \`${path}\`, expected a runbook: a scenario would break the system`,
+      `\`runbook run ${path}\` tests its page on a fixture`,
+    );
+  if (runbook.runbook !== undefined) return;
+  throw new UserError(
+    `Unexpected page \`${path}\` without a \`runbook:\` key, expected a runbook`,
+    'reference pages never run, and fixtures run only with their runbooks',
+  );
+}
+
+/** Without a fixture, the practice run would act on this host. */
+function refusePractice(page: LoadedPage, { settings }: OpenedPages): void {
+  const isForReal = page.needsScenario === true || settings.config.defaultTarget !== undefined;
+  if (page.fixture !== undefined || !isForReal) return;
+  throw new UserError(
+    `\`${page.runbook.file}\` has no fixture to practise on`,
+    'without `--fixture`, the guide works on the system at hand',
+  );
+}
+
+function refuseWithoutTerminal(
+  wanted: string | undefined,
+  { alert = 'FILE' }: GuideCommandOptions,
+  io: Io,
+): void {
   if (io.stdin.isTerminal && io.stdout.isTerminal) return;
+  const path = wanted !== undefined && isFile(wanted, io.cwd) ? wanted : `--alert ${alert}`;
   const which = io.stdin.isTerminal ? 'standard output' : 'standard input';
   throw new UserError(
     `\`guide\` asks before each step, so it needs a terminal: ${which} is not one`,

@@ -9,8 +9,10 @@ import { isReservedVariable } from '../../parse/reserved-variables.ts';
 import type { RanStep, ShellLoss, ShellView, StepTurn } from '../../run/step-controller.ts';
 import { type JournalWriter, otherRunsOf } from './journal-file.ts';
 import { type Briefing, describeAbove, describeParts, hideLikelySecret } from './page/briefing.ts';
+import type { StepPlace } from './page/journal-entry.ts';
 import type { Progress } from './page/resume.ts';
-import { describeRuns, type Standing, standingsOf } from './page/standing.ts';
+import { describeRuns, type Standing, standingsNear, standingsOf } from './page/standing.ts';
+import { nameOf } from './page/step-place.ts';
 import { usedNames } from './page/used-names.ts';
 import type { Variables } from './variables.ts';
 
@@ -47,6 +49,8 @@ export class Briefer {
   readonly #lostFunctions: Set<string>;
   /** Variables that steps of this process have set. */
   readonly #assigned = new Set<string>();
+  /** Variables whose values are from an earlier visit of the step that sets them. */
+  readonly #stale = new Set<string>();
   #lostDirectory: string | undefined;
   /** The directory of the earlier run, until the shell has been sent there. */
   #directory: string | undefined;
@@ -61,25 +65,72 @@ export class Briefer {
     this.#lostFunctions = new Set(of.earlier?.lost.functions);
     if (of.isUndoing === true) this.#lostDirectory = of.earlier?.directory;
     else this.#directory = of.earlier?.directory;
-    of.variables.onSet((name) => this.#lostVariables.delete(name));
+    of.variables.onSet((name) => this.#noteSet(name));
+  }
+
+  placeOf({ step, phase, elements, isRouted }: StepTurn): StepPlace {
+    const { plan, variables } = this.#of;
+    const isOwn = phase.file === plan.runbook.file;
+    const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
+    return {
+      step: step.id,
+      ...(!isOwn && { page: phase.file }),
+      ...(each.length > 0 && { each: Object.fromEntries(each) }),
+      ...((isRouted || !isOwn) && { routed: true }),
+    };
+  }
+
+  /** The steps among which this one stands: the main path, a remedy, or the Teardown of another page. */
+  stepsAround({ course, phase }: StepTurn): readonly Step[] {
+    const { plan, steps } = this.#of;
+    return course?.steps ?? (phase.file === plan.runbook.file ? steps : phase.steps);
+  }
+
+  /** Before anything else is done with the step. */
+  noteVisit({ step, elements, course, mask }: StepTurn): void {
+    this.#of.variables.maskAlso(mask);
+    const handed = course?.steps[0] === step ? course.parameters.map(({ name }) => name) : [];
+    for (const name of [...Object.keys(elements), ...handed]) {
+      this.#assigned.add(name);
+      this.#noteSet(name);
+    }
+    this.#of.variables.overwrite(new Map(Object.entries(elements)));
+    if (course === undefined && step.each === undefined) return;
+    const written = assignedNames(step.code).filter((name) => this.#assigned.has(name));
+    const used = usedNames(step);
+    for (const name of [...step.captures, ...written])
+      if (!used.includes(name) && step.skipReason === undefined) this.#stale.add(name);
+  }
+
+  /** For a step that an earlier process has settled. If it did not hold, its captures are those of another round. */
+  notePassedOver(turn: StepTurn): void {
+    const standing = standingsOf(this.#of.journal.entries).get(nameOf(this.placeOf(turn)));
+    for (const name of turn.step.each ? turn.step.captures : []) {
+      if (standing?.outcome === 'pass') this.#stale.delete(name);
+      else this.#stale.add(name);
+    }
   }
 
   /** `probes`: asks the shell, instead of trusting what it said after the last step. */
   async brief(turn: StepTurn, probes: boolean): Promise<Brief> {
-    const { steps, journal, variables } = this.#of;
+    const { journal, variables } = this.#of;
     const { step } = turn;
+    const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
     const { view, news, isUnexpected } = await this.#inspect(turn, probes);
     const standings = standingsOf(journal.entries);
     const used = usedNames(step);
-    const missing = used.filter((name) => this.#isMissing(name, step, view, standings));
+    const near = standingsNear(standings, place);
+    const missing = used.filter((name) => this.#isMissing(name, turn, view, near));
     const doubts = [...this.#doubts(step, view), ...missing.map(describeMissing)];
     const known = used.filter((name) => view.values.has(name) && !missing.includes(name));
     const { directory } = view.own;
     const briefing = {
       values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
       directory: directory && variables.mask(directory),
-      above: describeAbove(steps.slice(0, steps.indexOf(step)), standings),
-      warnings: [...this.#history(step, standings), ...doubts].map((text) => variables.mask(text)),
+      above: describeAbove(steps.slice(0, steps.indexOf(step)), standings, place),
+      warnings: [...this.#history(step, nameOf(place), standings), ...doubts].map((text) =>
+        variables.mask(text),
+      ),
     };
     const values = used.map((name) => view.values.get(name));
     return {
@@ -87,7 +138,7 @@ export class Briefer {
       missing,
       ...(news !== undefined && { news: variables.mask(news) }),
       isSurprising: isUnexpected || doubts.length > 0,
-      state: JSON.stringify([step.id, this.#shells, values, briefing]),
+      state: JSON.stringify([place, this.#shells, values, briefing]),
     };
   }
 
@@ -113,15 +164,19 @@ export class Briefer {
     for (const name of set) this.#assigned.add(name);
     // A step may have given a variable the value that it had.
     const written = report.outcome === 'pass' ? assignedNames(code) : [];
-    for (const name of [...set, ...written]) this.#lostVariables.delete(name);
+    for (const name of [...set, ...written]) this.#noteSet(name);
     for (const name of unknown) this.#lostVariables.add(name);
     for (const name of changed?.functions ?? []) this.#lostFunctions.delete(name);
     if (changed?.directory !== undefined) this.#lostDirectory = undefined;
   }
 
-  async #inspect({ phase, step, inspect, mask }: StepTurn, probes: boolean) {
+  #noteSet(name: string): void {
+    this.#lostVariables.delete(name);
+    this.#stale.delete(name);
+  }
+
+  async #inspect({ phase, step, inspect }: StepTurn, probes: boolean) {
     const { variables } = this.#of;
-    variables.maskAlso(mask);
     // Teardown begins in the first directory.
     const directory = phase.kind === 'steps' ? this.#directory : undefined;
     this.#directory = undefined;
@@ -151,13 +206,15 @@ export class Briefer {
   /** A value of the same name in the environment does not stand in for the one that a step should have set. */
   #isMissing(
     name: string,
-    step: Step,
+    turn: StepTurn,
     { values }: ShellView,
     standings: ReadonlyMap<string, Standing>,
   ): boolean {
-    const { plan, steps, variables } = this.#of;
+    const { plan, variables } = this.#of;
+    const { step } = turn;
+    const steps = this.stepsAround(turn);
     if (isReservedVariable(name)) return false;
-    if (this.#lostVariables.has(name)) return true;
+    if (this.#lostVariables.has(name) || this.#stale.has(name)) return true;
     if (variables.has(name) || (this.#assigned.has(name) && values.has(name))) return false;
     const sets = (other: Step): boolean =>
       other.skipReason === undefined
@@ -187,20 +244,21 @@ export class Briefer {
     return [...other, ...called, ...unread];
   }
 
-  #history(step: Step, standings: ReadonlyMap<string, Standing>): readonly string[] {
+  #history(step: Step, name: string, standings: ReadonlyMap<string, Standing>): readonly string[] {
     const { plan, journal, cwd } = this.#of;
     // Programs read variables that no command names, and any command may depend on the directory.
     const lost = describeParts({
-      variables: [...this.#lostVariables].filter((name) => /^[A-Z]/.test(name)),
+      variables: [...this.#lostVariables].filter((each) => /^[A-Z]/.test(each)),
       functions: [],
       ...(this.#lostDirectory !== undefined && { directory: this.#lostDirectory }),
     });
-    const others = isChange(step) ? otherRunsOf(plan.runbook.file, journal, cwd) : [];
+    const others =
+      isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, cwd) : [];
     const elsewhere = others
-      .map(({ path, entries }) => describeRuns(standingsOf(entries).get(step.id), `in \`${path}\``))
+      .map(({ path, entries }) => describeRuns(standingsOf(entries).get(name), `in \`${path}\``))
       .find((text) => text !== undefined);
     return [
-      describeRuns(standings.get(step.id), 'in this run'),
+      describeRuns(standings.get(name), 'in this run'),
       elsewhere,
       this.#newShellAt && `The shell was replaced by a new one before \`${this.#newShellAt}\`.`,
       lost && `Lost with an earlier shell: ${lost}.`,

@@ -11,9 +11,15 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
     .description(
       'walk through a runbook: show each step, ask before running it, check the result, and keep a journal',
     )
-    .argument('<page>', 'a runbook');
+    .argument(
+      '[page]',
+      'a runbook, or the name or link of an alert (default: the alert of `--alert`)',
+    );
   addConsent(addValues(command))
-    .option('--target <name>', 'run on this target from the config (default: the local shell)')
+    .option(
+      '--target <name>',
+      'run on this target from the config (default: `defaultTarget`, or the local shell)',
+    )
     .option('--fixture', 'practise on the page’s fixture')
     .option('--from <name>', 'start at this step')
     .option('--resume', 'resume the newest unfinished journal of the page')
@@ -31,13 +37,15 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
       'after',
       examples([
         ['runbook guide disk-full.md', 'in the local shell'],
+        ['runbook guide DiskFull', 'the page of an alert'],
+        ['runbook guide --alert payload.json', 'the same, with the values of its labels'],
         ['runbook guide disk-full.md --target prod', 'on a target from the config'],
         ['runbook guide disk-full.md --resume', 'after an interruption'],
         ['runbook guide disk-full.md --rollback --resume', 'undo the last run'],
         ['runbook guide disk-full.md --fixture', 'for training'],
       ]),
     )
-    .action(async (path: string, options: GuideCommandOptions) => {
+    .action(async (path: string | undefined, options: GuideCommandOptions) => {
       const { guideCommand } = await import('./action.ts');
       onExit(await guideCommand(path, options, io));
     });

@@ -1,14 +1,16 @@
-// The prompts of a guided run, and the handling of the answers.
+// The questions of a guided run: before a step, and after one whose result needs a decision.
 
 import type { StepReport } from '../../model/report.ts';
 import type { Section, Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
-import { safeLine } from '../../report/safe-lines.ts';
+import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from './briefer.ts';
-import { briefingLines } from './page/briefing.ts';
-import { type Choice, fullOutputLines, promptLines } from './page/screens.ts';
+import { briefingLines, fillIn } from './page/briefing.ts';
+import type { Choice } from './page/screens.ts';
+import type { OpenRemedy } from './page/way-back.ts';
+import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
-import type { Answer } from './terminal.ts';
 import { wrapText } from './wrap-text.ts';
 
 export type Gate =
@@ -20,80 +22,122 @@ export type Gate =
 
 export type AfterFailure =
   | { readonly kind: 'retry' }
-  | { readonly kind: 'leave'; readonly reason: string }
+  | { readonly kind: 'leave'; readonly reason: string; readonly chosen?: ChosenRow }
+  | { readonly kind: 'escalate' }
   | { readonly kind: 'quit' };
 
-/** Thrown by a nested prompt when the user wants to quit. */
-class Leaving extends Error {}
+interface ChosenRow {
+  readonly row: number;
+  readonly captured: Readonly<Record<string, string>>;
+}
 
 export class Dialogue {
   readonly #options: SessionOptions;
   readonly #skippedSections = new Map<Section, string>();
-  /** Report of the last step that ran. */
-  output: StepReport | undefined;
+  readonly #prompts: Prompts;
+  #isConfirmed: boolean;
 
   constructor(options: SessionOptions) {
     this.#options = options;
+    this.#prompts = new Prompts(options);
+    this.#isConfirmed = options.isConfirmed;
+  }
+
+  /** Report of the last step that ran. */
+  set output(report: StepReport) {
+    this.#prompts.output = report;
   }
 
   /** The reason why this step's section is skipped; undefined if it is not. */
-  sectionReason(step: Step): string | undefined {
-    const section = this.#sectionOf(step);
+  sectionReason(turn: StepTurn): string | undefined {
+    const section = this.#sectionOf(turn);
     return section && this.#skippedSections.get(section);
   }
 
   /** Prompts until there is a valid answer. `isAgain`: the user has already chosen to retry. */
   async mayRun(
-    step: Step,
+    turn: StepTurn,
     brief: Brief,
     { isAgain, mustAsk }: { readonly isAgain: boolean; readonly mustAsk: boolean },
   ): Promise<Gate> {
+    const { step } = turn;
     const isAgreed = (this.#options.yesReadOnly || isAgain) && !mustAsk;
     if (isAgreed && !this.#needsConsent(step)) return { kind: 'run' };
-    const isQuiet = classOf(step) === 'read-only' && !brief.isSurprising;
-    const lines = briefingLines(isQuiet ? { ...brief, above: [], warnings: [] } : brief);
+    const isQuiet = classOf(step) === 'read-only' && !brief.isSurprising && !step.isByHand;
+    const told = step.isByHand ? { ...brief, values: {} } : brief;
+    const lines = briefingLines(isQuiet ? { ...told, above: [], warnings: [] } : told);
+    if (step.isByHand)
+      await this.#say(
+        ...safeLines(fillIn(step.code, brief.values)).map((line) => `    ${line}`),
+        '',
+      );
     const { yellow } = this.#options.look().colors;
     const shown = lines.flatMap((line) =>
       line.startsWith('!') ? this.wrapped(line).map((part) => yellow(part)) : [line],
     );
     await this.#say(...shown, ...(shown.length === 0 ? [] : ['']));
-    return await this.#untilLeaving({ kind: 'quit' }, () => this.#gate(step, brief));
+    return await this.#prompts.untilLeaving({ kind: 'quit' }, () => this.#gate(turn, brief));
   }
 
-  async afterFailure(step: Step): Promise<AfterFailure> {
-    return await this.#untilLeaving<AfterFailure>({ kind: 'quit' }, async () => {
-      const { look, prose } = this.#options;
-      const choices: Choice[] = [
-        { key: 'r', what: 'retry' },
-        { key: 's', what: 'go on' },
-        { key: 'v', what: 'variable' },
-        { key: 'o', what: 'output' },
-        ...(prose(look()).troubleshooting.length > 0
-          ? [{ key: 't', what: 'troubleshooting' }]
-          : []),
-        { key: 'q', what: 'quit' },
-      ];
+  async afterFailure(turn: StepTurn): Promise<AfterFailure> {
+    const { look, prose, briefer } = this.#options;
+    const { step, phase } = turn;
+    const { troubleshooting } = prose.around(phase.file, briefer.stepsAround(turn), look());
+    this.#prompts.troubleshooting = troubleshooting;
+    const rows = (step.decision?.rows ?? []).map((_, index) => `${index + 1}`);
+    const choices: Choice[] = [
+      { key: 'r', what: 'retry' },
+      ...(rows.length > 0
+        ? [
+            { key: 'c', what: 'choose a row' },
+            { key: 'e', what: 'escalate' },
+          ]
+        : []),
+      { key: 's', what: 'go on' },
+      { key: 'v', what: 'variable' },
+      { key: 'o', what: 'output' },
+      ...(troubleshooting.length > 0 ? [{ key: 't', what: 'troubleshooting' }] : []),
+      { key: 'q', what: 'quit' },
+    ];
+    return await this.#prompts.untilLeaving<AfterFailure>({ kind: 'quit' }, async () => {
       for (;;) {
-        const key = await this.#choose(choices);
+        const key = await this.#prompts.choose(choices);
         if (key === 'r') return { kind: 'retry' };
-        const reason = key === 's' ? await this.#reason() : undefined;
+        if (key === 'e') return { kind: 'escalate' };
+        const chosen = key === 'c' ? await this.#askForRow(step, rows) : undefined;
+        const reason = key === 's' || chosen ? await this.#prompts.reason() : undefined;
         if (reason === undefined) continue;
-        await this.#askForCaptures([step]);
+        await this.#prompts.askForCaptures([step]);
         await this.#say('');
-        return { kind: 'leave', reason };
+        return this.#leave(reason, chosen);
       }
     });
   }
 
-  /** Shows the page's notes about a failure of this step, and the general troubleshooting section if there is room. */
-  async tellFailure(step: Step): Promise<void> {
-    const { look, prose, terminal } = this.#options;
-    const { failureMode, troubleshooting } = prose(look());
-    const about = failureMode(step.span.line);
-    if (about.length > 0) await this.#say(...about, '');
-    if (troubleshooting.length > 0 && troubleshooting.length + about.length < terminal.rows / 2) {
-      await this.#say(...troubleshooting, '');
-    }
+  /** Undefined: follow the row that matches now. `row`: the one of the remedy, if the page still has it. */
+  async aboutOpenRemedy(
+    { step }: StepTurn,
+    { row: { action }, lastStep }: OpenRemedy,
+    row: number | undefined,
+  ): Promise<AfterFailure | undefined> {
+    const text = `Another row matches now, but “${action}” was left at step \`${lastStep}\`, and its remaining steps have not run.`;
+    await this.#say(...this.wrapped(safeLine(text)));
+    const choices: Choice[] = [
+      ...(row === undefined ? [] : [{ key: 'b', what: 'back into it' }]),
+      { key: 'f', what: 'follow the row that matches' },
+      { key: 'o', what: 'output' },
+      { key: 'q', what: 'quit' },
+    ];
+    return await this.#prompts.untilLeaving<AfterFailure | undefined>(
+      { kind: 'quit' },
+      async () => {
+        while ((await this.#prompts.choose(choices)) === 'b') {
+          const chosen = await this.#withCaptures(step, row ?? -1);
+          if (chosen !== undefined) return this.#leave('To finish what was begun before', chosen);
+        }
+        return undefined;
+      },
+    );
   }
 
   wrapped(text: string): readonly string[] {
@@ -104,24 +148,64 @@ export class Dialogue {
   async askForCapturesAbove(startAt: Step): Promise<boolean> {
     const { steps, variables } = this.#options;
     const above = steps.slice(0, steps.indexOf(startAt)).flatMap(({ captures }) => captures);
-    return await this.#untilLeaving(false, async () => {
-      await this.#askForValues(above.filter((name) => !variables.has(name)));
+    return await this.#prompts.untilLeaving(false, async () => {
+      await this.#prompts.askForValues(above.filter((name) => !variables.has(name)));
       return true;
     });
   }
 
-  #needsConsent(step: Step): boolean {
-    return isChange(step) || this.#options.policy(step) !== 'run';
+  #leave(reason: string, chosen: ChosenRow | undefined): AfterFailure {
+    for (const [name, value] of Object.entries(chosen?.captured ?? {}))
+      this.#options.variables.set(name, value);
+    return { kind: 'leave', reason, ...(chosen && { chosen }) };
   }
 
-  async #gate(step: Step, { missing }: Brief): Promise<Gate> {
-    const rest = this.#restOfSection(step);
+  async #askForRow(step: Step, numbers: readonly string[]): Promise<ChosenRow | undefined> {
+    const typed = await this.#prompts.ask(
+      `Row, 1 to ${numbers.length} (press Enter to go back) › `,
+    );
+    if (numbers.includes(typed)) return await this.#withCaptures(step, numbers.indexOf(typed));
+    if (typed !== '')
+      await this.#say(`Unexpected row \`${safeLine(typed)}\`, expected its number.`);
+    return undefined;
+  }
+
+  /** Asks for what the row would have captured: an older value may be about something else. */
+  async #withCaptures({ decision }: Step, row: number): Promise<ChosenRow | undefined> {
+    const captured: Record<string, string> = {};
+    for (const name of decision?.rows[row]?.captures ?? []) {
+      const words = `${name}, which the row would have set (press Enter to go back)`;
+      const value = await this.#prompts.askForValue(name, words);
+      const refusal = value === '' ? undefined : this.#options.variables.refuse(name, value);
+      if (refusal !== undefined) await this.#say(...this.wrapped(`${refusal}.`));
+      if (value === '' || refusal !== undefined) return undefined;
+      captured[name] = value;
+    }
+    return { row, captured };
+  }
+
+  /** A run whose main path needs no confirmation gets it at the first step that does. */
+  async #confirm(step: Step): Promise<boolean> {
+    const { target, policy } = this.#options;
+    if (this.#isConfirmed || policy(step) !== 'confirm') return true;
+    this.#isConfirmed = (await this.#prompts.ask(`Type \`${target}\` to run › `)) === target;
+    if (!this.#isConfirmed) await this.#say('That is not the name of the target; nothing was run.');
+    return this.#isConfirmed;
+  }
+
+  #needsConsent(step: Step): boolean {
+    return isChange(step) || step.isByHand === true || this.#options.policy(step) !== 'run';
+  }
+
+  async #gate(turn: StepTurn, { missing }: Brief): Promise<Gate> {
+    const { step } = turn;
+    const rest = this.#restOfSection(turn);
     const isForbidden = this.#options.policy(step) === 'refuse';
     const isLacking = missing.length > 0 && this.#needsConsent(step);
     if (isForbidden) await this.#tellRefusal(step);
     else if (isLacking) await this.#say(`To run it, first set ${missing.join(', ')} with \`v\`.`);
     const isRefused = isForbidden || isLacking;
-    const isDestructive = classOf(step) === 'destructive' && !isRefused;
+    const isDestructive = classOf(step) === 'destructive' && !isRefused && !step.isByHand;
     const run = this.#runChoice(step);
     if (isDestructive) await this.#say(`This step is destructive. To run it, type \`${run.key}\`.`);
     const choices: Choice[] = [
@@ -129,25 +213,26 @@ export class Dialogue {
       { key: 's', what: 'skip' },
       ...(rest.length > 1 ? [{ key: 'k', what: 'skip section' }] : []),
       { key: 'v', what: 'variable' },
-      ...(this.output === undefined ? [] : [{ key: 'o', what: 'output' }]),
+      ...(this.#prompts.output === undefined ? [] : [{ key: 'o', what: 'output' }]),
       { key: 'q', what: 'quit' },
     ];
     for (;;) {
-      const key = await this.#choose(choices, run.key === 'y' ? { n: 's' } : {});
-      if (key === run.key) return { kind: 'run' };
+      const key = await this.#prompts.choose(choices, run.key === 'y' ? { n: 's' } : {});
+      if (key === run.key && (await this.#confirm(step))) return { kind: 'run' };
       if (key === 'v') return { kind: 'changed' };
-      const reason = await this.#reason();
+      const reason = key === run.key ? undefined : await this.#prompts.reason();
       if (reason === undefined) continue;
       const skipped = key === 'k' ? rest : [step];
-      const section = this.#sectionOf(step);
+      const section = this.#sectionOf(turn);
       if (key === 'k' && section !== undefined) this.#skippedSections.set(section, reason);
-      await this.#askForCaptures(skipped);
+      await this.#prompts.askForCaptures(skipped);
       await this.#say('');
       return { kind: 'skip', reason };
     }
   }
 
   #runChoice(step: Step): Choice {
+    if (step.isByHand) return { key: 'done', what: 'when you have done it' };
     const { target } = this.#options;
     const where = target === undefined ? '' : ` on ${target}`;
     const what = `run${where}`;
@@ -162,110 +247,19 @@ export class Dialogue {
     await this.#say(...this.wrapped(text));
   }
 
-  /** Handles `output` and similar answers itself; returns any other, and `v` once a variable is set. `others`: aliases. */
-  async #choose(
-    choices: readonly Choice[],
-    others: Readonly<Record<string, string>> = {},
-  ): Promise<string> {
-    const { look } = this.#options;
-    for (;;) {
-      const typed = await this.#ask(promptLines(choices, look()));
-      const key = others[typed] ?? typed;
-      if (!choices.some((choice) => choice.key === key)) await this.#tellUnknown(typed, choices);
-      else if (key === 'q') throw new Leaving();
-      else if (key === 'o') await this.#showOutput();
-      else if (key === 'v') {
-        if (await this.#setVariable()) return key;
-      } else if (key === 't') {
-        await this.#say(...this.#options.prose(look()).troubleshooting, '');
-      } else return key;
-    }
+  /** Only the main path has sections that can be skipped. */
+  #sectionOf(turn: StepTurn): Section | undefined {
+    const { runbook, briefer } = this.#options;
+    if (briefer.placeOf(turn).routed) return undefined;
+    return runbook.sections.find(({ steps }) => steps.some(({ id }) => id === turn.step.id));
   }
 
-  async #tellUnknown(typed: string, choices: readonly Choice[]): Promise<void> {
-    const wanted = choices.map(({ key }) => (key === '' ? 'Enter' : `\`${key}\``));
-    const list = `${wanted.slice(0, -1).join(', ')} or ${wanted.at(-1)}`;
-    const what = typed === '' ? 'empty answer' : `answer \`${safeLine(typed)}\``;
-    await this.#say(...this.wrapped(`Unexpected ${what}, expected ${list}; nothing was run.`));
-  }
-
-  async #showOutput(): Promise<void> {
-    const { stdout = '', stderr = '', id = '' } = this.output ?? {};
-    const { colors } = this.#options.look();
-    await this.#say(colors.bold(`Output of ${id}`));
-    await this.#say(...fullOutputLines(stdout, stderr, this.#options.look()), '');
-  }
-
-  /** Asks for the reason for the post-mortem. Undefined if none was given: then nothing is skipped. */
-  async #reason(): Promise<string | undefined> {
-    const reason = await this.#ask('Reason (press Enter to go back) › ');
-    return reason === '' ? undefined : reason;
-  }
-
-  async #setVariable(): Promise<boolean> {
-    const { variables } = this.#options;
-    const { dim } = this.#options.look().colors;
-    await this.#say(...variables.describe().map((text) => dim(`    ${safeLine(text)}`)));
-    const typed = await this.#ask('Name (press Enter to go back) › ');
-    const [, name, given] = /^([A-Za-z_]\w*)(?:=(.*))?$/.exec(typed) ?? [];
-    if (typed === '') return false;
-    if (name === undefined) {
-      await this.#say(
-        `Unexpected name \`${safeLine(typed)}\`, expected letters, digits and \`_\`.`,
-      );
-      return false;
-    }
-    const value = given ?? (await this.#askForValue(name, 'Value'));
-    const refusal = variables.refuse(name, value);
-    if (refusal !== undefined) await this.#say(...this.wrapped(`${refusal}.`));
-    else variables.set(name, value);
-    return refusal === undefined;
-  }
-
-  /** Later steps may need the variables that a skipped step would have captured. */
-  async #askForCaptures(steps: readonly Step[]): Promise<void> {
-    await this.#askForValues(steps.flatMap(({ captures }) => captures));
-  }
-
-  async #askForValues(names: readonly string[]): Promise<void> {
-    for (const name of names) {
-      const words = `${name}, which it would have set (press Enter to leave it unset)`;
-      const value = await this.#askForValue(name, words);
-      if (value !== '') this.#options.variables.set(name, value);
-    }
-  }
-
-  async #askForValue(name: string, words: string): Promise<string> {
-    return await this.#ask(`${words} › `, this.#options.variables.isSecret(name));
-  }
-
-  async #ask(prompt: string, hidden = false): Promise<string> {
-    const answer: Answer = await this.#options.terminal.ask(prompt, { hidden });
-    if (answer.kind === 'text') return answer.text;
-    throw new Leaving();
-  }
-
-  async #untilLeaving<T>(left: T, work: () => Promise<T>): Promise<T> {
-    try {
-      return await work();
-    } catch (error) {
-      if (error instanceof Leaving) return left;
-      throw error;
-    }
-  }
-
-  #sectionOf(step: Step): Section | undefined {
-    return this.#options.runbook.sections.find(({ steps }) =>
-      steps.some(({ id }) => id === step.id),
-    );
-  }
-
-  /** This step and the remaining ones of its section. */
-  #restOfSection(step: Step): readonly Step[] {
+  /** This step and the remaining ones of its section. None in a loop, where steps above it are still to come. */
+  #restOfSection(turn: StepTurn): readonly Step[] {
     const { steps } = this.#options;
-    const own = this.#sectionOf(step)?.steps ?? [];
+    const own = turn.step.each ? [] : (this.#sectionOf(turn)?.steps ?? []);
     return steps
-      .slice(steps.indexOf(step))
+      .slice(steps.indexOf(turn.step))
       .filter((other) => own.some(({ id }) => id === other.id));
   }
 

@@ -13,6 +13,7 @@ import { stepDigests } from './step-digests.ts';
 
 export interface Found {
   readonly path: string;
+  readonly entries: StoredJournal['entries'];
   readonly progress: Progress;
   /** A new run of Rollback starts from this journal: it takes the variables, and writes a journal of its own. */
   readonly isUndone: boolean;
@@ -53,7 +54,7 @@ export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Foun
   }
   refuseIfWritten(progress, path);
   const rolledBackIn = isRollback ? undefined : rollbackSince(stored, runbook, cwd);
-  return { path, progress, isUndone, ...(rolledBackIn !== undefined && { rolledBackIn }) };
+  return { ...stored, progress, isUndone, ...(rolledBackIn !== undefined && { rolledBackIn }) };
 }
 
 function rollbackSince(stored: StoredJournal, { file }: Runbook, cwd: string): string | undefined {

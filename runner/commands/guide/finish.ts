@@ -9,7 +9,9 @@ import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
+import type { EarlyEnd, StepPlace } from './page/journal-entry.ts';
 import { type Standing, standingsOf } from './page/standing.ts';
+import { nameOf } from './page/step-place.ts';
 import { stepsToUndo } from './rollback.ts';
 import type { GuideSession } from './session.ts';
 import { wrapText } from './wrap-text.ts';
@@ -18,23 +20,29 @@ export interface GuideEnd {
   readonly session: GuideSession;
   readonly report: RunbookReport;
   readonly journal: JournalWriter;
-  /** The page's text after its last step. */
+  /** The page's text after its last step, or about handing over. */
   readonly epilogue: readonly string[];
+  readonly early: EarlyEnd | undefined;
 }
 
 /** Resolves to the exit code. */
 export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise<number> {
   const { session, report, journal } = end;
+  const early = end.early && { early: end.early };
   const isGone = request.io.signal.aborted;
   const broken = report.steps.find(isBrokenFixture);
   if (session.leftAt !== undefined || isGone) {
-    journal.write({ kind: 'ended', how: isGone ? 'interrupted' : 'quit' });
+    journal.write({ kind: 'ended', how: isGone ? 'interrupted' : 'quit', ...early });
     journal.close();
     await tellHowToResume(request, session.leftAt, journal.path);
     await tellHowToRollBack(request, journal);
     return exitCodes.interrupted;
   }
-  journal.write({ kind: 'ended', how: broken === undefined ? 'completed' : 'interrupted' });
+  journal.write({
+    kind: 'ended',
+    how: broken === undefined ? 'completed' : 'interrupted',
+    ...early,
+  });
   journal.close();
   if (broken !== undefined) {
     await request.terminal.print(
@@ -44,9 +52,16 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
   }
   const epilogue = end.epilogue.length === 0 ? [] : [...end.epilogue, ''];
   const own = report.steps.filter(({ phase }) => !phase.startsWith('fixture-'));
-  const results = resultsOf(own, journal);
-  await request.terminal.print(`${[...epilogue, ...summary(results, request)].join('\n')}\n`);
+  const places = own.map(({ id, file, each }) => ({
+    step: id,
+    ...(file !== report.file && { page: file }),
+    ...(each && { each }),
+  }));
+  const results = resultsOf(places, journal);
+  const lines = [...epilogue, ...summary(results, request, end.early)];
+  await request.terminal.print(`${lines.join('\n')}\n`);
   await tellHowToRollBack(request, journal);
+  if (end.early) return end.early.kind === 'fail' ? exitCodes.fail : exitCodes.handOver;
   const around = report.steps.filter((step) => !own.includes(step) && step.outcome !== 'pass');
   const hasRun = own.some(({ id, phase }) => phase === 'steps' && hasVerdict(results, id));
   return exitCodeOf([...results, ...around], hasRun);
@@ -60,7 +75,10 @@ export async function endJournal(
 ): Promise<number> {
   journal.write({ kind: 'ended', how: 'completed' });
   journal.close();
-  const results = resultsOf(steps, journal);
+  const results = resultsOf(
+    steps.map(({ id }) => ({ step: id })),
+    journal,
+  );
   const first = 'Every step of the page was run or skipped: there is nothing to resume.';
   await request.terminal.print(`${[first, ...summary(results, request)].join('\n')}\n`);
   return exitCodeOf(
@@ -71,18 +89,24 @@ export async function endJournal(
 
 interface Result {
   readonly id: string;
+  /** With its page and round. Default: `id`. */
+  readonly name?: string;
   readonly outcome: Outcome;
   readonly reason?: string | undefined;
 }
 
 /** From the whole journal, whichever process ran the step. */
-function resultsOf(steps: readonly { id: string }[], journal: JournalWriter): readonly Result[] {
+function resultsOf(places: readonly StepPlace[], journal: JournalWriter): readonly Result[] {
   const standings = standingsOf(journal.entries);
-  return steps.map(({ id }) => {
-    const { outcome = 'skip', reason, excuse }: Partial<Standing> = standings.get(id) ?? {};
-    if (outcome !== 'unknown') return { id, outcome, reason };
-    if (excuse !== undefined) return { id, outcome: 'skip' };
-    return { id, outcome: 'error', reason: 'It was started, but its result is unknown' };
+  const known = [...standings.values()].map(({ place }) => place);
+  const isRepeated = ({ step, page, each }: StepPlace): boolean =>
+    each === undefined && known.some((one) => one.step === step && one.page === page && one.each);
+  const all = [...places.filter((place) => !isRepeated(place)), ...known];
+  return [...new Map(all.map((place) => [nameOf(place), place.step]))].map(([name, id]) => {
+    const { outcome = 'skip', reason, excuse }: Partial<Standing> = standings.get(name) ?? {};
+    if (outcome !== 'unknown') return { id, name, outcome, reason };
+    if (excuse !== undefined) return { id, name, outcome: 'skip' };
+    return { id, name, outcome: 'error', reason: 'It was started, but its result is unknown' };
   });
 }
 
@@ -93,10 +117,12 @@ function hasVerdict(results: readonly Result[], step: string): boolean {
 async function tellHowToRollBack(request: GuideRequest, journal: JournalWriter): Promise<void> {
   const { runbook, options, terminal } = request;
   if (options.fixture === true || options.rollback === true) return;
-  const standings = standingsOf(journal.entries);
+  const begun = [...standingsOf(journal.entries).values()].flatMap(({ place, begunAt }) =>
+    place.page === undefined && begunAt.length > 0 ? [place.step] : [],
+  );
   const hasChanged = runbook.sections
     .flatMap(({ steps }) => steps)
-    .some((step) => isChange(step) && standings.get(step.id)?.begunAt[0] !== undefined);
+    .some((step) => isChange(step) && begun.includes(step.id));
   if (!hasChanged || stepsToUndo(runbook).length === 0) return;
   const command = `${resumeCommand(request, journal.path)} --rollback`;
   await terminal.print(`\nTo undo the changes with the section Rollback:\n\n    ${command}\n`);
@@ -139,7 +165,11 @@ async function tellHowToResume(
   await terminal.print(`${lines.join('\n')}\n`);
 }
 
-function summary(own: readonly Result[], { terminal }: GuideRequest): readonly string[] {
+function summary(
+  own: readonly Result[],
+  { terminal }: GuideRequest,
+  early?: EarlyEnd,
+): readonly string[] {
   const of = (wanted: StepReport['outcome'], words: string): readonly string[] => {
     const size = own.filter((step) => step.outcome === wanted).length;
     return size === 0 ? [] : [`${size} ${words}`];
@@ -152,8 +182,13 @@ function summary(own: readonly Result[], { terminal }: GuideRequest): readonly s
   ];
   const bad = own
     .filter((step) => step.outcome === 'fail' || step.outcome === 'error')
-    .map(({ id, outcome, reason = outcome }) => `• ${id}: ${safeLine(reason)}`);
-  const lines = [`End of the page: of ${count(own.length, 'step')}, ${parts.join(', ')}.`, ...bad];
+    .map(({ id, name = id, outcome, reason = outcome }) => safeLine(`• ${name}: ${reason}`));
+  const steps = `${count(own.length, 'step')}, ${parts.join(', ')}.`;
+  const what = early?.kind === 'fail' ? 'The run ends' : 'Stop here and hand over. The run ends';
+  const lines =
+    early === undefined
+      ? [`End of the page: of ${steps}`, ...bad]
+      : [safeLine(`${what} at step \`${early.step}\`: ${early.reason}`), `Of ${steps}`, ...bad];
   return lines.flatMap((line) => wrapText(line, terminal.columns));
 }
 

@@ -6,9 +6,10 @@ import { decide } from '../../cli/policy.ts';
 import { environmentOf } from '../../cli/prepare-runs.ts';
 import { type ResolvedTarget, resolveTarget } from '../../cli/targets.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
+import { allSteps } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
+import type { RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
-import type { RunbookResult } from '../../run/context.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import { acceptDifferences } from './accept-resume.ts';
 import { Briefer } from './briefer.ts';
@@ -17,13 +18,15 @@ import { endJournal, finishGuide } from './finish.ts';
 import type { GuideRequest } from './guide-request.ts';
 import { JournalWriter, journalsOf, newJournalPath } from './journal-file.ts';
 import { type Opening, tellOpening, writeOpening } from './opening.ts';
+import type { EarlyEnd } from './page/journal-entry.ts';
 import type { Look } from './page/screens.ts';
 import { passesIn, usualDuration } from './page/usual-duration.ts';
-import { planGuide } from './plan-guide.ts';
-import { proseOf } from './prose.ts';
+import { wayBack } from './page/way-back.ts';
+import { askForLostLists, planGuide } from './plan-guide.ts';
+import { Prose } from './prose.ts';
 import { RunRecord } from './run-record.ts';
 import { GuideSession } from './session.ts';
-import { consent, firstStep, placeName, refuseOtherTarget } from './start.ts';
+import { consent, firstStep, placeName, refuseOtherTarget, withoutLoopsAbove } from './start.ts';
 import type { Terminal } from './terminal.ts';
 import { Variables } from './variables.ts';
 
@@ -41,51 +44,68 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const wanted = { named: options.journal, isRollback: options.rollback === true, place };
   const found = options.resume === true ? findJournal(runbook, wanted, io.cwd) : undefined;
   if (found !== undefined) refuseOtherTarget(found, place);
-  const plan = await planGuide(request, { target, found, asking });
-  const steps = stepsOf(plan);
-  const masker = maskerOf(plan, environmentOf(opened, io));
-  if (found !== undefined) await acceptChanges(found, { runbook, steps }, asking);
+  const whole = await planGuide(request, { target, found, asking });
+  const all = stepsOf(whole);
+  const masker = maskerOf(whole, environmentOf(opened, io));
+  if (found !== undefined) await acceptChanges(found, { runbook, steps: all }, asking);
   const resumed = found?.isUndone === false ? found : undefined;
-  const startAt = firstStep(steps, options, resumed);
-  if (startAt === null) return await endJournal(request, openWriter(request, found), steps);
+  const back = resumed && !options.from ? wayBack(resumed.entries, whole, all) : undefined;
+  const startAt = back === undefined ? firstStep(all, options, resumed) : back.startAt;
+  if (startAt === null) return await endJournal(request, openWriter(request, found), all);
   if (found !== undefined)
-    await acceptDifferences(found, { plan, mask: (text) => masker.mask(text) }, asking);
-  if (target !== undefined) await consent(target, { steps, options, asking });
+    await acceptDifferences(found, { plan: whole, mask: (text) => masker.mask(text) }, asking);
+  const rest = all.slice(
+    Math.max(
+      0,
+      all.findIndex(({ id }) => id === startAt),
+    ),
+  );
+  const lists = await askForLostLists(whole, rest, { found, asking });
+  const parameters = { ...whole.parameters, ...lists };
+  const plan = withoutLoopsAbove({ ...whole, parameters }, all, startAt);
+  const isConfirmed =
+    target === undefined || (await consent(target, { steps: all, options, asking }));
   const journal = openWriter(request, found);
-  const opening = { plan, place, steps, journal, startAt, found };
-  writeOpening(request, opening);
+  const opening = { plan, place, steps: stepsOf(plan), journal, startAt, found, back };
+  writeOpening(request, { ...opening, steps: all });
   const variables = new Variables(plan, journal, masker);
   takeParameters(variables, plan, found);
   await tellOpening(request, opening, look());
-  return await leadThrough(request, opening, { target, variables, look });
+  return await leadThrough(request, opening, { target, variables, look, lists, isConfirmed });
 }
 
 async function leadThrough(
   request: GuideRequest,
-  { plan, steps, journal, startAt, found }: Opening,
+  { plan, steps, journal, startAt, found, back }: Opening,
   parts: {
     readonly target: ResolvedTarget | undefined;
     readonly variables: Variables;
     readonly look: () => Look;
+    readonly lists: Readonly<Record<string, string>>;
+    readonly isConfirmed: boolean;
   },
 ): Promise<number> {
   const { runbook, options, terminal, io } = request;
-  const { target, variables, look } = parts;
+  const { target, variables, look, lists, isConfirmed } = parts;
   const { allow = [] } = options;
   const before = { earlier: found?.progress, isUndoing: found?.isUndone === true };
   const briefer = new Briefer({ plan, steps, journal, variables, ...before, cwd: io.cwd });
-  const prose = proseOf(request, steps);
+  for (const [name, value] of Object.entries(lists)) variables.set(name, value);
+  const prose = new Prose(request);
+  const record = new RunRecord({ journal, variables, briefer });
   const session = new GuideSession({
     runbook,
     steps,
     terminal,
-    record: new RunRecord({ journal, variables, briefer }),
+    record,
     briefer,
     variables,
     look,
     prose,
     ...(target !== undefined && { target: target.name }),
-    policy: (step) => (target === undefined ? 'run' : decide(step, target.policy, allow)),
+    isConfirmed,
+    policy: (step) => (target && !step.isByHand ? decide(step, target.policy, allow) : 'run'),
+    wayBack: back,
     usualMs: usualOf(request),
     ...(startAt !== undefined && { startAt }),
     isRollback: options.rollback === true,
@@ -94,27 +114,47 @@ async function leadThrough(
     isLive: io.env['TERM'] !== 'dumb',
     signal: io.signal,
   });
-  const { report } = await runGuided(request, plan, session);
-  const epilogue = options.rollback === true ? [] : prose(look()).atTheEnd;
-  return await finishGuide(request, { session, report, journal, epilogue });
-}
-
-function runGuided(
-  { opened, io }: GuideRequest,
-  plan: Plan,
-  session: GuideSession,
-): Promise<RunbookResult> {
-  return runPlan(plan, {
-    env: environmentOf(opened, io),
+  const { report } = await runPlan(plan, {
+    env: environmentOf(request.opened, io),
     signal: io.signal,
     emit: session.onEvent,
     lead: session.lead,
+    onHalt: record.halt,
   });
+  const early = record.early ?? earlyEndBefore(plan, { startAt, found });
+  const { atTheEnd } = prose.around(runbook.file, steps, look());
+  const usual = options.rollback === true || early !== undefined ? [] : atTheEnd;
+  const epilogue = report.handOver ? whatToDo(report, prose, look()) : usual;
+  return await finishGuide(request, { session, report, journal, epilogue, early });
+}
+
+/** A run that is resumed in its Teardown has still ended as it did. */
+function earlyEndBefore(
+  { phases }: Plan,
+  { startAt, found }: Pick<Opening, 'startAt' | 'found'>,
+): EarlyEnd | undefined {
+  const body = phases.find(({ kind }) => kind === 'steps')?.steps ?? [];
+  if (startAt === undefined || body.some(({ id }) => id === startAt)) return undefined;
+  return found?.entries.findLast((entry) => entry.kind === 'ended')?.early;
+}
+
+/** The text that the row which said `Stop` links to. */
+function whatToDo({ handOver }: RunbookReport, prose: Prose, look: Look): readonly string[] {
+  const { file = '', step, reason } = handOver ?? {};
+  const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
+  return prose.escalation(
+    file,
+    rows.find(({ title }) => title === reason),
+    look,
+  );
 }
 
 /** Steps of the page itself, in run order. */
-function stepsOf({ phases }: Plan): readonly Step[] {
-  return phases.filter(({ kind }) => !kind.startsWith('fixture-')).flatMap(({ steps }) => steps);
+function stepsOf({ phases, runbook }: Plan): readonly Step[] {
+  const own = phases.filter(
+    ({ kind, file }) => !kind.startsWith('fixture-') && file === runbook.file,
+  );
+  return own.flatMap(({ steps }) => steps);
 }
 
 function lookOf(terminal: Terminal, io: Io): () => Look {

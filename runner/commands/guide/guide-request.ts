@@ -5,6 +5,7 @@ import type { OpenedPages, PageOptions } from '../../cli/open-pages.ts';
 import type { AllowedClass } from '../../cli/policy.ts';
 import type { PlanningOptions } from '../../cli/select-runs.ts';
 import type { Runbook } from '../../model/runbook.ts';
+import type { Library } from '../../plan/library.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface GuideCommandOptions extends PageOptions, PlanningOptions {
@@ -26,6 +27,8 @@ export interface GuideRequest {
   readonly opened: OpenedPages;
   readonly runbook: Runbook;
   readonly fixture: Runbook | undefined;
+  /** The pages that its decisions lead to. */
+  readonly library: Library | undefined;
   readonly options: GuideCommandOptions;
   readonly terminal: Terminal;
   readonly io: Io;

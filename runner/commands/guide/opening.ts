@@ -13,6 +13,7 @@ import type { JournalWriter } from './journal-file.ts';
 import { describeParts } from './page/briefing.ts';
 import type { NewEntry, Witness } from './page/journal-entry.ts';
 import { type Look, openingLines } from './page/screens.ts';
+import type { WayBack } from './page/way-back.ts';
 import { stepDigests } from './step-digests.ts';
 import { wrapText } from './wrap-text.ts';
 
@@ -24,6 +25,7 @@ export interface Opening {
   readonly startAt: string | undefined;
   /** The journal to resume or to roll back, if any. */
   readonly found: Found | undefined;
+  readonly back: WayBack | undefined;
 }
 
 export function writeOpening(
@@ -71,17 +73,32 @@ export function witnessOf(plan: Plan, { env }: Io): Witness {
 
 export async function tellOpening(
   { runbook, options, terminal }: GuideRequest,
-  { place, steps, journal, found }: Opening,
+  { plan, place, steps, journal, found, back }: Opening,
   look: Look,
 ): Promise<void> {
   const opening = { runbook, steps: steps.length, place, journal: journal.path };
   const notes = [
     ...(options.rollback === true ? ['This run takes the section Rollback, not the steps.'] : []),
     ...(found === undefined ? [options.fixture ? practice : quiet] : resumedNotes(found)),
+    ...(found?.isUndone === false ? routeNotes(plan, found, back) : []),
   ];
   await terminal.print(
     `${[...openingLines(opening, look), '', ...notes.flatMap((note) => wrapText(note, look.width)), ''].join('\n')}\n`,
   );
+}
+
+function routeNotes({ phases }: Plan, { entries }: Found, back: WayBack | undefined): string[] {
+  const open = back?.open;
+  const visited = new Set(entries.map((entry) => entry.kind === 'finished' && entry.page));
+  const pages = phases.filter(({ kind, file }) => kind === 'teardown' && visited.has(file));
+  return [
+    ...(open === undefined
+      ? []
+      : [
+          `“${open.row.action}” was left at step \`${open.lastStep}\`. The run goes back to \`${open.decidedBy}\`, to see what is needed now.`,
+        ]),
+    ...pages.map(({ file }) => `Teardown of \`${file}\` runs only if that page is reached again.`),
+  ].map(safeLine);
 }
 
 const quiet = 'Nothing runs without your answer.';
@@ -103,7 +120,7 @@ function resumedNotes({
       `${origin} The shell is new: parameters and captured values are set again, and the working directory is ${place}. Lost: ${gone && `${gone}, `}shell options, aliases, traps and background jobs.`,
     ),
     ...(inFlight !== undefined
-      ? [`Step \`${inFlight}\` was started, but its result is unknown.`]
+      ? [safeLine(`Step \`${inFlight}\` was started, but its result is unknown.`)]
       : []),
   ];
 }

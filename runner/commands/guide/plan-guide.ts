@@ -7,12 +7,14 @@ import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
-import type { Runbook } from '../../model/runbook.ts';
+import { routedSteps } from '../../model/route.ts';
+import type { Runbook, Step } from '../../model/runbook.ts';
+import { namesSetBy } from '../../model/step-variables.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { type PlanOptions, planRun, withDrill } from '../../plan/plan-run.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideRequest } from './guide-request.ts';
-import { type Asking, askForParameter, askForSecret } from './questions.ts';
+import { type Asking, askForList, askForParameter, askForSecret } from './questions.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -27,7 +29,7 @@ export interface PlanningStart {
 const unlimitedMs = Number.POSITIVE_INFINITY;
 
 export async function planGuide(
-  { opened, runbook, fixture, options, io }: GuideRequest,
+  { opened, runbook, fixture, library, options, io }: GuideRequest,
   { target, found, asking }: PlanningStart,
 ): Promise<Plan> {
   refuseUndeclared(opened.pages, options, options.fixture !== true);
@@ -49,6 +51,7 @@ export async function planGuide(
     // On a target the incident is real, so the drill only runs with a fixture.
     drill: around !== undefined,
     given: stated,
+    library,
   };
   const given = { ...stated, ...(await askForMissing(runbook, around, known, asking)) };
   const secrets = await askForSecrets(found, given, asking);
@@ -59,6 +62,23 @@ export async function planGuide(
   );
   const restored = { ...found?.progress.variables, ...plan.parameters, ...secrets };
   return { ...plan, timeoutMs: unlimitedMs, parameters: restored };
+}
+
+/** For the loops that are still to come, the lists that were lost with the shell of the journal. */
+export async function askForLostLists(
+  plan: Plan,
+  rest: readonly Step[],
+  { found, asking }: Omit<PlanningStart, 'target'>,
+): Promise<Values> {
+  const steps = [...rest, ...routedSteps(plan.route).flatMap((course) => course.steps)];
+  const lists = steps.flatMap(({ each = [] }) => each.map(({ list }) => list));
+  const values: Record<string, string> = {};
+  for (const name of found?.progress.lost.variables ?? []) {
+    const isSet = steps.some((step) => namesSetBy(step).includes(name));
+    if (lists.includes(name) && !isSet)
+      values[name] = plan.parameters[name] ?? (await askForList(name, asking));
+  }
+  return values;
 }
 
 /** An invalid value on the command line is a usage error; missing values are asked for. */

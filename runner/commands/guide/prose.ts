@@ -1,41 +1,103 @@
-// Renders the page's text for a terminal, on first use.
+// Renders the text of the pages for a terminal, on first use.
 
-import type { Step } from '../../model/runbook.ts';
+import type { DecisionRow } from '../../model/decision.ts';
+import { allSteps, findHeading, isBelow } from '../../model/outline.ts';
+import type { Heading, Runbook, Step } from '../../model/runbook.ts';
 import { withoutDrillText } from '../../parse/drill-marks.ts';
 import { parseInline, parseProse } from '../../parse/markdown.ts';
+import { rowsOf, targetOf } from '../../plan/library.ts';
+import { safeLine } from '../../report/safe-lines.ts';
 import type { GuideRequest } from './guide-request.ts';
 import { type PageProse, readPageProse } from './page/page-prose.ts';
+import { renderBlocks } from './page/render-markdown.ts';
 import type { Look } from './page/screens.ts';
 
 const widestText = 100;
+const escalation = /^(?:\d+-)?(?:when-to-)?escalat(?:e|ion)$/;
 
-export function proseOf(
-  { opened, runbook, options }: GuideRequest,
-  steps: readonly Step[],
-): (look: Look) => PageProse {
-  const whole = opened.sources.get(runbook.file) ?? '';
-  const source = options.fixture === true ? whole : withoutDrillText(whole);
-  const root = parseProse(source);
-  const lines = source.split(/\r\n|\r|\n/);
-  const all = runbook.sections.flatMap((section) => section.steps);
-  const walked = new Set(steps.map(({ id }) => id));
-  const expectations = all.flatMap((step) => step.expectations.map(({ span }) => span.line));
-  const fences = new Set(all.map(({ span }) => span.line));
-  const known = new Map<string, PageProse>();
-  return (look) => {
-    const key = String(look.width);
-    const prose =
-      known.get(key) ??
-      readPageProse(root, {
-        width: Math.min(look.width, widestText),
-        colors: look.colors,
-        lines,
+type Lines = Pick<Heading, 'line' | 'lastLine'>;
+
+export class Prose {
+  readonly #request: GuideRequest;
+  readonly #known = new Map<string, PageProse>();
+
+  constructor(request: GuideRequest) {
+    this.#request = request;
+  }
+
+  page(file: string): Runbook {
+    return this.#request.library?.pages.get(file) ?? this.#request.runbook;
+  }
+
+  /** The text that goes with these steps: without the tables of decisions, and without where else they lead. */
+  around(file: string, steps: readonly Step[], look: Look): PageProse {
+    const key = JSON.stringify([file, look.width, steps.map(({ id }) => id)]);
+    const known = this.#known.get(key);
+    if (known !== undefined) return known;
+    const page = this.page(file);
+    const { root, options } = this.#parse(page, look);
+    const hidden = hiddenIn(page, steps);
+    const children = root.children.filter((block) => !hidden.some((one) => has(one, block)));
+    const others = allSteps(page).filter((step) => !steps.some(({ id }) => id === step.id));
+    const asides = new Set(others.map(({ span }) => span.line));
+    const prose = readPageProse({ ...root, children }, { ...options, asides });
+    this.#known.set(key, prose);
+    return prose;
+  }
+
+  /** The section or page that the row links to; without a row, what the page says about escalating. */
+  escalation(file: string, row: DecisionRow | undefined, look: Look): readonly string[] {
+    const from = this.page(file);
+    const { link } = row ?? {};
+    const page = row && link ? targetOf(from, row, this.#request.library) : from;
+    if (page === undefined)
+      return [safeLine(`See ${link?.page}${link?.anchor ? `#${link.anchor}` : ''}`)];
+    const heading = link
+      ? findHeading(page, link.anchor ?? '')
+      : page.headings?.find(({ anchor }) => escalation.test(anchor));
+    if (heading === undefined && link === undefined) return [];
+    const { root, options } = this.#parse(page, look);
+    const blocks = root.children.filter((block) => heading === undefined || has(heading, block));
+    return renderBlocks(blocks, options).filter((line) => typeof line === 'string');
+  }
+
+  #parse(page: Runbook, { colors, width }: Look) {
+    const { opened, options } = this.#request;
+    const whole = opened.sources.get(page.file) ?? '';
+    const source = options.fixture === true ? whole : withoutDrillText(whole);
+    const all = allSteps(page);
+    const expectations = all.flatMap((step) => step.expectations.map(({ span }) => span.line));
+    const fences = new Set(all.map(({ span }) => span.line));
+    return {
+      root: parseProse(source),
+      options: {
+        width: Math.min(width, widestText),
+        colors,
+        lines: source.split(/\r\n|\r|\n/),
         steps: fences,
         expectations: new Set(expectations.filter((line) => !fences.has(line))),
-        asides: new Set(all.filter((step) => !walked.has(step.id)).map(({ span }) => span.line)),
         parseInline,
-      });
-    known.set(key, prose);
-    return prose;
-  };
+      },
+    };
+  }
+}
+
+function hiddenIn(page: Runbook, steps: readonly Step[]): readonly Lines[] {
+  const tables = allSteps(page).flatMap(({ decision }) =>
+    decision ? [{ line: decision.span.line, lastLine: decision.span.line }] : [],
+  );
+  const sections = rowsOf(page).flatMap(({ row: { action, link } }) => {
+    const isAside = link?.page === '' && (action === 'remedy' || action === 'stop');
+    const heading = isAside ? findHeading(page, link.anchor ?? '') : undefined;
+    return heading && !steps.some((step) => isBelow(heading, step)) ? [heading] : [];
+  });
+  return [...tables, ...sections];
+}
+
+function has(
+  { line, lastLine }: Lines,
+  block: { readonly position?: { readonly start: { readonly line: number } } | undefined },
+): boolean {
+  const start = block.position?.start.line ?? 0;
+  return line <= start && start <= lastLine;
 }

@@ -37,6 +37,13 @@ export async function askForSecret(name: string, asking: Asking): Promise<string
   );
 }
 
+/** Prompts for the list of a loop that an earlier run computed, because journals do not contain it. */
+export async function askForList(name: string, asking: Asking): Promise<string> {
+  return await askUntilFits(`${name}, the list of a loop, again › `, false, asking, (value) =>
+    value === '' ? 'Unexpected empty list, expected its elements' : undefined,
+  );
+}
+
 async function askUntilFits(
   prompt: string,
   hidden: boolean,

@@ -1,13 +1,16 @@
 // Runs the steps of a led run and writes what happens to its journal. Shared by `guide` and `mcp`, so that one can
 // resume the other.
 import type { StepReport } from '../../model/report.ts';
+import { stepKey } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf } from '../../model/step-class.ts';
 import type { RanStep, StepTurn } from '../../run/step-controller.ts';
+import { reportRow } from '../../run/step-report.ts';
+import type { Halt } from '../../run/walk.ts';
 import type { Briefer } from './briefer.ts';
 import type { JournalWriter } from './journal-file.ts';
 import { hideLikelySecret } from './page/briefing.ts';
-import type { Decided, Finished } from './page/journal-entry.ts';
+import type { Decided, EarlyEnd, Finished } from './page/journal-entry.ts';
 import { shortenOutput } from './page/shorten.ts';
 import type { Variables } from './variables.ts';
 
@@ -19,15 +22,33 @@ export interface RecordParts {
 
 export class RunRecord {
   readonly #parts: RecordParts;
+  /** By `stepKey`, the last turn in which a step ran. */
+  readonly #ran = new Map<string, StepTurn>();
+  /** Why the page's steps have ended early, if they have. */
+  early: EarlyEnd | undefined;
 
   constructor(parts: RecordParts) {
     this.#parts = parts;
   }
 
-  decide({ id, span }: Step, choice: Decided['choice'], reason?: string): void {
-    const { journal, variables } = this.#parts;
+  /** `row`: the one that the user has chosen. */
+  decide(turn: StepTurn, choice: Decided['choice'], reason?: string, row?: number): void {
+    const { journal, variables, briefer } = this.#parts;
+    const { step } = turn;
     const why = reason === undefined ? {} : { reason: variables.mask(reason) };
-    journal.write({ kind: 'decided', step: id, line: span.line, choice, ...why });
+    const place = { ...briefer.placeOf(turn), line: step.span.line };
+    journal.write({ kind: 'decided', ...place, choice, ...why, ...reportRow(step, row) });
+  }
+
+  readonly halt = ({ kind, reason, at }: Halt): void => {
+    this.early ??= { kind, step: at.step.id, reason: this.#parts.variables.mask(reason) };
+  };
+
+  /** For a background step that fails after it was recorded as passed. False: it is none of this run's pages. */
+  revise(report: StepReport): boolean {
+    const turn = this.#ran.get(stepKey(report.file, report));
+    if (turn !== undefined) this.#finish(turn, report);
+    return turn !== undefined;
   }
 
   /** The journal says that the step began before it does. */
@@ -35,31 +56,32 @@ export class RunRecord {
     const { variables, briefer } = this.#parts;
     const { step } = turn;
     const environment = briefer.environmentOf(step);
-    this.decide(step, choice);
+    this.decide(turn, choice);
+    this.#ran.set(stepKey(turn.phase.file, step), turn);
     const ran = await turn.run({ variables: variables.takePending(), signal });
     for (const [name, value] of Object.entries(ran.captured))
       variables.note(name, value, 'capture');
     variables.overwrite(ran.changed?.variables ?? new Map());
     briefer.noteRun(step, ran);
-    this.finish(step, ran.report, {
+    this.#finish(turn, ran.report, {
       ...this.#shellOf(step, ran),
       ...(Object.keys(environment).length > 0 && { environment }),
     });
     return ran;
   }
 
-  /** Also for a background step that fails after it was recorded as passed. */
-  finish(
-    step: Step,
+  #finish(
+    turn: StepTurn,
     report: StepReport,
     state: Pick<Finished, 'shell' | 'environment'> = {},
   ): void {
-    const { journal, variables } = this.#parts;
-    const { id, title, risk, code } = step;
-    const { outcome, reason, durationMs, stdout = '', stderr = '' } = report;
+    const { journal, variables, briefer } = this.#parts;
+    const { step } = turn;
+    const { title, risk, code } = step;
+    const { outcome, reason, row, byHand, durationMs, stdout = '', stderr = '' } = report;
     journal.write({
       kind: 'finished',
-      step: id,
+      ...briefer.placeOf(turn),
       line: step.span.line,
       title,
       risk,
@@ -67,6 +89,8 @@ export class RunRecord {
       code: variables.mask(code),
       outcome,
       ...(reason !== undefined && { reason: variables.mask(reason) }),
+      ...(row && { row }),
+      ...(byHand && { byHand }),
       durationMs: Math.round(durationMs),
       stdout: shortenOutput(variables.mask(stdout)),
       stderr: shortenOutput(variables.mask(stderr)),

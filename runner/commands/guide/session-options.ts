@@ -3,8 +3,9 @@
 import type { PolicyDecision } from '../../cli/runbook-config.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import type { Briefer } from './briefer.ts';
-import type { PageProse } from './page/page-prose.ts';
 import type { Look } from './page/screens.ts';
+import type { WayBack } from './page/way-back.ts';
+import type { Prose } from './prose.ts';
 import type { RunRecord } from './run-record.ts';
 import type { Terminal } from './terminal.ts';
 import type { Variables } from './variables.ts';
@@ -19,14 +20,18 @@ export interface SessionOptions {
   readonly variables: Variables;
   /** Style for the current width of the terminal. */
   readonly look: () => Look;
-  readonly prose: (look: Look) => PageProse;
+  readonly prose: Prose;
   /** Name of the target for the prompts; absent for the local shell. */
   readonly target?: string;
+  /** Whether the name of the target has been typed. */
+  readonly isConfirmed: boolean;
   readonly policy: (step: Step) => PolicyDecision;
   /** Usual duration in milliseconds; undefined if unknown. */
   readonly usualMs: (step: Step) => number | undefined;
   /** First step to run. Default: the first step. */
   readonly startAt?: string;
+  /** What a resumed journal says about decisions and loops. */
+  readonly wayBack: WayBack | undefined;
   /** Whether the steps are those of Setup and Rollback, so that the text between them does not apply. */
   readonly isRollback: boolean;
   /** Whether to ask for the values that steps before `startAt` would have captured. */

@@ -2,23 +2,26 @@
 
 import type { RunEvent } from '../../model/event.ts';
 import type { StepReport } from '../../model/report.ts';
-import type { Step } from '../../model/runbook.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import { formatTrouble, warningsOf } from '../../report/step-trouble.ts';
+import { formatTrouble } from '../../report/step-trouble.ts';
 import type { RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from './briefer.ts';
-import { Dialogue, type Gate } from './dialogue.ts';
+import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
-import { type Look, outputLines, stepLines } from './page/screens.ts';
+import { nameOf } from './page/step-place.ts';
+import { indexOfRow, type OpenRemedy } from './page/way-back.ts';
+import { mark, Presenter } from './presenter.ts';
 import type { SessionOptions } from './session-options.ts';
-
-type AfterRun = 'retry' | 'leave' | 'quit';
 
 export class GuideSession {
   readonly #options: SessionOptions;
   readonly #dialogue: Dialogue;
-  #isUnderWay = false;
+  readonly #presenter: Presenter;
+  readonly #settled: Map<string, number | undefined>;
+  #open: OpenRemedy | undefined;
+  /** Whether the run has reached the step at which it starts. */
+  #hasBegun: boolean;
   /** The last step that the run has offered. */
   #offered: string | undefined;
   #live: LiveLine | undefined;
@@ -28,29 +31,31 @@ export class GuideSession {
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#dialogue = new Dialogue(options);
+    this.#presenter = new Presenter(options);
+    this.#settled = new Map(options.wayBack?.settled);
+    this.#open = options.wayBack?.open;
+    this.#hasBegun = options.startAt === undefined;
   }
 
   /** Handles one step, from its description to the decision about the next one. */
   readonly lead = async (turn: StepTurn): Promise<StepDecision> => {
-    const { step } = turn;
-    this.#offered = step.id;
+    const { signal, steps, startAt, asksAbove, variables } = this.#options;
+    this.#offered = turn.step.id;
     if (this.leftAt !== undefined) return { kind: 'stop', reason: 'Quit before this step' };
-    if (this.#options.signal.aborted) return this.#leave(step);
-    if (this.#isBeforeStart(step))
-      return { kind: 'skip', reason: 'Above the step at which the run started' };
-    const sectionReason = this.#dialogue.sectionReason(step);
-    if (sectionReason !== undefined) {
-      this.#decide(step, 'skip', sectionReason);
-      return { kind: 'skip', reason: sectionReason };
+    if (signal.aborted) return this.#leave(turn);
+    if (!this.#hasBegun) {
+      if (steps.indexOf(turn.step) < steps.findIndex(({ id }) => id === startAt))
+        return { kind: 'skip', reason: 'Above the step at which the run started' };
+      this.#hasBegun = true;
+      if (asksAbove && !(await this.#dialogue.askForCapturesAbove(turn.step)))
+        return this.#leave(turn);
     }
-    if (!(await this.#isReady(step))) return this.#leave(step);
-    await this.#present(step);
-    if (step.skipReason !== undefined) {
-      await this.#say(`The page skips this step: ${step.skipReason}`, '');
-      this.#decide(step, 'skip', step.skipReason);
-      return { kind: 'skip', reason: step.skipReason };
-    }
-    return await this.#untilDecided(turn);
+    const decision = (await this.#passOver(turn)) ?? (await this.#offer(turn));
+    // A loop or another page may need what the user has typed.
+    const typed = variables.takePending();
+    if (Object.keys(typed).length > 0 && decision.kind !== 'stop')
+      await turn.inspect({ variables: typed, keepsLoss: true });
+    return decision;
   };
 
   /** Handles events while a step runs, and those of the fixture. */
@@ -76,40 +81,70 @@ export class GuideSession {
 
   /** A background step failed after it was reported as passed: corrects screen and journal. */
   #revise(report: StepReport): void {
-    const step = this.#options.steps.find(({ id }) => id === report.id);
-    if (step === undefined) return;
+    if (!this.#options.record.revise(report)) return;
     const { colors } = this.#options.look();
-    this.#options.record.finish(step, report);
-    const line = `${mark(report, colors)} ${step.id} does not hold after all`;
+    const line = `${mark(report, colors)} ${report.id} does not hold after all`;
     const trouble = formatTrouble(report, colors).map((text) => `  ${text}`.trimEnd());
     void this.#say(line, ...trouble, '');
   }
 
-  /** Before the first step: asks for the values that earlier steps would have captured. */
-  async #isReady(step: Step): Promise<boolean> {
-    const { startAt, asksAbove } = this.#options;
-    if (this.#isUnderWay || startAt === undefined || !asksAbove) return true;
-    return await this.#dialogue.askForCapturesAbove(step);
+  /** For a step that the resumed journal has settled. */
+  async #passOver(turn: StepTurn): Promise<StepDecision | undefined> {
+    const place = this.#options.briefer.placeOf(turn);
+    const name = nameOf(place);
+    const row = this.#settled.get(name);
+    if (place.routed || !this.#settled.delete(name)) return undefined;
+    this.#options.briefer.notePassedOver(turn);
+    await this.#say(safeLine(`Step \`${name}\` was run or skipped before.`), '');
+    return { kind: 'go-on', ...(row !== undefined && { row }) };
+  }
+
+  async #offer(turn: StepTurn): Promise<StepDecision> {
+    const { skipReason } = turn.step;
+    this.#options.briefer.noteVisit(turn);
+    const sectionReason = this.#dialogue.sectionReason(turn);
+    if (sectionReason !== undefined) return this.#skip(turn, sectionReason);
+    await this.#presenter.present(turn);
+    if (skipReason === undefined) return await this.#untilDecided(turn);
+    await this.#say(`The page skips this step: ${skipReason}`, '');
+    return this.#skip(turn, skipReason);
   }
 
   async #untilDecided(turn: StepTurn): Promise<StepDecision> {
-    const { step } = turn;
-    let choice: 'run' | 'retry' = 'run';
-    for (;;) {
+    for (let choice: 'run' | 'retry' = 'run'; ; choice = 'retry') {
       const gate = await this.#agree(turn, choice === 'retry');
-      if (gate.kind === 'quit') return this.#leave(step);
-      if (gate.kind === 'skip') {
-        this.#decide(step, 'skip', gate.reason);
-        return { kind: 'skip', reason: gate.reason };
-      }
-      const { report } = await this.#run(turn, choice);
-      if (this.#options.signal.aborted) return this.#leave(step);
-      if (report.outcome === 'pass') return { kind: 'go-on' };
-      const after = await this.#afterFailure(step);
-      if (after === 'quit') return this.#leave(step);
-      if (after === 'leave') return { kind: 'go-on' };
-      choice = 'retry';
+      if (gate.kind === 'quit') return this.#leave(turn);
+      if (gate.kind === 'skip') return this.#skip(turn, gate.reason);
+      const { report, row } = await this.#run(turn, choice);
+      if (this.#options.signal.aborted) return this.#leave(turn);
+      const after =
+        report.outcome === 'pass'
+          ? await this.#afterPass(turn, row)
+          : await this.#dialogue.afterFailure(turn);
+      if (after === undefined) return { kind: 'go-on' };
+      if (after.kind !== 'retry') return this.#follow(turn, after);
     }
+  }
+
+  /** A remedy that an earlier process has left half done is not dropped without a question. */
+  async #afterPass(turn: StepTurn, matched: number | undefined): Promise<AfterFailure | undefined> {
+    const open = this.#open;
+    if (open?.decidedBy !== nameOf(this.#options.briefer.placeOf(turn))) return undefined;
+    this.#open = undefined;
+    const row = indexOfRow(turn.step, open.row);
+    return row === matched ? undefined : await this.#dialogue.aboutOpenRemedy(turn, open, row);
+  }
+
+  #follow(turn: StepTurn, answer: Exclude<AfterFailure, { kind: 'retry' }>): StepDecision {
+    const { record } = this.#options;
+    if (answer.kind === 'quit') return this.#leave(turn);
+    if (answer.kind === 'escalate') {
+      const reason = 'The page has no answer to this';
+      record.halt({ kind: 'escalation', reason, at: turn });
+      return { kind: 'stop', reason };
+    }
+    record.decide(turn, 'leave', answer.reason, answer.chosen?.row);
+    return { kind: 'go-on', ...answer.chosen };
   }
 
   /** An answer holds for the state that was shown with the question. If that has changed since, asks again. */
@@ -118,7 +153,7 @@ export class GuideSession {
     let mustAsk = false;
     for (;;) {
       mustAsk ||= brief.isSurprising;
-      const gate = await this.#dialogue.mayRun(turn.step, brief, { isAgain, mustAsk });
+      const gate = await this.#dialogue.mayRun(turn, brief, { isAgain, mustAsk });
       if (gate.kind === 'quit' || gate.kind === 'skip') return gate;
       const stop = new AbortController();
       const now = await this.#brief(turn, true, stop);
@@ -141,30 +176,6 @@ export class GuideSession {
     return brief;
   }
 
-  async #present(step: Step): Promise<void> {
-    const { steps, usualMs } = this.#options;
-    const look = this.#options.look();
-    const prose = this.#options.prose(look);
-    const { line } = step.span;
-    const isFirst = this.#options.isRollback
-      ? steps[steps.indexOf(step) - 1]?.title !== step.title
-      : !this.#isUnderWay && this.#options.startAt !== undefined;
-    const text = isFirst ? prose.directlyBefore(line) : prose.before(line);
-    this.#isUnderWay = true;
-    const usual = usualMs(step);
-    const card = stepLines(
-      {
-        step,
-        number: steps.indexOf(step) + 1,
-        of: steps.length,
-        ...(usual !== undefined && { usually: formatTime(usual) }),
-        notes: notesOf(step),
-      },
-      look,
-    );
-    await this.#say(...text, ...(text.length === 0 ? [] : ['']), ...card, '');
-  }
-
   async #run(turn: StepTurn, choice: 'run' | 'retry'): Promise<RanStep> {
     const { terminal, record, isLive } = this.#options;
     const stop = new AbortController();
@@ -179,51 +190,20 @@ export class GuideSession {
       .finally(() => live.end());
     this.#live = undefined;
     this.#dialogue.output = ran.report;
-    await this.#reportStep(turn.step, ran);
+    await this.#presenter.report(turn, ran);
     return ran;
   }
 
-  /** Shows the verdict with its details. */
-  async #reportStep(step: Step, { report, captured, isShellLost }: RanStep): Promise<void> {
-    const look = this.#options.look();
-    const { colors } = look;
-    const verdict = `${mark(report, colors)} ${verdicts[report.outcome]}  ${colors.dim(formatTime(report.durationMs))}`;
-    const { code: _shownAlready, ...rest } = report;
-    const details =
-      report.outcome === 'pass'
-        ? outputLines(report.stdout ?? '', report.stderr ?? '', look)
-        : formatTrouble(rest, colors).map((line) => `  ${line}`.trimEnd());
-    const { variables } = this.#options;
-    const names = Object.entries(captured).map(
-      ([name, value]) => `    ${name} = ${variables.shown(name, value)}`,
-    );
-    const warnings = warningsOf(report).map((text) => `  ${colors.yellow(text)}`);
-    await this.#say(verdict, ...details, ...warnings, ...names, '');
-    if (isShellLost) await this.#say(...this.#dialogue.wrapped(lostShell), '');
-    if (report.outcome === 'pass') return;
-    await this.#dialogue.tellFailure(step);
+  #skip(turn: StepTurn, reason: string): StepDecision {
+    this.#options.record.decide(turn, 'skip', reason);
+    return { kind: 'skip', reason };
   }
 
-  async #afterFailure(step: Step): Promise<AfterRun> {
-    const answer = await this.#dialogue.afterFailure(step);
-    if (answer.kind === 'leave') this.#decide(step, 'leave', answer.reason);
-    return answer.kind;
-  }
-
-  #isBeforeStart(step: Step): boolean {
-    const { steps, startAt } = this.#options;
-    if (startAt === undefined) return false;
-    return steps.indexOf(step) < steps.findIndex(({ id }) => id === startAt);
-  }
-
-  #leave(step: Step): StepDecision {
-    this.leftAt = step.id;
-    if (!this.#options.signal.aborted) this.#decide(step, 'quit');
+  #leave(turn: StepTurn): StepDecision {
+    const { briefer, record, signal } = this.#options;
+    this.leftAt = safeLine(nameOf(briefer.placeOf(turn)));
+    if (!signal.aborted) record.decide(turn, 'quit');
     return { kind: 'stop', reason: 'Quit before this step' };
-  }
-
-  #decide(step: Step, choice: 'run' | 'retry' | 'skip' | 'leave' | 'quit', reason?: string): void {
-    this.#options.record.decide(step, choice, reason);
   }
 
   async #say(...lines: readonly string[]): Promise<void> {
@@ -231,25 +211,4 @@ export class GuideSession {
   }
 }
 
-const lostShell =
-  'The shell of this step has ended. The next step gets a new one, without what this step set in it.';
 const askedAgain = 'The step has not run, because its shell or its values have changed.';
-
-const verdicts = {
-  pass: 'holds',
-  fail: 'does not hold',
-  error: 'cannot be judged',
-  skip: 'skipped',
-} as const;
-
-function mark({ outcome }: StepReport, colors: Look['colors']): string {
-  if (outcome === 'pass') return colors.green('✓');
-  return outcome === 'skip' ? colors.yellow('-') : colors.red(outcome === 'fail' ? '✗' : '!');
-}
-
-function notesOf(step: Step): readonly string[] {
-  if (step.background !== undefined) return ['runs in the background'];
-  if (step.stays !== undefined) return [`must hold for ${formatTime(step.stays.forMs)}`];
-  if (step.eventually === undefined) return [];
-  return [`repeated until it holds, at most ${formatTime(step.eventually.withinMs)}`];
-}

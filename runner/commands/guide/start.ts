@@ -3,6 +3,7 @@
 import { decide } from '../../cli/policy.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
+import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { closestWord } from '../../parse/closest-word.ts';
 import type { Found } from './find-journal.ts';
@@ -47,6 +48,19 @@ export function firstStep(
   );
 }
 
+/** The steps above the start are only passed, which must not depend on the lists of their loops. */
+export function withoutLoopsAbove(plan: Plan, steps: readonly Step[], startAt?: string): Plan {
+  const at = steps.findIndex(({ id }) => id === startAt);
+  const scope = steps[at]?.each?.[0]?.scope;
+  const above = steps.slice(0, Math.max(0, at)).filter(({ each }) => each?.[0]?.scope !== scope);
+  const once = (step: Step): Step => {
+    const { each: _, ...rest } = step;
+    return above.includes(step) ? rest : step;
+  };
+  return { ...plan, phases: plan.phases.map((one) => ({ ...one, steps: one.steps.map(once) })) };
+}
+
+/** Resolves to whether the name of the target was given. */
 export async function consent(
   target: ResolvedTarget,
   how: {
@@ -54,16 +68,20 @@ export async function consent(
     readonly options: GuideCommandOptions;
     readonly asking: Asking;
   },
-): Promise<void> {
+): Promise<boolean> {
   const { allow = [], confirm } = how.options;
-  if (confirm === target.name) return;
+  if (confirm === target.name) return true;
   if (confirm !== undefined) {
     throw new UserError(
       `Unexpected \`--confirm ${confirm}\`, expected the name of the target, \`${target.name}\``,
     );
   }
   const needs = how.steps.some(
-    (step) => step.skipReason === undefined && decide(step, target.policy, allow) === 'confirm',
+    (step) =>
+      step.skipReason === undefined &&
+      !step.isByHand &&
+      decide(step, target.policy, allow) === 'confirm',
   );
   if (needs) await confirmTarget(target.name, how.asking);
+  return needs;
 }

@@ -36,7 +36,10 @@ export async function listCommand(
   options: ListCommandOptions,
   io: Io,
 ): Promise<number> {
-  const { pages, diagnostics } = onlyTagged(await openPages(paths, options, io), options);
+  const { pages, diagnostics } = onlyTagged(
+    await openPages(paths, { ...options, isLive: false }, io),
+    options,
+  );
   const listed = pages.map(({ runbook, scenarios = [] }) => {
     const files = scenarios.map(({ scenario }) => scenario.file);
     const own = diagnostics.filter(

@@ -17,6 +17,8 @@ const approvalRequestSchema = z.strictObject({
   class: z.string().optional(),
   target: z.string(),
   code: z.string(),
+  /** The person does the step, and the approval says that it is done. */
+  byHand: z.boolean().optional(),
   /** Parameters of the page and the variables that the step uses, without secrets. */
   values: z.record(z.string(), z.string()),
   directory: z.string().optional(),

@@ -1,6 +1,6 @@
 // The pages that an assistant may read: always as they are on the disk now.
 import type { Io } from '../../cli/io.ts';
-import type { LoadedPage } from '../../cli/load-pages.ts';
+import { filesOf, type LoadedPage } from '../../cli/load-pages.ts';
 import { type OpenedPages, openPages, type PageOptions } from '../../cli/open-pages.ts';
 import { UserError } from '../../errors.ts';
 import type { Runbook, RunbookFacts } from '../../model/runbook.ts';
@@ -84,13 +84,15 @@ export class Bookshelf {
       throw new UserError(
         `Unexpected page \`${path}\`, expected a page that \`find_runbooks\` returned`,
       );
-    const files = new Set([page.runbook.file, page.fixture?.file]);
+    const files = new Set(filesOf(page));
     const wrong = opened.diagnostics.find(
       ({ file, severity, code }) =>
         files.has(file) && severity === 'error' && !code.startsWith('check/'),
     );
     if (wrong !== undefined)
-      throw new UserError(`\`${path}\` cannot run: line ${wrong.span.line}: ${wrong.message}`);
+      throw new UserError(
+        `\`${path}\` cannot run: line ${wrong.span.line}${wrong.file === path ? '' : ` of \`${wrong.file}\``}: ${wrong.message}`,
+      );
     return { opened, page, facts, text: textOf(opened, page.runbook) };
   }
 }

@@ -11,7 +11,10 @@ export function addMcp(program: Command, io: Io, onExit: OnExit): void {
       'start a server for assistants (Model Context Protocol) that finds, reads and runs these runbooks; steps that change something wait for `runbook approve`',
     )
     .argument(...pathsArgument)
-    .option('--target <name>', 'run the steps on this target from the config (default: local)')
+    .option(
+      '--target <name>',
+      'run the steps on this target from the config (default: `defaultTarget`, or local)',
+    )
     .option(...configOption)
     .addHelpText(
       'after',

@@ -1,4 +1,4 @@
-// One run of a page that an assistant leads. The steps come in the order of the page and share one shell; each runs when
+// One run of a page that an assistant leads. The steps come as its decisions and loops say, in one shell; each runs when
 // the assistant names it, and everything goes into a journal like that of `runbook guide`.
 import type { Io } from '../../cli/io.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
@@ -13,19 +13,30 @@ import type { StepDecision, StepTurn } from '../../run/step-controller.ts';
 import { Briefer } from '../guide/briefer.ts';
 import { JournalWriter, newJournalPath } from '../guide/journal-file.ts';
 import { startedEntry, witnessOf } from '../guide/opening.ts';
+import type { EarlyEnd } from '../guide/page/journal-entry.ts';
 import { RunRecord } from '../guide/run-record.ts';
 import { Variables } from '../guide/variables.ts';
+import { describeTurn, type NextStep } from './next-step.ts';
 import { type Held, StepGate } from './step-gate.ts';
+
+/** Where the run stands. */
+export interface Ahead {
+  /** Name of the step that comes next; null after the last one. */
+  readonly next: string | null;
+  /** Present if the list of steps does not tell what comes next. */
+  readonly step?: NextStep;
+  readonly early?: EarlyEnd;
+}
 
 export type StepAnswer =
   | {
       readonly kind: 'ran';
       readonly report: StepReport;
-      readonly next: string | null;
+      readonly ahead: Ahead;
       readonly isShellLost: boolean;
     }
   /** The page says that the block never runs. */
-  | { readonly kind: 'skipped'; readonly reason: string; readonly next: string | null }
+  | { readonly kind: 'skipped'; readonly reason: string; readonly ahead: Ahead }
   /** Nothing ran, because the assistant has to know this first. */
   | { readonly kind: 'new-shell'; readonly news: string }
   | Held;
@@ -52,6 +63,8 @@ export class PageSession {
   readonly journal: string;
   readonly steps: readonly Step[];
   readonly gate: StepGate;
+  /** Whether each step simply follows the one above it. */
+  readonly #isStraight: boolean;
   readonly #writer: JournalWriter;
   readonly #briefer: Briefer;
   readonly #record: RunRecord;
@@ -67,7 +80,10 @@ export class PageSession {
 
   constructor({ plan, env, target, isRollback, io }: SessionOf) {
     const { cwd } = io;
-    const steps = plan.phases.flatMap((phase) => phase.steps);
+    const steps = plan.phases.flatMap((phase) =>
+      phase.file === plan.runbook.file ? phase.steps : [],
+    );
+    this.#isStraight = !steps.some(({ decision, each }) => decision ?? each);
     this.steps = steps;
     this.journal = newJournalPath(plan.runbook.file, cwd);
     const hint = 'start `runbook mcp` in a folder where it can write `.runbook/journal`';
@@ -88,8 +104,10 @@ export class PageSession {
       env,
       signal: AbortSignal.any([io.signal, this.#ended.signal]),
       emit: (event) => this.#onEvent(event),
+      onHalt: this.#record.halt,
       lead: (turn) =>
         new Promise((decide) => {
+          this.#briefer.noteVisit(turn);
           if (this.#ended.signal.aborted) this.#stop(decide);
           else this.#offer({ ...turn, decide });
         }),
@@ -105,7 +123,7 @@ export class PageSession {
       const { step } = turn;
       if (step.skipReason !== undefined) {
         const reason = step.skipReason;
-        return { kind: 'skipped', reason, next: await this.#skip(turn, reason) };
+        return { kind: 'skipped', reason, ahead: await this.#skip(turn, reason) };
       }
       const brief = await this.#briefer.brief(turn, true);
       if (signal.aborted || this.#ended.signal.aborted)
@@ -114,25 +132,29 @@ export class PageSession {
         this.gate.withdraw();
         return { kind: 'new-shell', news: brief.news };
       }
-      const held = this.gate.hold(step, brief);
+      const held = this.gate.hold(turn, brief);
       if (held !== undefined) return held;
       this.#onAttempt = onAttempt;
       const { report, isShellLost } = await this.#record.run(turn, 'run', signal);
       if (report.outcome === 'pass') await this.#goOn(turn, { kind: 'go-on' });
-      return { kind: 'ran', report, isShellLost, next: await this.next() };
+      return { kind: 'ran', report, isShellLost, ahead: await this.ahead() };
     });
   }
 
   /** Leaves the step out, or leaves it behind after a failure. */
-  async skip(name: string, reason: string): Promise<string | null> {
+  async skip(name: string, reason: string): Promise<Ahead> {
     return await this.#alone(async () => await this.#skip(await this.#expect(name), reason));
   }
 
-  /** Name of the step that comes next; null after the last one. */
-  async next(): Promise<string | null> {
+  async ahead(): Promise<Ahead> {
     const turn = await this.#turn;
     if (turn === undefined) await this.#done;
-    return turn?.step.id ?? null;
+    const { early } = this.#record;
+    return {
+      next: turn?.step.id ?? null,
+      ...(turn && !this.#isStraight && { step: describeTurn(turn, this.gate) }),
+      ...(early && { early }),
+    };
   }
 
   /** Stops the step that is running, and runs no other, not even Teardown. */
@@ -146,7 +168,8 @@ export class PageSession {
     const [{ status }] = await Promise.allSettled([this.#done]);
     const early = isInStep ? 'interrupted' : 'quit';
     const how = this.#isCutShort || status === 'rejected' ? early : 'completed';
-    this.#writer.write({ kind: 'ended', how });
+    const { early: end } = this.#record;
+    this.#writer.write({ kind: 'ended', how, ...(end && { early: end }) });
     this.#writer.close();
   }
 
@@ -158,9 +181,7 @@ export class PageSession {
   #onEvent(event: RunEvent): void {
     if (event.kind === 'attempt-finished' && event.reason !== undefined)
       this.#onAttempt?.(`attempt ${event.attempt} did not hold`);
-    if (event.kind !== 'step-revised') return;
-    const step = this.steps.find(({ id }) => id === event.report.id);
-    if (step !== undefined) this.#record.finish(step, event.report);
+    if (event.kind === 'step-revised') this.#record.revise(event.report);
   }
 
   #awaitTurn(): Promise<Turn | undefined> {
@@ -188,11 +209,11 @@ export class PageSession {
     throw new UserError(`Unexpected step \`${name}\`: ${next}`);
   }
 
-  async #skip(turn: Turn, reason: string): Promise<string | null> {
+  async #skip(turn: Turn, reason: string): Promise<Ahead> {
     this.gate.withdraw();
-    this.#record.decide(turn.step, 'skip', reason);
+    this.#record.decide(turn, 'skip', reason);
     await this.#goOn(turn, { kind: 'skip', reason });
-    return await this.next();
+    return await this.ahead();
   }
 
   async #goOn(turn: Turn, decision: StepDecision): Promise<void> {

@@ -42,7 +42,12 @@ export class PageSessions {
     if (this.#isClosed) throw new UserError('The server is shutting down');
     if (this.#open.size >= openMax)
       throw new UserError(`There are ${openMax} open runs already: end one with \`end_run\``);
-    const secret = facts.parameters.find(
+    const linked = [...(page.library?.pages.values() ?? [])];
+    const declared = [
+      ...facts.parameters,
+      ...linked.flatMap((one) => one.runbook?.parameters ?? []),
+    ];
+    const secret = declared.find(
       ({ name, type }) => type === 'secret' && Object.hasOwn(parameters, name),
     );
     if (secret !== undefined)
@@ -54,8 +59,9 @@ export class PageSessions {
     refuseUndeclared([page], { param: parameters });
     const known = {
       ...planningOptions(opened, {}, { target: this.#target, io: this.#io }),
-      given: { ...this.#secretsOf(facts.parameters), ...parameters },
+      given: { ...this.#secretsOf(declared), ...parameters },
       labels,
+      library: page.library,
       // The incident is real, and a drill would cause another one.
       drill: false,
       rollback,

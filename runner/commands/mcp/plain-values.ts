@@ -2,6 +2,7 @@
 // shell. So they must be plain text, unless the page says which values it takes.
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
+import { routedSteps } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
 
 const syntax = /[^\p{L}\p{N}\p{M} _@%+=:,./-]/u;
@@ -9,10 +10,13 @@ const address = /\[[\da-f:.]*:[\da-f:.]*\]/gi;
 const option = /(?:^| )-(?![\d.]+$)/;
 const secondShell = /\b(?:ssh|eval|xargs|su|watch)\b|sh\s+-\w*c\b/;
 
-export function refuseShellSyntax({ runbook, parameters, phases }: Plan): void {
-  const steps = phases.flatMap((phase) => phase.steps);
-  for (const { name, type, pattern, choices, default: usual } of runbook.runbook?.parameters ??
-    []) {
+export function refuseShellSyntax({ runbook, parameters, phases, route }: Plan): void {
+  const steps = [...phases, ...routedSteps(route)].flatMap((part) => part.steps);
+  const own = runbook.runbook?.parameters ?? [];
+  const linked = Object.values(route?.courses ?? {})
+    .flatMap((course) => course.parameters)
+    .filter(({ name }) => !own.some((parameter) => parameter.name === name));
+  for (const { name, type, pattern, choices, default: usual } of [...own, ...linked]) {
     const value = parameters[name];
     if (value === undefined || value === usual || type === 'secret') continue;
     if (pattern !== undefined || choices !== undefined) continue;

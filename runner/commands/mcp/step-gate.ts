@@ -4,13 +4,21 @@ import { localTarget, type ResolvedTarget } from '../../cli/targets.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass, isChange } from '../../model/step-class.ts';
+import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from '../guide/briefer.ts';
+import { fillIn } from '../guide/page/briefing.ts';
 import type { Variables } from '../guide/variables.ts';
 import { type Asked, answerTo, askApproval, dropRequest } from './approvals.ts';
 
 export type Held =
   /** A person has to run `runbook approve ID` first. */
-  | { readonly kind: 'needs-approval'; readonly id: string; readonly warnings: readonly string[] }
+  | {
+      readonly kind: 'needs-approval';
+      readonly id: string;
+      readonly warnings: readonly string[];
+      /** What the person has to do before, for a step by hand. */
+      readonly task?: string;
+    }
   | { readonly kind: 'refused'; readonly reason: string };
 
 export interface GateOf {
@@ -36,6 +44,7 @@ export class StepGate {
   /** What happens when the assistant names the step. */
   decisionFor(step: Step): 'runs' | 'needs approval' | 'refused' | 'skipped' {
     if (step.skipReason !== undefined) return 'skipped';
+    if (step.isByHand) return 'needs approval';
     const { target } = this.#of;
     const decision = target === undefined ? 'run' : decide(step, target.policy, []);
     if (decision === 'refuse') return 'refused';
@@ -43,13 +52,14 @@ export class StepGate {
   }
 
   /** Undefined if the step may run now; an approval is used up then. */
-  hold(step: Step, brief: Brief): Held | undefined {
+  hold(turn: StepTurn, brief: Brief): Held | undefined {
+    const { step } = turn;
     const decision = this.decisionFor(step);
     if (decision === 'refused') {
       const reason = `The policy of target \`${this.target}\` refuses ${classOf(step)} steps`;
       return { kind: 'refused', reason };
     }
-    if (brief.missing.length > 0 && classOf(step) !== 'read-only') {
+    if (brief.missing.length > 0 && (classOf(step) !== 'read-only' || step.isByHand)) {
       const names = brief.missing.map((name) => `\`${name}\``).join(', ');
       const reason = `The step uses ${names}, which no step of this run has set`;
       return { kind: 'refused', reason };
@@ -57,12 +67,13 @@ export class StepGate {
     if (decision === 'runs') return undefined;
     const open = this.#open?.state === brief.state ? this.#open : undefined;
     const answer = open === undefined ? 'void' : answerTo(open, this.#of.cwd);
-    const { warnings } = brief;
+    const task = step.isByHand && { task: this.#textOf(step, brief) };
+    const told = { warnings: brief.warnings, ...task };
     if (open !== undefined && answer === 'none')
-      return { kind: 'needs-approval', id: open.id, warnings };
+      return { kind: 'needs-approval', id: open.id, ...told };
     this.withdraw();
     if (answer === 'approved') return undefined;
-    return { kind: 'needs-approval', id: this.#ask(step, brief), warnings };
+    return { kind: 'needs-approval', id: this.#ask(turn, brief), ...told };
   }
 
   withdraw(): void {
@@ -70,17 +81,28 @@ export class StepGate {
     this.#open = undefined;
   }
 
-  #ask(step: Step, { values, directory, above, warnings, state }: Brief): string {
+  #textOf({ code, isByHand }: Step, { values }: Brief): string {
+    return this.#of.variables.mask(isByHand ? fillIn(code, values) : code);
+  }
+
+  #ask({ step, phase: { file }, elements }: StepTurn, brief: Brief): string {
+    const { values, directory, above, warnings, state } = brief;
     const { plan, variables, cwd } = this.#of;
+    const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
     const request = {
-      page: plan.runbook.file,
-      title: plan.runbook.title,
+      page: file,
+      title: plan.route?.pages[file]?.title ?? plan.runbook.title,
       step: step.id,
       risk: step.risk,
       class: describeClass(step),
       target: this.target,
-      code: variables.mask(step.code),
-      values: { ...variables.shownOf(Object.keys(plan.parameters)), ...values },
+      code: this.#textOf(step, brief),
+      ...(step.isByHand && { byHand: true }),
+      values: {
+        ...variables.shownOf(Object.keys(plan.parameters)),
+        ...Object.fromEntries(each),
+        ...values,
+      },
       directory,
       above: [...above],
       warnings: [...warnings],

@@ -4,9 +4,9 @@ import * as z from 'zod';
 import { isHostTrouble, isUserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import type { StepReport } from '../../model/report.ts';
-import { classOf } from '../../model/step-class.ts';
 import type { Bookshelf } from './bookshelf.ts';
-import type { PageSession, StepAnswer } from './page-session.ts';
+import { describeStep } from './next-step.ts';
+import type { Ahead, PageSession, StepAnswer } from './page-session.ts';
 import type { PageSessions } from './page-sessions.ts';
 import { withProgress } from './progress.ts';
 
@@ -72,7 +72,7 @@ function addStarting(server: McpServer, { shelf, sessions }: ToolParts): void {
     {
       title: 'Start a runbook',
       description:
-        'Start a run of a page and list its steps in order. Nothing runs yet. Values come from the labels of the alert, or are given by name.',
+        'Start a run of a page and list the steps of its main path. A step with `rows` decides by its output what comes next. Nothing runs yet. Values come from the labels of the alert, or are given by name.',
       inputSchema: z.object({
         page,
         parameters: values.optional().describe('Parameters of the page by name.'),
@@ -92,15 +92,9 @@ function addStarting(server: McpServer, { shelf, sessions }: ToolParts): void {
           labels,
           rollback,
         });
-        const steps = session.steps.map((each) => ({
-          step: each.id,
-          title: each.title,
-          risk: each.risk,
-          class: classOf(each),
-          when_named: session.gate.decisionFor(each),
-          commands: each.code,
-        }));
-        const data = { run: id, target: session.gate.target, next: await session.next(), steps };
+        const steps = session.steps.map((each) => describeStep(each, session.gate));
+        const ahead = dataOf(await session.ahead());
+        const data = { run: id, target: session.gate.target, ...ahead, steps };
         return [JSON.stringify(data, null, 2), data];
       }),
   );
@@ -142,8 +136,8 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
     },
     (given) =>
       answer(async () => {
-        const next = await sessions.get(given.run).skip(given.step, given.reason);
-        return [describeNext(next), { next }];
+        const ahead = await sessions.get(given.run).skip(given.step, given.reason);
+        return [describeNext(ahead), dataOf(ahead)];
       }),
   );
   server.registerTool(
@@ -183,9 +177,9 @@ function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): A
     case 'refused':
       return [`${given.reason}. A person has to do this without you.`, { state: 'refused' }];
     case 'skipped': {
-      const { reason, next } = given;
-      const text = `The page skips this step: ${reason}\nNothing has run. ${describeNext(next)}`;
-      return [text, { state: 'skipped', reason, next }];
+      const { reason, ahead } = given;
+      const text = `The page skips this step: ${reason}\nNothing has run. ${describeNext(ahead)}`;
+      return [text, { state: 'skipped', reason, ...dataOf(ahead) }];
     }
     case 'new-shell':
       return [
@@ -193,42 +187,73 @@ function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): A
         { state: 'new-shell', reason: given.news },
       ];
     case 'needs-approval': {
-      const { id, warnings } = given;
+      const { id, warnings, task } = given;
       const command = `runbook approve ${id}`;
+      const why =
+        task === undefined
+          ? `This step may change \`${target}\`.`
+          : `Only a person can do this step:\n${task}\nWhen it is done, they must say so.`;
       return [
         [
-          `This step may change \`${target}\`. A person has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
+          `${why} A person has to run \`${command}\` at a terminal; then call \`run_step\` again. This call has run nothing.`,
           ...warnings,
         ].join('\n'),
-        { state: 'needs-approval', command, warnings },
-      ];
-    }
-    case 'ran': {
-      const { report, next, isShellLost } = given;
-      const lost = isShellLost
-        ? 'The shell has ended: the next step gets a new one, without what this step set in it.\n'
-        : '';
-      const { outcome, reason, warnings, stdout = '', stderr = '' } = report;
-      const named = (warnings ?? []).map((text) => `warning: ${text}\n`).join('');
-      const data = { state: 'ran', outcome, ...(reason !== undefined && { reason }), next };
-      const after =
-        outcome === 'pass' ? describeNext(next) : 'Run it again, or skip it with a reason.';
-      return [
-        `${outcome}${reason === undefined ? '' : `: ${reason}`}\n${named}${lost}${after}\n${quote(report)}`,
         {
-          ...data,
-          stdout,
-          stderr,
-          ...(warnings && { warnings }),
-          ...(isShellLost && { shell_lost: true }),
+          state: 'needs-approval',
+          command,
+          warnings,
+          ...(task !== undefined && { by_hand: task }),
         },
       ];
     }
+    case 'ran':
+      return describeRun(given);
   }
 }
 
-function describeNext(next: string | null): string {
-  return next === null ? 'That was the last step.' : `The next step is \`${next}\`.`;
+function describeRun({ report, ahead, isShellLost }: Extract<StepAnswer, { kind: 'ran' }>): Answer {
+  const { outcome, reason, warnings, row, byHand, stdout = '', stderr = '' } = report;
+  const again = ahead.step?.rows
+    ? 'The page does not say what to do about this. Run it again, or show the output to a person.'
+    : 'Run it again, or skip it with a reason.';
+  const lines = [
+    `${outcome}${reason === undefined ? '' : `: ${reason}`}`,
+    ...(warnings ?? []).map((text) => `warning: ${text}`),
+    ...(isShellLost
+      ? ['The shell has ended: the next step gets a new one, without what this step set in it.']
+      : []),
+    ...(row ? [`The row that matches: ${row.when} → ${row.action}`] : []),
+    outcome === 'pass' ? describeNext(ahead) : again,
+    byHand ? 'A person has done this step.' : quote(report),
+  ];
+  return [
+    lines.join('\n'),
+    {
+      state: 'ran',
+      outcome,
+      ...(reason !== undefined && { reason }),
+      ...(row && { row: { when: row.when, action: row.action } }),
+      ...dataOf(ahead),
+      stdout,
+      stderr,
+      ...(warnings && { warnings }),
+      ...(isShellLost && { shell_lost: true }),
+    },
+  ];
+}
+
+function dataOf({ next, step, early }: Ahead) {
+  return { next, ...(step && { next_step: step }), ...(early && { ended: early }) };
+}
+
+function describeNext({ next, step, early }: Ahead): string {
+  return [
+    ...(early
+      ? [`The page ends at \`${early.step}\`, and a person must take over: ${early.reason}`]
+      : []),
+    next === null ? 'That was the last step.' : `The next step is \`${next}\`.`,
+    ...(step ? [JSON.stringify(step, null, 2)] : []),
+  ].join('\n');
 }
 
 /** The mark is random, so that the output cannot end the quote. */

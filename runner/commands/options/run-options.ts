@@ -80,7 +80,7 @@ export function addPlace(command: Command): Command {
   return addValues(command)
     .option(
       '--target <name>',
-      'use this target from the config instead of the fixtures (default: local)',
+      'use this target from the config instead of the fixtures (default: `defaultTarget`, or local)',
     )
     .option(
       '--drill',

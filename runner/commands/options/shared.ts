@@ -5,7 +5,7 @@ export type OnExit = (code: number) => void;
 
 export const configOption = [
   '--config <file>',
-  'config file (default: the nearest `runbook.config.*`, searching up to the repository root)',
+  'config file (default: `$RUNBOOK_CONFIG`, or the nearest `runbook.config.*`, searching up to the repository root)',
 ] as const;
 
 export const pathsArgument = [

@@ -10,7 +10,10 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
   const command = program
     .command('run')
     .description('check all runbooks, then run them')
-    .argument(...pathsArgument);
+    .argument(
+      '[path...]',
+      `${pathsArgument[1]}; without any, \`--alert\` finds its page, runs only the read-only steps, and prints the diagnosis as Markdown`,
+    );
   addCourse(addConsent(addPlace(addSelection(command))))
     .option(
       '--reuse',
@@ -32,6 +35,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ['runbook run content --failed', 'what did not pass last time'],
         ['runbook run disk.md --target staging', 'on a target from the config'],
         ['runbook run disk.md --target staging --rollback', 'undo it there'],
+        ['runbook run --alert payload.json', 'diagnose an alert, and change nothing'],
         ['runbook run content --report report.json', 'text on the terminal, JSON in a file'],
         [
           'runbook run content --reporter junit:report.xml',
@@ -41,6 +45,11 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       ]),
     )
     .action(async (paths: string[], options: RunCommandOptions) => {
+      if (paths.length === 0) {
+        if (options.alert === undefined) command.error("error: missing required argument 'path'");
+        const { diagnoseAlert } = await import('./diagnose-alert.ts');
+        return onExit(await diagnoseAlert(options, io));
+      }
       const { runCommand } = await import('./action.ts');
       onExit(await runCommand(paths, options, io));
     });

@@ -11,7 +11,9 @@ describe('help and version', () => {
     '`%s --help` shows its options and examples',
     async (name) => {
       const { exitCode, stdout, stderr } = await runCli('/', [name, '--help']);
-      expect(stdout).toContain(`Usage: runbook ${name} [options] <`);
+      expect(stdout).toContain(
+        `Usage: runbook ${name} [options] ${name === 'run' ? '[path' : '<'}`,
+      );
       expect(stdout).toContain(`\nExamples:\n  runbook ${name} `);
       expect(stdout).toContain('--json');
       expect(stderr).toBe('');

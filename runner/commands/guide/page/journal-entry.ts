@@ -1,4 +1,5 @@
 // The entries of a journal: one JSON object per line, in chronological order. Journals never contain secrets.
+import type { RowReport } from '../../../model/report.ts';
 import type { Outcome } from '../../../model/verdict.ts';
 
 /** The user who runs the guide, and its process. */
@@ -57,20 +58,38 @@ export interface VariableSet extends Stamped {
   readonly source: 'parameter' | 'capture' | 'operator';
 }
 
-export interface Decided extends Stamped {
-  readonly kind: 'decided';
+/** One step at one place of the run. */
+export interface StepPlace {
   readonly step: string;
+  /** Absent: the page of the journal. */
+  readonly page?: string;
+  /** The elements of the loops around it, by variable. Absent: none. */
+  readonly each?: Readonly<Record<string, string>>;
+  /** Present if the step is reached only because a decision has led to its section or page. */
+  readonly routed?: true;
+}
+
+/** The run has ended at a step that did not fail: a person takes over, or the page has no remedy left. */
+export interface EarlyEnd {
+  readonly kind: 'fail' | 'escalation';
+  readonly step: string;
+  readonly reason: string;
+}
+
+export interface Decided extends Stamped, StepPlace {
+  readonly kind: 'decided';
   /** Line of the step's opening fence. */
   readonly line: number;
   /** `leave`: continue although the step did not pass. */
   readonly choice: 'run' | 'retry' | 'skip' | 'leave' | 'quit';
   /** Reason given by the user; only for `skip` and `leave`. */
   readonly reason?: string;
+  /** With `leave`: the row of the step's decision that the user chose. */
+  readonly row?: RowReport;
 }
 
-export interface Finished extends Stamped {
+export interface Finished extends Stamped, StepPlace {
   readonly kind: 'finished';
-  readonly step: string;
   readonly line: number;
   readonly title: string;
   /** As the page states it. */
@@ -80,6 +99,10 @@ export interface Finished extends Stamped {
   readonly code: string;
   readonly outcome: Outcome;
   readonly reason?: string;
+  /** The row of its decision that matched. */
+  readonly row?: RowReport;
+  /** It was not executed: a person said that it is done. */
+  readonly byHand?: true;
   /** In milliseconds. */
   readonly durationMs: number;
   /** Truncated. */
@@ -101,6 +124,7 @@ export interface Ended extends Stamped {
   readonly kind: 'ended';
   /** `completed`: every step was handled, so there is nothing to resume. */
   readonly how: 'completed' | 'quit' | 'interrupted';
+  readonly early?: EarlyEnd;
 }
 
 export type JournalEntry = Started | Resumed | VariableSet | Decided | Finished | Ended;

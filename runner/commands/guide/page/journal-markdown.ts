@@ -1,6 +1,8 @@
 // Formats a journal as Markdown for the post-mortem: who did what and when, and the results.
 import { escapeControls } from '../../../model/escape-controls.ts';
+import type { RowReport } from '../../../model/report.ts';
 import type { JournalEntry } from './journal-entry.ts';
+import { nameOf } from './step-place.ts';
 
 export function journalMarkdown(entries: readonly JournalEntry[]): string {
   const [started] = entries;
@@ -31,6 +33,11 @@ export function journalMarkdown(entries: readonly JournalEntry[]): string {
 function outcomeOf(entries: readonly JournalEntry[]): string {
   const ended = entries.findLast((entry) => entry.kind === 'ended' || entry.kind === 'resumed');
   if (ended?.kind !== 'ended') return 'not finished: the guide was killed or is still running';
+  const { early } = ended;
+  if (early !== undefined)
+    return oneLine(
+      `${early.kind === 'fail' ? 'gave up' : 'handed over'} at \`${early.step}\`: ${early.reason}`,
+    );
   switch (ended.how) {
     case 'completed':
       return 'completed';
@@ -52,15 +59,25 @@ function tellEntry(entry: JournalEntry): readonly [what: string, details: string
       return [`\`${entry.name}\` = ${value}`, sources[entry.source]];
     }
     case 'decided':
-      return [`${choices[entry.choice]} \`${entry.step}\``, entry.reason ?? ''];
+      return [
+        `${choices[entry.choice]} \`${nameOf(entry)}\``,
+        `${entry.reason ?? ''}${tellRow('chose', entry.row)}`,
+      ];
     case 'finished': {
-      const time = `${Math.round(entry.durationMs)} ms`;
+      const time = entry.byHand ? 'by hand' : `${Math.round(entry.durationMs)} ms`;
       const why = entry.reason === undefined ? '' : `: ${entry.reason}`;
-      return [`\`${entry.step}\` **${entry.outcome}**`, `${time}${why}`];
+      return [
+        `\`${nameOf(entry)}\` **${entry.outcome}**`,
+        `${time}${why}${tellRow('matched', entry.row)}`,
+      ];
     }
     case 'ended':
       return ['ended', entry.how];
   }
+}
+
+function tellRow(verb: string, row: RowReport | undefined): string {
+  return row === undefined ? '' : `; ${verb} ${row.when} → ${row.action}`;
 }
 
 const sources = {
@@ -80,11 +97,11 @@ const choices = {
 function tellStep(entry: Extract<JournalEntry, { kind: 'finished' }>): readonly string[] {
   return [
     '',
-    `## ${timeOf(entry.at)} \`${entry.step}\`: ${entry.outcome}`,
+    `## ${timeOf(entry.at)} \`${oneLine(nameOf(entry))}\`: ${entry.outcome}`,
     '',
-    `${oneLine(entry.title)}, line ${entry.line} of the page, ${entry.class ?? entry.risk}.`,
+    `${oneLine(entry.title)}, line ${entry.line} of the page, ${entry.byHand ? 'done by hand' : (entry.class ?? entry.risk)}.`,
     ...(entry.reason === undefined ? [] : ['', oneLine(entry.reason)]),
-    ...fence('bash', entry.code),
+    ...fence(entry.byHand ? 'text' : 'bash', entry.code),
     ...(entry.stdout === '' ? [] : ['', 'Standard output:', ...fence('text', entry.stdout)]),
     ...(entry.stderr === '' ? [] : ['', 'Standard error:', ...fence('text', entry.stderr)]),
   ];

@@ -13,6 +13,15 @@ const witness = {
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const name = z.string().regex(/^[A-Za-z_]\w*$/);
 const line = z.int().min(1);
+const place = {
+  step: z.string(),
+  page: z.string().exactOptional(),
+  each: z.record(name, z.string()).exactOptional(),
+  routed: z.literal(true).exactOptional(),
+};
+const row = z
+  .object({ index: z.int().min(0), line, when: z.string(), action: z.string() })
+  .exactOptional();
 
 const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
   z.object({
@@ -39,7 +48,8 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
   z.object({
     at,
     kind: z.literal('decided'),
-    step: z.string(),
+    ...place,
+    row,
     line,
     choice: z.enum(['run', 'retry', 'skip', 'leave', 'quit']),
     reason: z.string().exactOptional(),
@@ -47,7 +57,9 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
   z.object({
     at,
     kind: z.literal('finished'),
-    step: z.string(),
+    ...place,
+    row,
+    byHand: z.literal(true).exactOptional(),
     line,
     title: z.string(),
     risk: z.string(),
@@ -67,7 +79,14 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
       .exactOptional(),
     environment: z.record(z.string(), z.string()).exactOptional(),
   }),
-  z.object({ at, kind: z.literal('ended'), how: z.enum(['completed', 'quit', 'interrupted']) }),
+  z.object({
+    at,
+    kind: z.literal('ended'),
+    how: z.enum(['completed', 'quit', 'interrupted']),
+    early: z
+      .object({ kind: z.enum(['fail', 'escalation']), step: z.string(), reason: z.string() })
+      .exactOptional(),
+  }),
 ]);
 
 export type ReadJournal =

@@ -19,6 +19,8 @@ export interface PageProse {
   readonly before: (stepLine: number) => readonly string[];
   /** Like `before`, but starting at the headings directly above the step. */
   readonly directlyBefore: (stepLine: number) => readonly string[];
+  /** The text below the step, up to the next heading or step. */
+  readonly directlyAfter: (stepLine: number) => readonly string[];
   /** The page's notes about a failure of this step. */
   readonly failureMode: (stepLine: number) => readonly string[];
   /** Sections about troubleshooting in general, usually a table of symptoms. */
@@ -53,6 +55,11 @@ export function readPageProse(root: Root, options: ProseOptions): PageProse {
         last === undefined ? 0 : flow.indexOf(last) + 1,
       );
       return show([...headings, ...flow.slice(from, at)]);
+    },
+    directlyAfter: (line) => {
+      const below = flow.slice(indexOfStep(flow, line) + 1);
+      const end = below.findIndex(({ kind }) => kind === 'heading' || kind === 'step');
+      return show(end < 0 ? below : below.slice(0, end));
     },
     failureMode: (line) => showAll(failureOf(all, line)),
     troubleshooting: showAll(sectionsOf(all, troubleshooting)),

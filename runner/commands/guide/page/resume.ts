@@ -1,6 +1,7 @@
 // Determines from a journal which steps are done, and the state to resume from.
 import { assignedNames } from '../../../model/step-variables.ts';
 import type { JournalEntry, Resumed, Started, Witness } from './journal-entry.ts';
+import { nameOf } from './step-place.ts';
 
 export interface Progress {
   readonly started: Started;
@@ -52,12 +53,12 @@ function readSteps(entries: readonly JournalEntry[]): {
   let inFlight: string | undefined;
   for (const entry of entries) {
     if (entry.kind === 'decided') {
-      if (entry.choice === 'skip' || entry.choice === 'leave') done.add(entry.step);
-      if (entry.choice === 'run' || entry.choice === 'retry') inFlight = entry.step;
+      if (entry.choice === 'skip' || entry.choice === 'leave') done.add(nameOf(entry));
+      if (entry.choice === 'run' || entry.choice === 'retry') inFlight = nameOf(entry);
     } else if (entry.kind === 'finished') {
       inFlight = undefined;
-      if (entry.outcome === 'pass') done.add(entry.step);
-      else done.delete(entry.step);
+      if (entry.outcome === 'pass') done.add(nameOf(entry));
+      else done.delete(nameOf(entry));
     }
   }
   return { done, ...(inFlight !== undefined && { inFlight }) };

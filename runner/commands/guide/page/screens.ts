@@ -62,6 +62,8 @@ export interface StepCard {
   /** Starts at 1. */
   readonly number: number;
   readonly of: number;
+  /** What follows the numbers, such as `for db-a (2 of 5)`. Default: nothing. */
+  readonly where?: readonly string[];
   /** Usual duration as text; undefined if unknown. */
   readonly usually?: string;
   /** Additional facts, for example how long the step is repeated. */
@@ -69,12 +71,18 @@ export interface StepCard {
 }
 
 /** The commands of the step and its expectations. */
-export function stepLines({ step, number, of, usually, notes }: StepCard, look: Look): string[] {
+export function stepLines(
+  { step, number, of, where = [], usually, notes }: StepCard,
+  look: Look,
+): string[] {
   const { colors } = look;
   const risk = classPaint(classOf(step), colors)(escapeControls(describeClass(step)));
   const facts = [risk, ...(usually === undefined ? [] : [`usually ${usually}`]), ...notes];
+  const head = `${colors.bold(escapeControls([`Step ${number} of ${of}`, ...where].join(' ')))}  ${step.id}`;
+  // Its text is shown with the question, when the values are known.
+  if (step.isByHand) return [`${head}  ${colors.yellow('by hand')}`];
   return [
-    `${colors.bold(`Step ${number} of ${of}`)}  ${step.id}  ${facts.join(colors.dim(', '))}`,
+    `${head}  ${facts.join(colors.dim(', '))}`,
     '',
     ...step.code.split('\n').map((line) => `    ${escapeControls(line)}`.trimEnd()),
     ...step.expectations.flatMap((expectation) => expectationLines(expectation, colors)),
@@ -99,7 +107,7 @@ const longestSample = 12;
 
 function expectationLines(expectation: Expectation, colors: Colors): string[] {
   if (expectation.kind === 'exit-code') {
-    if (expectation.code === 0) return [];
+    if (expectation.code === 0 || expectation.code === 'any') return [];
     const code =
       expectation.code === 'failure' ? 'a code other than 0' : `code ${expectation.code}`;
     return ['', colors.dim(`  expects to exit with ${code}`)];

@@ -1,8 +1,10 @@
 // What a journal says about each step: how it ended last, and how often it was begun.
 import type { Outcome } from '../../../model/verdict.ts';
-import type { JournalEntry } from './journal-entry.ts';
+import type { JournalEntry, StepPlace } from './journal-entry.ts';
+import { isNear, nameOf } from './step-place.ts';
 
 export interface Standing {
+  readonly place: StepPlace;
   /** Of its last run; `unknown` if that has no end; `skip` if it never ran. */
   readonly outcome: Outcome | 'unknown';
   /** Why it did not pass. */
@@ -13,21 +15,37 @@ export interface Standing {
   readonly begunAt: readonly string[];
 }
 
+/** By `nameOf`. */
 export function standingsOf(entries: readonly JournalEntry[]): ReadonlyMap<string, Standing> {
   const all = new Map<string, Standing>();
   for (const entry of entries) {
     if (entry.kind !== 'decided' && entry.kind !== 'finished') continue;
-    const before = all.get(entry.step) ?? { outcome: 'skip', begunAt: [] };
-    const { begunAt } = before;
+    const name = nameOf(entry);
+    const before = all.get(name) ?? { place: entry, outcome: 'skip', begunAt: [] };
+    const { place, begunAt } = before;
     const { reason } = entry;
     if (entry.kind === 'finished')
-      all.set(entry.step, { outcome: entry.outcome, begunAt, ...(reason && { reason }) });
+      all.set(name, { place, outcome: entry.outcome, begunAt, ...(reason && { reason }) });
     else if (entry.choice === 'run' || entry.choice === 'retry')
-      all.set(entry.step, { outcome: 'unknown', begunAt: [...begunAt, entry.at] });
+      all.set(name, { place, outcome: 'unknown', begunAt: [...begunAt, entry.at] });
     else if (entry.choice !== 'quit')
-      all.set(entry.step, { ...before, ...(reason && { excuse: reason }) });
+      all.set(name, { ...before, ...(reason && { excuse: reason }) });
   }
   return all;
+}
+
+/** By step, those of this page and round. Of a loop that has ended, the first round that did not hold counts. */
+export function standingsNear(
+  all: ReadonlyMap<string, Standing>,
+  here: StepPlace,
+): ReadonlyMap<string, Standing> {
+  const near = new Map<string, Standing>();
+  for (const standing of all.values()) {
+    const { place } = standing;
+    if (isNear(place, here) && (near.get(place.step)?.outcome ?? 'pass') === 'pass')
+      near.set(place.step, standing);
+  }
+  return near;
 }
 
 const outcomes = {

@@ -9,6 +9,7 @@ const inProgram = /\b(?:environ(?:\.get)?|getenv|env)\s*[.[(]\s*["']?([A-Za-z_]\
 export function usedNames(step: Step): readonly string[] {
   const { code, language } = step;
   const found = (pattern: RegExp): string[] => [...code.matchAll(pattern)].map(([, at = '']) => at);
+  if (step.isByHand) return [...new Set(found(/\$\{?([A-Za-z_]\w*)/g))];
   if (language !== 'shell') return [...new Set(found(inProgram))];
   const counted = found(inArithmetic).flatMap((text) => text.match(/\b[A-Za-z_]\w*/g) ?? []);
   const names = new Set([

@@ -14,6 +14,7 @@ export function passesIn(
   const passes = new Map<string, number[]>();
   for (const entry of journals.flat()) {
     if (entry.kind !== 'finished' || entry.outcome !== 'pass') continue;
+    if (entry.page !== undefined || entry.byHand) continue;
     const known = passes.get(entry.step);
     if (known === undefined) passes.set(entry.step, [entry.durationMs]);
     else known.push(entry.durationMs);

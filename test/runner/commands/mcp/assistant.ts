@@ -56,7 +56,7 @@ export async function approve(
 ): Promise<string> {
   const argv = [node, main, 'approve', requestOf(asked)];
   const person = openTerminal(argv, { cwd: folder, env: cliEnvironment });
-  await person.waitFor('let it run once: ');
+  await person.waitFor(asked.data['by_hand'] ? 'when it is done: ' : 'let it run once: ');
   person.type(`${target}\r`);
   await person.exit;
   return person.shown();

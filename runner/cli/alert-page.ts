@@ -1,0 +1,100 @@
+// Finds the page of an alert by its name, its link or its payload, below the folders of the config key `pages`.
+import { existsSync } from 'node:fs';
+import { basename, extname, relative, resolve } from 'node:path';
+import { UserError } from '../errors.ts';
+import type { Runbook } from '../model/runbook.ts';
+import { alertSlug } from '../parse/alert-slug.ts';
+import { closestWord } from '../parse/closest-word.ts';
+import { safeLine } from '../report/safe-lines.ts';
+import { readAlerts } from './alert-labels.ts';
+import { loadConfig } from './config.ts';
+import type { Io } from './io.ts';
+import { openPages, type PageOptions } from './open-pages.ts';
+
+export interface FoundPage {
+  readonly path: string;
+  /** Parameters that the link sets. */
+  readonly values: Readonly<Record<string, string>>;
+}
+
+const link = /^https?:\/\//i;
+
+/** Whether the argument means a file, and not an alert. */
+export function isFile(wanted: string, cwd: string): boolean {
+  if (link.test(wanted)) return false;
+  return /\/|\.(?:mdx?|markdown)$/i.test(wanted) || existsSync(resolve(cwd, wanted));
+}
+
+/** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
+export async function findPage(
+  wanted: string | undefined,
+  options: PageOptions & { readonly alert?: string },
+  io: Io,
+): Promise<FoundPage> {
+  if (wanted !== undefined && isFile(wanted, io.cwd)) return { path: wanted, values: {} };
+  const url = wanted !== undefined && link.test(wanted) ? URL.parse(wanted) : null;
+  const names =
+    wanted === undefined ? alertNames(options.alert, io) : [url ? basename(url.pathname) : wanted];
+  const { config, folder } = await loadConfig(options.config, io.cwd);
+  const folders = (config.pages?.map((path) => resolve(folder, path)) ?? [io.cwd]).map((path) => {
+    const near = relative(io.cwd, path) || '.';
+    return near.startsWith('..') ? path : near;
+  });
+  const { pages } = await openPages(folders, { ...options, isLive: true }, io);
+  const runbooks = pages.map(({ runbook }) => runbook).filter(({ runbook }) => runbook);
+  const found = [...new Set(names.flatMap((name) => pagesFor(name, runbooks, folders)))];
+  const [page, other] = found;
+  if (page === undefined || other !== undefined)
+    throw new UserError(
+      `There are ${found.length} pages for \`${safeLine(names.join('`, `'))}\`: ${found.map(({ file }) => `\`${file}\``).join(', ')}`,
+      'name the one that you mean',
+    );
+  return { path: page.file, values: url ? valuesOf(url.searchParams, page) : {} };
+}
+
+function alertNames(file: string | undefined, io: Io): readonly string[] {
+  if (file === undefined)
+    throw new UserError(
+      'No page given: specify a Markdown file, the name or link of an alert, or `--alert FILE`',
+    );
+  const names = [...new Set(readAlerts(file, io).flatMap(({ alertname }) => alertname ?? []))];
+  if (names.length > 0) return names;
+  throw new UserError(
+    `Unexpected content of \`${file}\`, expected the label \`alertname\` to find its page`,
+    'name the page instead',
+  );
+}
+
+/** The site sends an alert's link on to the page's own address, so that is understood too. */
+function pagesFor(name: string, all: readonly Runbook[], folders: readonly string[]): Runbook[] {
+  const namesOf = ({ runbook }: Runbook): readonly string[] => {
+    const { alerts = [], aliases = [] } = runbook ?? {};
+    return [...alerts, ...alerts.map(alertSlug), ...aliases];
+  };
+  const listed = all.filter((page) => namesOf(page).includes(name));
+  const found =
+    listed.length > 0 ? listed : all.filter(({ file }) => basename(file, extname(file)) === name);
+  if (found.length > 0) return found;
+  const closest = closestWord(name, all.flatMap(namesOf));
+  throw new UserError(
+    `No page below ${folders.map((path) => `\`${path}\``).join(' or ')} is for the alert \`${safeLine(name)}\``,
+    closest === undefined
+      ? 'a page lists its alerts in `alerts:`; the config key `pages` says where the pages are'
+      : `did you mean \`${closest}\`?`,
+  );
+}
+
+/** As on the site, a key is the name of a parameter or its label. Anyone can write a link, so it sets no secret. */
+function valuesOf(query: URLSearchParams, { runbook }: Runbook): FoundPage['values'] {
+  const values: Record<string, string> = {};
+  for (const { name, label = name, type } of runbook?.parameters ?? []) {
+    const key = query.has(name) ? name : label;
+    const [value, ...more] = new Set(query.getAll(key));
+    if (more.length > 0)
+      throw new UserError(
+        `The link has ${more.length + 1} values of \`${key}\`, and \`${name}\` takes one`,
+      );
+    if (value && type !== 'secret') values[name] = value;
+  }
+  return values;
+}

@@ -1,0 +1,24 @@
+// Formats the table of a decision, with the numbers by which its rows are chosen.
+import type { Decision } from '../../../model/decision.ts';
+import { parseInline } from '../../../parse/markdown.ts';
+import { inlineRuns } from './inline.ts';
+import type { Look } from './screens.ts';
+import { renderTable } from './table.ts';
+
+/** `matched`: index of the row that gets an arrow. */
+export function decisionLines(
+  { rows }: Decision,
+  matched: number | undefined,
+  { colors, width }: Look,
+): readonly string[] {
+  const between = (rows[0]?.cells ?? []).slice(2).map(() => '');
+  const table = {
+    head: ['', 'If it reports', ...between, 'Then'],
+    rows: rows.map(({ cells }, index) => [
+      index === matched ? `**${index + 1}→**` : `${index + 1}`,
+      ...cells,
+    ]),
+  };
+  const cell = (markdown: string) => inlineRuns(parseInline(markdown), colors);
+  return renderTable(table, { width, bold: colors.bold, dim: colors.dim, cell });
+}

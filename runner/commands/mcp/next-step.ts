@@ -1,0 +1,32 @@
+// What an assistant is told about a step before it names it.
+
+import { describeWhen } from '../../model/decision.ts';
+import type { Step } from '../../model/runbook.ts';
+import { classOf } from '../../model/step-class.ts';
+import type { StepTurn } from '../../run/step-controller.ts';
+import type { StepGate } from './step-gate.ts';
+
+export function describeStep(step: Step, gate: StepGate) {
+  const rows = step.decision?.rows.map((row) => ({ when: describeWhen(row), action: row.title }));
+  return {
+    step: step.id,
+    title: step.title,
+    risk: step.risk,
+    class: classOf(step),
+    when_named: gate.decisionFor(step),
+    commands: step.code,
+    ...(step.isByHand && { by_hand: true }),
+    ...(rows && { rows }),
+  };
+}
+
+export function describeTurn({ step, phase, elements, rounds, mask }: StepTurn, gate: StepGate) {
+  const each = Object.entries(rounds).map(([name, round]) => ({
+    name,
+    value: mask(elements[name] ?? ''),
+    ...round,
+  }));
+  return { ...describeStep(step, gate), page: phase.file, ...(each.length > 0 && { each }) };
+}
+
+export type NextStep = ReturnType<typeof describeTurn>;

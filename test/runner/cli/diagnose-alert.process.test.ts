@@ -1,0 +1,74 @@
+// `run --alert` without a path finds the page, changes nothing, and prints the diagnosis for a ticket.
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { scratchFolder } from '../../support/scratch.ts';
+import { effectsIn, step } from '../commands/guide/live-pages.ts';
+import { routedFiles, scenario } from '../commands/guide/routed-pages.ts';
+import { page, runCli } from './run-cli.ts';
+
+const full = { tags: ['full'] };
+
+async function diagnose(state: string, files: Record<string, string> = {}, ...args: string[]) {
+  const all = { ...routedFiles(state), 'docs/_scenarios/stopped.md': scenario, ...files };
+  const folder = await scratchFolder(all);
+  const result = await runCli(folder, ['run', '--alert', 'alert.json', ...args]);
+  expect(effectsIn(folder)).toBeUndefined();
+  return result;
+}
+
+test('stops before the first change, and names it with its values and a link', async () => {
+  const { exitCode, stdout } = await diagnose('full on sdb');
+  expect(exitCode).toBe(4);
+  for (const part of [
+    '# NodeDown: ',
+    '- Label `node=db-a`',
+    '```text\nasking db-a\nfull on sdb\n```',
+    'Row followed: `full on <DISK word>` → Free space',
+    '```bash\nDISK=sdb\necho "free $DISK"',
+    '<https://docs.example/operations/runbooks/node-down/?NODE=db-a>',
+    'runbook guide docs/down.md --param NODE=db-a',
+  ])
+    expect(stdout).toContain(part);
+});
+
+test.for([
+  ['healthy', 0, '```bash\ncat state\n```\n\n```text\nhealthy\n```'],
+  ['no power', 4, 'switch on db-a.'],
+  ['on fire', 4, 'A person takes over'],
+  ['something new', 1, 'has no answer to this'],
+] as const)('the finding `%s` ends with %i', full, async ([state, exitCode, text]) => {
+  expect(await diagnose(state)).toMatchObject({ exitCode, stdout: expect.stringContaining(text) });
+});
+
+test('runs no step that nobody classed, not even in Teardown', full, async () => {
+  const plain = (name: string) => step(name, 'sh ./touch-effects');
+  const body = `## Steps\n\n${plain('look')}## Teardown\n\n${plain('clean')}`;
+  const files = {
+    'docs/down.md': page(body, '  alerts: [NodeDown]\n'),
+    'touch-effects': ': >effects',
+  };
+  expect((await diagnose('', files)).exitCode).toBe(4);
+});
+
+test('refuses a label with shell syntax, and options that select other steps', full, async () => {
+  const alert = JSON.stringify({ alertname: 'NodeDown', node: 'a;b' });
+  expect((await diagnose('', { 'alert.json': alert })).stderr).toContain('expected plain text');
+  expect((await diagnose('', {}, '--drill')).stderr).toContain('`--drill` needs a path');
+});
+
+test(
+  '`RUNBOOK_CONFIG` names the config, whose default target applies its policy',
+  full,
+  async () => {
+    const { 'runbook.config.mjs': config = '', ...files } = routedFiles(
+      '',
+      "defaultTarget: 'frozen'",
+    );
+    const folder = await scratchFolder({ ...files, 'etc/site.mjs': config });
+    const env = { RUNBOOK_CONFIG: join(folder, 'etc/site.mjs') };
+    expect(await runCli(folder, ['run', 'docs/roll.md'], env)).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining('The policy of target `frozen` refuses'),
+    });
+  },
+);
