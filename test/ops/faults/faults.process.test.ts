@@ -94,10 +94,9 @@ describe('a node', () => {
 
   test('with a wrong seed list is alone until it has the right one', { tags: 'full' }, async () => {
     await inject('wrong-seeds', '--node', 'node-3');
-    const others = { 'node-1': 'alive', 'node-2': 'alive' };
-    await expect
-      .poll(states)
-      .toEqual({ 'node-1': others, 'node-2': others, 'node-3': { 'node-3': 'alive' } });
+    const others = { 'node-1': 'alive', 'node-2': 'alive', 'node-3': 'left' };
+    const alone = { 'node-1': 'dead', 'node-2': 'dead', 'node-3': 'alive' };
+    await expect.poll(states).toEqual({ 'node-1': others, 'node-2': others, 'node-3': alone });
     await clear('wrong-seeds');
   });
 });
