@@ -14,7 +14,7 @@ const page = readFileSync(
 /** First cells of the rows below a table's head. */
 function firstCells(head: string): readonly string[] {
   const table = page.split(`\n| ${head}`)[1]?.split('\n\n')[0] ?? '';
-  return [...table.matchAll(/^\| `([a-z]+)` \|/gm)].map((match) => match[1] ?? '');
+  return [...table.matchAll(/^\| `([a-zA-Z]+)` \|/gm)].map((match) => match[1] ?? '');
 }
 
 interface ObjectSchema {

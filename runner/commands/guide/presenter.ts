@@ -5,7 +5,7 @@ import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { formatTrouble, warningsOf } from '../../report/step-trouble.ts';
 import type { RanStep, StepTurn } from '../../run/step-controller.ts';
-import { decisionLines } from './page/decision-table.ts';
+import { decisionLines } from './decision-table.ts';
 import type { PageProse } from './page/page-prose.ts';
 import { type Look, outputLines, stepLines } from './page/screens.ts';
 import type { SessionOptions } from './session-options.ts';

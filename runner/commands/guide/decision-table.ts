@@ -1,9 +1,9 @@
 // Formats the table of a decision, with the numbers by which its rows are chosen.
-import type { Decision } from '../../../model/decision.ts';
-import { parseInline } from '../../../parse/markdown.ts';
-import { inlineRuns } from './inline.ts';
-import type { Look } from './screens.ts';
-import { renderTable } from './table.ts';
+import type { Decision } from '../../model/decision.ts';
+import { parseInline } from '../../parse/markdown.ts';
+import { inlineRuns } from './page/inline.ts';
+import type { Look } from './page/screens.ts';
+import { renderTable } from './page/table.ts';
 
 /** `matched`: index of the row that gets an arrow. */
 export function decisionLines(
