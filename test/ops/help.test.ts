@@ -38,6 +38,7 @@ test('the documented commands exist', () => {
     'engram-ops node kill',
     'engram-ops node pause',
     'engram-ops node resume',
+    'engram-ops node boot',
     'engram-ops node list',
     'engram-ops node add',
     'engram-ops node show',
