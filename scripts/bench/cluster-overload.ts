@@ -1,4 +1,4 @@
-// Three nodes on one processor, and their client on another: what is served beyond the knee, and how soon after an outage.
+// Three nodes and their client on one processor: what is served beyond the knee, and how soon after an outage.
 import { execa } from 'execa';
 import { waitUntil } from '../../ops/wait.ts';
 import { type Goal, sayGoals } from './goal.ts';
@@ -30,7 +30,7 @@ export async function benchClusterOverload(): Promise<void> {
       };
       const pids = nodes.map(({ pid }) => pid);
       const load = { urls: nodes.map(({ url }) => url), spaces, batch };
-      await onTwoProcessors(pids, async () => goals.push(...(await measure(load, slow, pids))));
+      await onOneProcessor(pids, async () => goals.push(...(await measure(load, slow, pids))));
     });
   }
   sayGoals(goals);
@@ -116,18 +116,16 @@ function mean(run: readonly Second[], key: keyof Second): number {
   return run.reduce((sum, second) => sum + second[key], 0) / run.length;
 }
 
-/** Binds the nodes to one processor and this process to another: at five times the knee, the client needs half of one. */
-async function onTwoProcessors(
+/** Binds the nodes and this process to one processor, for as long as the work takes. */
+async function onOneProcessor(
   pids: readonly number[],
   work: () => Promise<unknown>,
 ): Promise<void> {
   const { stdout } = await execa('taskset', ['--cpu-list', '--pid', `${process.pid}`]);
   const allowed = stdout.split(' ').at(-1) ?? '';
-  const [first, last] = [/^\d+/.exec(allowed)?.[0], /\d+$/.exec(allowed)?.[0]];
-  if (first === last) throw new Error('This benchmark needs two processors.');
+  const first = /^\d+/.exec(allowed)?.[0];
   const bind = (list: string, pid: number) =>
     execa('taskset', ['--all-tasks', '--cpu-list', '--pid', list, `${pid}`]);
-  for (const pid of pids) await bind(`${first}`, pid);
-  await bind(`${last}`, process.pid);
+  for (const pid of [...pids, process.pid]) await bind(`${first}`, pid);
   await work().finally(() => bind(allowed, process.pid));
 }
