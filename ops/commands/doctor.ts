@@ -1,17 +1,16 @@
 // `doctor`: finds the cause of a cluster's trouble. Read-only; exit code 0, or 1 if there is a finding.
 import { existsSync, writeFileSync } from 'node:fs';
 import packageFile from '../../package.json' with { type: 'json' };
-import { passingCodes } from '../doctor/codes.ts';
 import { collect } from '../doctor/collect/collect.ts';
 import { withoutSecrets } from '../doctor/collect/read-service.ts';
 import { diagnose } from '../doctor/diagnose.ts';
 import type { Facts } from '../doctor/facts.ts';
-import { type Report, reportOf, reportText } from '../doctor/report.ts';
+import { firstLookMs, lookUntilSure } from '../doctor/look.ts';
+import { reportOf, reportText } from '../doctor/report.ts';
 import { Failure } from '../failure.ts';
 import { print, printJson } from '../output.ts';
 import { chooseCluster } from '../state/select.ts';
 import { type Addressed, withTargets } from '../targets.ts';
-import { waitUntil } from '../wait.ts';
 
 export type DoctorOptions = Addressed & {
   readonly first?: boolean;
@@ -32,13 +31,16 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     );
   }
   const work: Parameters<typeof withTargets>[1] = async (targets, environment) => {
-    const look = async () => {
-      const facts = await collect({ targets, environment, prometheus: prometheusOf(options) });
+    const look = async (deadline: number) => {
+      const prometheus = prometheusOf(options);
+      const facts = await collect({ targets, environment, prometheus, deadline });
       const findings = diagnose(facts);
       const only = options.node === undefined ? undefined : idOf(options.node, facts);
       return { facts, findings, report: reportOf(facts, findings, only) };
     };
-    const { facts, findings, report } = await (options.first ? untilLasting(look) : look());
+    const { facts, findings, report } = await (options.first
+      ? lookUntilSure(look, (line) => process.stderr.write(`${line}\n`))
+      : look(firstLookMs));
     const shown = options.first ? { ...report, findings: report.findings.slice(0, 1) } : report;
     if (options.json) printJson(shown);
     else print(reportText(shown, report.findings.length));
@@ -54,28 +56,6 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     return report.ok ? 0 : 1;
   };
   return await withTargets(options, work, 'named');
-}
-
-/** Looks again while the likeliest finding is one that often passes by itself. */
-async function untilLasting<Seen extends { readonly report: Report }>(
-  look: () => Promise<Seen>,
-): Promise<Seen> {
-  const isPassing = ({
-    report: {
-      findings: [first],
-    },
-  }: Seen): boolean => first !== undefined && passingCodes.includes(first.code);
-  let seen = await look();
-  if (!isPassing(seen)) return seen;
-  process.stderr.write(
-    'A node may still be starting or catching up; looking again for up to 30 s\n',
-  );
-  const isOver = async (): Promise<boolean> => {
-    seen = await look();
-    return !isPassing(seen);
-  };
-  await waitUntil(isOver, { deadline: 30_000, every: 1_000 });
-  return seen;
 }
 
 function prometheusOf({ prometheus, nodes, cluster }: DoctorOptions): string | undefined {

@@ -16,6 +16,13 @@ export type Unchecked = {
   readonly why: string;
 };
 
+/** The reasons for a gap that more time could close. */
+export const tooLate = {
+  answer: 'no answer in time',
+  ports: 'its ports were not known in time',
+  node: 'it was found too late',
+} as const;
+
 export type NodeFacts = {
   readonly id: string;
   /** Where the operator reaches its API. */

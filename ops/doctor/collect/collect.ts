@@ -2,7 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import type { Target } from '../../targets.ts';
 import { waitUntil } from '../../wait.ts';
-import type { ClusterFacts, Facts, NodeFacts, Unchecked } from '../facts.ts';
+import {
+  type ClusterFacts,
+  type Facts,
+  type NodeFacts,
+  tooLate,
+  type Unchecked,
+} from '../facts.ts';
 import { askCluster, askSyncTime, unknownCluster } from './api.ts';
 import { examine } from './host.ts';
 import { askPrometheus } from './prometheus.ts';
@@ -14,15 +20,18 @@ export type Order = {
   readonly targets: readonly Target[];
   readonly environment: NodeJS.ProcessEnv;
   readonly prometheus: string | undefined;
+  /** Milliseconds for everything. */
+  readonly deadline: number;
 };
 
-/** Milliseconds for everything. */
-const deadline = 9_000;
-/** How long the others wait for a node that may hang. */
-const graceMs = 2_500;
+/** For this share of the time, the others wait for a node that may hang. */
+const graceShare = 0.28;
 const every = 20;
 
-export async function collect({ targets, environment, prometheus }: Order): Promise<Facts> {
+export async function collect(wanted: Order): Promise<Facts> {
+  const { targets, environment, prometheus, deadline } = wanted;
+  const graceMs = graceShare * deadline;
+  const commandSeconds = Math.round((deadline * 2) / 3_000);
   const start = performance.now();
   const elapsed = () => performance.now() - start;
   const left = () => Math.max(1, Math.round(deadline - elapsed()));
@@ -30,13 +39,15 @@ export async function collect({ targets, environment, prometheus }: Order): Prom
   const monitoring = prometheus === undefined ? null : askPrometheus(prometheus, deadline / 2);
   if (monitoring === null)
     unchecked.push({ node: null, what: 'scrapes and probes', why: 'PROMETHEUS_URL is not set' });
-  const visits = targets.map((target) => new Visit(target, environment, left));
+  const visits = targets.map((target) => new Visit(target, { environment, left, commandSeconds }));
   const isKnown = () =>
     visits.every(({ isSettled }) => isSettled) ||
     (elapsed() > graceMs &&
       visits.some(({ isSettled, settings }) => isSettled && settings !== null));
   await waitUntil(isKnown, { deadline: deadline / 2, every });
-  const found = unvisited(visits).map((target) => new Visit(target, environment, left));
+  const found = unvisited(visits).map(
+    (target) => new Visit(target, { environment, left, commandSeconds }),
+  );
   visits.push(...found);
   await waitUntil(() => found.every(({ isSettled }) => isSettled), {
     deadline: graceMs / 2,
@@ -61,7 +72,7 @@ export async function collect({ targets, environment, prometheus }: Order): Prom
   for (const { visit, facts } of nodes)
     unchecked.push(...visit.gaps.map((gap) => ({ node: facts.id, ...gap })));
   for (const { node } of unvisited(visits))
-    unchecked.push({ node, what: 'everything', why: 'it was found too late' });
+    unchecked.push({ node, what: 'everything', why: tooLate.node });
   return {
     at: Date.now(),
     nodes: distinct(nodes.map(({ facts }) => facts)).sort((a, b) =>
@@ -103,7 +114,7 @@ async function finish(
   visit.gaps.push(...(isIn ? (examined?.gaps ?? []) : [{ what: 'the host', why: arrival.text }]));
   const api = await visit.answered;
   if (api.health !== null && !order.peers.some(({ id }) => id === api.health?.id))
-    visit.gaps.push({ what: 'the incoming traffic', why: 'its ports were not known in time' });
+    visit.gaps.push({ what: 'the incoming traffic', why: tooLate.ports });
   const facts: Omit<NodeFacts, 'id'> = {
     url: visit.asking.url,
     login: `ssh ${visit.login.host}`,

@@ -1,7 +1,13 @@
 // Collects the facts of a host in two logins: what is installed, and then what follows from it.
 import { loginTo } from '../../remote.ts';
 import { runProgram } from '../../run-program.ts';
-import type { HostFacts, LoginFailure, Offset, Unchecked } from '../facts.ts';
+import {
+  type HostFacts,
+  type LoginFailure,
+  type Offset,
+  tooLate,
+  type Unchecked,
+} from '../facts.ts';
 import { readData, readVolume } from './read-data.ts';
 import { readConfiguration, readInstallation, readProgram } from './read-installation.ts';
 import { readNetwork } from './read-network.ts';
@@ -20,6 +26,8 @@ export type Login = {
   readonly environment: NodeJS.ProcessEnv;
   /** Milliseconds that are left. */
   readonly left: () => number;
+  /** The time limit of each command on the host. */
+  readonly commandSeconds: number;
 };
 
 export type Arrival = {
@@ -60,12 +68,12 @@ function run({ host, environment, left }: Login, script: string) {
 
 export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
   const before = Date.now();
-  const ran = await run(login, sectionScript(firstCommands, firstPrelude));
+  const ran = await run(login, sectionScript(firstCommands, login.commandSeconds, firstPrelude));
   const sections = readSections(ran.out);
   const now = Number(linesOf(sections, 'clock')[0]);
   if (Number.isNaN(now)) {
     const said = ran.err.trim().split(/\r?\n/).at(-1) || 'the login ended without an answer';
-    const text = ran.code === null ? 'no answer in time' : said;
+    const text = ran.code === null ? tooLate.answer : said;
     const isAway =
       ran.code === null || /timed out|No route|unreachable|Could not resolve/.test(text);
     return { kind: isAway ? 'unreachable' : 'denied', text };
@@ -102,7 +110,7 @@ export async function examine(
   const commands = secondCommands(installation, peers, salt);
   const sections = new Map([
     ...first,
-    ...readSections((await run(login, sectionScript(commands))).out),
+    ...readSections((await run(login, sectionScript(commands, login.commandSeconds))).out),
   ]);
   const host = {
     ...known,
@@ -126,7 +134,7 @@ function gapOf(name: string, sections: Sections): readonly Gap[] {
   const [kind = ''] = name.split(':');
   const [what, section] = [subjects[kind], sections.get(name)];
   if (what === undefined) return [];
-  if (section === undefined) return [{ what, why: 'no answer in time' }];
+  if (section === undefined) return [{ what, why: tooLate.answer }];
   if (kind === 'udp' && section.lines.some((line) => /^\d+ $/.test(line)))
     return [{ what, why: '`engram ping` does not work there' }];
   const isAnswer = mayFail.includes(kind) && (kind === 'program' || section.code < 126);

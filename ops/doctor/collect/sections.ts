@@ -7,12 +7,15 @@ export type Section = { readonly lines: readonly string[]; readonly code: number
 /** Only those that have ended in time. */
 export type Sections = ReadonlyMap<string, Section>;
 
-const limitSeconds = 6;
 /** Of `timeout`. */
 const timedOut = [124, 137];
 
 /** A POSIX script. `prelude` runs first, and may export variables. Names have no spaces. */
-export function sectionScript(commands: Readonly<Record<string, string>>, prelude = ''): string {
+export function sectionScript(
+  commands: Readonly<Record<string, string>>,
+  limitSeconds: number,
+  prelude = '',
+): string {
   // A line is cut to what a pipe takes in one piece.
   return `export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 cd /

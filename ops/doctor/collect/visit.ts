@@ -22,10 +22,10 @@ export class Visit {
   api: ApiFacts | undefined;
   arrival: Arrival | LoginFailure | undefined;
 
-  constructor({ node, url }: Target, environment: NodeJS.ProcessEnv, left: () => number) {
+  constructor({ node, url }: Target, terms: Omit<Login, 'host'>) {
     const host = hostOf(node.includes('://') ? node : `http://${node}`);
-    this.asking = { url, left, miss: (gap) => this.gaps.push(gap) };
-    this.login = { host, environment, left };
+    this.asking = { url, left: terms.left, miss: (gap) => this.gaps.push(gap) };
+    this.login = { ...terms, host };
     this.answered = askNode(this.asking).then((api) => (this.api = api));
     this.arrived = this.#arrive().then((arrival) => (this.arrival = arrival));
   }

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '../../../ops/doctor/diagnose.ts';
+import { lookUntilSure } from '../../../ops/doctor/look.ts';
+import { reportOf } from '../../../ops/doctor/report.ts';
+import { healthy } from './facts.ts';
+
+type Facts = ReturnType<typeof healthy>;
+
+/** A healthy cluster, changed as each look finds it; the last change stays. */
+async function examine(...changes: readonly ((facts: Facts) => void)[]) {
+  const deadlines: number[] = [];
+  const look = async (deadlineMs: number) => {
+    const facts = healthy(['a', 'b', 'c']);
+    (changes[deadlines.length] ?? changes.at(-1))?.(facts);
+    deadlines.push(deadlineMs);
+    return { facts, report: reportOf(facts, diagnose(facts)) };
+  };
+  const { report } = await lookUntilSure(look, () => undefined);
+  return { deadlines, first: report.findings[0]?.code, gaps: report.not_checked.length };
+}
+
+const whole = () => undefined;
+const cutOff = (facts: Facts) =>
+  void facts.unchecked.push({ node: 'b', what: 'the configuration', why: 'no answer in time' });
+
+test('a look that a slow host has cut short is repeated with more time', async () => {
+  expect(await examine(cutOff, whole)).toEqual({ deadlines: [9_000, 30_000], gaps: 0 });
+});
+
+test('a check that hangs for good gets one long look, and is then listed', async () => {
+  expect(await examine(cutOff)).toEqual({ deadlines: [9_000, 30_000], gaps: 1 });
+});
+
+test('a host that is away is named after one look', async () => {
+  const away = (facts: Facts) => {
+    const text = 'no answer in time';
+    const node = facts.nodes[1];
+    if (node === undefined) throw new Error('No node');
+    node.host = null;
+    node.loginFailure = { kind: 'unreachable', text };
+    node.api = { ...node.api, health: null, failure: { kind: 'silent', text } };
+    facts.unchecked.push({ node: 'b', what: 'the host', why: text });
+  };
+  expect(await examine(away)).toMatchObject({ deadlines: [9_000], first: 'host-unreachable' });
+});
+
+test('a link that is blocked during one look only is no finding', async () => {
+  const blocked = (facts: Facts) => {
+    for (const link of facts.nodes[0]?.host?.network?.links ?? [])
+      if (link.to === 'b') link.tcp = 'blocked';
+  };
+  expect(await examine(blocked, whole)).toEqual({ deadlines: [9_000, 9_000], gaps: 0 });
+});
