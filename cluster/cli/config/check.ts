@@ -57,7 +57,8 @@ export async function runConfigCheck(
   if (host) {
     await readInitialFaults(config.testFaults?.file ?? null);
     const release = findRelease(env['ENGRAM_RELEASE'] ?? '') ?? newestRelease;
-    await checkPorts(config, await checkData(config, release, unit));
+    const checked = checkData(config, release, unit).then((pid) => checkPorts(config, pid));
+    await (unit === null ? checked.catch(mentionNoHost) : checked);
   }
   const unread = (unit?.unread ?? []).map(
     (file) => `the variables in ${file}, which this user cannot read`,
@@ -65,6 +66,13 @@ export async function runConfigCheck(
   const skipped = `ports, address and data${isWanted ? '; run the command with sudo' : ''}`;
   const outcome = { path, config, host, unchecked: host ? unread : [skipped] };
   return { ok: true, text: json ? toJson(outcome) : describe(outcome) };
+}
+
+/** No unit here uses the file, so it may be meant for another host. */
+function mentionNoHost(error: unknown): never {
+  if (!(error instanceof StartError)) throw error;
+  const hints = [error.hint ?? [], 'if the file is meant for another host, add `--no-host`'].flat();
+  throw new StartError(error.message, { cause: error.cause, hint: hints.join('; ') });
 }
 
 type Outcome = {

@@ -49,6 +49,7 @@ async function expectRefusal(host: Host, words: RegExp, env = {}): Promise<void>
   const [checked, started] = [await host.check(env), await host.run(['start'], env)];
   expect({ check: checked.exitCode, start: started.exitCode }).toEqual({ check: 1, start: 1 });
   expect(checked.all).toMatch(words);
+  expect(checked.all).toContain('meant for another host, add `--no-host`');
 }
 
 const canStart = { exitCode: 0, all: expect.stringContaining('a node can start') };
