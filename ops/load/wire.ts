@@ -8,10 +8,19 @@ export type WireAnswer = { readonly status: number; readonly body: string };
 /** The reason why there is no response. `sent`: the server may have received the request. */
 export type WireFailure = { readonly reason: string; readonly sent: boolean };
 
+export type WireRequest = {
+  readonly method: 'GET' | 'POST';
+  readonly path: string;
+  readonly body: string;
+};
+
 type Waiting = { readonly settle: (result: WireAnswer | WireFailure) => void };
 
 /** Milliseconds. A node closes a connection after 15 idle seconds, and a request sent at that moment would be lost. */
 const idleMax = 10_000;
+
+/** All connections read into this: by itself, Node allocates as much for every read. */
+const readBuffer = Buffer.allocUnsafe(65_536);
 
 export function isAnswer(result: WireAnswer | WireFailure): result is WireAnswer {
   return 'status' in result;
@@ -46,23 +55,23 @@ export class Wire {
     return this.#waiting === undefined;
   }
 
+  /** The text of a request. As bytes, it can be sent again and again, on every wire to this server. */
+  encode({ method, path, body }: WireRequest): string {
+    const content =
+      method === 'GET'
+        ? ''
+        : `Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n`;
+    return `${method} ${path} HTTP/1.1\r\n${this.#headers}${content}\r\n${body}`;
+  }
+
   /** Sends a request and calls `settle` once, with the response or the error. The connection must be free. */
-  send(
-    request: { readonly method: 'GET' | 'POST'; readonly path: string; readonly body: string },
-    settle: (result: WireAnswer | WireFailure) => void,
-  ): void {
+  send(request: WireRequest | Buffer, settle: (result: WireAnswer | WireFailure) => void): void {
     if (this.#waiting !== undefined) throw new Error('A wire carries one request at a time.');
     const now = performance.now();
     if (now - this.#sentAt > idleMax) this.#lose('the connection was idle');
     this.#sentAt = now;
     this.#waiting = { settle };
-    const { method, path, body } = request;
-    const content =
-      method === 'GET'
-        ? ''
-        : `Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n`;
-    const head = `${method} ${path} HTTP/1.1\r\n${this.#headers}${content}\r\n`;
-    this.#open().write(head + body);
+    this.#open().write(Buffer.isBuffer(request) ? request : this.encode(request));
   }
 
   /** Closes the connection. A pending request fails. */
@@ -79,7 +88,6 @@ export class Wire {
     socket.on(this.#isSecure ? 'secureConnect' : 'connect', () => {
       this.#connected = true;
     });
-    socket.on('data', (part) => this.#hear(part));
     const lost = (reason: string): void => {
       if (this.#socket === socket) this.#lose(reason);
     };
@@ -89,7 +97,12 @@ export class Wire {
   }
 
   #connect(): Socket {
-    const address = { host: this.#host, port: this.#port };
+    const callback = (length: number): boolean => {
+      this.#hear(Buffer.from(readBuffer.subarray(0, length)));
+      return true;
+    };
+    const onread = { buffer: readBuffer, callback };
+    const address = { host: this.#host, port: this.#port, onread };
     if (!this.#isSecure) return connect(address);
     return process.getBuiltinModule('node:tls').connect({
       ...address,

@@ -34,14 +34,17 @@ export async function offerStores(offer: Offer): Promise<readonly Second[]> {
     refused: 0,
     timedOut: 0,
   }));
-  const requests = requestsOf(offer);
-  const pools = offer.urls.map((url) => ({ url, free: [] as Wire[] }));
+  const pools = offer.urls.map((url) => {
+    const first = new Wire(url);
+    const requests = requestsOf(offer).map((request) => Buffer.from(first.encode(request)));
+    return { url, requests, free: [] as Wire[] };
+  });
   const wires: Wire[] = [];
   const begin = performance.now();
   const secondAt = (at: number): Second | undefined => seconds[Math.floor((at - begin) / 1_000)];
   const send = (index: number, attempt: number): void => {
     const pool = pools[(index + attempt) % pools.length];
-    const request = requests[index % requests.length];
+    const request = pool?.requests[index % pool.requests.length];
     if (pool === undefined || request === undefined) return;
     const wire = pool.free.pop() ?? wires[wires.push(new Wire(pool.url)) - 1];
     const timer = setTimeout(() => wire?.close(), timeoutMs);
@@ -50,7 +53,7 @@ export async function offerStores(offer: Offer): Promise<readonly Second[]> {
       const now = performance.now();
       const second = secondAt(now);
       if (second === undefined) return;
-      pool.free.push(wire);
+      if (isAnswer(result)) pool.free.push(wire);
       const isServed =
         isAnswer(result) && result.status < 300 && !result.body.includes('"status":"failed"');
       second[isServed ? 'served' : isAnswer(result) ? 'refused' : 'timedOut'] += offer.batch;
