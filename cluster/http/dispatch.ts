@@ -13,7 +13,7 @@ import { requestSpace } from './demands.ts';
 import { createRouteFinder, type Found } from './find-route.ts';
 import type { Guard } from './guard.ts';
 import { parseCall } from './parse-call.ts';
-import { createRefuser, overloaded } from './refusals.ts';
+import { overloaded, Refusals } from './refusals.ts';
 import { createRequestIds, requestIdHeader } from './request-id.ts';
 import type { Answer, Call, Route } from './route.ts';
 import { send, sendError } from './send.ts';
@@ -71,7 +71,7 @@ const gone = new ApiError('QUERY_TIMEOUT', 'The client has gone.', { outcome: 'n
 export function createDispatch(deps: DispatchDeps): Dispatch {
   const find = createRouteFinder(deps.routes);
   const requestIdOf = createRequestIds();
-  const refuse = createRefuser();
+  const refusals = new Refusals();
   const node = { 'x-engram-node': deps.nodeId };
 
   return (request, response, turn) => {
@@ -94,10 +94,11 @@ export function createDispatch(deps: DispatchDeps): Dispatch {
         deps.onStarted(progress.route.endpoint);
         leave = deps.admit(progress.route.endpoint, bodyBytesOf(request));
         if (leave === null) {
-          refuse(request, response, headers);
+          refusals.refuse(request, response, headers);
           finish(progress, overloaded.status, overloaded);
           return;
         }
+        refusals.noteAdmitted(request);
         if (turn !== undefined && deps.mayWait(progress.route.endpoint)) {
           await turn();
           if (!request.socket.writable) throw gone;

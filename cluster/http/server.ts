@@ -34,6 +34,11 @@ export type HttpServerOptions = {
 /** Time limits for a client to send its headers, and the whole request, milliseconds. */
 const headersMs = 5_000;
 const requestMs = 10_000;
+/**
+ * Connections that may wait to be accepted. In Node's queue of 511 they wait under load until their clients have given
+ * up and opened new ones, and the node does nothing but accept connections that are dead.
+ */
+const backlog = 64;
 
 export async function startHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const server = makeServer(options.tls, {
@@ -59,7 +64,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   server.on('clientError', refuseMalformed);
   // A client that does not speak TLS, or does not trust the certificate: only that connection fails.
   server.on('tlsClientError', (_error: Error, socket: Socket) => socket.destroy());
-  server.listen(options.port, options.host);
+  server.listen(options.port, options.host, backlog);
   try {
     await once(server, 'listening');
   } catch (cause) {

@@ -1,23 +1,38 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { createRefuser } from '../../../cluster/http/refusals.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Refusals } from '../../../cluster/http/refusals.ts';
 
-test('a refusal comes at once, unless its connection has ignored the last Retry-After', () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const refuse = createRefuser();
-  const ask = (socket: object) => {
-    const response = { writeHead: vi.fn(), end: vi.fn() };
-    refuse({ socket, headers: {} } as IncomingMessage, response as unknown as ServerResponse, {});
-    return response;
-  };
-  const [eager, other] = [{}, {}];
-  expect(ask(eager).writeHead).toHaveBeenCalledWith(
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const refusals = new Refusals();
+const newConnection = () => ({ socket: {}, headers: {} }) as IncomingMessage;
+
+/** Milliseconds until the refusal was sent. */
+function waitOf(request: IncomingMessage): number {
+  const response = { writeHead: vi.fn(), end: vi.fn() };
+  const begin = performance.now();
+  refusals.refuse(request, response as unknown as ServerResponse, {});
+  vi.runAllTimers();
+  expect(response.writeHead).toHaveBeenCalledWith(
     503,
     expect.arrayContaining(['retry-after', '1']),
   );
-  const early = ask(eager);
-  expect([early.end.mock.calls.length, ask(other).end.mock.calls.length]).toEqual([0, 1]);
-  vi.advanceTimersByTime(1_500);
-  expect([early.end.mock.calls.length, ask(eager).end.mock.calls.length]).toEqual([1, 1]);
+  return performance.now() - begin;
+}
+
+test('a refusal comes at once, and ever later on a connection that ignores Retry-After', () => {
+  const eager = newConnection();
+  expect(Array.from({ length: 7 }, () => waitOf(eager))).toEqual([0, 50, 100, 200, 400, 500, 500]);
+  expect(waitOf(newConnection())).toBe(0);
+});
+
+test('a connection that has waited, or was served, is refused at once again', () => {
+  const [patient, served] = [newConnection(), newConnection()];
+  waitOf(patient);
+  vi.advanceTimersByTime(1_000);
+  expect(waitOf(patient)).toBe(0);
+  waitOf(served);
+  refusals.noteAdmitted(served);
+  expect(waitOf(served)).toBe(0);
 });
