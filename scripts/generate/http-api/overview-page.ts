@@ -69,7 +69,8 @@ A request that exceeds a limit is refused at once, with a message that names the
 | operations in one request | ${number(operationsMax)} |
 | memories in one response | 100 recalled, 1,000 listed |
 | requests that wait for one primary, on each node | ${number(waitingMax)}; then 503 |
-| requests for memories in progress, on each node | as many as it serves in 0.4 s, and at least 500 small ones unless its CPU is busy; then 503 |
+| requests for memories in progress, on each node | as many as it serves in 0.25 s, and at least 500 small ones unless its CPU is busy; then 503. A connection that ignores \`Retry-After\` waits up to 0.5 s for its next refusal |
+| connections that wait to be accepted | 64 |
 | how long an \`operation_id\` is remembered | an hour, or 100,000 newer ones of its space |
 `;
 }
