@@ -12,6 +12,7 @@ import {
 import { askCluster, askSyncTime, unknownCluster } from './api.ts';
 import { examine } from './host.ts';
 import { askPrometheus } from './prometheus.ts';
+import { findRestarted, withoutLinksTo } from './restarted.ts';
 import type { Peer } from './scripts.ts';
 import { idOf, peersOf, unvisited, Visit } from './visit.ts';
 
@@ -58,9 +59,10 @@ export async function collect(wanted: Order): Promise<Facts> {
     askOne(visits, unchecked),
     Promise.all(visits.map((visit) => finish(visit, order))),
   ]);
+  const restarted = await findRestarted(examined, visits);
   const all = examined.map(({ visit, facts }) => ({
     visit,
-    facts: { ...facts, id: idOf(visit, visits) },
+    facts: { ...withoutLinksTo(restarted, facts), id: idOf(visit, visits) },
   }));
   // A node may have been named twice, or by a name that only its answer explains.
   const nodes = all.filter(

@@ -18,6 +18,7 @@ import {
   type Installation,
   type Peer,
   secondCommands,
+  secondPrelude,
 } from './scripts.ts';
 import { linesOf, readSections, type Sections, sectionScript } from './sections.ts';
 
@@ -110,7 +111,10 @@ export async function examine(
   const commands = secondCommands(installation, peers, salt);
   const sections = new Map([
     ...first,
-    ...readSections((await run(login, sectionScript(commands, login.commandSeconds))).out),
+    ...readSections(
+      (await run(login, sectionScript(commands, login.commandSeconds, secondPrelude(installation))))
+        .out,
+    ),
   ]);
   const host = {
     ...known,

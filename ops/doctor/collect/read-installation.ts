@@ -2,7 +2,7 @@
 import type { Configuration, Program } from '../facts.ts';
 import { readCertificate } from './certificate.ts';
 import { readUnit, withoutSecrets } from './read-service.ts';
-import type { Installation } from './scripts.ts';
+import { type Installation, switchedLine } from './scripts.ts';
 import { linesOf, type Sections } from './sections.ts';
 import { settingsInFile } from './settings.ts';
 
@@ -34,7 +34,7 @@ export function readProgram(sections: Sections, { program: path }: Installation)
     version: /^engram (\S+)$/.exec(ran.lines[0] ?? '')?.[1] ?? null,
     failure: ran.code === 0 ? null : (said?.slice(0, 300) ?? `exit code ${ran.code}`),
     architecture,
-    checksum: sum?.slice(0, 16) ?? null,
+    checksum: ran.lines.includes(switchedLine) ? null : (sum?.slice(0, 16) ?? null),
     altered: failed.flatMap((line) => /^(.+): FAILED/.exec(line)?.[1] ?? []),
   };
 }

@@ -52,6 +52,13 @@ export type Peer = {
   readonly swimPort: number;
 };
 
+/** Printed after the version if an upgrade has moved the program's link since the login began. */
+export const switchedLine = 'switched';
+
+export function secondPrelude({ program }: Installation): string {
+  return `export PROGRAM="$(readlink -f ${quoteWord(program)})"`;
+}
+
 export type Installation = {
   readonly program: string;
   readonly user: string;
@@ -72,9 +79,10 @@ export function secondCommands(
   const assigned = Object.entries(variables).map(([key, value]) => quoteWord(`${key}=${value}`));
   const engram = `${asUser} env ${assigned.join(' ')} ENGRAM_CONFIG=${quoteWord(config)} ${quoteWord(program)}`;
   return {
-    program: `${engram} --version`,
+    program: `${engram} --version; code=$?
+[ "$(readlink -f ${quoteWord(program)})" = "$PROGRAM" ] || echo ${switchedLine}; exit $code`,
     // Large files take too long; a damaged runtime does not run.
-    release: `uname -m; folder=$(dirname "$(readlink -f ${quoteWord(program)})")
+    release: `uname -m; folder=$(dirname "$PROGRAM")
 [ -f "$folder/SHA256SUMS" ] || exit 0
 sha256sum <"$folder/SHA256SUMS"; cd "$folder/.."
 grep -v '/lib/node$' "$folder/SHA256SUMS" | sha256sum --check --quiet 2>/dev/null; true`,
