@@ -14,7 +14,7 @@ export function releaseFindings(facts: Facts): readonly Finding[] {
 }
 
 function program(node: NodeFacts): readonly Finding[] {
-  const { path, failure, altered } = node.host?.program ?? {};
+  const { path, version, failure, altered } = node.host?.program ?? {};
   if (path === undefined) return [];
   const found: Finding[] = [];
   if (altered !== undefined && altered.length > 0) {
@@ -30,8 +30,9 @@ function program(node: NodeFacts): readonly Finding[] {
       '--quiet',
       `${folder}/SHA256SUMS`,
     );
-    // A change that lets the program run explains nothing yet.
-    const severity = failure || currentFailure(node) ? untilRestart(node) : 'warning';
+    // A change that lets the program run explains nothing yet. A truncated script exits with 0, and prints nothing.
+    const isBroken = failure || version === null || currentFailure(node);
+    const severity = isBroken ? untilRestart(node) : 'warning';
     found.push(finding('release-damaged', severity, node, { evidence, command }));
   }
   if (failure) {

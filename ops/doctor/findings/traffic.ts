@@ -9,7 +9,10 @@ import { isInMaintenance, isStarting, oddOnes, ownLink, responds } from './situa
 /** `explained`: nodes that have a cause already, which would also keep packets from them. */
 export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
   const isThere = (node: NodeFacts) =>
-    !explained.has(node.id) && !isInMaintenance(node, facts) && !isStarting(node);
+    !explained.has(node.id) &&
+    !isInMaintenance(node, facts) &&
+    !isStarting(node) &&
+    !isCrashLooping(node);
   const unrouted = brokenLinks(facts, ({ link, to }) => link.noRoute !== null && isThere(to));
   const isRouted = ({ from, to }: Broken) =>
     !unrouted.some((pair) => [pair.from, pair.to].every((end) => end === from || end === to));
@@ -30,6 +33,12 @@ export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): r
       }),
     ),
   ];
+}
+
+/** It may have died between its answer to one host and the attempt of the next. */
+function isCrashLooping({ host }: NodeFacts): boolean {
+  const recent = (host?.service.exits ?? []).filter(({ agoMs }) => agoMs < 60_000);
+  return recent.filter(({ crashed }) => crashed).length >= 2;
 }
 
 function lacksTcp({ link, to }: Broken): boolean {

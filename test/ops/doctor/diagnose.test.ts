@@ -95,6 +95,24 @@ test('a drained node may stop for two hours, but it may not crash', () => {
   expect(reports()).toEqual(['service-stopped db-b', 'drain-forgotten db-b']);
 });
 
+test('a damaged program that ends without a word comes before the stop that it causes', () => {
+  const { host, stop, reports } = cluster();
+  stop('db-b');
+  host('db-b').program.altered = ['0.3.0/engram'];
+  expect(reports()).toEqual(['service-stopped db-b', 'release-damaged db-b']);
+  host('db-b').program.version = null;
+  expect(reports()).toEqual(['release-damaged db-b', 'service-stopped db-b']);
+});
+
+test('a node that dies again while it is examined has no blocked link', () => {
+  const { host, links, reports } = cluster();
+  links((from, to) => from === 'db-a' && to === 'db-b', { tcp: 'blocked' });
+  expect(reports()).toEqual(['tcp-blocked db-b']);
+  const crash = { ...failed, crashed: true, error: null };
+  Object.assign(host('db-b').service, { exits: [crash, crash], upMs: 3_000 });
+  expect(reports()).toEqual(['service-crashing db-b']);
+});
+
 test('a node that does not answer has a finding, even if nothing explains it', () => {
   const { host, stop, reports } = cluster();
   stop('db-b', 'running');
