@@ -29,8 +29,9 @@ export async function lookUntilSure<Own extends Seen>(
     `A node may still be starting or catching up; looking again for up to ${passingMs / 1_000} s`,
   );
   const isOver = async (): Promise<boolean> => {
+    const before = seen;
     seen = await lookWhole();
-    return !isPassing(seen);
+    return !isPassing(seen) || isBlockedAgain(before, seen);
   };
   await waitUntil(isOver, { deadline: passingMs, every: 1_000 });
   return seen;
@@ -38,6 +39,13 @@ export async function lookUntilSure<Own extends Seen>(
 
 function isPassing({ report: { findings } }: Seen): boolean {
   return findings[0] !== undefined && passingCodes.includes(findings[0].code);
+}
+
+/** A port seems blocked if its node ends during a look. That does not outlast the look. */
+function isBlockedAgain(before: Seen, now: Seen): boolean {
+  const [[first], [second]] = [before.report.findings, now.report.findings];
+  const isBlocked = second?.code === 'udp-blocked' || second?.code === 'tcp-blocked';
+  return isBlocked && first?.code === second.code && first.node === second.node;
 }
 
 /** A host that answers neither ssh nor HTTP is not slow but away, and no reason to wait. */

@@ -163,8 +163,6 @@ function networkCommands(settings: Settings, peers: readonly Peer[], engram: str
   const names = new Set(
     [...settings.seeds, settings.advertised ?? []].flat().filter((name) => !isIP(name)),
   );
-  const authority =
-    settings.authorityFile === null ? '' : `--cacert ${quoteWord(settings.authorityFile)}`;
   const sockets = peers.map(({ address, swimPort }) => quoteWord(withPort(address, swimPort)));
   // Every line begins with the number of its peer. Releases up to 0.3.0 take one address at a time, and a name that does
   // not resolve ends the ping of all.
@@ -175,15 +173,24 @@ wait`;
   return Object.fromEntries([
     ...(settings.clustered && peers.length > 0 ? [['udp', udp]] : []),
     ...[...names].map((name) => [`name:${name}`, `getent ahosts ${quoteWord(name)}`]),
-    ...peers.flatMap(({ address, scheme, port }, index) => {
-      const url = quoteWord(`${scheme}://${withPort(address, port)}/health/alive`);
-      return [
-        ...(isIP(address) ? [[`route:${index}`, `ip route get ${address}`]] : []),
-        [
-          `tcp:${index}`,
-          `curl -qs --noproxy '*' ${authority} -o /dev/null -m 2.5 -w '%{time_connect}' ${url}`,
-        ],
-      ];
-    }),
+    ...peers.flatMap((peer, index) => [
+      ...(isIP(peer.address) ? [[`route:${index}`, `ip route get ${peer.address}`]] : []),
+      [`tcp:${index}`, connectCommand(peer, settings.authorityFile)],
+    ]),
   ]);
+}
+
+/** Prints the time that it took to connect, or 0, and exits as curl does. */
+export function connectCommand(
+  { address, scheme, port }: Pick<Peer, 'address' | 'scheme' | 'port'>,
+  authorityFile: string | null,
+): string {
+  const authority = authorityFile === null ? '' : `--cacert ${quoteWord(authorityFile)}`;
+  const curl = (protocol: string, seconds: number) =>
+    `curl -qs --noproxy '*' ${authority} -o /dev/null -m ${seconds} -w '%{time_connect}' ${quoteWord(`${protocol}://${withPort(address, port)}/health/alive`)}`;
+  if (scheme === 'http') return curl(scheme, 2.5);
+  // curl 7.88 also prints 0 if it has connected, and the TLS handshake has timed out. Without TLS it tells the two apart.
+  return `seconds=$(${curl(scheme, 2.5)}); code=$?
+case $code:$seconds in 28:*[1-9]*) ;; 28:*) seconds=$(${curl('http', 1)}) ;; esac
+echo "$seconds"; exit $code`;
 }

@@ -1,4 +1,4 @@
-// Many commands in one login: they run side by side, each with a time limit, and every line says whose it is. Nothing is
+// Many commands in one login: they run side by side within a time limit, and every line says whose it is. Nothing is
 // written on the host, whose disk may be full.
 import { quoteWord } from '../../words.ts';
 
@@ -7,8 +7,8 @@ export type Section = { readonly lines: readonly string[]; readonly code: number
 /** Only those that have ended in time. */
 export type Sections = ReadonlyMap<string, Section>;
 
-/** Of `timeout`. */
-const timedOut = [124, 137];
+/** Of `timeout`, and of its two signals. */
+const timedOut = [124, 137, 143];
 
 /** A POSIX script. `prelude` runs first, and may export variables. Names have no spaces. */
 export function sectionScript(
@@ -17,17 +17,20 @@ export function sectionScript(
   prelude = '',
 ): string {
   // A line is cut to what a pipe takes in one piece.
-  return `export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
-cd /
-${prelude}
-section() {
-  { timeout -k 1 ${limitSeconds} sh -c "$2" 2>&1 </dev/null; printf '\\n@exit %s\\n' $?; } |
+  const sections = `section() {
+  { (eval "$2") 2>&1; printf '\\n@exit %s\\n' $?; } </dev/null |
     while IFS= read -r line; do printf '%s %.3000s\\n' "$1" "$line"; done
 }
 ${Object.entries(commands)
   .map(([name, command]) => `section ${quoteWord(name)} ${quoteWord(command)} &`)
   .join('\n')}
 wait
+`;
+  // One `timeout` ends them all, because it signals its whole process group.
+  return `export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
+cd /
+${prelude}
+printf %s ${quoteWord(sections)} | timeout -k 1 ${limitSeconds} sh -s
 `;
 }
 

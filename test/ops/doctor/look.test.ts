@@ -44,10 +44,15 @@ test('a host that is away is named after one look', async () => {
   expect(await examine(away)).toMatchObject({ deadlines: [9_000], first: 'host-unreachable' });
 });
 
+const blocked = (facts: Facts) => {
+  for (const link of facts.nodes[0]?.host?.network?.links ?? [])
+    if (link.to === 'b') link.tcp = 'blocked';
+};
+
+test('a link that is blocked during two looks is named without a third', async () => {
+  expect(await examine(blocked)).toMatchObject({ deadlines: [9_000, 9_000], first: 'tcp-blocked' });
+});
+
 test('a link that is blocked during one look only is no finding', async () => {
-  const blocked = (facts: Facts) => {
-    for (const link of facts.nodes[0]?.host?.network?.links ?? [])
-      if (link.to === 'b') link.tcp = 'blocked';
-  };
   expect(await examine(blocked, whole)).toEqual({ deadlines: [9_000, 9_000], gaps: 0 });
 });

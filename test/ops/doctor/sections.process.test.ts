@@ -1,0 +1,35 @@
+// The scripts of `doctor`, in a real shell.
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { execa } from 'execa';
+import { expect, onTestFinished, test } from 'vitest';
+import { readNetwork } from '../../../ops/doctor/collect/read-network.ts';
+import { connectCommand } from '../../../ops/doctor/collect/scripts.ts';
+import { readSections, sectionScript } from '../../../ops/doctor/collect/sections.ts';
+import { processesWith } from '../../support/find-processes.ts';
+
+async function run(commands: Record<string, string>, seconds: number, prelude = '') {
+  const input = sectionScript(commands, seconds, prelude);
+  return readSections((await execa('sh', ['-s'], { input, reject: false })).stdout);
+}
+
+test('a command that hangs is ended, and the others are reported', async () => {
+  const mark = `hangs-${process.pid}`;
+  const commands = { hangs: 'echo half; tail -f /dev/null', fails: "echo 'it'\\''s'; exit 3" };
+  const sections = await run({ ...commands, reads: 'cat' }, 3, `export MARK=${mark}`);
+  expect(Object.fromEntries(sections)).toEqual({
+    fails: { lines: ["it's"], code: 3 },
+    reads: { lines: [], code: 0 },
+  });
+  await expect.poll(() => processesWith('MARK', mark)).toEqual([]);
+});
+
+test('a port that accepts and is too busy for the TLS handshake is not blocked', async () => {
+  const server = createServer((socket) => socket.on('error', () => undefined).resume());
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  const peer = { id: 'a', address: '127.0.0.1', scheme: 'https', port, swimPort: port };
+  const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
+  expect(readNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'connected' }]);
+});
