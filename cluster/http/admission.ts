@@ -14,11 +14,13 @@ const queueMs = 250;
 const slotMs = 50;
 /** Work that is older waits for a primary or a client, and must not keep other spaces out. Milliseconds. */
 const stalledMs = 1_000;
-/** So many requests and so much work are always admitted, however slow the node was. */
+/** So many requests are always admitted, however large. */
 const requestsMin = 8;
-const workMin = 512;
-/** So much work is admitted unless the node is busy. */
-const burstWork = 4_096;
+/** However slow the node was, it admits requests until it has so many, or so much work. With less, it writes too little at a time. */
+const floors = {
+  busy: { requests: 64, work: 2_048 },
+  calm: { requests: 512, work: 4_096 },
+} as const;
 /** The node is busy for `busyMs` after a request that took `lateMs`, while the process was idle for less than this share. */
 const busyMs = 3_000;
 const lateMs = 200;
@@ -83,7 +85,9 @@ export class Admission {
       work += slot.work;
       if (current - slot.number <= queueMs / slotMs) served += slot.served;
     }
-    return requests >= requestsMin && work >= Math.max(isBusy ? workMin : burstWork, served);
+    const floor = isBusy ? floors.busy : floors.calm;
+    const isAtFloor = requests >= floor.requests || work >= floor.work;
+    return requests >= requestsMin && isAtFloor && work >= served;
   }
 
   #slotAt(now: number): Slot {

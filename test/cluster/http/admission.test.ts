@@ -66,3 +66,19 @@ test('requests for a space without a primary do not keep the others out', () => 
   const waitMs = (index: number) => (index % 2 === 0 ? 5_000 : 5);
   expect(offer(600, { capacity: 2_000, waitMs }).refused).toBe(0);
 });
+
+test.each([
+  ['batches of 50', workOf('batch', 7_000), 27],
+  ['single stores', work, 64],
+])(
+  'a busy node that has served nothing still takes enough %s to write them together',
+  (_, each, count) => {
+    let now = 0;
+    const admission = new Admission({ monotonicMs: () => now } as Clock, () => 0);
+    const leave = admission.enter(each);
+    now = 500;
+    leave?.(false);
+    const admitted = Array.from({ length: 100 }, () => admission.enter(each)).filter(Boolean);
+    expect(admitted).toHaveLength(count);
+  },
+);
