@@ -54,8 +54,8 @@ function mayBeBlank({ name, expr }: Query, hasAlert: boolean, ageMs: number): bo
   return (
     // Test hosts have no node exporter.
     /\bnode_(?:cpu|memory|network)_/.test(expr) ||
-    // It only names nodes that are down.
-    name === 'Cluster membership, B' ||
+    // They only name nodes that are down or missing.
+    /^Cluster membership, [BC]$/.test(name) ||
     // A healthy cluster has none, and neither has one whose Prometheus is down.
     (name === 'Active alerts, A' && !hasAlert) ||
     // Budgets are recorded every five minutes, from two scrapes or more.
