@@ -5,10 +5,12 @@ export const scenarioSections = ['Cause', 'By hand', 'Outcome', 'Teardown'] as c
 
 /** The section of a fixture that runs in the shell of each scenario, before its Cause. */
 export const beforeEach = 'Before each scenario';
+/** The section of a fixture that runs in the same shell after the Cause, as to wait for the alert. */
+export const afterCause = 'After each cause';
 
 export function scenarioSteps(
   { sections }: Runbook,
-  title: (typeof scenarioSections)[number] | typeof beforeEach,
+  title: (typeof scenarioSections)[number] | typeof beforeEach | typeof afterCause,
 ): readonly Step[] {
   return sections.flatMap((section) => (section.title === title ? section.steps : []));
 }
@@ -36,3 +38,6 @@ export function expandValues(
 
 /** The variable from which fixtures and scenarios draw what may vary. */
 export const seedVariable = 'RUNBOOK_SEED';
+
+/** The variable that tells them the alert of the scenario; empty for planned work. */
+export const alertVariable = 'RUNBOOK_ALERT';

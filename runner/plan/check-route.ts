@@ -6,7 +6,7 @@ import type { Runbook, Step } from '../model/runbook.ts';
 import { namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 import { type Library, type PlacedRow, rowsOf, targetOf } from './library.ts';
-import { leadOf } from './route.ts';
+import { type Lead, leadOf } from './route.ts';
 
 type Text = { readonly message: string; readonly hint?: string };
 
@@ -44,7 +44,13 @@ function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Tex
       hint: `it has ${anchors.join(', ') || 'none'}`,
     };
   }
-  const { way } = leadOf(page, row, library);
+  const { way, to: course } = leadOf(page, row, library);
+  const leaving = course && course.page.file !== page.file && leavingRow(course, library);
+  if (leaving)
+    return {
+      message: `Unexpected link to a section whose row in line ${leaving.span.line} continues outside it, expected all its steps within`,
+      hint: 'only the linked section runs: move those steps into a subsection of it, or remove `Continue with` from that row',
+    };
   if (way.kind === 'stop' && action !== 'stop')
     return {
       message: `Unexpected link to a ${link.anchor === undefined ? 'page' : 'section'} without a step that runs, expected the steps that mend this`,
@@ -56,6 +62,18 @@ function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Tex
     message: `Unexpected \`Continue\` into the remedy \`#${to.remedy}\`, expected a section of the main path`,
     hint: 'remove the word to follow the remedy and diagnose again',
   };
+}
+
+/** A run that has borrowed the section would skip the steps that this row leads to. Verification is its own. */
+function leavingRow({ page, course }: NonNullable<Lead['to']>, library: Library) {
+  if (course.title === page.title) return undefined;
+  return course.steps
+    .flatMap(({ decision }) => decision?.rows ?? [])
+    .find((row) => {
+      const { way } = leadOf(page, row, library);
+      const isJump = way.kind === 'jump' && row.link?.anchor !== 'verification';
+      return isJump && way.step !== undefined && !course.steps.some(({ id }) => id === way.step);
+    });
 }
 
 function circleOf(page: Runbook, { step, row }: PlacedRow, library: Library): Text | undefined {

@@ -3,7 +3,13 @@ import type { Diagnostic } from '../model/diagnostic.ts';
 import { allSteps } from '../model/outline.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
-import { beforeEach, referencedNames, scenarioSteps, seedVariable } from '../model/scenario.ts';
+import {
+  alertVariable,
+  beforeEach,
+  referencedNames,
+  scenarioSteps,
+  seedVariable,
+} from '../model/scenario.ts';
 import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 
@@ -73,13 +79,16 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
         .flatMap(namesOf)
         .map((name) => [name, file.file] as const),
     );
-  const variables = new Map([...providers(namesSetBy).toReversed(), [seedVariable, 'a test']]);
-  const words = new Map([
-    ...providers(functionsOf).filter(([name]) => !own.has(name)),
-    ...files.flatMap(({ file, fixture }) =>
+  const variables = new Map([
+    ...providers(namesSetBy).toReversed(),
+    ...[seedVariable, alertVariable].map((name) => [name, 'a test'] as const),
+  ]);
+  const functions = new Map(providers(functionsOf).filter(([name]) => !own.has(name)));
+  const words = new Map(
+    files.flatMap(({ file, fixture }) =>
       (fixture?.private ?? []).map((word) => [word, file] as const),
     ),
-  ]);
+  );
   return steps.flatMap((step) => {
     const texts = [
       step.code,
@@ -89,6 +98,7 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
       ...namesNeededBy(step)
         .filter((name) => !own.has(name) && variables.has(name) && !isOwnLocal(name, step))
         .map((name) => [`$${name}`, variables.get(name)]),
+      ...[...functions].filter(([name]) => calls(step.code, name)),
       ...[...words].filter(([word]) => texts.some((text) => hasWords(text, word))),
     ];
     return leaks.map(([what, file]) =>
@@ -107,6 +117,12 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
 
 function functionsOf({ code }: Step): readonly string[] {
   return [...code.matchAll(/^\s*([A-Za-z_][\w-]*)\s*\(\)/gm)].map(([, name = '']) => name);
+}
+
+/** Only where a command begins: a test's `restart` has nothing to do with `systemctl restart`. */
+function calls(code: string, name: string): boolean {
+  const begin = '(?:^|[;&|({!`]|\\b(?:if|then|elif|else|while|until|do|time))[ \\t]*';
+  return new RegExp(`${begin}${name}(?![\\w=-])`, 'm').test(code);
 }
 
 /** Set by `for`, `read`, or an option of jq. */

@@ -4,7 +4,7 @@ import { allSteps } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import { rollbackSteps } from '../model/run-order.ts';
 import type { Runbook } from '../model/runbook.ts';
-import { beforeEach, scenarioSteps } from '../model/scenario.ts';
+import { afterCause, beforeEach, scenarioSteps } from '../model/scenario.ts';
 import type { ScenarioFiles } from './check-scenario.ts';
 import { type PlanOptions, planRun } from './plan-run.ts';
 import { secretNames } from './secrets.ts';
@@ -25,16 +25,19 @@ export function planScenario(
     file,
     steps: scenarioSteps(scenario, section),
   });
+  const shared = (section: typeof beforeEach | typeof afterCause) =>
+    fixture
+      ? [{ kind: 'cause' as const, file: fixture.file, steps: scenarioSteps(fixture, section) }]
+      : [];
   const steps = ofKind('steps').map((phase) => ({
     ...phase,
     steps: [...phase.steps, ...(facts.rollback ? rollbackSteps(page) : [])],
   }));
   const phases = [
     ...ofKind('fixture-setup'),
-    ...(fixture
-      ? [{ kind: 'cause' as const, file: fixture.file, steps: scenarioSteps(fixture, beforeEach) }]
-      : []),
+    ...shared(beforeEach),
     part('cause', 'Cause'),
+    ...shared(afterCause),
     ...steps,
     ...ofKind('teardown'),
     part('outcome', 'Outcome'),

@@ -20,7 +20,7 @@ import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
-import { seedVariable } from '../model/scenario.ts';
+import { alertVariable, seedVariable } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -76,6 +76,7 @@ export class RunValues {
         ...parameters,
         ...scenario?.facts.with,
         ...drawn,
+        ...(scenario && { [alertVariable]: scenario.facts.alert ?? '' }),
         ...fixture,
         ...this.#captured[owner],
       };

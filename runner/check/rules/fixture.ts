@@ -1,4 +1,4 @@
-import { beforeEach } from '../../model/scenario.ts';
+import { afterCause, beforeEach } from '../../model/scenario.ts';
 import { type CheckedPage, type Finding, lineSpan, stepSpan } from '../rule.ts';
 
 /** A fixture starts something in Setup, captures the shell prefix that it declares, and has no other steps. */
@@ -28,7 +28,7 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Finding> {
     };
   }
   for (const section of sections.filter(
-    ({ role, title }) => role === 'body' && title !== beforeEach,
+    ({ role, title }) => role === 'body' && title !== beforeEach && title !== afterCause,
   )) {
     for (const step of section.steps) {
       yield {

@@ -181,3 +181,14 @@ test('a verdict is reused until the scenario or a step that it can reach changes
   await writeFile(`${folder}/hosts.md`, hosts.replace('Press', 'Hold'));
   expect(await isReused()).toBe(false);
 });
+
+test('the fixture’s steps after each cause know the alert, and a test’s function is no leak as an argument', async () => {
+  const after = `## After each cause\n\n${fence('bash risk=mutating', 'cat "$HIT.state" - <<< "$RUNBOOK_ALERT" >after')}`;
+  const made = await library(
+    { stopped: scenario('stopped') },
+    body.replace('echo up >', 'echo helper; echo up >'),
+  );
+  await writeFile(`${made.folder}/_fixtures/world.md`, `${fixture}${after}`);
+  expect((await made.run('.')).exitCode).toBe(0);
+  expect(await readFile(`${made.folder}/after`, 'utf8')).toBe('stopped\nNodeDown\n');
+});
