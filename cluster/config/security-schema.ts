@@ -30,7 +30,7 @@ export const securityTable = z.strictObject({
   cluster_secret_file: path
     .optional()
     .describe(
-      'File with a secret that all nodes share, at least 32 characters. Requests and datagrams that are not signed with it are dropped. Required in a cluster with `api_key`, recommended without.',
+      'File with a secret that all nodes share, at least 32 characters. Requests and datagrams that are not signed with it are dropped, unless they are signed with a second secret in a file of the same name with the suffix `.accepted`. Required in a cluster with `api_key`, recommended without.',
     ),
   rate_limiting: z
     .boolean()

@@ -1,4 +1,5 @@
 /** Reads the node's secrets before it starts, and keeps the API keys up to date after that. */
+import { existsSync } from 'node:fs';
 import type { NodeConfig } from '../config.ts';
 import { StartError, sentenceOf } from '../errors.ts';
 import type { Cancel, Clock } from '../io/clock.ts';
@@ -114,10 +115,19 @@ function follow(clock: Clock, store: KeyStore): Cancel {
   };
 }
 
-/** Reads the secret that the nodes share. Rejects with a `StartError` if it cannot be read or is too short. */
+/**
+ * Reads the secret that the nodes share, and a second one to accept if `PATH.accepted` exists. Rejects with a
+ * `StartError` if one cannot be read or is too short.
+ */
 export async function readSigner(path: string): Promise<PeerSigner> {
+  const second = `${path}.accepted`;
+  const secret = await readSecret(path);
+  return new PeerSigner(secret, existsSync(second) ? await readSecret(second) : undefined);
+}
+
+async function readSecret(path: string): Promise<string> {
   const secret = (await read(path, 'the cluster secret')).trim();
-  if (secret.length >= clusterSecretMin) return new PeerSigner(secret);
+  if (secret.length >= clusterSecretMin) return secret;
   throw new StartError(
     `Unexpected cluster secret of ${secret.length} characters in \`${path}\`, expected ${clusterSecretMin} or more.`,
     { hint: 'create one with `openssl rand -hex 32`, the same for all nodes' },
