@@ -132,7 +132,11 @@ async function lookInto(path: string): Promise<Found> {
   });
   if (names.length === 0) return { kind: 'empty' };
   const disk = createSystemDisk();
-  const identity = await readIdentity(disk, path);
+  // A damaged identity is no node's. Whoever is to set the folder aside still needs its path.
+  const identity = await readIdentity(disk, path).catch((error: unknown) => {
+    if (error instanceof StartError) return null;
+    throw error;
+  });
   if (identity === null) return { kind: 'other', names };
   const { nodeId: node, clusterId: cluster } = identity;
   return { kind: 'node', node, cluster, pid: await runningPid(disk, path) };

@@ -38,6 +38,15 @@ test('files that no node made are data, too', async () => {
   expect((await look(folder, '--require-empty')).ok).toBe(false);
 });
 
+test('a folder with a damaged identity still has its path, and is not empty', async () => {
+  const folder = await scratchFolder();
+  await writeFile(join(folder, 'node.json'), '');
+  expect(JSON.parse((await look(folder, '--json')).text)).toMatchObject({
+    ...{ data_root: folder, empty: false, node_id: null },
+  });
+  expect((await look(folder, '--require-empty')).ok).toBe(false);
+});
+
 test.skipIf(process.getuid?.() === 0)('what cannot be looked into is not empty', async () => {
   const folder = join(await scratchFolder(), 'data');
   await mkdir(folder);
