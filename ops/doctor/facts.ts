@@ -254,6 +254,8 @@ export type Link = {
   readonly swimPort: number;
   /** Why the host has no route there. */
   readonly noRoute: string | null;
+  /** The interface by which the route leaves the host. */
+  readonly device?: string | null;
   readonly tcp: 'answered' | 'connected' | 'untrusted' | 'blocked' | null;
   readonly udp: boolean | null;
 };

@@ -34,7 +34,7 @@ function interfaceOf(line: string, sections: Sections): readonly Interface[] {
   );
   const mtu = / mtu (\d+)/.exec(device ?? '')?.[1];
   const shaping = linesOf(sections, 'shaping').find(
-    (other) => /^qdisc (netem|tbf) /.test(other) && other.includes(` dev ${name} `),
+    (other) => /^qdisc (netem|tbf|htb) /.test(other) && other.includes(` dev ${name} `),
   );
   return [
     {
@@ -76,6 +76,7 @@ function linkOf({ id, address, port, swimPort }: Peer, index: number, sections: 
       refusal
         ?.replace('RTNETLINK answers: ', '')
         .replace('Invalid argument', 'a blackhole route') ?? null,
+    device: / dev (\S+)/.exec(route?.lines[0] ?? '')?.[1] ?? null,
     tcp: tcpOf(sections.get(`tcp:${index}`)),
     udp: /answered in|No answer from/.test(ping) ? ping.includes('answered in') : null,
   };

@@ -96,7 +96,10 @@ function readExits(sections: Sections, now: number): readonly Exit[] {
         agoMs: now - at,
         status: status ?? result,
         crashed:
-          (how !== undefined && how !== 'exited') || /^status=(70|13\d)\b/.test(status ?? ''),
+          // systemd has ended it, even if it then left in good order.
+          /^(timeout|watchdog)$/.test(result) ||
+          (how !== undefined && how !== 'exited') ||
+          /^status=(70|13\d)\b/.test(status ?? ''),
         outOfMemory: result === 'oom-kill' || /out of memory|Fatal.*OOM/i.test(error ?? ''),
         error,
       },

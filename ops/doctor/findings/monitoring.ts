@@ -65,8 +65,9 @@ function ofNode(
         `It answers the probes with ${refusal}`,
       ),
     ];
-  if (mayFail) return [];
   const error = scrapes.find((scrape) => scrape.error !== null)?.error;
+  // No restart explains a wrong path.
+  if (mayFail && !error?.includes('HTTP status 404')) return [];
   const answer = (status: number) => (status === 0 ? 'no HTTP answer' : `status ${status}`);
   return [
     ...statuses

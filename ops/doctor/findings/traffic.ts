@@ -13,19 +13,22 @@ export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): r
     !isInMaintenance(node, facts) &&
     !isStarting(node) &&
     !isCrashLooping(node);
-  const unrouted = brokenLinks(facts, ({ link, to }) => link.noRoute !== null && isThere(to));
+  const unrouted = brokenLinks(facts, (pair) => whyUnrouted(pair) !== null && isThere(pair.to));
   const isRouted = ({ from, to }: Broken) =>
     !unrouted.some((pair) => [pair.from, pair.to].every((end) => end === from || end === to));
   const blocked = brokenLinks(
     facts,
     (pair) => isThere(pair.to) && isRouted(pair) && (lacksTcp(pair) || lacksUdp(pair)),
   );
-  const blamed = blame(blocked, (node) => rulesOf(node).length > 0);
+  const blamed = blame(
+    blocked.filter((pair) => !isThrottled(pair)),
+    (node) => rulesOf(node).length > 0,
+  );
   return [
     ...facts.nodes.flatMap((node) => routes(node, unrouted)),
     ...[...blamed].flatMap(([node, links]) => blocks(node, links)),
     ...facts.nodes.flatMap((node) => (blamed.has(node) || !isThere(node) ? [] : shutOut(node))),
-    ...facts.nodes.flatMap(shaping),
+    ...facts.nodes.flatMap((node) => shaping(node, blocked.filter(isThrottled))),
     ...oddOnes(facts.nodes, (node) => clusterInterface(node)?.mtu).map((odd) =>
       finding('mtu-differs', 'warning', odd.node, {
         evidence: [`Its MTU is ${odd.value}, that of ${list(odd.others)} is ${odd.usual}`],
@@ -57,13 +60,31 @@ function rulesOf({ host }: NodeFacts): readonly string[] {
   return host?.network?.dropping ?? [];
 }
 
+/** A host may have several networks, so a route by another interface counts only if nothing gets through. */
+function whyUnrouted(pair: Broken): string | null {
+  const { noRoute, device } = pair.link;
+  const own = clusterInterface(pair.from)?.name;
+  const isDetour =
+    device && own && device !== own && rulesOf(pair.to).length === 0 && lacksTcp(pair);
+  return (
+    noRoute ?? (isDetour ? `it leads to ${device}, and the node's address is on ${own}` : null)
+  );
+}
+
+function isThrottled({ from, to }: Broken): boolean {
+  const ends = [from, to];
+  return ends.some((end) => clusterInterface(end)?.shaping) && ends.flatMap(rulesOf).length === 0;
+}
+
 function routes(node: NodeFacts, unrouted: readonly Broken[]): readonly Finding[] {
   const own = unrouted.filter(({ from }) => from === node);
   const [first] = own;
   if (first === undefined) return [];
   return [
     finding('route-missing', 'critical', node, {
-      evidence: own.map(({ link }) => `No route to ${link.to} at ${link.address}: ${link.noRoute}`),
+      evidence: own.map(
+        (pair) => `No route to ${pair.link.to} at ${pair.link.address}: ${whyUnrouted(pair)}`,
+      ),
       command: on(node, 'ip', 'route', 'get', first.link.address),
       affects: own.map(({ to }) => to.id),
     }),
@@ -118,7 +139,17 @@ function describe(node: NodeFacts, links: readonly Broken[], portOf: (pair: Brok
   ];
 }
 
-function filtered(node: NodeFacts, lines: readonly string[], affects: readonly string[]): Finding {
+/** A rule on the source port lets the pings of `doctor` through, which come from another. */
+export function filtersGossip(node: NodeFacts): boolean {
+  const port = ownLink(node)?.swimPort;
+  return rulesOf(node).some((rule) => new RegExp(`sport ${port}\\b`).test(rule));
+}
+
+export function filtered(
+  node: NodeFacts,
+  lines: readonly string[],
+  affects: readonly string[],
+): Finding {
   const rules = rulesOf(node);
   const isIptables = rules.every((rule) => /^[-:]/.test(rule));
   return finding('packet-filter', 'critical', node, {
@@ -142,12 +173,16 @@ function clusterInterface(node: NodeFacts): Interface | undefined {
   return node.host?.network?.interfaces.find(({ address }) => address === ownLink(node)?.address);
 }
 
-function shaping(node: NodeFacts): readonly Finding[] {
+/** `blocked`: links on which such a rule lets nothing through in time. */
+function shaping(node: NodeFacts, blocked: readonly Broken[]): readonly Finding[] {
   const { name = '', shaping: rule } = clusterInterface(node) ?? {};
   if (!rule) return [];
+  const cut = blocked.flatMap(({ from, to }) => (from === node ? [to] : to === node ? [from] : []));
+  const affects = [...new Set(cut.map(({ id }) => id))];
   return [
-    finding('traffic-shaped', 'warning', node, {
+    finding('traffic-shaped', affects.length > 0 ? 'critical' : 'warning', node, {
       evidence: [`Traffic that leaves ${name} is delayed or throttled: ${rule}`],
+      affects,
       command: on(node, 'sudo', 'tc', 'qdisc', 'show', 'dev', name),
     }),
   ];

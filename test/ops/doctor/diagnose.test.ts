@@ -169,3 +169,27 @@ test('a failed move is a finding, unless its target is in maintenance or the clu
   node('db-b').api.drainedSince = now - 70_000;
   expect(reports()).not.toContain('rebalance-stuck cluster');
 });
+
+test('a route by another interface is a finding only if nothing gets through', () => {
+  const { links, reports } = cluster();
+  links((from) => from === 'db-b', { device: 'docker0' });
+  expect(reports()).toEqual([]);
+  links((from, to) => from !== to && [from, to].includes('db-b'), { tcp: 'blocked', udp: false });
+  expect(reports()).toEqual(['route-missing db-b']);
+});
+
+test('a rule that throttles a link to nothing is blamed, and not the network', () => {
+  const { facts, host, links, reports } = cluster();
+  Object.assign(host('db-a').network.interfaces[0] ?? {}, { shaping: 'qdisc htb 1: dev eth0' });
+  links((from, to) => from === 'db-a' && to === 'db-c', { tcp: 'blocked' });
+  expect(reports()).toEqual(['traffic-shaped db-a']);
+  expect(diagnose(facts)[0]).toMatchObject({ severity: 'critical', affects: ['db-c'] });
+});
+
+test('a rule on the source port of gossip explains a missing node that answers pings', () => {
+  const { host, miss, reports } = cluster();
+  miss('db-d');
+  expect(reports()).toEqual(['node-missing db-d']);
+  host('db-d').network.dropping = ['udp sport 7946 drop'];
+  expect(reports()).toEqual(['packet-filter db-d']);
+});

@@ -39,6 +39,14 @@ test('a kill by the kernel is out of memory, with the limits of the unit', () =>
   });
 });
 
+test('a start that systemd gives up on is a crash, even if the node leaves in good order', () => {
+  const output = sections({
+    unit: ['LoadState=loaded', 'ActiveState=activating', 'NRestarts=1'],
+    exits: ["98.0 systemd[1]: engram.service: Failed with result 'timeout'."],
+  });
+  expect(readService(output, 100_000)?.exits).toMatchObject([{ status: 'timeout', crashed: true }]);
+});
+
 test('the log has neither a secret that the node quotes, nor lines of its configuration', () => {
   const log = [
     `1.0 engram[5]: engram: Cannot read \`${'ab'.repeat(32)}\``,

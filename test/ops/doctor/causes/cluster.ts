@@ -140,7 +140,7 @@ engram-ops fault inject lagging-replica --node node-5 --by 9s; ${writer('$space'
     reports: ['node-missing node-4'],
     shows: /missed by/,
     // Pings of `doctor` come from another port.
-    make: `on node-4 <<'END'\n${filter('udp sport 7946 udp dport 7946 drop')}\nEND`,
+    make: `on node-4 <<'END'\n${filter('udp sport 7946 udp dport 7946 udp dport set 9')}\nEND`,
     end: `on node-4 <<<'${noFilter}'`,
   },
   {
