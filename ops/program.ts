@@ -29,6 +29,7 @@ import { replicationCommands } from './grammar/replication.ts';
 import { examples, type SetExitCode } from './grammar/shared.ts';
 import { spacesCommands } from './grammar/spaces.ts';
 import { swimCommands } from './grammar/swim.ts';
+import { trafficCommand } from './grammar/traffic.ts';
 import { upgradeCommands, versionCommands } from './grammar/upgrade.ts';
 import { validateCommands } from './grammar/validate.ts';
 
@@ -51,6 +52,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => Command>> = {
   config: configCommands,
   partition: partitionCommands,
   diagnostics: diagnosticsCommand,
+  traffic: trafficCommand,
   consistency: consistencyCommands,
   swim: swimCommands,
   convergence: convergenceCommands,

@@ -83,6 +83,7 @@ test('the documented commands exist', () => {
     'engram-ops partition status',
     'engram-ops partition check-recovery',
     'engram-ops diagnostics',
+    'engram-ops traffic',
     'engram-ops consistency check',
     'engram-ops swim ping',
     'engram-ops convergence status',
