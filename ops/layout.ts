@@ -24,6 +24,7 @@ export const programs = {
   machinesPlace: join(ops, 'machines', 'place.sh'),
   bootMachine: join(ops, 'machines', 'boot.sh'),
   resetMachine: join(ops, 'machines', 'reset.sh'),
+  pages: join(ops, '..', 'content'),
   deployments: join(ops, '..', 'deployments'),
   /** The systemd unit that is installed on a host. */
   unit: join(ops, '..', 'deployments', 'systemd', 'engram.service'),

@@ -29,6 +29,11 @@ is_old() {
 if is_old "$bundled/engram.cjs" || is_old "$bundled/engram-ops.cjs"; then
   "$node" scripts/bundle-programs.ts
 fi
+# Only machines get a release, and with it `runbook`.
+desk=$bundled/runner/bin/import.cjs
+if [ "$1" != start ] && { [ ! -f "$desk" ] || [ -n "$(find runner scripts/bundle package-lock.json -newer "$desk" -print -quit)" ]; }; then
+  "$node" scripts/bundle-desk.ts
+fi
 
 # command → Debian package
 missing=

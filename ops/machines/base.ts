@@ -20,6 +20,7 @@ import { Failure } from '../failure.ts';
 import { programs } from '../layout.ts';
 import { knownReleases } from '../releases.ts';
 import { runProgram } from '../run-program.ts';
+import { deskSources } from './desk.ts';
 import { bundleFiles, bundleFolder, provideNode, writeRelease } from './release.ts';
 
 /** Both layers, the upper one first, as overlayfs expects them. */
@@ -99,6 +100,7 @@ async function buildDebian(target: string): Promise<void> {
 /** The layer with the Engram installation. Every build of Engram has its own. */
 async function installPrograms(folder: string, debian: string): Promise<string> {
   const loaders = bundleFiles().filter((name) => name.endsWith('.cjs'));
+  const desk = deskSources(bundleFolder());
   const source = [
     ...[process.version, basename(debian), ...knownReleases()],
     ...[programs.unit, programs.installEngram, programs.accounts].map((path) =>
@@ -107,6 +109,8 @@ async function installPrograms(folder: string, debian: string): Promise<string> 
     // The loaders contain the content hashes of the files with the code.
     ...loaders.map((name) => hashOf(readFileSync(join(bundleFolder(), name), 'latin1'))),
     writeRelease.toString(),
+    ...desk.texts,
+    ...desk.files.map((path) => `${basename(path)} ${readFileSync(path, 'latin1')}`),
   ];
   const target = join(folder, `engram-${hashOf(source.join('\n'))}`);
   if (existsSync(target)) {

@@ -62,7 +62,8 @@ export async function writeOperator(machine: Machine, key: Key): Promise<void> {
   machine.write(`${home}/.ssh/config`, loginSettings, 0o600);
   mkdirSync(join(machine.root, home, '.config'));
   own(join(machine.root, home));
-  symlinkSync('/opt/engram/current/engram-ops', join(machine.root, 'usr/local/bin/engram-ops'));
+  for (const name of ['engram-ops', 'runbook'])
+    symlinkSync(`/opt/engram/current/${name}`, join(machine.root, 'usr/local/bin', name));
   // No node runs on this machine.
   rmSync(join(machine.root, 'etc/systemd/system/engram.service'));
   await run(['chroot', machine.root, 'userdel', 'engram']);

@@ -15,6 +15,7 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { Failure } from '../failure.ts';
 import { programs } from '../layout.ts';
+import { writeDesk } from './desk.ts';
 
 export type ReleaseOptions = {
   readonly version: string;
@@ -42,6 +43,7 @@ exec "$here/node" "$here/${place}/${name}.cjs" "$@"
 `;
     writeFileSync(join(root, name), text, { mode: 0o755 });
   }
+  writeDesk(root, bundles);
   copyFileSync(programs.unit, join(root, 'engram.service'));
   writeFileSync(join(root, 'SHA256SUMS'), sumsOf(root, version));
 }
