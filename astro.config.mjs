@@ -6,7 +6,6 @@ import { finishSite } from './scripts/site/finish.ts';
 import { quickContents } from './scripts/site/quick-contents.ts';
 import { drawings } from './src/plugins/drawings.ts';
 import { dropDrill } from './src/plugins/drop-drill.ts';
-import { foldIntroduction } from './src/plugins/fold-introduction.ts';
 import { remarkSteps } from './src/plugins/remark-steps.ts';
 import { referenceItems } from './src/reference-sidebar.ts';
 import { operationGroups } from './src/sidebar.ts';
@@ -24,7 +23,7 @@ export default defineConfig({
   markdown: {
     // The processor that runs remark plugins. Its typography would turn `--force` in a sentence into a dash.
     processor: unified({
-      remarkPlugins: [dropDrill, remarkSteps, drawings, foldIntroduction],
+      remarkPlugins: [dropDrill, remarkSteps, drawings],
       smartypants: false,
     }),
   },

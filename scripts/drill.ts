@@ -1,48 +1,60 @@
-// `npm run drill`: makes the faults of the alerts' pages in clusters that Prometheus watches with the shipped rules, and
-// follows each alert from the fault to the receiver, the page, the fix and the end.
+// `npm run drill`: makes the cause of a scenario in a cluster that Prometheus watches with the shipped rules, and follows
+// its alert from the fault to the receiver, the page, the fix and the end.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
-import { type DrillResult, drillsPath, readDrills } from '../src/data/drills.ts';
+import { type DrillResult, drillsPath, readDrills, readLastDrills } from '../src/data/drills.ts';
 import { openLinks } from './drill/links.ts';
-import { type DrillPage, drillPages } from './drill/pages.ts';
 import { worstOf } from './drill/result.ts';
-import { runPage } from './drill/run-page.ts';
+import { runScenario } from './drill/run-scenario.ts';
 import { resultTable } from './drill/table.ts';
+import { type Incident, incidents } from './scenarios.ts';
 
 const root = resolve(import.meta.dirname, '..');
-/** A cluster with its monitoring needs 7 % of a core, and less than a gigabyte. */
-const lanes = Math.min(10 * availableParallelism(), Math.ceil(totalmem() / 1e9));
+/** A cluster of machines with its monitoring and a client needs a quarter of a core, and a gigabyte. */
+const lanes = Math.min(4 * availableParallelism(), Math.ceil(totalmem() / 1.5e9));
 
 const command = new Command('npm run drill --')
-  .argument('[alerts...]', 'such as EngramNodeDown; default: all')
+  .argument(
+    '[alerts...]',
+    'such as EngramNodeDown, or files of scenarios; default: one for each alert',
+  )
   .option('--repeat <count>', 'run each drill this often, and keep the worst times', readCount, 1)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();
 const wanted = command.args;
 const { repeat } = command.opts<{ repeat: number }>();
-const all = drillPages(root);
-const names = all.flatMap(({ alerts }) => alerts.map(({ alert }) => alert));
-const unknown = wanted.filter((alert) => !names.includes(alert));
+const all = incidents(root);
+const isNamed = (incident: Incident, word: string): boolean =>
+  (incident.isDrill && word === incident.alert) || resolve(word) === join(root, incident.file);
+const unknown = wanted.filter((word) => !all.some((incident) => isNamed(incident, word)));
 if (unknown.length > 0) {
-  const known = names.join(', ');
-  process.stderr.write(`drill: no page rehearses ${unknown.join(', ')}; there are ${known}\n`);
+  const known = [...new Set(all.map(({ alert }) => alert))].sort().join(', ');
+  process.stderr.write(
+    `drill: ${unknown.join(', ')} is no alert, and no scenario with one; the alerts are ${known}\n`,
+  );
   process.exit(2);
 }
-const pages = all.filter(
-  ({ alerts }) => wanted.length === 0 || alerts.some(({ alert }) => wanted.includes(alert)),
-);
-process.stderr.write(`drill: ${pages.length} pages, ${lanes} at a time; each takes minutes\n`);
+const last = readLastDrills(root);
+/** A drill without a result counts as long. */
+const lengthOf = ({ alert }: Incident): number => {
+  const { deliveredMs, resolvedMs } = last.find((result) => result.alert === alert) ?? {};
+  return Math.max(deliveredMs ?? 600_000, resolvedMs ?? 0);
+};
+const chosen = all
+  .filter((one) => (wanted.length === 0 ? one.isDrill : wanted.some((word) => isNamed(one, word))))
+  .sort((left, right) => lengthOf(right) - lengthOf(left));
+process.stderr.write(`drill: ${chosen.length} scenarios, ${lanes} at a time; each takes minutes\n`);
 
 const folder = mkdtempSync(join(tmpdir(), 'engram-drill-'));
 const results: DrillResult[] = [];
 // Clusters that keep starting slow down the others, and an alert on latency then never ends. So rounds do not overlap,
 // unless they can all start at once.
-const together = Math.max(1, Math.floor(lanes / pages.length));
+const together = Math.max(1, Math.floor(lanes / chosen.length));
 for (let left = repeat; left > 0; left -= together) {
   if (repeat > together) process.stderr.write(`drill: ${repeat - left} of ${repeat} rounds done\n`);
-  await runAll(Array.from({ length: Math.min(left, together) }, () => pages).flat());
+  await runAll(Array.from({ length: Math.min(left, together) }, () => chosen).flat());
 }
 if (results.every(({ problems }) => problems.length === 0)) rmSync(folder, { recursive: true });
 else process.stderr.write(`drill: reports, notifications and samples are in ${folder}\n`);
@@ -56,16 +68,16 @@ writeFileSync(join(root, drillsPath), `${JSON.stringify([...others, ...judged], 
 console.log(resultTable(judged));
 process.exitCode = judged.some(({ problems }) => problems.length > 0) ? 1 : 0;
 
-async function runAll(waiting: DrillPage[]): Promise<void> {
+async function runAll(waiting: Incident[]): Promise<void> {
   await Promise.all(
     Array.from({ length: lanes }, async () => {
-      for (let page = waiting.shift(); page !== undefined; page = waiting.shift()) {
-        const done = await runPage(root, page, mkdtempSync(join(folder, 'run-')));
-        results.push(...done);
-        for (const { alert, problems, deliveredMs } of done)
-          process.stderr.write(
-            `drill: ${alert} ${problems.length === 0 ? `passed, delivered after ${Math.round((deliveredMs ?? 0) / 1_000)} s` : `FAILED: ${problems.join('; ')}`}\n`,
-          );
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+        const result = await runScenario(root, next, mkdtempSync(join(folder, 'run-')));
+        results.push(result);
+        const { alert, problems, deliveredMs } = result;
+        process.stderr.write(
+          `drill: ${alert} ${problems.length === 0 ? `passed, delivered after ${Math.round((deliveredMs ?? 0) / 1_000)} s` : `FAILED: ${problems.join('; ')}`}\n`,
+        );
       }
     }),
   );

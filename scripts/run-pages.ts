@@ -1,4 +1,5 @@
 // Runs pages of this repository on test clusters, for `npm start` and `npm run verify`.
+import { availableParallelism } from 'node:os';
 import { execa } from 'execa';
 
 /** Returns the runner's exit code. `hosts`: a value of `ENGRAM_TEST_HOSTS`. */
@@ -6,12 +7,14 @@ export async function runPages(hosts: string, args: readonly string[]): Promise<
   // On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
   const stay = (): void => undefined;
   if (process.stdin.isTTY) process.on('SIGINT', stay);
+  // `doctor` takes the processors in bursts, which `auto` does not foresee: more runs at a time only take longer.
+  const jobs = hosts === 'machines' ? `${availableParallelism()}` : 'auto';
   const { exitCode } = await execa(
     'sh',
     [
       // Machines serve one runbook after the other, and end with the runner.
       ...['-c', 'ENGRAM_TEST_REUSE_WHILE=$$ exec node "$@"', 'runbook'],
-      ...['runner/cli/main.ts', 'run', '--jobs', 'auto', '--reuse', ...args],
+      ...['runner/cli/main.ts', 'run', '--jobs', jobs, '--reuse', ...args],
     ],
     { env: { ENGRAM_TEST_HOSTS: hosts }, stdio: 'inherit', reject: false },
   );

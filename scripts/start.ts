@@ -5,14 +5,14 @@ import pc from 'picocolors';
 import { runPages } from './run-pages.ts';
 
 const pages = [
-  'distributed-deployment/fresh-three-node-cluster',
-  'cluster-management/add-a-node',
-  'cluster-management/remove-a-node',
-  'partition-handling/automatic-recovery',
-  'distributed-backup-restore/point-in-time-recovery',
-  'rolling-upgrades/rolling-upgrade',
-  'cluster-management/unplanned-node-failure',
-].map((page) => `content/operations/${page}.md`);
+  'planned/cluster-deployed',
+  'planned/node-added',
+  'planned/node-removed',
+  'planned/partition-healed',
+  'planned/mistake-undone',
+  'upgrades/whole-upgrade',
+  'drain/forgotten',
+].map((scenario) => `content/_scenarios/${scenario}.md`);
 
 /** Not the report of `npm run verify`, which has more verdicts and must survive. */
 const report = '.runbook/start.json';
@@ -78,7 +78,7 @@ const { fresh } = readOptions();
 const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await quickestHosts());
 console.log(pc.bold(`Executing ${pages.length} runbooks, each on its own cluster`));
 const code = await runPages(hosts, [
-  ...[...pages, '--branch', 'none', '--reporter', 'brief', '--report', report],
+  ...[...pages, '--reporter', 'brief', '--report', report],
   ...(fresh ? ['--fresh'] : []),
 ]);
 // A page that fails is shown on the site, but a refused or interrupted run has nothing to show.
@@ -90,5 +90,5 @@ console.log(
     ? `\nThe site is at ${pc.cyan(await serveSite())} until you press Ctrl-C.`
     : '\n`npm run preview` serves the site at http://localhost:4321/status/',
 );
-console.log('To prove every runbook, with its branches, on Debian machines: npm run verify');
+console.log('To prove every runbook against all its scenarios, on Debian machines: npm run verify');
 process.exitCode = code;

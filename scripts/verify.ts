@@ -1,4 +1,4 @@
-// `npm run verify`: runs all runbooks against real clusters, on complete Debian machines if this system supports them.
+// `npm run verify`: runs all scenarios against real clusters, on complete Debian machines if this system supports them.
 // A run that has passed, and has not changed since, is reused. `--verbose` prints every step; other arguments, such as
 // `--fresh`, are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster.
 import { execa } from 'execa';
@@ -34,9 +34,7 @@ function choosesOutput(args: readonly string[]): boolean {
 const given = process.argv.slice(2);
 const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await chooseHosts());
 if (hosts !== 'machines')
-  process.stderr.write(
-    'verify: pages that begin with a bare Debian need machines and are left out\n',
-  );
+  process.stderr.write('verify: most incidents need machines, and are left out\n');
 const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
 // Machines bring their own.
 const isUnwatched =

@@ -19,3 +19,8 @@ export function mustNameNode(alert: string): boolean {
     alert,
   );
 }
+
+/** Their rules need hours, so Prometheus gets made-up history. */
+export function isBackfilled(alert: string): boolean {
+  return /(?:Slow|Medium)Burn|Snapshot|Disk|Drain|Version|Conflicts/.test(alert);
+}

@@ -11,14 +11,14 @@ export function judgeDrill(
   report: RunbookReport,
   notifications: readonly Notification[],
 ): DrillResult {
-  const times = timesOf(report, alert);
+  const times = timesOf(report);
   const { faultAt } = times;
   const own = notifications.filter(({ link }) => isLinkOf(alert, link));
   const { first, over } = alert === watchdog ? gapOf(own, times) : spanOf(own, times);
   const endsWithinSeconds = over === undefined ? computedEndSeconds(alert) : undefined;
   const hasEnd = over !== undefined || endsWithinSeconds !== undefined;
   const problems = [
-    ...(first === undefined ? ['no notification arrived'] : arrivalProblems(alert, first, faultAt)),
+    ...(first === undefined ? ['no notification arrived'] : arrivalProblems(alert, first, report)),
     ...(first === undefined || hasEnd ? [] : ['its end was not reported']),
     ...(report.outcome === 'pass'
       ? []
@@ -53,14 +53,35 @@ function gapOf(own: readonly Notification[], { arrivedAt }: DrillTimes) {
   return { first: last && { ...last, at: arrivedAt }, over: own.find(({ at }) => at > arrivedAt) };
 }
 
-function arrivalProblems(alert: string, first: Notification, faultAt: number): readonly string[] {
-  const isLate = first.receiver === 'pager' && first.at - faultAt > pagerLimitMs;
-  const lacksNode = mustNameNode(alert) && !/\bnode-\d/.test(`${first.title} ${first.text}`);
+function arrivalProblems(
+  alert: string,
+  first: Notification,
+  report: RunbookReport,
+): readonly string[] {
+  const isLate = first.receiver === 'pager' && first.at - timesOf(report).faultAt > pagerLimitMs;
+  const nodes = report.facts?.['ALL_NODES']?.split(' ') ?? [];
+  const lacksNode =
+    mustNameNode(alert) && !nodes.some((node) => `${first.title} ${first.text}`.includes(node));
   return [
     ...(isLate ? [`it took more than ${pagerLimitMs / 1_000} s to reach the pager`] : []),
     ...(lacksNode ? ['the notification names no node'] : []),
+    ...labelProblems(first, report.scenario?.labels ?? {}),
     ...dashboardProblems(first),
   ];
+}
+
+/** The page must have been given what the link gives a person, and no more. */
+function labelProblems(
+  { link = '' }: Notification,
+  given: Readonly<Record<string, string>>,
+): readonly string[] {
+  const arrived = Object.fromEntries(new URL(link).searchParams);
+  return Object.keys({ ...arrived, ...given })
+    .filter((name) => arrived[name] !== given[name])
+    .map(
+      (name) =>
+        `the link has ${name}=${arrived[name] ?? ''}, and the scenario ${name}=${given[name] ?? ''}`,
+    );
 }
 
 function noiseProblems(notifications: readonly Notification[]): readonly string[] {
@@ -97,28 +118,24 @@ export function worstOf(results: readonly DrillResult[]): readonly DrillResult[]
 
 /** Unix milliseconds. */
 export type DrillTimes = {
-  /** The page begins to wait as soon as its fault is there. */
+  /** The Cause has ended. */
   readonly faultAt: number;
-  /** Its wait for the alert has ended. */
+  /** The wait for the alert has ended. */
   readonly arrivedAt: number;
-  /** Its last step before the teardown has ended. */
+  /** The Outcome has ended. */
   readonly endAt: number;
 };
 
-export function timesOf(
-  { startedAt, durationMs: totalMs, steps }: RunbookReport,
-  alert: string,
-): DrillTimes {
+export function timesOf({ startedAt, durationMs: totalMs, steps }: RunbookReport): DrillTimes {
   const startOf = (index: number): number =>
     steps.slice(0, index).reduce((sum, { durationMs }) => sum + durationMs, Date.parse(startedAt));
   // The report does not say where the time between steps was spent, so the fault is dated early and the arrival late.
   const between = Math.max(0, Date.parse(startedAt) + totalMs - startOf(steps.length));
-  const wait = steps.findIndex(({ id }) => id === `await-${alertSlug(alert)}`);
-  const fault = steps.slice(0, wait).findLastIndex(({ id }) => !id.startsWith('await-engram-'));
+  const wait = steps.findIndex(({ id }) => id === 'await-alert');
   return {
-    faultAt: startOf(fault + 1),
+    faultAt: startOf(wait),
     arrivedAt: startOf(wait + 1) + between,
-    endAt: startOf(steps.findLastIndex(({ phase }) => phase === 'steps') + 1),
+    endAt: startOf(steps.findLastIndex(({ phase }) => phase === 'outcome') + 1),
   };
 }
 

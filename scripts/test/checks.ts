@@ -68,7 +68,15 @@ export const checks: readonly Check[] = [
   { name: 'dead code', command: ['knip'], fix: 'delete it, or use it', ignores: prose },
   {
     name: 'runbooks',
-    command: ['node', 'runner/cli/main.ts', 'check', '--strict', 'content', 'content/_fixtures'],
+    command: [
+      'node',
+      'runner/cli/main.ts',
+      'check',
+      '--strict',
+      'content',
+      'content/_fixtures',
+      'content/_scenarios',
+    ],
     fix: 'each message above names its line',
     ignores: ['src/**', 'test/**'],
     isIndependent: true,

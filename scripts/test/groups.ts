@@ -29,10 +29,13 @@ const site = [
 ];
 
 /** Between them they use every stand-in of a namespace: `ssh`, `sudo`, `systemctl` and `journalctl`. */
-export const fewPages = [
+export const fewScenarios = ['planned/node-added', 'planned/logs-read', 'upgrades/rolled-back'].map(
+  (name) => `content/_scenarios/${name}.md`,
+);
+const fewPages = [
   'content/operations/cluster-management/add-a-node.md',
-  'content/operations/cluster-management/crash-loop.md',
   'content/operations/monitoring/log-queries.md',
+  'content/operations/rolling-upgrades/roll-back-before-finalize.md',
 ];
 
 export const groups: readonly Group[] = [
@@ -59,7 +62,14 @@ export const groups: readonly Group[] = [
   {
     name: 'pages',
     tests: ['test/content/runbooks.process.test.ts'],
-    inputs: [...runner, ...programs, ...fewPages, 'content/_fixtures/**', 'test/content/**'],
+    inputs: [
+      ...runner,
+      ...programs,
+      ...fewScenarios,
+      ...fewPages,
+      'content/_fixtures/**',
+      'test/content/**',
+    ],
   },
   {
     name: 'guides',
@@ -72,6 +82,7 @@ export const groups: readonly Group[] = [
     inputs: [
       ...[...runner, ...programs, ...site, 'test/deployments/**'],
       ...['scripts/{dashboards,drill,generate,monitoring,setup}/**', 'content/operations/**'],
+      ...['scripts/scenarios.ts', 'content/_scenarios/**'],
     ],
   },
   {

@@ -72,7 +72,9 @@ export function guideCommand(file: string, values: Values): string {
   const given = Object.entries(values)
     .filter(([, value]) => value !== '')
     .map(([name, value]) => ` --param ${name}=${shellWord(value)}`);
-  return `runbook guide ${shellWord(file)}${given.join('')}`;
+  // The name finds the page in a checkout and in an installed release.
+  const name = file.replace(/^.*\//, '').replace(/\.mdx?$/, '');
+  return `runbook guide ${shellWord(name)}${given.join('')}`;
 }
 
 /** One word for the shell, whatever is in it. */

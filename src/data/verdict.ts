@@ -55,7 +55,7 @@ export function pageVerdict(
   const [first] = runs;
   if (first === undefined) return { kind: 'never-run' };
   const worst = worstOf(runs);
-  const own = runs.flatMap(ownSteps).filter(({ id }) => page.stepIds?.has(id) ?? true);
+  const own = stepsOf(report, page).filter(({ id }) => page.stepIds?.has(id) ?? true);
   const reused = runs.filter((run) => run.reused).length;
   const notRun = [...(page.stepIds ?? [])].filter((id) => !own.some((step) => step.id === id));
   return {
@@ -97,7 +97,7 @@ export function stepVerdicts(
 ): ReadonlyMap<string, StepVerdict> {
   const runs = findRuns(report, page.file);
   if (runs.some((run) => run.sha256 !== page.sha256)) return new Map();
-  const byId = Map.groupBy(runs.flatMap(ownSteps), ({ id }) => id);
+  const byId = Map.groupBy(stepsOf(report, page), ({ id }) => id);
   return new Map([...byId].map(([id, steps]) => [id, stepVerdict(worstOf(steps))]));
 }
 
@@ -110,7 +110,7 @@ function stepVerdict(step: StepReport): StepVerdict {
   };
 }
 
-/** A page with branches has several runs: its main path, and one per branch. */
+/** A page has several runs: one for each scenario, or its main path and each branch. */
 function findRuns(report: RunReport | undefined, file: string): readonly RunbookReport[] {
   return (report?.runbooks ?? []).filter((run) => normalize(run.file) === normalize(file));
 }
@@ -123,9 +123,26 @@ function worstOf<Report extends { readonly outcome: Outcome }>(reports: readonly
   return reports.reduce((worst, next) => (rank(next) < rank(worst) ? next : worst));
 }
 
-/** Without the fixture's steps, whose ids belong to another page and may be the same, such as `step-1`. */
-function ownSteps(run: RunbookReport): readonly StepReport[] {
-  return run.steps.filter((step) => normalize(step.file) === normalize(run.file));
+/**
+ * Without the fixture's steps, whose ids belong to another page and may be the same, such as `step-1`. Scenarios take
+ * different ways, also from other pages: of those, each step counts once, and only if one of them has reached it.
+ */
+function stepsOf(
+  report: RunReport | undefined,
+  page: { readonly file: string; readonly sha256: string },
+): readonly StepReport[] {
+  const file = normalize(page.file);
+  const own = ({ steps }: RunbookReport) => steps.filter((step) => normalize(step.file) === file);
+  const runs = (report?.runbooks ?? []).filter(
+    (run) => normalize(run.file) === file || run.linked?.[file] === page.sha256,
+  );
+  const reached = runs
+    .flatMap((run) => (run.scenario === undefined ? [] : own(run)))
+    .filter(({ outcome }) => outcome !== 'skip');
+  return [
+    ...runs.flatMap((run) => (run.scenario === undefined ? own(run) : [])),
+    ...[...Map.groupBy(reached, ({ id }) => id).values()].map(worstOf),
+  ];
 }
 
 /** One or two words, for lists. */

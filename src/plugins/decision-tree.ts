@@ -1,11 +1,11 @@
-// Draws questions and their answers as a tree whose answers are links. It repeats the text below it, so the search and
+// Draws questions and their answers as a tree whose answers are links. It repeats the tables below it, so the search and
 // whoever reads without pictures lose nothing.
-import type { Html, Link, List, ListItem, Paragraph, RootContent } from 'mdast';
+import type { Html, Link, Paragraph, RootContent, Table, TableRow } from 'mdast';
 import { toString as textOf } from 'mdast-util-to-string';
 import { visit } from 'unist-util-visit';
 import { escapeHtml } from '../text/html.ts';
 
-/** `nodes` are paragraphs in bold type (questions), steps that answer them, and lists (answers). */
+/** `nodes` are paragraphs in bold type (questions), steps that answer them, and their decisions. */
 export function decisionTree(nodes: readonly RootContent[]): Html {
   const questions: string[] = [];
   let question: { readonly text: string; step?: string } | undefined;
@@ -13,7 +13,7 @@ export function decisionTree(nodes: readonly RootContent[]): Html {
     if (node.type === 'paragraph' && isQuestion(node)) question = { text: textOf(node) };
     const step = stepOf(node);
     if (question !== undefined && step !== undefined) question.step ??= step;
-    if (question === undefined || node.type !== 'list') continue;
+    if (question === undefined || node.type !== 'table') continue;
     questions.push(branch(question, node));
     question = undefined;
   }
@@ -23,35 +23,28 @@ export function decisionTree(nodes: readonly RootContent[]): Html {
 
 function branch(
   { text, step }: { readonly text: string; readonly step?: string },
-  list: List,
+  { children: [, ...rows] }: Table,
 ): string {
   const name = escapeHtml(text);
   const title =
     step === undefined ? `<span>${name}</span>` : `<a href="#${escapeHtml(step)}">${name}</a>`;
-  return `<li><div class="tree-question">${title}</div><ul class="tree-answers">${list.children.map(answer).join('')}</ul></li>`;
+  return `<li><div class="tree-question">${title}</div><ul class="tree-answers">${rows.map(answer).join('')}</ul></li>`;
 }
 
-/** Its first words in bold type, and where it leads; an answer without a link leads to the next question. */
-function answer(item: ListItem): string {
-  const [first] = item.children;
-  const words =
-    first?.type === 'paragraph' && first.children[0]?.type === 'strong'
-      ? textOf(first.children[0])
-      : textOf(item);
-  const links = linksIn(item)
-    .slice(0, 3)
-    .map((link) => `<a href="${escapeHtml(link.url)}">${escapeHtml(textOf(link))}</a>`);
+/** The last two cells: what the output means, and where it leads. */
+function answer({ children }: TableRow): string {
+  const [meaning, action] = children.slice(-2);
+  let link: Link | undefined;
+  if (action !== undefined)
+    visit(action, 'link', (found) => {
+      link ??= found;
+    });
+  const words = escapeHtml(textOf(action));
   const way =
-    links.length === 0 ? '<span class="tree-text">see the text</span>' : links.join('<br>');
-  return `<li><span class="tree-answer">${escapeHtml(words.replace(/\.$/, ''))}</span><span class="tree-way">${way}</span></li>`;
-}
-
-function linksIn(item: ListItem): readonly Link[] {
-  const links = new Map<string, Link>();
-  visit(item, 'link', (link) => {
-    if (!links.has(link.url)) links.set(link.url, link);
-  });
-  return [...links.values()];
+    link === undefined
+      ? `<span class="tree-text">${words}</span>`
+      : `<a href="${escapeHtml(link.url)}">${words}</a>`;
+  return `<li><span class="tree-answer">${escapeHtml(textOf(meaning))}</span><span class="tree-way">${way}</span></li>`;
 }
 
 function isQuestion({ children }: Paragraph): boolean {

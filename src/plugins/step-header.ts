@@ -24,6 +24,8 @@ function link(step: Step): string {
 
 interface Fact {
   readonly name:
+    | 'hand'
+    | 'each'
     | 'branch'
     | 'risk'
     | 'background'
@@ -43,6 +45,9 @@ function facts(step: Step): readonly Fact[] {
     const place = branch.leavesBefore === undefined ? '' : `, from before ${branch.leavesBefore}`;
     list.push({ name: 'branch', text: `branch ${branch.name}${place}` });
   }
+  if (step.isByHand) list.push({ name: 'hand', text: 'by hand' });
+  for (const { element, list: of } of step.each ?? [])
+    list.push({ name: 'each', text: `for each ${element} in ${of}` });
   if (risk !== 'read-only') list.push({ name: 'risk', value: risk, text: risk });
   if (background !== undefined) {
     const time = durationFromMs(background.readyWithinMs);

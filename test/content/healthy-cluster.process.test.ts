@@ -19,7 +19,8 @@ const pages = publishedRunbooks()
 /** Their purpose is to remove, restore or overwrite something. */
 const needParameters = [
   ...['remove-a-node', 'forget-a-node', 'replace-a-failed-node', 'declare-a-cluster-ready'],
-  ...['point-in-time-recovery', 'restore-drill', 'roll-back-before-finalize'],
+  ...['point-in-time-recovery', 'restore-drill', 'roll-back-before-finalize', 'split-brain'],
+  ...['add-a-node', 'scale-to-n-nodes', 'replace-an-api-key'],
   ...[
     'fresh-three-node-cluster',
     'single-node-to-distributed',
@@ -27,17 +28,13 @@ const needParameters = [
     'operator-host',
   ],
 ];
-/** With its parameters, it overloads the cluster and kills nodes for an hour, as it says. */
-const meantToHarm = 'declare-a-cluster-ready';
+/** One overloads the cluster and kills nodes for an hour, and the other changes its secret, as they say. */
+const meantToChange = ['declare-a-cluster-ready', 'replace-the-cluster-secret'];
 
-/** What the pages ask a reader to set, naming healthy nodes. */
-const nodeVariables = {
-  ...{ LOST: 'node-2', LOSER: 'node-2', MINORITY: 'node-2', SPLIT_AT: '1767607200' },
-  ...{ OTHER: 'node-1', WINNER: 'node-1', MAJORITY: 'node-1', WITNESS: 'node-1' },
-};
 /** Parameters get their examples, except those that name something outside the cluster. */
 const ofThisCluster: Readonly<Record<string, string>> = {
-  'node-4': 'node-3',
+  ...{ 'db-a': 'node-1', 'db-b': 'node-2', 'db-c': 'node-3', 'db-d': 'node-3' },
+  ...{ 'db-d db-e': 'node-3', 'db-a db-b db-c': 'node-1 node-2 node-3' },
   's3://backups/engram': 'file:///mnt/backups',
 };
 /** An operator may have exported these for something else. */
@@ -92,7 +89,7 @@ async function withoutWaitingForFault(runbook: Runbook): Promise<string> {
 }
 
 async function runOnTarget(runbook: Runbook, words: readonly string[]) {
-  const page = basename(runbook.file);
+  const page = runbook.file.replace('content/', '');
   await writeFile(join(folder, page), await withoutWaitingForFault(runbook));
   return await execa({ cwd: folder, reject: false, all: true, env: { NO_COLOR: '1' } })(
     process.execPath,
@@ -106,9 +103,9 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
     folder = await mkdtemp(join(tmpdir(), 'pages-'));
     const kind = ['--hosts', 'machines', '--profile', 'fast', '--keys', '--tls', '--ttl', '30m'];
     const { shell } = await ops.json<Up>(['cluster', 'up', ...kind, '--json']);
-    const live = { shell, env: { ...nodeVariables, ...folderVariables } };
+    const live = { shell, env: folderVariables };
     const config = { env: { ENGRAM_OPS_HOME: ops.home }, targets: { live } };
-    await cp(join(root, 'content/_fixtures'), join(folder, '_fixtures'), { recursive: true });
+    await cp(join(root, 'content/operations'), join(folder, 'operations'), { recursive: true });
     await writeFile(
       join(folder, 'runbook.config.mjs'),
       `export const config = ${JSON.stringify(config)};\n`,
@@ -139,7 +136,7 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
     expect(await onOperatorHost(inventory)).toBe(before);
   });
 
-  test.for(pages.filter(({ name }) => name !== meantToHarm))(
+  test.for(pages.filter(({ name }) => !meantToChange.includes(name)))(
     '$name leaves it healthy, its data whole and the operator’s files alone',
     async ({ runbook }) => {
       const parameters = (runbook.runbook?.parameters ?? []).flatMap(({ name, example }) => [

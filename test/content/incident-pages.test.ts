@@ -1,26 +1,43 @@
-// What an alert leads to is read at night on a cluster with other names than those of the rehearsal.
-import { readdir, readFile } from 'node:fs/promises';
+// A page is read at night, on a cluster with other names and another cause than in any test.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseRunbook } from '../../runner/index.ts';
-import { publishedSteps } from '../../src/data/published-steps.ts';
+import { findingCodes } from '../../ops/doctor/codes.ts';
+import { isDrill } from '../../runner/index.ts';
+import { project, publishedRunbooks } from '../site/support/project.ts';
 
-const content = join(import.meta.dirname, '../../content');
+const pages = publishedRunbooks()
+  .filter(({ url }) => url.startsWith('/operations/'))
+  .map(({ runbook }) => ({ runbook, text: readFileSync(join(project, runbook.file), 'utf8') }));
 
-test('no command of a page that an alert leads to names a node of the rehearsal', async () => {
-  const files = (await readdir(content, { recursive: true })).filter((name) =>
-    name.endsWith('.md'),
+test('no page has a drill or a fixture of its own, or names a node or a space of a test', () => {
+  const wrong = pages.filter(
+    ({ runbook, text }) =>
+      runbook.sections.some(isDrill) ||
+      runbook.runbook?.fixture !== undefined ||
+      /\bnode-\d|\borders\b|<!-- drill/.test(text),
   );
-  const named: string[] = [];
-  let pages = 0;
-  for (const path of files) {
-    const text = await readFile(join(content, path), 'utf8');
-    const { runbook } = parseRunbook({ path, text });
-    if ((runbook.runbook?.alerts ?? []).length === 0) continue;
-    pages += 1;
-    for (const { id, code } of publishedSteps(runbook))
-      if (/\bnode-\d/.test(code)) named.push(`${path}: ${id}`);
-  }
-  expect(pages).toBeGreaterThan(5);
-  expect(named).toEqual([]);
+  expect(pages.length).toBeGreaterThan(30);
+  expect(wrong.map(({ runbook }) => runbook.file)).toEqual([]);
+});
+
+test('the page of an alert begins with a step that changes nothing, and its table', () => {
+  const firsts = pages
+    .filter(({ runbook }) => (runbook.runbook?.alerts ?? []).length > 0)
+    .map(
+      ({ runbook }) => [runbook.file, runbook.sections.flatMap(({ steps }) => steps)[0]] as const,
+    );
+  expect(firsts.length).toBeGreaterThan(15);
+  const wrong = firsts.filter(([, step]) => step?.risk !== 'read-only' || !step.decision);
+  expect(wrong.map(([file]) => file)).toEqual([]);
+});
+
+test('every finding of doctor has a row, but for those that only a person can explain', () => {
+  const { text = '' } =
+    pages.find(({ runbook }) => runbook.file.endsWith('fix-a-finding.md')) ?? {};
+  expect(findingCodes.filter((code) => !text.includes(`\`${code}`))).toEqual([
+    'foreign-answer',
+    'majority-lost',
+    'space-without-quorum',
+  ]);
 });

@@ -9,7 +9,7 @@ import { processesWith } from '../support/find-processes.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
-const page = 'content/operations/cluster-management/unplanned-node-failure.md';
+const page = 'content/_scenarios/upgrades/whole-upgrade.md';
 
 test.each(['namespace', 'loopback'])(
   'a %s cluster killed in the middle of a run',
@@ -28,7 +28,7 @@ test.each(['namespace', 'loopback'])(
     run.all.on('data', (chunk: Buffer) => {
       printed += chunk.toString();
     });
-    await waitUntil(() => printed.includes('await-writes'), 60_000, 'the writer to be running');
+    await waitUntil(() => printed.includes('await-client'), 60_000, 'the writer to be running');
     const supervisors = await processesWith('ENGRAM_OPS_SUPERVISOR', clusters);
     expect(supervisors).toHaveLength(1);
     for (const pid of supervisors) process.kill(pid, 'SIGKILL');

@@ -1,14 +1,12 @@
 // Pages that install something, on whole machines: what they leave is what every other page finds, and schedules go on.
-import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { cp, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { needsMachines } from '../ops/support/machines.ts';
 import { createOps, root } from '../ops/support/ops.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
-const pages = join(root, 'content/operations');
-const fixtures = join(root, 'content/_fixtures');
 const minutes = 60_000;
 
 /** Files with type, mode and owner, and the people. */
@@ -22,24 +20,24 @@ function relevant(text: string): readonly string[] {
   return text.split('\n').filter((line) => !irrelevant.test(line));
 }
 
-/** Runs a page with further steps in it, as a reader would who went on from there. */
-async function runPage(
-  page: string,
-  change: { readonly page?: (text: string) => string; readonly fixture?: (text: string) => string },
+/** Runs a scenario of planned work, with changes to files below `content`. */
+async function runScenario(
+  name: string,
+  changes: Readonly<Record<string, (text: string) => string>>,
   env: Readonly<Record<string, string>> = {},
 ): Promise<void> {
   const folder = await scratchFolder();
-  const text = await readFile(join(pages, `${page}.md`), 'utf8');
-  const fixture = `${/^ {2}fixture: (.+)$/m.exec(text)?.[1]}.md`;
-  const own = join(folder, '_fixtures', fixture);
-  await mkdir(join(folder, '_fixtures'));
-  await copyFile(join(fixtures, fixture), own);
-  if (change.fixture !== undefined)
-    await writeFile(own, change.fixture(await readFile(own, 'utf8')));
-  const copy = join(folder, `${basename(page)}.md`);
-  await writeFile(copy, change.page?.(text) ?? text);
-  const words = ['runner/cli/main.ts', 'run', copy, '--branch', 'none'];
-  const home = { ENGRAM_OPS_HOME: join(folder, 'clusters'), NO_COLOR: '1', ...env };
+  for (const part of ['_fixtures', '_scenarios', 'operations'])
+    await cp(join(root, 'content', part), join(folder, part), { recursive: true });
+  for (const [file, change] of Object.entries(changes))
+    await writeFile(join(folder, file), change(await readFile(join(folder, file), 'utf8')));
+  const words = ['runner/cli/main.ts', 'run', join(folder, `_scenarios/planned/${name}.md`)];
+  const home = {
+    ENGRAM_OPS_HOME: join(folder, 'clusters'),
+    ENGRAM_TEST_HOSTS: 'machines',
+    NO_COLOR: '1',
+    ...env,
+  };
   const run = await execa({ cwd: root, reject: false, all: true, env: home })(
     process.execPath,
     words,
@@ -48,7 +46,7 @@ async function runPage(
 }
 
 /** What is on the hosts when the page has run: the operator's and that of node-1. */
-async function leftBy(page: string): Promise<readonly (readonly string[])[]> {
+async function leftBy(scenario: string): Promise<readonly (readonly string[])[]> {
   const folder = await scratchFolder();
   const step = `## Teardown
 
@@ -57,9 +55,14 @@ engram-ops cluster exec --cluster "$CLUSTER" -- sudo sh -c "$LISTING" > "$LISTED
 engram-ops cluster exec --cluster "$CLUSTER" --node node-1 -- sh -c "$LISTING" > "$LISTED/node"
 \`\`\`
 `;
-  await runPage(
-    page,
-    { fixture: (text) => text.replace('## Teardown\n', () => step) },
+  await runScenario(
+    scenario,
+    {
+      '_fixtures/hosts.md': (text) =>
+        text
+          .replace('--nodes 3', '--names node-1,node-2,node-3')
+          .replace('## Teardown\n', () => step),
+    },
     { LISTING: listing, LISTED: folder },
   );
   const read = async (name: string) => relevant(await readFile(join(folder, name), 'utf8'));
@@ -79,18 +82,21 @@ async function begunWith(installed: string): Promise<readonly (readonly string[]
 
 describe('on machines', { ...needsMachines, tags: 'full', timeout: 10 * minutes }, () => {
   test('the page about the operator’s host leaves what other pages find', async () => {
-    const page = 'distributed-deployment/operator-host';
-    expect(await leftBy(page)).toEqual(await begunWith('operator'));
+    expect(await leftBy('operator-host-set-up')).toEqual(await begunWith('operator'));
   });
 
   test('the page about a host leaves what other pages find', async () => {
-    const [, node] = await leftBy('distributed-deployment/install-on-a-host');
+    const [, node] = await leftBy('hosts-installed');
     expect(node).toEqual((await begunWith('all'))[1]);
   });
 
   test('backups come for three nights by the timer and three by cron, and it is seen when they stop', async () => {
-    await runPage('distributed-backup-restore/schedule-and-retention', {
-      page: (text) => text.replace('## Rollback\n', () => `${nights}\n## Rollback\n`),
+    await runScenario('backups-scheduled', {
+      'operations/distributed-backup-restore/schedule-and-retention.md': (text) =>
+        text.replace('## Rollback\n', () => `${nights}\n## Rollback\n`),
+      // The nights end with the timer stopped.
+      '_scenarios/planned/backups-scheduled.md': (text) =>
+        text.replace('is-active', 'is-enabled').replace('\nactive\n', '\nenabled\n'),
     });
   });
 });

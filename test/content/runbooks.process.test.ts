@@ -8,7 +8,7 @@ import { readRecord } from '../../ops/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
 import type { AttemptedStep } from '../../runner/run/after-step.ts';
-import { fewPages } from '../../scripts/test/groups.ts';
+import { fewScenarios } from '../../scripts/test/groups.ts';
 import { hasMachines, needsMachines } from '../ops/support/machines.ts';
 import { hasNamespaces, type Mode, needsHosts, needsNamespaces, root } from '../ops/support/ops.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
@@ -18,30 +18,30 @@ import { mutantsOf } from './mutants/generate.ts';
 import { type Fate, fateOf } from './mutants/judge.ts';
 import { record } from './mutants/record.ts';
 
-const deadlineMs = 30 * 60_000;
+const deadlineMs = 90 * 60_000;
 const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
 const mutantsMin = 300;
-/** All pages but those that begin with a bare Debian. */
+/** All scenarios but those that need a whole Debian. */
 const anywhere = ['content', '--skip-tag', 'machines'];
 
 test('a few runbooks pass, and leave nothing', { timeout: deadlineMs }, () =>
-  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', [...fewPages, '--branch', 'none']),
+  expectAllPass(hasNamespaces ? 'namespace' : 'loopback', fewScenarios),
 );
 
 test(
-  'the main path of every runbook passes in namespaces, and leaves nothing',
+  'every scenario that needs no machines passes in namespaces, and leaves nothing',
   { ...needsNamespaces, timeout: deadlineMs, tags: 'full' },
-  () => expectAllPass('namespace', [...anywhere, '--branch', 'none']),
+  () => expectAllPass('namespace', anywhere),
 );
 
 test(
   'two runbooks pass on Debian machines, and leave nothing',
   { ...needsMachines, timeout: deadlineMs, tags: 'full' },
-  () => expectAllPass('machine', [...fewPages.slice(0, 2), '--branch', 'none']),
+  () => expectAllPass('machine', fewScenarios.slice(0, 2)),
 );
 
 test(
-  'every runbook passes on loopback clusters, branches included, and leaves nothing',
+  'every scenario that needs no machines passes on loopback clusters, and leaves nothing',
   { timeout: deadlineMs, tags: 'full' },
   () => expectAllPass('loopback', anywhere),
 );
@@ -70,7 +70,7 @@ test('every runbook passes on the best hosts that this system has, and fails for
   await expectEveryLieIsSeen(tried);
 });
 
-/** Pages that begin with a bare Debian are left out where there is none. */
+/** Scenarios that need machines are left out where there are none. */
 function elsewhere(isolation: Mode | 'machine'): { readonly skipTag?: readonly string[] } {
   return isolation === 'machine' ? {} : { skipTag: ['machines'] };
 }
@@ -125,7 +125,12 @@ function expectGreen({ outcome, totals, runbooks }: RunReport, isolation: Mode |
   // As people read it: whoever sees this failure cannot ask the cluster any more.
   if (troubles.length > 0) throw new Error(troubles.map(describeRunbook).join('\n\n'));
   expect(outcome).toBe('pass');
-  expect(totals).toMatchObject({ failed: 0, errored: 0, skipped: 0 });
+  expect(totals).toMatchObject({ failed: 0, errored: 0 });
+  // A page that rightly stops leaves its other steps out.
+  const mended = runbooks.filter(({ scenario }) => scenario?.ends !== 'escalated');
+  expect(mended.flatMap(({ steps }) => steps).filter((step) => step.outcome === 'skip')).toEqual(
+    [],
+  );
   expect(totals.runbooks).toBeGreaterThanOrEqual(2);
   expect(totals.assertions).toBeGreaterThan(totals.steps);
   const kinds = runbooks.flatMap(({ facts }) => facts?.['ISOLATION'] ?? []);

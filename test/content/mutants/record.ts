@@ -1,4 +1,5 @@
 // Runs pages as `runbook run` does, and keeps what their steps did: what is judged anew needs no second run.
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Io } from '../../../runner/cli/io.ts';
 import { prepareRuns } from '../../../runner/cli/prepare-runs.ts';
@@ -28,7 +29,7 @@ export async function record(
     env: prepared.env,
     signal,
     environment: {},
-    jobs: 'auto',
+    jobs: availableParallelism(),
     settleFor: () => (step) => {
       tried.push(step);
       return { verdict: step.verdict };

@@ -12,7 +12,15 @@ const step = (id: string, durationMs: number): RunbookReport['steps'][number] =>
 const report: RunbookReport = {
   ...{ file: 'page.md', title: 'A page', sha256: '0'.repeat(64), outcome: 'pass' },
   ...{ startedAt, durationMs: 90_000 },
-  steps: [step('kill-node', 5_000), step('await-engram-node-down', 60_000)],
+  steps: [step('kill-node', 5_000), step('await-alert', 60_000)],
+  facts: { ALL_NODES: 'node-1 node-2' },
+  scenario: {
+    file: 's.md',
+    title: 'Killed',
+    sha256: '',
+    ends: 'mended',
+    labels: { node: 'node-2' },
+  },
 };
 
 const link = 'https://docs.engram.example/operations/runbooks/engram-node-down?node=node-2';
@@ -105,7 +113,7 @@ test.for([
 ] as const)(
   'with the probes `%s`, clients are served after %s ms',
   ([probes, servedMs, problems]) => {
-    const times = timesOf(report, 'EngramNodeDown');
+    const times = timesOf(report);
     const served = [...probes].map((mark, second) => ({
       at: times.faultAt + second * 1_000,
       isServed: mark === '+',
@@ -126,17 +134,15 @@ test('an alert that names no node, or never ends, fails the drill', () => {
   ]);
 });
 
-test('on a page with two faults, each alert counts from the fault before its wait', () => {
-  const ids = ['cut', 'await-engram-one', 'await-engram-two', 'write', 'await-engram-three'];
-  const ran = { ...report, steps: ids.map((id) => step(id, 1_000)) };
-  const faults = ['EngramOne', 'EngramTwo', 'EngramThree'].map(
-    (alert) => timesOf(ran, alert).faultAt - Date.parse(startedAt),
+test('a link that names another node than the scenario fails the drill', () => {
+  const other = { ...arrived(50, 'channel', { to: link.replace('node-2', 'node-1') }) };
+  expect(judge([other]).problems).toContain(
+    'the link has node=node-1, and the scenario node=node-2',
   );
-  expect(faults).toEqual([1_000, 1_000, 4_000]);
 });
 
 test('the time between steps does not date the arrival before the alert', () => {
-  const steps = [step('kill', 1_000), step('await-engram-node-down', 60_000)];
-  const { arrivedAt } = timesOf({ ...report, steps, durationMs: 61_200 }, 'EngramNodeDown');
+  const steps = [step('kill', 1_000), step('await-alert', 60_000)];
+  const { arrivedAt } = timesOf({ ...report, steps, durationMs: 61_200 });
   expect(arrivedAt - Date.parse(startedAt)).toBe(61_200);
 });

@@ -1,13 +1,12 @@
 - id: X1
-  where: content/operations/cluster-management/unplanned-node-failure.md
-  step: name-nodes
+  where: content/operations/distributed-deployment/fresh-three-node-cluster.md
+  step: verify-members
   how: Pipelines fail when their first part does, curl fails for an error status, and an empty answer is no JSON document, so no gate passes while a server is down.
 - id: X2
   where: runner/run/run-plan.ts
   how: The runner and the guide stop at the first step that does not hold; loops over nodes end at the first that fails.
 - id: R1
   where: content/operations/cluster-management/unplanned-node-failure.md
-  step: confirm-dead
   how: Two limits, one for detection and one for promotion after it, and a faster profile with numbers of its own.
 - id: 1a
   where: content/operations/distributed-deployment/fresh-three-node-cluster.md
@@ -42,24 +41,24 @@
   how: Initializing names the number of nodes that it expects, and a second time says that it was done.
 - id: 2e
   where: content/operations/cluster-management/unplanned-node-failure.md
-  step: verify-failover
+  step: await-host
   how: A dead node is fenced by the epochs of its spaces; a node whose data is gone is replaced under a new name, never restarted empty.
 - id: 2f
   where: content/operations/cluster-management/unplanned-node-failure.md
-  step: verify-failover
-  how: The filter yields a list, and the list has to be empty.
+  step: verify-health
+  how: No filter is needed; `engram-ops health` fails while a space has no live primary.
 - id: 2h
   where: content/operations/monitoring/high-latency.md
-  step: share-of-slow
-  how: The metric is a histogram; shares come from its buckets, quantiles from Prometheus.
+  step: find-slow
+  how: The metric is a histogram; means come from its sum and count, quantiles from Prometheus.
 - id: 2m
   where: content/operations/cluster-management/unplanned-node-failure.md
-  step: verify-repaired
-  how: What is expected at the end is an empty list.
+  step: verify-health
+  how: What is expected at the end is that every space has all its copies.
 - id: R4
   where: content/operations/cluster-management/add-a-node.md
-  step: start-at-once
-  how: The cluster rebalances by itself. Asking for it is a nudge, and while a rebalance is open the answer names that one.
+  step: add-node
+  how: The cluster rebalances by itself, and the step waits until the new node has its share.
 - id: R5
   where: content/operations/cluster-management/add-a-node.md
   how: No node is restarted when one is added, and the page says that only a single node that becomes a cluster has to be, once.
@@ -73,16 +72,15 @@
   where: content/guides/runbook-format.md
   how: What contains fences stands between four backticks, and a test runs the examples.
 - id: 2g
-  where: content/operations/cluster-management/add-a-node.md
-  step: await-rebalance
+  where: ops/addition/actions.ts
   how: The id must be another than that from before. The time follows from the bytes, and the step has a deadline.
 - id: 2i
   where: content/operations/cluster-management/add-a-node.md
   step: record-latency
   how: How fast stores are is written down before anything changes.
 - id: 2o
-  where: content/operations/cluster-management/add-a-node.md
-  step: start-node
+  where: content/operations/cluster-management/unplanned-node-failure.md
+  step: start-service
   how: The unit is called engram on every host.
 - id: R9
   where: content/operations/cluster-management/remove-a-node.md
@@ -106,9 +104,8 @@
   where: cluster/contract/node-life.ts
   how: A shutdown names its node, and any node passes it on. A decommissioned node stops by itself.
 - id: 2n
-  where: content/operations/cluster-management/remove-a-node.md
-  step: call-off
-  how: DELETE calls a decommission off, and a branch of the page executes it.
+  where: cluster/contract/node-life.ts
+  how: DELETE calls a decommission off, and the page for removing a node says how.
 - id: R21
   where: content/operations/cluster-management/replace-a-failed-node.md
   step: confirm-dead

@@ -29,5 +29,5 @@
   how: A forwarded port and the operator's own curl; nothing is expected of the image.
 - id: 1k
   where: content/operations/distributed-deployment/scale-to-n-nodes.md
-  step: await-fourth
-  how: The number of nodes is handed to jq with --argjson, and all nodes have to see that many alive.
+  step: gate-health
+  how: No number of nodes is written down; the health check requires that every node sees all the others alive.

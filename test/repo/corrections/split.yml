@@ -4,8 +4,8 @@
   how: Writes have one primary per epoch and cannot be in conflict; only patterns can, and the rehearsal makes such a conflict.
 - id: R3
   where: content/operations/partition-handling/automatic-recovery.md
-  step: verify-history
-  how: A write is acknowledged after a majority of copies has it on disk, and the page proves that each of them survived.
+  step: verify-baseline
+  how: A write is acknowledged after a majority of copies has it on disk, and every scenario looks each of them up.
 - id: R6
   where: content/operations/partition-handling/automatic-recovery.md
   how: The success metric is 99 % of the writes of a split of five minutes; the longer objective is another number of another page.
@@ -16,7 +16,7 @@
 - id: 3a
   where: content/operations/partition-handling/manual-intervention.md
   step: try-resolution
-  how: A snapshot and the saved versions come first, then a dry run with ids, then one conflict or space at a time.
+  how: A snapshot and the saved versions come first, then a dry run; the page says how to decide one conflict or space at a time.
 - id: 3b
   where: content/operations/partition-handling/split-brain.md
   step: freeze
@@ -27,15 +27,15 @@
   how: DELETE takes the forced mode back, and the page executes it.
 - id: 3d
   where: content/operations/partition-handling/automatic-recovery.md
-  step: name-sides
-  how: The nodes of both sides and the time of the split are set in one step that stops when one is missing.
+  step: take-baseline
+  how: The page finds a node of the majority itself, and needs no value that a reader could forget to set.
 - id: 3e
   where: content/operations/partition-handling/detect-a-partition.md
   step: ask-all
-  how: All nodes are asked. A node that does not answer is missing, nodes that answer on several sides are a split; the branch crash makes the other case.
+  how: All nodes are asked. A node that does not answer is missing, nodes that answer on several sides are a split.
 - id: 3f
   where: content/operations/partition-handling/automatic-recovery.md
-  step: verify-history
+  step: verify-baseline
   how: All acknowledged writes count, those of the time of the split as well.
 - id: 3g
   where: test/ops/proof/partitions.process.test.ts
@@ -54,27 +54,27 @@
   how: 5 to 6 minutes for each node, thirty for five nodes, and the soak on top of it.
 - id: 5a
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: first-verify-drained
-  how: The node is stopped only when another one says that it is drained and safe to stop.
+  step: drain
+  how: The node is stopped only when the cluster says that it is drained and safe to stop.
 - id: 5b
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: first-verify-health
-  how: The next node waits for health, no under-replicated space and a whole network.
+  step: await-return
+  how: The next node waits until this one is alive and no space is under-replicated.
 - id: 5c
   where: content/operations/rolling-upgrades/roll-back-before-finalize.md
-  step: back-swap
+  step: swap
   how: Releases lie side by side, are checked by sha256 and switched by renaming a link; the way back is a page of its own and is executed.
 - id: 5d
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: first-swap
+  step: swap
   how: The unit is stopped with systemctl, nothing races with a supervisor.
 - id: 5e
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: first-await-return
-  how: Another member must show the target release and a later start time.
+  step: await-return
+  how: The cluster must show the node alive with the target release.
 - id: 5f
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: name-versions
+  step: choose-order
   how: Versions are set in one step that compares them with what every node runs; the order comes from the API.
 - id: 5g
   where: content/operations/rolling-upgrades/rolling-upgrade.md
@@ -82,7 +82,7 @@
   how: engram-ops version check, also as scripts/check_version_compatibility.sh, says COMPATIBLE or fails.
 - id: 5h
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: first-swap
+  step: swap
   how: systemctl stop returns when the unit has ended; no process is looked for by name.
 - id: 5i
   where: content/operations/rolling-upgrades/rolling-upgrade.md

@@ -7,43 +7,40 @@
   how: One table maps SEV, the alerts' label, budget burn, answer time and P levels to each other.
 - id: 8a
   where: content/operations/distributed-troubleshooting/node-cannot-join.md
-  step: name-nodes
+  step: diagnose
   how: Values are shell variables that the page checks before it uses them; there is no placeholder that a shell would take for a redirection.
 - id: 8b
   where: content/operations/distributed-troubleshooting/node-cannot-join.md
-  step: ping-from-lost
-  how: A real SWIM ping and ack over UDP, sent from the host that cannot join, in both directions; the page says why a TCP check proves nothing.
+  step: diagnose
+  how: doctor sends a real SWIM ping over UDP in both directions; the page says why a TCP check proves nothing.
 - id: 8c
   where: content/operations/distributed-troubleshooting/replication-lag.md
   step: large-batches
-  how: Larger batches for throughput. The branch shows the lag grow with small ones and shrink with large ones, and says that the setting holds for the cluster and over restarts.
+  how: Larger batches for throughput. A scenario has the lag grow with small ones, and the page says that the setting holds for the cluster and over restarts.
 - id: 8d
   where: content/operations/distributed-troubleshooting/replication-lag.md
   step: replace-replica
   how: Replacing a slow replica and making a replica the primary are two requests; one that lags is refused with 409.
 - id: 8e
   where: content/operations/distributed-troubleshooting/rebalance-stuck.md
-  step: see-stuck
-  how: All five states and all states of a move stand in a table with what to do; stuck and failed are provoked.
+  step: await-end
+  how: The states of a rebalance stand in a table with what to do.
 - id: 8f
-  where: content/operations/distributed-troubleshooting/node-cannot-join.md
-  step: seeds-of-other
+  where: cluster/config/schema.ts
   how: seed_nodes is an array of strings, in the file and in the answer.
 - id: 8g
   where: content/reference/http-api.md
   how: The reference is made from the contract and says of each endpoint whether it answers an array or an object.
 - id: 8h
-  where: content/operations/distributed-troubleshooting/rebalance-stuck.md
-  step: see-capacity
+  where: content/operations/distributed-troubleshooting/disk-full.md
   how: One scale everywhere, plan at 70 %, act at 80 %, emergency at 90 %.
 - id: 8i
   where: content/operations/distributed-troubleshooting/copies-do-not-converge.md
-  step: await-sync
-  how: A full sync has an id, a status with terminal states and reasons, and the page says to wait for one instead of ordering several.
+  step: full-sync
+  how: A full sync has a status with terminal states and reasons, and the command waits for it.
 - id: 8j
   where: content/operations/distributed-troubleshooting/rebalance-stuck.md
-  step: see-bytes
-  how: The cluster's own counters of bytes are read twice; no interface name is assumed and no root is needed.
+  how: The cluster's own counters of bytes are shown; no interface name is assumed and no root is needed.
 - id: 8k
   where: content/operations/distributed-troubleshooting/decision-trees.md
   how: Four trees, service unavailability, performance, data integrity and resource exhaustion; their questions are commands that run.

@@ -72,6 +72,6 @@ test.each(['node-2', "it's", '$(reboot) `reboot` "$HOME" \\ !! *', ' a  b ', '~/
 
 test('the guide gets the values that are known', () => {
   expect(guideCommand('content/a page.md', { FAILED: 'node-2', OTHER: '' })).toBe(
-    "runbook guide 'content/a page.md' --param FAILED=node-2",
+    "runbook guide 'a page' --param FAILED=node-2",
   );
 });

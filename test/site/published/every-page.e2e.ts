@@ -81,11 +81,12 @@ test('at least one runbook with steps is published', () => {
   ).toBeGreaterThan(0);
 });
 
-test('fixtures are not published', async ({ request }) => {
+test('fixtures and scenarios are not published', async ({ request }) => {
   for (const path of [
-    '/_fixtures/three-node/',
-    '/_fixtures/three-node.md',
-    '/fixtures/three-node/',
+    '/_fixtures/cluster/',
+    '/_fixtures/cluster.md',
+    '/fixtures/cluster/',
+    '/_scenarios/node-down/frozen/',
   ]) {
     expect((await request.get(path)).status(), path).toBe(404);
   }

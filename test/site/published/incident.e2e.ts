@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { test } from '../support/reader.ts';
 
 const page = '/operations/cluster-management/unplanned-node-failure/';
-const command = '#step-name-nodes .is-command';
+const command = '#step-diagnose .is-command';
 
 test.afterEach(async ({ page: reader }) => {
   await reader.evaluate(() => localStorage.clear());
@@ -34,29 +34,29 @@ test('a step that was ticked has its time, is kept over a reload, and stands in 
 }) => {
   await reader.goto(`${page}?node=node-2`);
   await expect(reader.getByRole('button', { name: 'Copy notes for the ticket' })).toBeHidden();
-  await reader.getByLabel('confirm-dead is done').check();
+  await reader.getByLabel('diagnose is done').check();
   await reader.reload();
-  await expect(reader.getByLabel('confirm-dead is done')).toBeChecked();
-  await expect(reader.locator('#step-confirm-dead .step-tick')).toHaveText(/\d\d:\d\d/);
+  await expect(reader.getByLabel('diagnose is done')).toBeChecked();
+  await expect(reader.locator('#step-diagnose .step-tick')).toHaveText(/\d\d:\d\d/);
   await reader.getByRole('button', { name: 'Copy notes for the ticket' }).click();
   const notes = await reader.evaluate(() => navigator.clipboard.readText());
   expect(notes).toContain('FAILED: `node-2`');
-  expect(notes).toMatch(/UTC 1\. Confirm which node is dead \(`confirm-dead`\)/);
+  expect(notes).toMatch(/UTC Find the cause \(`diagnose`\)/);
   await reader.getByRole('button', { name: 'Clear the ticks' }).click();
-  await expect(reader.getByLabel('confirm-dead is done')).not.toBeChecked();
+  await expect(reader.getByLabel('diagnose is done')).not.toBeChecked();
 });
 
 test('a link whose label is refused says why, and shows nothing of the incident before', async ({
   page: reader,
 }) => {
   await reader.goto(`${page}?node=node-2`);
-  await reader.getByLabel('confirm-dead is done').check();
-  await reader.goto(`${page}?node=db-7.prod.example.com`);
+  await reader.getByLabel('diagnose is done').check();
+  await reader.goto(`${page}?node=db_7`);
   const refusal = reader.locator('.value-refused');
-  await expect(refusal).toContainText('“db-7.prod.example.com” was not filled in: it does not');
+  await expect(refusal).toContainText('“db_7” was not filled in: it does not');
   await expect(reader.getByLabel('FAILED')).toHaveValue('');
   await expect(reader.locator('.value-line')).toHaveCount(0);
-  await expect(reader.getByLabel('confirm-dead is done')).not.toBeChecked();
+  await expect(reader.getByLabel('diagnose is done')).not.toBeChecked();
   await reader.getByLabel('FAILED').fill('db-7');
   await expect(refusal).toBeHidden();
 });

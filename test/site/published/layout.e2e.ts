@@ -40,7 +40,7 @@ test('a drawing is printed in the same colours from both themes', async ({ page 
 });
 
 test('the table of contents follows the reader through a runbook', async ({ page }) => {
-  await page.goto('/operations/cluster-management/unplanned-node-failure/');
+  await page.goto('/operations/distributed-backup-restore/point-in-time-recovery/');
   await page
     .locator('.sl-heading-wrapper:has(#troubleshooting) ~ table')
     .first()

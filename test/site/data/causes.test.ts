@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import type { RunbookReport, RunReport, StepReport } from '../../../runner/index.ts';
+import { byTheBook, causesOf } from '../../../src/data/causes.ts';
+import { stepVerdicts } from '../../../src/data/verdict.ts';
+
+const step = (file: string, more: Partial<StepReport> = {}) =>
+  ({
+    id: 'fix',
+    file,
+    phase: 'steps',
+    outcome: 'pass',
+    durationMs: 5,
+    attempts: [],
+    ...more,
+  }) as StepReport;
+const run = (title: string, steps: StepReport[], more: object = {}, ends = 'mended') =>
+  ({
+    ...{ file: 'down.md', sha256: 'a', linked: { 'disk.md': 'b' }, outcome: 'pass', steps },
+    ...{ scenario: { title, alert: 'Down', ends }, ...more },
+  }) as unknown as RunbookReport;
+const report = {
+  runbooks: [
+    run('Full', [step('cause.md', { phase: 'cause', durationMs: 900 }), step('disk.md')]),
+    run('Off', [step('down.md', { byHand: true })]),
+    run('Lost', [step('down.md', { outcome: 'skip' })], {}, 'escalated'),
+    run('Odd', [], { outcome: 'fail' }),
+  ],
+} as unknown as RunReport;
+
+test('a cause counts if it was mended or rightly escalated, and steps by hand are told apart', () => {
+  const causes = causesOf(report);
+  expect(causes.map(({ end }) => end)).toEqual([
+    'mended',
+    'mended with a step by hand',
+    'rightly escalated',
+    'not mended',
+  ]);
+  expect(byTheBook(causes)).toBe('3 of 4');
+});
+
+test('a page also has the causes that another page sent to it, with the time of the operator’s steps', () => {
+  expect(causesOf(report, 'disk.md')).toMatchObject([{ title: 'Full', durationMs: 5 }]);
+});
+
+test('a step has the verdict of the scenarios that reached it, unless its page has changed', () => {
+  const word = (file: string, sha256: string) =>
+    stepVerdicts(report, { file, sha256 }).get('fix')?.word;
+  expect([word('down.md', 'a'), word('disk.md', 'b'), word('disk.md', 'c')]).toEqual([
+    'passed',
+    'passed',
+    undefined,
+  ]);
+});
