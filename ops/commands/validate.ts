@@ -8,7 +8,9 @@ import { print, printJson } from '../output.ts';
 import { showProgress } from '../progress.ts';
 import { chooseCluster, nameOrStartOne } from '../state/select.ts';
 import { atSite, type SiteOptions } from '../state/site.ts';
+import { readTextFile } from '../text-file.ts';
 import { emptyChecklist } from '../validation/checklist.ts';
+import { noteOfExercise } from '../validation/exercise.ts';
 import { claimFolder, hasReport, readReport, writeReport } from '../validation/folder.ts';
 import { missingConsent, planValidation, withOutdated } from '../validation/plan.ts';
 import type { Answer, Item, Report } from '../validation/report.ts';
@@ -91,12 +93,21 @@ export function validateStatus(options: ReportOptions): number {
 export function validateAnswer(
   word: Answer['answer'],
   ids: readonly string[],
-  options: ReportOptions & { readonly by: string; readonly note?: string },
+  options: ReportOptions & {
+    readonly by: string;
+    readonly note?: string;
+    readonly exercise?: string;
+  },
 ): void {
-  const { out, note } = options;
+  const { out, note, exercise } = options;
   if (word === 'waived' && !/[\p{L}\p{N}]/u.test(note ?? ''))
     throw new Failure('usage', 'A waiver needs a reason in words: add --note TEXT');
-  const answer = { answer: word, ...personOf(options.by), note };
+  const evidence =
+    exercise === undefined
+      ? undefined
+      : noteOfExercise(readTextFile(exercise, 'the exercise'), exercise, word);
+  const notes = note && evidence ? `${note}. ${evidence}` : (evidence ?? note);
+  const answer = { answer: word, ...personOf(options.by), note: notes };
   const report = writeReport(
     out,
     ids.reduce((changed, id) => withAnswer(changed, id, answer), readReport(out)),

@@ -25,6 +25,7 @@ export function validateCommands(exit: SetExitCode): Command {
     .argument('<ids...>', 'from `validate status`')
     .requiredOption('--by <name>', 'your name; the report adds the date')
     .option('--note <text>', 'where the evidence is, or the reason for a waiver')
+    .option('--exercise <file>', 'the record of `npm run train`, as evidence')
     .addHelpText(
       'after',
       examples([
