@@ -54,7 +54,11 @@ const results: DrillResult[] = [];
 const together = Math.max(1, Math.floor(lanes / chosen.length));
 for (let left = repeat; left > 0; left -= together) {
   if (repeat > together) process.stderr.write(`drill: ${repeat - left} of ${repeat} rounds done\n`);
-  await runAll(Array.from({ length: Math.min(left, together) }, () => chosen).flat());
+  const round = Array.from({ length: Math.min(left, together) }, () => chosen).flat();
+  // Beside the others, every node is slow.
+  const isOnLatency = ({ alert }: Incident): boolean => alert.includes('Latency');
+  await runAll(round.filter(isOnLatency));
+  await runAll(round.filter((incident) => !isOnLatency(incident)));
 }
 if (results.every(({ problems }) => problems.length === 0)) rmSync(folder, { recursive: true });
 else process.stderr.write(`drill: reports, notifications and samples are in ${folder}\n`);

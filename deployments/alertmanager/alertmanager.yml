@@ -68,10 +68,6 @@ inhibit_rules:
     target_matchers:
       [alertname=~"EngramNodeNotServing|Engram(Availability|ErrorRate).*Burn|EngramErrorRateHigh"]
     equal: [cluster]
-  # The probes fail for the same reason as the requests of clients.
-  - source_matchers: [alertname="EngramAvailabilityFastBurn"]
-    target_matchers: [alertname="EngramErrorRateHigh"]
-    equal: [cluster]
   # One node that is down explains missing copies, late replicas and copies that differ.
   - source_matchers: [alertname="EngramNodeDown"]
     target_matchers:

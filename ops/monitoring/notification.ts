@@ -14,10 +14,13 @@ export type Notification = {
   readonly link: string | undefined;
   readonly dashboard?: string | undefined;
   readonly text: string;
+  /** Notifications to the pager with the same key update one page. */
+  readonly incident?: string | undefined;
 };
 
 type PagerDuty = {
   readonly event_action: 'trigger' | 'resolve';
+  readonly dedup_key?: string;
   readonly payload?: {
     readonly summary?: string;
     readonly custom_details?: { readonly firing?: string };
@@ -48,7 +51,7 @@ export function readNotification(path: string, body: string, at: number): Notifi
 }
 
 function fromPagerDuty(
-  { event_action: action, payload, links }: PagerDuty,
+  { event_action: action, dedup_key: incident, payload, links }: PagerDuty,
   at: number,
 ): Notification {
   return {
@@ -59,6 +62,7 @@ function fromPagerDuty(
     link: links?.[0]?.href,
     dashboard: links?.[1]?.href,
     text: payload?.custom_details?.firing ?? '',
+    incident,
   };
 }
 

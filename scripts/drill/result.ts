@@ -85,17 +85,19 @@ function labelProblems(
 }
 
 function noiseProblems(notifications: readonly Notification[]): readonly string[] {
-  const pages = new Set(
+  const pages = new Map(
     notifications
       .filter(({ receiver, status }) => receiver === 'pager' && status === 'firing')
-      .map(({ title }) => title),
+      .map(({ title, incident = title }) => [incident, title]),
   );
   const unmarked = notifications
     .filter(({ title }) => !title.includes(drillMark))
     .map(({ receiver }) => `a notification to ${receiver} does not say that it is a drill`);
   return [
     ...new Set(unmarked),
-    ...(pages.size > 1 ? [`${pages.size} pages for one fault: ${[...pages].join('; ')}`] : []),
+    ...(pages.size > 1
+      ? [`${pages.size} pages for one fault: ${[...pages.values()].join('; ')}`]
+      : []),
   ];
 }
 

@@ -32,11 +32,10 @@ test('the page of an alert begins with a step that changes nothing, and its tabl
   expect(wrong.map(([file]) => file)).toEqual([]);
 });
 
-test('every finding of doctor has a row, but for those that only a person can explain', () => {
+test('every finding of doctor has a row, but for effects that follow their cause', () => {
   const { text = '' } =
     pages.find(({ runbook }) => runbook.file.endsWith('fix-a-finding.md')) ?? {};
   expect(findingCodes.filter((code) => !text.includes(`\`${code}`))).toEqual([
-    'foreign-answer',
     'majority-lost',
     'space-without-quorum',
   ]);

@@ -73,6 +73,7 @@ test('two pages for one fault are a failure, the same page twice is none', () =>
   expect(judge(two).problems).toEqual([
     '2 pages for one fault: This is a drill: Engram node is down; This is a drill: Budget',
   ]);
+  expect(judge(two.map((one) => ({ ...one, incident: 'same' }))).problems).toEqual([]);
 });
 
 test('a page that does not mend the fault fails the drill', () => {
