@@ -65,7 +65,7 @@ const hasBegun = async (): Promise<boolean> => {
 await waitUntil(hasBegun, { deadline: 600_000, every: 500 });
 if (node === '') {
   console.error(
-    `${(await run).all}\ntrain: the incident could not be made; it needs root on Debian`,
+    `${(await run).all}\ntrain: the incident could not be made. Test machines need root on Debian`,
   );
   process.exit(3);
 }

@@ -29,7 +29,8 @@ export function writeLibrary(root: string, folder: string, { file, alert }: Inci
     join(folder, 'page.md'),
     `---\ntitle: Exercise\nrunbook: { ${facts} }\n---\n\n## Steps\n\n${[
       fence('bash risk=mutating', `echo "$NODE" > ~/${signals.alert}`),
-      fence(`bash risk=read-only within=${limitMinutes}m every=1s`, `test -e ~/${signals.over}`),
+      fence(`bash risk=read-only within=${limitMinutes}m every=1s`, `ls ~/${signals.over}`),
+      fence('text expect', `<any>/${signals.over}`),
     ].join('')}`,
   );
   return { scenario, shell };
