@@ -60,7 +60,7 @@ function facts(step: Step): readonly Fact[] {
   for (const expectation of step.expectations) {
     if (expectation.kind === 'duration')
       list.push({ name: 'duration', text: `takes ${durationInWords(expectation.source)}` });
-    if (expectation.kind === 'exit-code' && expectation.code !== 0) {
+    if (expectation.kind === 'exit-code' && expectation.code !== 0 && expectation.code !== 'any') {
       const text = expectation.code === 'failure' ? 'fails' : `exits with ${expectation.code}`;
       list.push({ name: 'exit', text });
     }
