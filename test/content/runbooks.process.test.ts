@@ -23,6 +23,8 @@ const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopb
 const mutantsMin = 300;
 /** All scenarios but those that need a whole Debian. */
 const anywhere = ['content', '--skip-tag', 'machines'];
+/** `verify` always draws the same clusters. These runs draw others each day, and a failure names its seed. */
+const seedOfDay = Math.floor(Date.now() / 86_400_000);
 
 test('a few runbooks pass, and leave nothing', { timeout: deadlineMs }, () =>
   expectAllPass(hasNamespaces ? 'namespace' : 'loopback', fewScenarios),
@@ -31,7 +33,7 @@ test('a few runbooks pass, and leave nothing', { timeout: deadlineMs }, () =>
 test(
   'every scenario that needs no machines passes in namespaces, and leaves nothing',
   { ...needsNamespaces, timeout: deadlineMs, tags: 'full' },
-  () => expectAllPass('namespace', anywhere),
+  () => expectAllPass('namespace', [...anywhere, '--seed', `${seedOfDay}`]),
 );
 
 test(
@@ -43,7 +45,7 @@ test(
 test(
   'every scenario that needs no machines passes on loopback clusters, and leaves nothing',
   { timeout: deadlineMs, tags: 'full' },
-  () => expectAllPass('loopback', anywhere),
+  () => expectAllPass('loopback', [...anywhere, '--seed', `${2 * seedOfDay}`]),
 );
 
 test('every runbook passes on the best hosts that this system has, and fails for every lie about what comes out', {
@@ -64,10 +66,14 @@ test('every runbook passes on the best hosts that this system has, and fails for
   const { report, tried } = await record(root, env, {
     ...elsewhere(isolation),
     signal: AbortSignal.timeout(deadlineMs),
+    // The test takes most of an hour, so a failure is shown when it happens.
+    onFinished: (run) => {
+      if (run.outcome !== 'pass') process.stdout.write(`${describeRunbook(run)}\n`);
+    },
   });
+  await expectEveryLieIsSeen(tried);
   expectGreen(report, isolation);
   await expectNoClusterIn(clusters);
-  await expectEveryLieIsSeen(tried);
 });
 
 /** Scenarios that need machines are left out where there are none. */
@@ -137,8 +143,9 @@ function expectGreen({ outcome, totals, runbooks }: RunReport, isolation: Mode |
   expect([...new Set(kinds)]).toEqual([isolation]);
 }
 
-function describeRunbook({ file, branch, outcome, reason, steps }: RunbookReport): string {
-  const head = `${relative(root, resolve(root, file))} ${branch ?? ''} ${outcome}: ${reason ?? 'see its steps'}`;
+function describeRunbook({ file, scenario, seed, outcome, reason, steps }: RunbookReport): string {
+  const path = relative(root, resolve(root, scenario?.file ?? file));
+  const head = `${path}${seed === undefined ? '' : ` --seed ${seed}`} ${outcome}: ${reason ?? 'see its steps'}`;
   const bad = steps.flatMap((step) => formatTrouble(step, pc.createColors(false)));
   return [head, ...bad].join('\n');
 }
@@ -170,6 +177,6 @@ async function expectEveryLieIsSeen(tried: readonly AttemptedStep[]): Promise<vo
   process.stdout.write(
     `${count} lies on ${pages.size} pages: ${fates.failed} failed, ${fates.refused} refused, ${fates.survived} survived\n`,
   );
-  expect(survivors).toEqual([]);
-  expect(count).toBeGreaterThanOrEqual(mutantsMin);
+  expect.soft(survivors).toEqual([]);
+  expect.soft(count).toBeGreaterThanOrEqual(mutantsMin);
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Io } from '../../../runner/cli/io.ts';
 import { prepareRuns } from '../../../runner/cli/prepare-runs.ts';
 import type { SelectionOptions } from '../../../runner/cli/select-runs.ts';
-import type { RunReport } from '../../../runner/model/report.ts';
+import type { RunbookReport, RunReport } from '../../../runner/model/report.ts';
 import type { AttemptedStep } from '../../../runner/run/after-step.ts';
 import { runRunbooks } from '../../../runner/run/run.ts';
 
@@ -18,7 +18,10 @@ export interface Recording {
 export async function record(
   root: string,
   env: Readonly<Record<string, string>>,
-  options: SelectionOptions & { readonly signal: AbortSignal },
+  options: SelectionOptions & {
+    readonly signal: AbortSignal;
+    readonly onFinished: (run: RunbookReport) => void;
+  },
 ): Promise<Recording> {
   const { signal } = options;
   const io = quietIo(root, env, signal);
@@ -36,6 +39,7 @@ export async function record(
     },
   });
   for await (const event of events) {
+    if (event.kind === 'runbook-finished') options.onFinished(event.report);
     if (event.kind === 'run-finished') return { report: event.report, tried };
   }
   throw new Error('Unexpected end of the events, expected `run-finished`');
