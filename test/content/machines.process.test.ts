@@ -12,9 +12,9 @@ const minutes = 60_000;
 /** Files with type, mode and owner, and the people. */
 const listing = `find /etc/engram /etc/sudoers.d /etc/systemd/system/engram.service /home/ops /opt/engram \
   /usr/local/bin -printf '%p %y%m %u:%g %l\\n' 2>/dev/null | sort; id ops; id engram 2>&1 || true`;
-/** What came with the host, what other releases leave, what a login leaves, and what lets tests break a node. */
+/** What came with the host, what other releases leave, what a login leaves, a cache, and what lets tests break a node. */
 const irrelevant =
-  /first-login\.key|engram-[\d.]+\.tar\.gz|SHA256SUMS|releases\/0\.[12]\.0|\.ssh\/[0-9a-f]{40}|faults\.json|\.srl|\/home\/ops d/;
+  /first-login\.key|engram-[\d.]+\.tar\.gz|SHA256SUMS|releases\/0\.[12]\.0|\.ssh\/[0-9a-f]{40}|ops\/\.cache|faults\.json|\.srl|\/home\/ops d/;
 
 function relevant(text: string): readonly string[] {
   return text.split('\n').filter((line) => !irrelevant.test(line));
