@@ -42,7 +42,7 @@ export function findInLine(
   const pieces = toPieces(wanted, variables);
   const literals = pieces.flatMap(({ value }) => value ?? []);
   if (!literals.every((text) => line.includes(text))) return { kind: 'none' };
-  const ends = findEnds(pieces, line, true);
+  const ends = findEnds(pieces, line, (at) => !wholeWords || !isInsideWord(line, at));
   const next = ends.map(nextOnes);
   for (let at = next[0]?.[0] ?? -1; at >= 0; at = next[0]?.[at + 1] ?? -1) {
     if (!canBegin(pieces[0], line, at)) continue;

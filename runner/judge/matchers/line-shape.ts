@@ -24,16 +24,16 @@ export function toPieces(expected: PiecesLine, variables: Variables): readonly P
 
 /**
  * For each piece, marks the positions (1 or 0) from which this piece and all later ones match up to the end of the
- * line. `mayGoOn`: the line may continue after the last piece. Needs one pass from the right per piece, so the time is
+ * line. `mayEndAt`: where the last piece may end instead. Needs one pass from the right per piece, so the time is
  * at most pieces times characters.
  */
 export function findEnds(
   pieces: readonly Piece[],
   line: string,
-  mayGoOn = false,
+  mayEndAt?: (at: number) => boolean,
 ): readonly Uint8Array[] {
   let after = new Uint8Array(line.length + 1);
-  if (mayGoOn) after.fill(1);
+  if (mayEndAt) after = after.map((_, at) => Number(mayEndAt(at)));
   else after[line.length] = 1;
   const tables = [after];
   for (const piece of pieces.toReversed()) {
