@@ -293,4 +293,6 @@ export type MonitoringFacts = {
   readonly scrapes: readonly { readonly instance: string; readonly error: string | null }[];
   /** Those that fail. `status` is 0 without an HTTP answer. */
   readonly probes: readonly { readonly instance: string; readonly status: number }[];
+  /** By node, for those whose host could not be asked: what its name resolves to. A target may be an address. */
+  readonly addresses?: Readonly<Record<string, readonly string[]>>;
 };

@@ -11,7 +11,7 @@ import {
 } from '../facts.ts';
 import { askCluster, askSyncTime, unknownCluster } from './api.ts';
 import { examine } from './host.ts';
-import { askPrometheus } from './prometheus.ts';
+import { askPrometheus, withAddresses } from './prometheus.ts';
 import { findRestarted, withoutLinksTo } from './restarted.ts';
 import type { Peer } from './scripts.ts';
 import { idOf, peersOf, unvisited, Visit } from './visit.ts';
@@ -75,15 +75,18 @@ export async function collect(wanted: Order): Promise<Facts> {
     unchecked.push(...visit.gaps.map((gap) => ({ node: facts.id, ...gap })));
   for (const { node } of unvisited(visits))
     unchecked.push({ node, what: 'everything', why: tooLate.node });
+  const sorted = distinct(nodes.map(({ facts }) => facts)).sort(byId);
   return {
     at: Date.now(),
-    nodes: distinct(nodes.map(({ facts }) => facts)).sort((a, b) =>
-      a.id.localeCompare(b.id, 'en', { numeric: true }),
-    ),
+    nodes: sorted,
     cluster,
-    monitoring: await monitoring,
+    monitoring: monitoring && (await withAddresses(await monitoring, sorted)),
     unchecked: [...new Map(unchecked.map((one) => [JSON.stringify(one), one])).values()],
   };
+}
+
+function byId(one: NodeFacts, other: NodeFacts): number {
+  return one.id.localeCompare(other.id, 'en', { numeric: true });
 }
 
 /** Two hosts whose configurations have one id are two nodes. */

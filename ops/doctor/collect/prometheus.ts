@@ -1,6 +1,7 @@
 // Collects what the scrapes and the probes of Prometheus get. The jobs have the names of the shipped configuration.
+import { lookup } from 'node:dns/promises';
 import * as z from 'zod';
-import type { MonitoringFacts } from '../facts.ts';
+import type { MonitoringFacts, NodeFacts } from '../facts.ts';
 import { accept, get } from './get.ts';
 
 const labels = z.object({ job: z.string().optional(), instance: z.string().default('') });
@@ -47,4 +48,18 @@ export async function askPrometheus(base: string, deadline: number): Promise<Mon
       status: Number(value[1]),
     })),
   };
+}
+
+/** Looks up only nodes that have answered, so the resolver is known to work. */
+export async function withAddresses(
+  monitoring: MonitoringFacts,
+  nodes: readonly NodeFacts[],
+): Promise<MonitoringFacts> {
+  const entries = nodes
+    .filter(({ host, api }) => host === null && api.health !== null)
+    .map(async ({ id, url }) => {
+      const found = await lookup(new URL(url).hostname, { all: true }).catch(() => []);
+      return [id, found.map(({ address }) => address)] as const;
+    });
+  return { ...monitoring, addresses: Object.fromEntries(await Promise.all(entries)) };
 }

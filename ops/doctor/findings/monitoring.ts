@@ -36,6 +36,7 @@ function ofNode(
     new URL(node.url).hostname,
     ownLink(node)?.address,
     ...(node.host?.network?.interfaces ?? []).map(({ address }) => address),
+    ...(monitoring.addresses?.[node.id] ?? []),
   ];
   const isOwn = ({ instance }: { readonly instance: string }) => {
     const host = instance.replace(/:\d+$/, '');
