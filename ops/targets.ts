@@ -2,6 +2,7 @@
 import { ForeignAnswer, isLastingForeign } from './answers/foreign.ts';
 import { askStatus } from './control.ts';
 import { Failure } from './failure.ts';
+import { listedAddress } from './hosts-file.ts';
 import { isKnownAddress } from './http.ts';
 import { placeEnvironment } from './isolation/place.ts';
 import { repeatInside } from './isolation/run-in-place.ts';
@@ -200,7 +201,10 @@ function targetOf(
       `Unexpected node \`${word}\`, expected a host, host:port or http URL`,
     );
   }
-  const host = hosts.find(({ id }) => id === url.hostname)?.address ?? url.hostname;
+  const host =
+    hosts.find(({ id }) => id === url.hostname)?.address ??
+    listedAddress(url.hostname) ??
+    url.hostname;
   const port = url.port === '' && !word.includes('://') ? ports.http : url.port;
   return { node: word, url: `${url.protocol}//${host}${port === '' ? '' : `:${port}`}` };
 }

@@ -1,8 +1,10 @@
 // `api METHOD PATH`: like `curl`, with address, key and certificate filled in.
+
 import { readFileSync } from 'node:fs';
 import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import { foreignOf } from '../answers/foreign.ts';
 import { Failure } from '../failure.ts';
+import { listedAddress } from '../hosts-file.ts';
 import { type Answer, type Call, call, isKnownAddress, NoAnswer } from '../http.ts';
 import { errorOf } from '../node-api.ts';
 import { print } from '../output.ts';
@@ -59,8 +61,9 @@ async function named(id: string, targets: readonly Target[]): Promise<Target> {
   const member = members.find((candidate) => candidate.id === id);
   if (member !== undefined && isKnownAddress(member.url)) return { node: id, url: member.url };
   const url = new URL(targets[0]?.url ?? 'http://localhost');
-  url.hostname = id;
-  if (url.hostname === id) return { node: id, url: url.origin };
+  const host = listedAddress(id) ?? id;
+  url.hostname = host;
+  if (url.hostname === host) return { node: id, url: url.origin };
   throw new Failure('usage', `Unexpected --node \`${id}\`, expected the name of a node`, {
     hint: 'such as `node-1`; `engram-ops health` shows the names',
   });

@@ -4,6 +4,7 @@ import { ClusterActions } from '../addition/actions.ts';
 import { type Addition, type AdditionEvent, runAddition } from '../addition/run.ts';
 import { parseDuration } from '../duration.ts';
 import { Failure } from '../failure.ts';
+import { listedAddress } from '../hosts-file.ts';
 import { print, printJson } from '../output.ts';
 import { chooseCluster } from '../state/select.ts';
 import { type Addressed, withTargets } from '../targets.ts';
@@ -32,7 +33,7 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
 
 /** On a test host that shares its network with others, only sockets bound to its own address count as in use. */
 function addressOf(node: string, { nodes, cluster }: NodeAddOptions): string | undefined {
-  if (nodes !== undefined && cluster === undefined) return undefined;
+  if (nodes !== undefined && cluster === undefined) return listedAddress(node);
   return chooseCluster(cluster).record.hosts.find(({ id }) => id === node)?.address;
 }
 

@@ -1,9 +1,11 @@
 // `preflight`: checks the prerequisites of a procedure. Read-only; exit code 0, or 1 if something is missing.
+
 import { type Check, report } from '../check-list.ts';
 import { parseDuration } from '../duration.ts';
 import { Failure } from '../failure.ts';
 import { askReport } from '../health/ask.ts';
 import { checkCluster } from '../health/checks.ts';
+import { listedAddress } from '../hosts-file.ts';
 import { placeEnvironment } from '../isolation/place.ts';
 import { repeatInside } from '../isolation/run-in-place.ts';
 import { ports } from '../layout.ts';
@@ -85,7 +87,7 @@ function hostsOf(nodes: string | undefined, chosen: Chosen | undefined): readonl
     });
   }
   return words.map((node) => {
-    const address = known.find(({ id }) => id === node)?.address;
+    const address = known.find(({ id }) => id === node)?.address ?? listedAddress(node);
     return address === undefined ? { node } : { node, address };
   });
 }
