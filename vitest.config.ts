@@ -12,7 +12,7 @@ const onMachines = [
   'test/ops/doctor/causes.process.test.ts',
   'test/content/{healthy-cluster,machines}.process.test.ts',
 ];
-/** The runner uses the whole machine for them, so nothing runs beside. */
+/** The runner uses the whole machine for them, so nothing runs beside. They come early: they find the most. */
 const runbooks = 'test/content/runbooks.process.test.ts';
 
 /** Tests with processes of their own. Deadlines, not expectations: a busy machine may be ten times slower than a quiet one. */
@@ -48,7 +48,7 @@ export default defineConfig({
           name: 'process',
           include: ['test/**/*.process.test.ts'],
           exclude: [...onMachines, proofs, runbooks],
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
           // Most of them wait most of the time.
           maxWorkers: 4,
         },
@@ -59,7 +59,7 @@ export default defineConfig({
           ...ofProcesses,
           name: 'machines',
           include: onMachines,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 3 },
           maxWorkers: 2,
         },
       },
@@ -69,7 +69,7 @@ export default defineConfig({
           ...ofProcesses,
           name: 'proof',
           include: [proofs],
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 4 },
           maxWorkers: 1,
         },
       },
@@ -78,7 +78,7 @@ export default defineConfig({
         test: {
           name: 'runbooks',
           include: [runbooks],
-          sequence: { groupOrder: 4 },
+          sequence: { groupOrder: 1 },
         },
       },
     ],
