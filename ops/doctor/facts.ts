@@ -256,7 +256,8 @@ export type Link = {
   readonly noRoute: string | null;
   /** The interface by which the route leaves the host. */
   readonly device?: string | null;
-  readonly tcp: 'answered' | 'connected' | 'untrusted' | 'blocked' | null;
+  /** `small-only`: a small request is answered, and one that fills its packets is not. */
+  readonly tcp: 'answered' | 'connected' | 'untrusted' | 'small-only' | 'blocked' | null;
   readonly udp: boolean | null;
 };
 

@@ -1,6 +1,6 @@
 // From the output of a host's commands to the facts of its network. Pure functions.
 import type { Interface, Link, Listener, Network } from '../facts.ts';
-import type { Peer } from './scripts.ts';
+import { largeLostLine, type Peer } from './scripts.ts';
 import { linesOf, type Section, type Sections } from './sections.ts';
 
 export function readNetwork(sections: Sections, peers: readonly Peer[]): Network {
@@ -87,6 +87,7 @@ function tcpOf(curl: Section | undefined): Link['tcp'] {
   if (curl === undefined) return null;
   if (curl.code === 0) return 'answered';
   if (curl.code === 60) return 'untrusted';
+  if (curl.lines.includes(largeLostLine)) return 'small-only';
   if (Number(curl.lines[0]) > 0) return 'connected';
   return curl.code === 7 || curl.code === 28 ? 'blocked' : null;
 }

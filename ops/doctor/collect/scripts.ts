@@ -180,7 +180,10 @@ wait`;
   ]);
 }
 
-/** Prints the time that it took to connect, or 0, and exits as curl does. */
+/** Printed after the time if a small request is answered, and a large one is not. */
+export const largeLostLine = 'large-lost';
+
+/** Prints the time that it took to connect, or 0, and exits as curl does. The request fills even a jumbo frame. */
 export function connectCommand(
   { address, scheme, port }: Pick<Peer, 'address' | 'scheme' | 'port'>,
   authorityFile: string | null,
@@ -188,9 +191,14 @@ export function connectCommand(
   const authority = authorityFile === null ? '' : `--cacert ${quoteWord(authorityFile)}`;
   const curl = (protocol: string, seconds: number) =>
     `curl -qs --noproxy '*' ${authority} -o /dev/null -m ${seconds} -w '%{time_connect}' ${quoteWord(`${protocol}://${withPort(address, port)}/health/alive`)}`;
-  if (scheme === 'http') return curl(scheme, 2.5);
   // curl 7.88 also prints 0 if it has connected, and the TLS handshake has timed out. Without TLS it tells the two apart.
-  return `seconds=$(${curl(scheme, 2.5)}); code=$?
-case $code:$seconds in 28:*[1-9]*) ;; 28:*) seconds=$(${curl('http', 1)}) ;; esac
-echo "$seconds"; exit $code`;
+  // The last two requests overlap: a node that is only busy does not answer the later one alone.
+  return `padding="X-Padding: $(printf %09000d 0)"
+seconds=$(${curl(scheme, 2.5)} -H "$padding"); code=$?
+case $code:${scheme}:$seconds in 28:https:* | 28:*[1-9]*) ;; *) echo "$seconds"; exit $code ;; esac
+${curl('http', 2)} -H "$padding" >/dev/null & large=$!
+again=$(${curl('http', 1)}); small=$?
+case $seconds in *[1-9]*) echo "$seconds" ;; *) echo "$again" ;; esac
+if [ $small = 28 ]; then kill $large; else wait $large; [ $? != 28 ] || echo ${largeLostLine}; fi
+exit 28`;
 }

@@ -45,7 +45,8 @@ function isCrashLooping({ host }: NodeFacts): boolean {
 }
 
 function lacksTcp({ link, to }: Broken): boolean {
-  return link.tcp === 'blocked' && responds(to) && !listensOnLoopback(to);
+  const isLacking = link.tcp === 'blocked' || link.tcp === 'small-only';
+  return isLacking && responds(to) && !listensOnLoopback(to);
 }
 
 /** A node ignores a ping that has another secret than its own, as if it had not arrived. */
@@ -95,7 +96,11 @@ function blocks(node: NodeFacts, links: readonly Broken[]): readonly Finding[] {
   const [tcp, udp] = [links.filter(lacksTcp), links.filter(lacksUdp)];
   const affects = [...new Set(links.map(({ from, to }) => (from === node ? to : from).id))];
   const udpLines = describe(node, udp, ({ link }) => `UDP ${link.swimPort}`);
-  const tcpLines = describe(node, tcp, ({ link }) => `TCP ${link.port}`);
+  const isBySize = tcp.some(({ link }) => link.tcp === 'small-only');
+  const tcpLines = [
+    ...describe(node, tcp, ({ link }) => `TCP ${link.port}`),
+    ...(isBySize ? ['Small packets get through, and large ones are lost'] : []),
+  ];
   if (rulesOf(node).length > 0) return [filtered(node, [...udpLines, ...tcpLines], affects)];
   const none = node.host?.network ? 'No rule on this host drops packets' : undefined;
   return [
@@ -110,7 +115,10 @@ function blocks(node: NodeFacts, links: readonly Broken[]): readonly Finding[] {
       const url = `${new URL(to.url).protocol}//${withPort(link.address, link.port)}/health`;
       return finding('tcp-blocked', 'critical', node, {
         evidence: [...tcpLines, none],
-        command: on(from, 'curl', '-ksS', '--max-time', 5, url),
+        command:
+          link.tcp === 'small-only'
+            ? on(from, 'ping', '-c', 3, '-M', 'do', '-s', 1472, link.address)
+            : on(from, 'curl', '-ksS', '--max-time', 5, url),
         affects,
       });
     }),

@@ -33,3 +33,20 @@ test('a port that accepts and is too busy for the TLS handshake is not blocked',
   const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
   expect(readNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'connected' }]);
 });
+
+test.each(['http', 'https'])('a path that loses large packets is seen over %s', async (scheme) => {
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => undefined)
+      .once('data', (request) => {
+        const isSmall = request.length < 300 && request.includes('HTTP/1.1');
+        if (isSmall) socket.end('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n');
+      }),
+  );
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  const peer = { id: 'a', address: '127.0.0.1', scheme, port, swimPort: port };
+  const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
+  expect(readNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'small-only' }]);
+});

@@ -40,6 +40,13 @@ export const networkCauses: readonly Cause[] = [
     noFilter,
   ),
   inPassing(
+    'large packets are lost on the way',
+    'tcp-blocked',
+    /large ones are lost/,
+    filter('iif != lo tcp dport 7432 meta length gt 1400 tcp dport set 9'),
+    noFilter,
+  ),
+  inPassing(
     'a wrong route',
     'route-missing',
     /No route to node-3/,
