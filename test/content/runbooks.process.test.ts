@@ -147,7 +147,8 @@ function describeRunbook({ file, scenario, seed, outcome, reason, steps }: Runbo
   const path = relative(root, resolve(root, scenario?.file ?? file));
   const head = `${path}${seed === undefined ? '' : ` --seed ${seed}`} ${outcome}: ${reason ?? 'see its steps'}`;
   const bad = steps.flatMap((step) => formatTrouble(step, pc.createColors(false)));
-  return [head, ...bad].join('\n');
+  const taken = steps.flatMap(({ id, row }) => (row ? [`${id}: ${row.when} → ${row.action}`] : []));
+  return [head, ...taken, ...bad].join('\n');
 }
 
 /** What a step printed is judged anew by each page that says something else of it. */
