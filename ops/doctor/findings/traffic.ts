@@ -113,12 +113,13 @@ function blocks(node: NodeFacts, links: readonly Broken[]): readonly Finding[] {
     ),
     ...tcp.slice(0, 1).map(({ from, to, link }) => {
       const url = `${new URL(to.url).protocol}//${withPort(link.address, link.port)}/health`;
+      const curl = ['curl', '-ksS', '--max-time', 5, url];
       return finding('tcp-blocked', 'critical', node, {
         evidence: [...tcpLines, none],
         command:
           link.tcp === 'small-only'
-            ? on(from, 'ping', '-c', 3, '-M', 'do', '-s', 1472, link.address)
-            : on(from, 'curl', '-ksS', '--max-time', 5, url),
+            ? `printf 'X-Padding: %09000d' 0 | ${on(from, ...curl, '-H', '@-')}`
+            : on(from, ...curl),
         affects,
       });
     }),
