@@ -35,8 +35,8 @@ export function inPassing(...words: Required<Parameters<typeof onHost>>): Cause 
 }
 
 /** Adds a rule for incoming packets. */
-export function filter(rule: string): string {
-  return `nft 'add table inet site; add chain inet site input { type filter hook input priority 0; }; add rule inet site input ${rule}'`;
+export function filter(rule: string, hook = 'input'): string {
+  return `nft 'add table inet site; add chain inet site input { type filter hook ${hook} priority 0; }; add rule inet site input ${rule}'`;
 }
 
 export const noFilter = 'nft delete table inet site';

@@ -43,7 +43,8 @@ export const networkCauses: readonly Cause[] = [
     'large packets are lost on the way',
     'tcp-blocked',
     /large ones are lost/,
-    filter('iif != lo tcp dport 7432 meta length gt 1400 tcp dport set 9'),
+    // In the hook `input`, the packets of an open connection arrive whatever their new port.
+    filter('iif != lo tcp dport 7432 meta length gt 1400 tcp dport set 9', 'prerouting'),
     noFilter,
   ),
   inPassing(
