@@ -5,7 +5,7 @@ import { addBackup, type BackupWork } from './backup/arguments.ts';
 import { addConfig, type ConfigCheck } from './config/arguments.ts';
 import { addData, type DataWork } from './data/arguments.ts';
 import { addKey, type KeyWork } from './key-arguments.ts';
-import { type Env, UsageError } from './options.ts';
+import { type Env, refuse, UsageError } from './options.ts';
 import { addPing, type PingWork } from './ping-arguments.ts';
 import { addRestore, type RestoreWork } from './restore/arguments.ts';
 import {
@@ -38,7 +38,8 @@ export function parseCommandLine(argv: readonly string[], env: Env): CommandLine
     .enablePositionalOptions()
     .showSuggestionAfterError(false)
     .configureHelp({ helpWidth: 120, commandDescription: () => '', formatHelp })
-    .configureOutput({ writeOut: (part) => (text += part), writeErr: () => undefined });
+    .configureOutput({ writeOut: (part) => (text += part), writeErr: () => undefined })
+    .hook('preAction', (_, command) => refuseMissingValue(command, argv));
   addStart(program, env, choose);
   addKey(program, env, (work) => choose({ kind: 'key', work }));
   addPing(program, env, choose);
@@ -55,6 +56,18 @@ export function parseCommandLine(argv: readonly string[], env: Env): CommandLine
   }
   if (chosen === undefined) throw new Error('The command chose no work.');
   return chosen;
+}
+
+/** Commander takes whatever follows an option as its value, even the next option. */
+function refuseMissingValue(command: Command, argv: readonly string[]): void {
+  const flags = command.options
+    .filter(({ required }) => required)
+    .flatMap(({ long, short }) => [long, short]);
+  for (const [index, word] of argv.entries()) {
+    const next = argv[index + 1] ?? '';
+    if (flags.includes(word) && /^-./.test(next))
+      refuse(`Expected a value for \`${word}\`, got the option \`${next}\`.`);
+  }
 }
 
 /** The first line says what the command does. */

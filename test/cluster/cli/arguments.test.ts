@@ -15,6 +15,11 @@ test.each([
     ['--config', 'a.toml', 'data'],
     { kind: 'wrong', message: 'Unexpected option before `data`, expected it after the command.' },
   ],
+  [
+    ['data', '--config', '--json'],
+    { kind: 'wrong', message: 'Expected a value for `--config`, got the option `--json`.' },
+  ],
+  [['start', '--config=--odd.toml'], { ...defaults, config: '--odd.toml' }],
   [['backup'], { kind: 'help' }],
   [['--version'], { kind: 'version' }],
   [['start', '--help'], { kind: 'help' }],
