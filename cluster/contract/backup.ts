@@ -1,6 +1,6 @@
 /** Snapshots of the whole cluster. */
 import * as z from 'zod';
-import { count, endpoint, nodeId, noFields } from './endpoint.ts';
+import { count, endpoint, nodeId } from './endpoint.ts';
 
 /** `snap_YYYY_MM_DD_HH_MM_SS`, the time in UTC; a second one within one second gets `_2`. */
 const snapshotId = z.string().regex(/^snap_\d{4}(_\d\d){5}(_\d+)?$/, {
@@ -14,8 +14,6 @@ export const createSnapshot = endpoint({
   path: '/api/v1/cluster/backup/snapshot',
   summary:
     'Starts a snapshot of all spaces at one moment: every copy on an alive node saves its state at that moment. Each space needs a majority of its copies. Writes wait while the moment is fixed, usually a few milliseconds.',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({
     /** What it is for; kept in the manifest. */
     description: z.string().max(1_000).optional(),
@@ -40,9 +38,7 @@ export const getSnapshotStatus = endpoint({
   path: '/api/v1/cluster/backup/snapshot/:id/status',
   summary: 'Progress of a snapshot. Poll until it is `complete` or `failed`.',
   params: z.strictObject({ id: snapshotId }),
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     snapshot_id: snapshotId,
     /** `failed`: `reason` says why; take another one. It never becomes complete. */
@@ -82,17 +78,13 @@ export const getSnapshotStatus = endpoint({
       }),
     ),
   }),
-  errors: [],
 });
 
 export const listSnapshots = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/backup/snapshots',
   summary: 'The snapshots that alive nodes hold, newest first.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.array(
     z.object({
       snapshot_id: snapshotId,
@@ -107,5 +99,4 @@ export const listSnapshots = endpoint({
       manifest_sha256: sha256.nullable(),
     }),
   ),
-  errors: [],
 });

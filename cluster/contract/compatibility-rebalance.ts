@@ -20,10 +20,7 @@ export const getRebalanceUpstream = endpoint({
   path: '/cluster/rebalance',
   summary:
     'The newest rebalance in the older format; GET /api/v1/cluster/rebalance/status has the state of each move.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** Moves that are neither done nor failed. */
     pending: count,
@@ -34,15 +31,12 @@ export const getRebalanceUpstream = endpoint({
     /** Its last 64 moves, in the order in which they are made. */
     recent: z.array(plan),
   }),
-  errors: [],
 });
 
 export const rebalanceUpstream = endpoint({
   method: 'POST',
   path: '/cluster/rebalance',
   summary: 'The same as POST /api/v1/cluster/rebalance, with a shorter answer.',
-  params: noFields,
-  query: noFields,
   request: noFields,
   status: 202,
   response: z.object({
@@ -57,10 +51,7 @@ export const migrateUpstream = endpoint({
   path: '/cluster/migrate',
   summary:
     'Starts the first move of this space that would even out the cluster. While that move is running, the response names it. Refused while another rebalance is running.',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({ space: spaceId }),
-  status: 200,
   response: z.object({
     /** Started now, or open already; null when the space is where it should be. */
     plan: plan.nullable(),

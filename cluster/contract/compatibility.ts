@@ -1,16 +1,13 @@
 /** Paths of older programs, answered from the same state. New clients use those under `/api/v1/cluster`. */
 import * as z from 'zod';
-import { count, endpoint, memberState, moment, nodeId, noFields, spaceId } from './endpoint.ts';
+import { count, endpoint, memberState, moment, nodeId, spaceId } from './endpoint.ts';
 import { getMetrics } from './status.ts';
 
 export const getClusterNodesUpstream = endpoint({
   method: 'GET',
   path: '/cluster/nodes',
   summary: 'The member list in the older format; see GET /api/v1/cluster/members.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     nodes: z.array(
       z.object({
@@ -29,17 +26,13 @@ export const getClusterNodesUpstream = endpoint({
       }),
     ),
   }),
-  errors: [],
 });
 
 export const getClusterHealthUpstream = endpoint({
   method: 'GET',
   path: '/cluster/health',
   summary: 'Members, partition, placement and replication in one response, in the older format.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     node_id: nodeId,
     /** Without the node that answers: a healthy cluster of three shows 2 alive. */
@@ -94,7 +87,6 @@ export const getClusterHealthUpstream = endpoint({
       breakers: z.array(z.object({ space: spaceId, state: z.literal('open') })),
     }),
   }),
-  errors: [],
 });
 
 export const getMetricsUpstream = endpoint({
@@ -108,10 +100,8 @@ export const getSystemHealth = endpoint({
   path: '/api/v1/system/health',
   summary:
     'Health checks of the node, and the state of its copies. 503 with the same body when `status` is `unhealthy`.',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: null,
-  status: 200,
   response: z.object({
     status: z.enum(['healthy', 'degraded', 'unhealthy']),
     timestamp: moment,
@@ -134,5 +124,4 @@ export const getSystemHealth = endpoint({
     ),
     cluster: z.object({ reachable_nodes: count, total_nodes: count, initialized: z.boolean() }),
   }),
-  errors: [],
 });

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { ackModes } from '../model/ack-mode.ts';
 import { configurationFile } from './configuration-file.ts';
-import { endpoint, nodeId, noFields } from './endpoint.ts';
+import { endpoint, nodeId } from './endpoint.ts';
 
 const milliseconds = z.number().nonnegative();
 
@@ -11,10 +11,7 @@ export const getConfig = endpoint({
   path: '/api/v1/cluster/config',
   summary:
     'The effective configuration of the node that answers, from file, environment and command line. It contains the paths of secret files, not the secrets.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     node_id: nodeId,
     /** `host:port` of the SWIM sockets to join, as written. */
@@ -36,7 +33,6 @@ export const getConfig = endpoint({
       heal_ms: milliseconds,
     }),
   }),
-  errors: [],
 });
 
 /** Entries in one append: fewer are acknowledged sooner, more make a busy space faster. */
@@ -47,8 +43,6 @@ export const setReplicationConfig = endpoint({
   path: '/api/v1/cluster/replication/config',
   summary:
     'Changes how all nodes replicate, permanently and from the next append on. Absent fields keep their value; an empty body returns the current settings.',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({
     /** Default, until it is set for the first time: 100. */
     batch_size: batchSize.optional(),
@@ -59,7 +53,6 @@ export const setReplicationConfig = endpoint({
      */
     ack_mode: z.enum(ackModes).optional(),
   }),
-  status: 200,
   response: z.object({
     batch_size: batchSize,
     ack_mode: z.enum(ackModes),
@@ -67,5 +60,4 @@ export const setReplicationConfig = endpoint({
     /** It survives restarts. */
     persist: z.literal(true),
   }),
-  errors: [],
 });

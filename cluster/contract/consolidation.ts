@@ -1,6 +1,6 @@
 /** What consolidation found: beliefs, each resting on memories of one space. */
 import * as z from 'zod';
-import { count, endpoint, memoryId, moment, nodeId, noFields, spaceId } from './endpoint.ts';
+import { count, endpoint, memoryId, moment, nodeId, spaceId } from './endpoint.ts';
 
 const fraction = z.number().min(0).max(1);
 const beliefId = z.string().regex(/^belief_[0-9a-f]{16}$/, {
@@ -61,7 +61,6 @@ export const getConsolidations = endpoint({
   access: 'memory:read',
   path: '/api/v1/consolidations',
   summary: 'The beliefs of a space, as of the last run of consolidation.',
-  params: noFields,
   query: z.strictObject({
     space: spaceId.optional(),
     /** Longest list of citations for each belief. Default: 256. */
@@ -70,9 +69,7 @@ export const getConsolidations = endpoint({
     max_patterns: wholeNumber(100, 1_000),
   }),
   request: null,
-  status: 200,
   response: answer,
-  errors: [],
 });
 
 export const getConsolidation = endpoint({
@@ -83,7 +80,6 @@ export const getConsolidation = endpoint({
   params: z.strictObject({ id: beliefId }),
   query: z.strictObject({ space: spaceId.optional() }),
   request: null,
-  status: 200,
   response: answer,
   errors: ['CONSOLIDATION_NOT_FOUND'],
 });

@@ -56,12 +56,17 @@ export function accessOf({ access, method, path }: Endpoint): Access {
   return isContent ? 'memory:read' : 'key';
 }
 
-/** Keeps the exact types of an operation's schemas. */
-export function endpoint<const Described extends Endpoint>(described: Described): Described {
-  return described;
-}
-
 export const noFields = z.strictObject({});
+
+const defaults = { params: noFields, query: noFields, status: 200, errors: [] } as const;
+type Defaults = typeof defaults;
+
+/** Adds the defaults, and keeps the exact types of an operation's schemas. */
+export function endpoint<
+  const Described extends Omit<Endpoint, keyof Defaults> & Partial<Endpoint>,
+>(described: Described): Omit<Defaults, keyof Described> & Described {
+  return { ...defaults, ...described };
+}
 
 /** Name of a node, equal to its host name. 1 to 63 characters. */
 export const nodeId = z.string().regex(/^[a-z0-9](?:[a-z0-9.-]{0,61}[a-z0-9])?$/, {

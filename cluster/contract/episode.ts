@@ -1,7 +1,7 @@
 /** Episodes: memories of an event, given in parts. */
 import * as z from 'zod';
 import { contentBytesMax } from '../model/limits.ts';
-import { endpoint, memoryId, noFields, spaceId } from './endpoint.ts';
+import { endpoint, memoryId, spaceId } from './endpoint.ts';
 import { remember } from './memory.ts';
 import { embedding } from './recall.ts';
 
@@ -13,7 +13,6 @@ export const rememberEpisode = endpoint({
   summary:
     'Stores an episode as one memory. Each part of the episode becomes a line of its content, so that recall finds it.',
   access: 'memory:write',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: z.strictObject({
     what: z

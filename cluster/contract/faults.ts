@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { linkLanes } from '../net/link-faults.ts';
-import { endpoint, noFields, spaceId } from './endpoint.ts';
+import { endpoint, spaceId } from './endpoint.ts';
 
 const share = z.number().min(0).max(1);
 const milliseconds = z.number().min(0).max(3_600_000);
@@ -64,22 +64,15 @@ export const getFaults = endpoint({
   path,
   summary: 'The faults of this node.',
   access: 'admin',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: nodeFaults,
-  errors: [],
 });
 
 export const setFaults = endpoint({
   method: 'POST',
   path,
   summary: 'Replaces all faults of this node; `{}` ends them.',
-  params: noFields,
-  query: noFields,
   request: nodeFaults,
-  status: 200,
   response: nodeFaults,
   errors: ['STATE_CONFLICT'],
 });

@@ -14,10 +14,7 @@ export const getDivergence = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/divergence',
   summary: 'Copies on alive nodes that differ from the most advanced copy of their space.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.array(
     z.object({
       space_id: spaceId,
@@ -34,7 +31,6 @@ export const getDivergence = endpoint({
       subject: z.enum(['memories', 'patterns']),
     }),
   ),
-  errors: [],
 });
 
 const side = z.object({
@@ -49,10 +45,8 @@ export const getConflicts = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/conflicts',
   summary: 'Patterns that two nodes changed concurrently. Memories are never in conflict.',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: null,
-  status: 200,
   response: z.array(
     z.object({
       /** Changes when the versions do. */
@@ -69,15 +63,12 @@ export const getConflicts = endpoint({
       status: z.literal('unresolved'),
     }),
   ),
-  errors: [],
 });
 
 export const resolveConflicts = endpoint({
   method: 'POST',
   path: '/api/v1/cluster/conflicts/resolve',
   summary: 'Resolves conflicts: keeps one version of each pattern. Memories are not changed.',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({
     /**
      * `higher_confidence`: the surest version wins. `merge`: all in one, trusted less the less they overlap.
@@ -93,7 +84,6 @@ export const resolveConflicts = endpoint({
     /** Says what would happen and changes nothing. */
     dry_run: z.boolean().default(false),
   }),
-  status: 200,
   response: z.object({
     strategy: z.enum(['higher_confidence', 'merge', 'manual']),
     dry_run: z.boolean(),
@@ -105,7 +95,6 @@ export const resolveConflicts = endpoint({
     /** Spaces of which no copy answered: their conflicts stay, and are not counted. */
     missing: z.array(z.object({ space: spaceId, reason: z.string() })),
   }),
-  errors: [],
 });
 
 const sync = z.object({
@@ -127,12 +116,9 @@ export const startFullSync = endpoint({
   path: '/api/v1/cluster/gossip/full-sync',
   summary:
     'All alive nodes synchronize the patterns of all copies now, instead of with one peer a round. This reads every copy, so a node runs one full sync at a time, at least 10 s apart (or twice the gossip interval, if that is less). The response names the sync that starts now or next; requests in the meantime return the same one.',
-  params: noFields,
-  query: noFields,
   request: noFields,
   status: 202,
   response: sync,
-  errors: [],
 });
 
 export const getFullSync = endpoint({
@@ -140,21 +126,15 @@ export const getFullSync = endpoint({
   path: '/api/v1/cluster/gossip/full-sync/:id',
   summary: 'Progress of a full sync. The node that started it remembers the last 64.',
   params: z.strictObject({ id: syncId }),
-  query: noFields,
   request: null,
-  status: 200,
   response: sync,
-  errors: [],
 });
 
 export const getGossipHealth = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/gossip/health',
   summary: 'State of gossip on the node that answers.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** Share of its last 200 calls that had no answer. */
     message_drop_rate: fraction,
@@ -181,5 +161,4 @@ export const getGossipHealth = endpoint({
       }),
     ),
   }),
-  errors: [],
 });

@@ -33,13 +33,11 @@ export const getMembers = endpoint({
   path: '/api/v1/cluster/members',
   summary:
     'Every node of the cluster, running or not, as the node that answers sees it; sorted by id.',
-  params: noFields,
   query: z.strictObject({
     /** `left`: also nodes that were decommissioned or forgotten, as far as this node remembers them. */
     include: z.literal('left').optional(),
   }),
   request: null,
-  status: 200,
   response: z.object({
     /**
      * Names the cluster: given when it was initialized, the same on all nodes and in its snapshots; null before. Left
@@ -48,7 +46,6 @@ export const getMembers = endpoint({
     cluster_id: z.string().nullable().optional(),
     members: z.array(member),
   }),
-  errors: [],
 });
 
 export const initialize = endpoint({
@@ -56,13 +53,10 @@ export const initialize = endpoint({
   path: '/api/v1/cluster/initialize',
   summary:
     'Forms a cluster of the alive members. Needed once in the life of a cluster; repeating it changes nothing.',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({
     /** Refuse with 409 unless exactly this many members are alive. Default: as many as the seed list has nodes. */
     expected_nodes: z.int().min(1).max(1_000).optional(),
   }),
-  status: 200,
   response: z.object({
     status: z.enum(['initialized', 'already_initialized']),
     /** Spaces that have a primary. 0 in a new cluster: spaces are made by their first write. */
@@ -81,10 +75,7 @@ export const getNodes = endpoint({
   path: '/api/v1/cluster/nodes',
   summary:
     'Load of every node of the cluster, sorted by id. Values are null for nodes that do not answer.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.array(
     z.object({
       id: nodeId,
@@ -106,7 +97,6 @@ export const getNodes = endpoint({
       memory_bytes: count.nullable(),
     }),
   ),
-  errors: [],
 });
 
 export const getNode = endpoint({
@@ -114,9 +104,7 @@ export const getNode = endpoint({
   path: '/api/v1/cluster/nodes/:id',
   summary: 'What one node holds, according to the catalog.',
   params: z.strictObject({ id: nodeId }),
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     id: nodeId,
     state: memberState,
@@ -131,7 +119,6 @@ export const getNode = endpoint({
     /** True if stopping it now takes no space below its majority and leaves the cluster one. */
     safe_to_stop: z.boolean(),
   }),
-  errors: [],
 });
 
 export const shutdown = endpoint({
@@ -139,16 +126,12 @@ export const shutdown = endpoint({
   path: '/api/v1/shutdown',
   summary:
     'Stops the node that answers: it leaves the cluster, finishes its requests, syncs its disk and exits with 0.',
-  params: noFields,
-  query: noFields,
   request: noFields,
-  status: 200,
   response: z.object({
     status: z.literal('shutting_down'),
     node_id: nodeId,
     message: z.string(),
   }),
-  errors: [],
 });
 
 /** The same operation under the path of the upstream program. */

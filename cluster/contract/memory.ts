@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { contentBytesMax } from '../model/limits.ts';
 import { shownConfidence } from './confidence.ts';
-import { count, endpoint, memoryId, moment, noFields, spaceId } from './endpoint.ts';
+import { count, endpoint, memoryId, moment, spaceId } from './endpoint.ts';
 import { embedding } from './recall.ts';
 
 /**
@@ -53,7 +53,6 @@ export const remember = endpoint({
   summary:
     'Stores a memory. Success means that a majority of the copies have it on disk; with `ack_mode` async, that the primary has.',
   access: 'memory:write',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: rememberRequest,
   status: 201,
@@ -96,7 +95,6 @@ export const getMemory = endpoint({
   params: z.strictObject({ id: memoryId }),
   query: z.strictObject({ space: spaceId.optional(), consistency }),
   request: null,
-  status: 200,
   response: z.object({
     id: memoryId,
     content: z.string(),
@@ -127,7 +125,6 @@ export const listMemories = endpoint({
   path: '/api/v1/memories',
   summary: 'The memories of a space in the order in which they were first stored, with pagination.',
   access: 'memory:read',
-  params: noFields,
   query: z.strictObject({
     space: spaceId.optional(),
     consistency,
@@ -137,7 +134,6 @@ export const listMemories = endpoint({
     limit: wholeNumber(100, 1, 1_000),
   }),
   request: null,
-  status: 200,
   response: z.object({
     memories: z.array(
       z.object({ id: memoryId, content: z.string(), confidence, timestamp: moment }),
@@ -149,7 +145,6 @@ export const listMemories = endpoint({
     tier_counts: z.object({ hot: count, warm: count, cold: count, total: count }),
     memory_space_id: spaceId,
   }),
-  errors: [],
 });
 
 export const deleteMemory = endpoint({
@@ -164,7 +159,6 @@ export const deleteMemory = endpoint({
     mode: z.enum(['delete', 'suppress']).default('delete'),
   }),
   request: null,
-  status: 200,
   response: z.object({
     status: z.enum(['deleted', 'suppressed']),
     memory_id: memoryId,

@@ -14,7 +14,6 @@ export const drainNode = endpoint({
   summary:
     'Drains a node so that it can be stopped: it transfers its primaries to other nodes and gets no new ones. It keeps its copies and serves reads. A restart does not end the drain.',
   params: ofNode,
-  query: noFields,
   request: noFields,
   status: 202,
   response: z.object({
@@ -34,7 +33,6 @@ export const getDrainStatus = endpoint({
   params: ofNode,
   query: z.strictObject({ drain_id: drainId.optional() }),
   request: null,
-  status: 200,
   response: z.object({
     node_id: nodeId,
     /** The newest drain; null if there never was one. */
@@ -65,9 +63,7 @@ export const undrainNode = endpoint({
   path: '/api/v1/cluster/nodes/:id/undrain',
   summary: 'Ends a drain: the node may get primaries and new copies again.',
   params: ofNode,
-  query: noFields,
   request: noFields,
-  status: 200,
   response: z.object({ status: z.literal('active'), node_id: nodeId }),
   errors: ['STATE_CONFLICT'],
 });
@@ -78,7 +74,6 @@ export const decommissionNode = endpoint({
   summary:
     'Removes a node permanently: it is drained, its copies are replaced on other nodes, it leaves, and it is removed from the list of nodes.',
   params: ofNode,
-  query: noFields,
   request: noFields,
   status: 202,
   response: z.object({
@@ -98,9 +93,7 @@ export const cancelDecommission = endpoint({
   summary:
     'Cancels a decommission, also while the node does not answer. 409 once the node is empty and stopping. Copies that have already moved stay where they are.',
   params: ofNode,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** `active` also for a node that was not being decommissioned. */
     status: z.literal('active'),
@@ -121,7 +114,6 @@ export const getDecommission = endpoint({
   params: ofNode,
   query: z.strictObject({ decommission_id: decommissionId.optional() }),
   request: null,
-  status: 200,
   response: z.object({
     node_id: nodeId,
     /** Null: none is remembered. */
@@ -144,7 +136,6 @@ export const getDecommission = endpoint({
     /** Moves of that one which have failed, and why. */
     recent_failures: z.array(failedMove),
   }),
-  errors: [],
 });
 
 export const shutdownNode = endpoint({
@@ -169,9 +160,7 @@ export const forgetNode = endpoint({
   summary:
     'Removes a node that will never come back from the list of nodes, so that it no longer counts for the majority. Refused while it is alive; 404 for a name that the cluster never had. Repeating it changes nothing.',
   params: ofNode,
-  query: noFields,
   request: noFields,
-  status: 200,
   response: z.object({
     status: z.literal('forgotten'),
     node_id: nodeId,

@@ -1,7 +1,7 @@
 /** Many operations on memories in one request. */
 import * as z from 'zod';
 import { operationsMax } from '../model/limits.ts';
-import { count, endpoint, memoryId, moment, noFields, spaceId } from './endpoint.ts';
+import { count, endpoint, memoryId, moment, spaceId } from './endpoint.ts';
 import { confidence, content, memoryType, tags } from './memory.ts';
 
 /** Space of this operation. Default: the request's, named by header or query, else `default`. */
@@ -93,15 +93,12 @@ export const operate = endpoint({
   summary:
     'Stores, reads and deletes many memories of any spaces. Each operation has its own result, and has the same effect as a request of its own: a store or delete that succeeded is durable on a majority of its copies (`accepted`: on its primary). The writes to one space take effect together, in the order given. Reads may or may not see the writes of the same request. An `operation_id` names one operation and all its repeats, so that it takes effect once: the space remembers the name for an hour, or for 100,000 newer names if those come sooner. Afterwards a repeat is refused with `STATE_CONFLICT` if its name is a UUID of version 7, which contains its time; any other name counts as new.',
   access: 'memory',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: z.strictObject({ operations: z.array(operation).min(1).max(operationsMax) }),
-  status: 200,
   response: z.object({
     /** One for each operation, in order. */
     results: z.array(result),
     /** Results that are `failed`. */
     failed: count,
   }),
-  errors: [],
 });

@@ -25,12 +25,8 @@ export const getSpaces = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/spaces',
   summary: 'All spaces and the nodes that hold them, sorted by id.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({ spaces: z.array(space) }),
-  errors: [],
 });
 
 export const createSpace = endpoint({
@@ -39,8 +35,6 @@ export const createSpace = endpoint({
   summary: 'Creates a space. An existing one is returned unchanged.',
   access: 'memory:write',
   spaceField: 'id',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({ id: spaceId }),
   status: 201,
   response: space,
@@ -51,10 +45,7 @@ export const getBalance = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/balance',
   summary: 'How evenly primaries and copies are spread over the alive nodes.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /**
      * max(0, (most − ⌈mean⌉) / mean), of primaries per node or of copies per node, whichever is larger; 0 is as even as
@@ -75,7 +66,6 @@ export const getBalance = endpoint({
       }),
     ),
   }),
-  errors: [],
 });
 
 const missingCopy = z.object({
@@ -95,10 +85,7 @@ export const getReplicationStatus = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/replication/status',
   summary: 'Whether every space has all its copies, alive and up to date.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** Copies besides the primary that every space should have. */
     factor: count,
@@ -117,7 +104,6 @@ export const getReplicationStatus = endpoint({
     /** Each copy that these spaces lack, and why. */
     missing: z.array(missingCopy),
   }),
-  errors: [],
 });
 
 const repairId = z.string().regex(/^repair_[a-z0-9.-]+_[0-9a-z]+$/, {
@@ -128,8 +114,6 @@ export const repairReplication = endpoint({
   method: 'POST',
   path: '/api/v1/cluster/replication/repair',
   summary: 'Replaces missing copies on other nodes now, instead of at the next automatic repair.',
-  params: noFields,
-  query: noFields,
   request: noFields,
   status: 202,
   response: z.object({
@@ -145,7 +129,6 @@ export const repairReplication = endpoint({
     /** Ids of the spaces for which no spare node is alive: add or restart one. */
     waiting_for_node: z.array(z.string()),
   }),
-  errors: [],
 });
 
 export const getRepair = endpoint({
@@ -153,9 +136,7 @@ export const getRepair = endpoint({
   path: '/api/v1/cluster/replication/repair/:id',
   summary: 'Result of a repair. The node that started it remembers the last 64.',
   params: z.strictObject({ id: repairId }),
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     repair_id: repairId,
     /**
@@ -173,17 +154,13 @@ export const getRepair = endpoint({
     /** Each copy that these lack, and why. */
     missing: z.array(missingCopy),
   }),
-  errors: [],
 });
 
 export const getConvergence = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/convergence',
   summary: 'Compares the content of all copies on all alive nodes.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** True if every alive node answered and all copies of each space are equal. */
     converged: z.boolean(),
@@ -209,7 +186,6 @@ export const getConvergence = endpoint({
     last_full_sync: moment.nullable(),
     checked_at: moment,
   }),
-  errors: [],
 });
 
 export const getReplicationLag = endpoint({
@@ -217,10 +193,7 @@ export const getReplicationLag = endpoint({
   path: '/api/v1/cluster/replication/lag',
   summary:
     'Lag of each replica behind its primary, largest first. The lag of a replica that does not answer counts from the oldest write that it lacks.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.array(
     z.object({
       space_id: spaceId,
@@ -234,5 +207,4 @@ export const getReplicationLag = endpoint({
       last_ack_ms_ago: z.number().nonnegative().nullable(),
     }),
   ),
-  errors: [],
 });

@@ -10,8 +10,6 @@ export const rebalance = endpoint({
   path: '/api/v1/cluster/rebalance',
   summary:
     'Starts to even out copies and primaries now; the coordinator continues automatically. While a rebalance is running, the response names that one. Refused while a promotion is running.',
-  params: noFields,
-  query: noFields,
   request: noFields,
   status: 202,
   response: z.object({
@@ -55,10 +53,8 @@ export const getRebalanceStatus = endpoint({
   path: '/api/v1/cluster/rebalance/status',
   summary:
     'Progress of the newest rebalance, with each of its moves. With `rebalance_id`, of that one: the cluster remembers the newest 16, or fewer if they have more than 2,000 moves in total.',
-  params: noFields,
   query: z.strictObject({ rebalance_id: rebalanceId.optional() }),
   request: null,
-  status: 200,
   response: z.object({
     /**
      * `idle`: there never was one. `stuck`: it is open, and nothing has moved on for `cluster.rebalance.stuck_after`.
@@ -82,15 +78,12 @@ export const getRebalanceStatus = endpoint({
     ),
     moves: z.array(move),
   }),
-  errors: [],
 });
 
 export const retryRebalance = endpoint({
   method: 'POST',
   path: '/api/v1/cluster/rebalance/retry',
   summary: 'Retries the failed moves of the newest rebalance. Repeating it changes nothing.',
-  params: noFields,
-  query: noFields,
   request: noFields,
   status: 202,
   response: z.object({
@@ -98,17 +91,13 @@ export const retryRebalance = endpoint({
     retried: count,
     rebalance_id: rebalanceId.nullable(),
   }),
-  errors: [],
 });
 
 export const getPartitions = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/partitions',
   summary: 'Every space with its nodes and any move in progress, sorted by id.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.array(
     z.object({
       /** Id of the space. */
@@ -123,7 +112,6 @@ export const getPartitions = endpoint({
       progress_pct: percentDone,
     }),
   ),
-  errors: [],
 });
 
 export const promoteReplica = endpoint({
@@ -132,7 +120,6 @@ export const promoteReplica = endpoint({
   summary:
     'Makes a replica the primary, or gives a node a copy of the space in place of the replica that is furthest behind.',
   params: z.strictObject({ id: spaceId }),
-  query: noFields,
   request: z.strictObject({
     /** The node that shall hold a copy. If it holds one that lags, the answer is 409. */
     new_replica_node: nodeId,

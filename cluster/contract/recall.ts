@@ -1,7 +1,7 @@
 /** Recalling memories by what they are about, and what consolidation made of them. */
 import * as z from 'zod';
 import { shownConfidence } from './confidence.ts';
-import { count, endpoint, memoryId, moment, noFields, spaceId } from './endpoint.ts';
+import { count, endpoint, memoryId, moment, spaceId } from './endpoint.ts';
 
 /** Numbers of an embedding. */
 export const embeddingLength = 768;
@@ -152,12 +152,9 @@ export const recall = endpoint({
   summary:
     'The memories most similar to a text or an embedding. Spaces that do not answer are listed in the response; they are not an error.',
   access: 'memory:read',
-  params: noFields,
   query: recallQuery,
   request: null,
-  status: 200,
   response: recallAnswer,
-  errors: [],
 });
 
 export const recallWithBody = endpoint({
@@ -165,12 +162,9 @@ export const recallWithBody = endpoint({
   path: '/api/v1/memories/recall',
   summary: 'The same query in a request body, which has room for an embedding.',
   access: 'memory:read',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: recallRequest,
-  status: 200,
   response: recallAnswer,
-  errors: [],
 });
 
 export const query = endpoint({
@@ -178,7 +172,6 @@ export const query = endpoint({
   path: '/api/v1/query',
   summary: 'Episodes that match a text, each with its confidence as an interval.',
   access: 'memory:read',
-  params: noFields,
   query: z.strictObject({ space: spaceId.optional() }),
   request: z.strictObject({
     query_text: text,
@@ -188,7 +181,6 @@ export const query = endpoint({
     /** Least similarity. Default: 0.5. */
     threshold: fraction.default(0.5),
   }),
-  status: 200,
   response: z.object({
     episodes: z.array(
       z.object({
@@ -211,5 +203,4 @@ export const query = endpoint({
     execution_time_ms: z.number().nonnegative(),
     partitions,
   }),
-  errors: [],
 });

@@ -1,15 +1,12 @@
 /** How the node that answers is, and what it thinks of the network. */
 import * as z from 'zod';
-import { count, endpoint, memberState, moment, nodeId, noFields } from './endpoint.ts';
+import { count, endpoint, memberState, moment, nodeId } from './endpoint.ts';
 
 export const getPartitionStatus = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/partition/status',
   summary: 'Whether the node that answers reaches a strict majority of the voters.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** The node that answers. Left out by older programs. */
     node_id: nodeId.optional(),
@@ -46,7 +43,6 @@ export const getPartitionStatus = endpoint({
     /** All members, those that were stopped included. A node that was decommissioned or forgotten is not one. */
     members: z.array(z.object({ id: nodeId, state: memberState })),
   }),
-  errors: [],
 });
 
 export const getHealth = endpoint({
@@ -54,10 +50,7 @@ export const getHealth = endpoint({
   path: '/health',
   summary: 'Whether the node can serve. 503 with the same body when `status` is `unhealthy`.',
   access: 'open',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** `degraded`: serves reads, not all writes; see `reasons`. `unhealthy`: it is stopping. */
     status: z.enum(['healthy', 'degraded', 'unhealthy']),
@@ -71,7 +64,6 @@ export const getHealth = endpoint({
     /** The node belongs to an initialized cluster. */
     initialized: z.boolean(),
   }),
-  errors: [],
 });
 
 export const getMetrics = endpoint({
@@ -80,12 +72,8 @@ export const getMetrics = endpoint({
   summary:
     'Prometheus text format, version 0.0.4; with `Accept: application/json` the same as JSON: a list of `{name, help, type, values: [{labels, value}]}`.',
   access: 'open',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: null,
-  errors: [],
 });
 
 export const getAlive = endpoint({
@@ -94,12 +82,8 @@ export const getAlive = endpoint({
   summary:
     'An empty response from a running process, for liveness probes. Use GET /health to see whether the node can serve.',
   access: 'open',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: null,
-  errors: [],
 });
 
 /** Longest time that an order to be read-only can be given, seconds: a day. What shall last longer has no end. */
@@ -121,8 +105,6 @@ export const forceMinorityMode = endpoint({
   path: '/api/v1/cluster/force-minority-mode',
   summary:
     'Makes the node that answers read-only, with or without a majority, until DELETE ends it or the given time has passed; a restart does not end it. The node transfers its primaries where it can. Repeating it sets a new end and changes nothing else.',
-  params: noFields,
-  query: noFields,
   request: z.strictObject({
     /**
      * The order ends by itself after so many seconds, at most a second later; time in which the node is down counts.
@@ -131,19 +113,13 @@ export const forceMinorityMode = endpoint({
      */
     ttl_seconds: z.int().min(1).max(forcedSecondsMax).optional(),
   }),
-  status: 200,
   response: forcedMode,
-  errors: [],
 });
 
 export const clearMinorityMode = endpoint({
   method: 'DELETE',
   path: '/api/v1/cluster/force-minority-mode',
   summary: 'Ends the forced read-only mode: the node is writable again if it has a majority.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: forcedMode,
-  errors: [],
 });

@@ -8,10 +8,7 @@ export const getUpgradeStatus = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/upgrade/status',
   summary: 'The version of each voter, and what prevents the upgrade from being finalized.',
-  params: noFields,
-  query: noFields,
   request: null,
-  status: 200,
   response: z.object({
     /** Version that the cluster is finalized at; null until it is initialized. Programs below it cannot take part. */
     cluster_version: version.nullable(),
@@ -29,7 +26,6 @@ export const getUpgradeStatus = endpoint({
     /** What keeps it from being finalized, a sentence each. */
     obstacles: z.array(z.string()),
   }),
-  errors: [],
 });
 
 export const finalizeUpgrade = endpoint({
@@ -37,10 +33,7 @@ export const finalizeUpgrade = endpoint({
   path: '/api/v1/cluster/finalize-upgrade',
   summary:
     'Sets the cluster’s version to the one that all voters run. This enables its features, and older releases can no longer join. It cannot be undone; repeating it changes nothing. 409 names the nodes that are not upgraded yet.',
-  params: noFields,
-  query: noFields,
   request: noFields,
-  status: 200,
   response: z.object({ status: z.literal('finalized'), version }),
   errors: ['STATE_CONFLICT'],
 });
