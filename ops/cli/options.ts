@@ -1,5 +1,5 @@
 // Shared by several command groups.
-import { type Command, Option } from 'commander';
+import { Command, Option } from 'commander';
 
 /** Sets the exit code of the program. Not needed for 0. */
 export type SetExitCode = (code: number) => void;
@@ -24,4 +24,20 @@ export function givenOptions(command: Command): Readonly<Record<string, string>>
 
 export function examples(lines: readonly string[]): string {
   return `\nExamples:\n${lines.map((line) => `  $ engram-ops ${line}`).join('\n')}\n`;
+}
+
+/** Its subcommands are of this class too. */
+export class OpsCommand extends Command {
+  override createCommand(name?: string): OpsCommand {
+    return new OpsCommand(name);
+  }
+
+  /** The options of a command that works on any cluster. */
+  clusterOptions(): this {
+    return this.addOption(nodes()).addOption(cluster()).addOption(json());
+  }
+
+  examples(...lines: readonly string[]): this {
+    return this.addHelpText('after', examples(lines));
+  }
 }

@@ -1,8 +1,7 @@
-// The command tree, with one file per group in `grammar/`. Actions are loaded on demand, because most runbook steps
+// The command tree, with one folder for each group. Actions are loaded on demand, because most runbook steps
 // call one small command.
-import { Command } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
-import { examples, type SetExitCode } from '../cli/options.ts';
+import { OpsCommand, type SetExitCode } from '../cli/options.ts';
 import {
   conflictCommands,
   convergenceCommands,
@@ -34,7 +33,7 @@ import { upgradeCommands, versionCommands } from './upgrade/command.ts';
 import { validateCommands } from './validate/command.ts';
 
 /** By the first argument, in the order of the help. */
-const groups: Readonly<Record<string, (exit: SetExitCode) => Command>> = {
+const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   cluster: clusterCommands,
   node: nodeCommands,
   fault: faultCommands,
@@ -71,24 +70,21 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => Command>> = {
  * Builds the program. Actions report exit codes other than 0 through `exit`. If the first argument names a group, only
  * that group is built, which shortens the startup.
  */
-export function createProgram(exit: SetExitCode, word = ''): Command {
-  const program = new Command('engram-ops')
+export function createProgram(exit: SetExitCode, word = ''): OpsCommand {
+  const program = new OpsCommand('engram-ops')
     .description(
       'Operate Engram clusters: any cluster whose nodes are listed in CLUSTER_NODES, or a test cluster on this machine.',
     )
     .version(packageFile.version, '--version', 'print the version')
     .configureHelp({ sortSubcommands: false })
     .enablePositionalOptions()
-    .addHelpText(
-      'after',
-      examples([
-        'health --nodes node-1',
-        'doctor',
-        'api GET /cluster/members',
-        'cluster up --nodes 3',
-        'node kill node-2',
-        'cluster down',
-      ]),
+    .examples(
+      'health --nodes node-1',
+      'doctor',
+      'api GET /cluster/members',
+      'cluster up --nodes 3',
+      'node kill node-2',
+      'cluster down',
     );
   const wanted = Object.hasOwn(groups, word) ? [groups[word]] : Object.values(groups);
   for (const group of wanted) if (group !== undefined) program.addCommand(group(exit));
@@ -98,7 +94,7 @@ export function createProgram(exit: SetExitCode, word = ''): Command {
   return program;
 }
 
-function* everyCommand(command: Command): Generator<Command> {
+function* everyCommand(command: OpsCommand): Generator<OpsCommand> {
   yield command;
   for (const child of command.commands) yield* everyCommand(child);
 }

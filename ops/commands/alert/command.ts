@@ -1,23 +1,20 @@
 // `alert …`: what Alertmanager knows of a cluster.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function alertCommands(exit: SetExitCode): Command {
-  const group = new Command('alert')
+export function alertCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('alert')
     .enablePositionalOptions()
     .description('Show alerts and wait for them, as Alertmanager reports them.')
-    .addHelpText('after', examples(['alert list', 'alert wait EngramNodeDown --resolved']));
-  const list = new Command('list')
+    .examples('alert list', 'alert wait EngramNodeDown --resolved');
+  const list = new OpsCommand('list')
     .description('Show the alerts that are firing, also those that notify nobody.')
     .argument('[alert]', 'only alerts with this name')
-    .addHelpText(
-      'after',
-      examples(['alert list', 'alert list --alertmanager http://alertmanager:9093 --json']),
-    )
+    .examples('alert list', 'alert list --alertmanager http://alertmanager:9093 --json')
     .action(async (name, options) =>
       exit(await (await import('./action.ts')).alertList(name, options)),
     );
-  const wait = new Command('wait')
+  const wait = new OpsCommand('wait')
     .description(
       'Wait until an alert fires; in a test cluster, until it has reached a receiver. Exit code 1 if it does not.',
     )
@@ -26,12 +23,9 @@ export function alertCommands(exit: SetExitCode): Command {
     .option('--within <duration>', 'how long to wait', '5m')
     .option('--backfill', 'test clusters only: make up the hours of history that the rule needs')
     .option('--if-watched', 'succeed at once if no Alertmanager is known')
-    .addHelpText(
-      'after',
-      examples([
-        'alert wait EngramNodeDown --label node=node-2',
-        'alert wait EngramNodeDown --resolved --within 10m',
-      ]),
+    .examples(
+      'alert wait EngramNodeDown --label node=node-2',
+      'alert wait EngramNodeDown --resolved --within 10m',
     )
     .action(async (name, options) =>
       exit(await (await import('./action.ts')).alertWait(name, options)),
@@ -40,7 +34,7 @@ export function alertCommands(exit: SetExitCode): Command {
   return group;
 }
 
-function withCommon(command: Command): Command {
+function withCommon(command: OpsCommand): OpsCommand {
   return command
     .option(
       '--label <name=value>',

@@ -1,9 +1,9 @@
 // `api`: one request to the HTTP API, with address, key and certificate filled in.
-import { Argument, Command } from 'commander';
-import { cluster, examples, nodes, type SetExitCode } from '../../cli/options.ts';
+import { Argument } from 'commander';
+import { cluster, nodes, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function apiCommand(exit: SetExitCode): Command {
-  return new Command('api')
+export function apiCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('api')
     .description(
       'Send a request to the HTTP API and print the response. The request goes to the first node that answers, with the key and certificates from ENGRAM_API_KEY and ENGRAM_CA_FILE. Exit code 1 if the response is an error, 3 if there is no response.',
     )
@@ -22,14 +22,11 @@ export function apiCommand(exit: SetExitCode): Command {
     )
     .addOption(nodes())
     .addOption(cluster())
-    .addHelpText(
-      'after',
-      examples([
-        'api GET /cluster/members',
-        `api GET /health --node node-2`,
-        `api POST /spaces --body '{"id": "notes"}'`,
-        'api GET /memories --space notes | jq .memories',
-      ]),
+    .examples(
+      'api GET /cluster/members',
+      `api GET /health --node node-2`,
+      `api POST /spaces --body '{"id": "notes"}'`,
+      'api GET /memories --space notes | jq .memories',
     )
     .action(async (method, path, options) =>
       exit(await (await import('./action.ts')).callApi(method, path, options)),

@@ -1,6 +1,5 @@
 // `backup …`: snapshots of the whole cluster.
-import { Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { examples, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 const commands = () => import('./snapshots.ts');
 
@@ -8,66 +7,53 @@ const scheduled = () => import('./run.ts');
 
 const within = ['--within <duration>', 'give up waiting after this time', '5m'] as const;
 
-export function backupCommands(exit: SetExitCode): Command {
-  const group = new Command('backup')
+export function backupCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('backup')
     .description('Take snapshots of the whole cluster, and follow their progress.')
-    .addHelpText(
-      'after',
-      examples(['backup snapshot --wait', 'backup run --destination s3://backups/engram']),
-    );
+    .examples('backup snapshot --wait', 'backup run --destination s3://backups/engram');
   group
     .command('snapshot')
     .description('Take a snapshot of all spaces at one moment.')
     .option('--description <text>', 'purpose of the snapshot')
     .option('--wait', 'wait until it is complete; exit code 1 if it failed')
     .option(...within)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['backup snapshot --description "before the upgrade" --wait']))
+    .clusterOptions()
+    .examples('backup snapshot --description "before the upgrade" --wait')
     .action(async (options) => exit(await (await commands()).backupSnapshot(options)));
   group
     .command('status')
     .description('Show the progress of a snapshot on each node.')
     .argument('<id>', 'id of the snapshot')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['backup status snap_2026_01_05_10_00_00']))
+    .clusterOptions()
+    .examples('backup status snap_2026_01_05_10_00_00')
     .action(async (id, options) => exit(await (await commands()).backupStatus(id, options)));
   group
     .command('wait')
     .description('Wait until a snapshot is complete. Exit code 1 if it failed.')
     .argument('<id>', 'id of the snapshot')
     .option(...within)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['backup wait snap_2026_01_05_10_00_00 --within 10m']))
+    .clusterOptions()
+    .examples('backup wait snap_2026_01_05_10_00_00 --within 10m')
     .action(async (id, options) => exit(await (await commands()).backupWait(id, options)));
   group
     .command('list')
     .description('List the snapshots that alive nodes hold, newest first.')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['backup list', 'backup list --json']))
+    .clusterOptions()
+    .examples('backup list', 'backup list --json')
     .action(async (options) => exit(await (await commands()).backupList(options)));
   addBackupRun(group, exit);
   return group;
 }
 
-function addBackupRun(group: Command, exit: SetExitCode): void {
+function addBackupRun(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('verify')
     .description(
       'Check that a snapshot is complete, that its copies are equal, and that every node still has its part. Exit code 1 if not.',
     )
     .requiredOption('--snapshot <id>', 'id of the snapshot')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['backup verify --snapshot snap_2026_01_05_10_00_00']))
+    .clusterOptions()
+    .examples('backup verify --snapshot snap_2026_01_05_10_00_00')
     .action(async (options) => exit(await (await commands()).backupVerify(options)));
   group
     .command('check-restore')
@@ -79,13 +65,8 @@ function addBackupRun(group: Command, exit: SetExitCode): void {
       '--history <files...>',
       'histories that `engram-ops load write` recorded, to compare with',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['backup check-restore --target-time 1767607200 --history writes.jsonl']),
-    )
+    .clusterOptions()
+    .examples('backup check-restore --target-time 1767607200 --history writes.jsonl')
     .action(async (options) =>
       exit(await (await import('./check-restore.ts')).backupCheckRestore(options)),
     );
@@ -105,9 +86,7 @@ function addBackupRun(group: Command, exit: SetExitCode): void {
     .option('--older-than <age>', 'prune only snapshots that are older than this, such as 30d')
     .option('--description <text>', 'purpose of the snapshot', 'scheduled')
     .option(...within)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
+    .clusterOptions()
     .addHelpText(
       'after',
       `

@@ -1,13 +1,13 @@
 // `capacity …`: how many nodes a load needs.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 const sample = '--nodes 3 --cpu 60 --memory 55 --disk 40';
 
-export function capacityCommands(exit: SetExitCode): Command {
-  const group = new Command('capacity')
+export function capacityCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('capacity')
     .description('Plan how many nodes a cluster needs.')
-    .addHelpText('after', examples([`capacity plan ${sample} --growth 2`]));
+    .examples(`capacity plan ${sample} --growth 2`);
   group
     .command('plan')
     .description(
@@ -37,13 +37,10 @@ export function capacityCommands(exit: SetExitCode): Command {
     )
     .addOption(cluster())
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        `capacity plan ${sample} --growth 2`,
-        `capacity plan ${sample} --io-wait 12 --target-nodes 4`,
-        'capacity plan --current-load --growth 1.5 --json',
-      ]),
+    .examples(
+      `capacity plan ${sample} --growth 2`,
+      `capacity plan ${sample} --io-wait 12 --target-nodes 4`,
+      'capacity plan --current-load --growth 1.5 --json',
     )
     .action(async (options) => exit(await (await import('./action.ts')).capacityPlan(options)));
   return group;

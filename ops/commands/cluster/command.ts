@@ -1,22 +1,19 @@
 // `cluster …`: starts and ends test clusters.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function clusterCommands(exit: SetExitCode): Command {
-  const group = new Command('cluster')
+export function clusterCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('cluster')
     .enablePositionalOptions()
     .description('Start, inspect and stop test clusters, and run commands in them.')
-    .addHelpText(
-      'after',
-      examples(['cluster up --nodes 3 --spaces 4', 'cluster exec --node node-1 -- pgrep engram']),
-    );
+    .examples('cluster up --nodes 3 --spaces 4', 'cluster exec --node node-1 -- pgrep engram');
   group.addCommand(upCommand()).addCommand(downCommand()).addCommand(statusCommand());
   group.addCommand(listCommand()).addCommand(execCommand(exit)).addCommand(prepareCommand(exit));
   return group;
 }
 
-function upCommand(): Command {
-  const command = new Command('up')
+function upCommand(): OpsCommand {
+  const command = new OpsCommand('up')
     .description('Start a cluster and wait until every node sees all others alive.')
     .option(
       '--nodes <count>',
@@ -59,25 +56,22 @@ function upCommand(): Command {
     );
   return withHostOptions(command)
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'cluster up --nodes 3',
-        'cluster up --nodes 5 --profile fast --spaces 10 --json',
-        'cluster up --names db-a,fra-kv01,mem3.prod.example',
-        'cluster up --seed 7 --nodes 4-6',
-        'cluster up --version 0.1.0',
-        'cluster up --nodes 3 --spare 1',
-        'cluster up --no-start --ttl 30m',
-        'cluster up --hosts machines --keys --tls',
-        'cluster up --monitoring',
-      ]),
+    .examples(
+      'cluster up --nodes 3',
+      'cluster up --nodes 5 --profile fast --spaces 10 --json',
+      'cluster up --names db-a,fra-kv01,mem3.prod.example',
+      'cluster up --seed 7 --nodes 4-6',
+      'cluster up --version 0.1.0',
+      'cluster up --nodes 3 --spare 1',
+      'cluster up --no-start --ttl 30m',
+      'cluster up --hosts machines --keys --tls',
+      'cluster up --monitoring',
     )
     .action(async (options) => (await import('./up.ts')).clusterUp(options));
 }
 
 /** Options about what the hosts have, and what is around them. */
-function withHostOptions(command: Command): Command {
+function withHostOptions(command: OpsCommand): OpsCommand {
   return command
     .option('--version <version>', 'release that the nodes run; default: the newest')
     .option('--no-start', 'only prepare hosts, without configuration, data or running nodes')
@@ -128,62 +122,56 @@ function withHostOptions(command: Command): Command {
     .option('--ttl <duration>', 'stop the cluster automatically after this time', '2h');
 }
 
-function downCommand(): Command {
-  return new Command('down')
+function downCommand(): OpsCommand {
+  return new OpsCommand('down')
     .description('Stop a cluster and remove everything that belongs to it.')
     .addOption(cluster())
     .option('--all', 'all clusters of this user, and idle machines')
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['cluster down', 'cluster down --cluster engram-2', 'cluster down --all']),
-    )
+    .examples('cluster down', 'cluster down --cluster engram-2', 'cluster down --all')
     .action(async (options) => (await import('./down.ts')).clusterDown(options));
 }
 
-function statusCommand(): Command {
-  return new Command('status')
+function statusCommand(): OpsCommand {
+  return new OpsCommand('status')
     .description(
       'Show the nodes of a cluster: process, address, and which nodes each of them sees.',
     )
     .addOption(cluster())
     .addOption(json())
-    .addHelpText('after', examples(['cluster status', 'cluster status --json']))
+    .examples('cluster status', 'cluster status --json')
     .action(async (options) => (await import('./status.ts')).clusterStatus(options));
 }
 
-function listCommand(): Command {
-  return new Command('list')
+function listCommand(): OpsCommand {
+  return new OpsCommand('list')
     .description('List the clusters of this user.')
     .addOption(json())
-    .addHelpText('after', examples(['cluster list', 'cluster list --json']))
+    .examples('cluster list', 'cluster list --json')
     .action(async (options) => (await import('./list.ts')).clusterList(options));
 }
 
-function prepareCommand(exit: SetExitCode): Command {
-  return new Command('prepare')
+function prepareCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('prepare')
     .description(
       'Build the Debian image for `--hosts machines` in advance. Otherwise, the first `cluster up` builds it. Exit code 1 if this system cannot run machines.',
     )
     .addOption(json())
-    .addHelpText('after', examples(['cluster prepare']))
+    .examples('cluster prepare')
     .action(async (options) => exit(await (await import('./prepare.ts')).clusterPrepare(options)));
 }
 
-function execCommand(exit: SetExitCode): Command {
-  return new Command('exec')
+function execCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('exec')
     .description("Run a command in the operator's environment of a cluster, or on a node's host.")
     .argument('<command...>', 'the command and its arguments')
     .addOption(cluster())
     .option('--node <node>', 'on the host of this node')
     .passThroughOptions()
-    .addHelpText(
-      'after',
-      examples([
-        'cluster exec -- curl -s http://node-1:7432/health',
-        'cluster exec --node node-2 -- pgrep engram',
-        'cluster exec -- bash',
-      ]),
+    .examples(
+      'cluster exec -- curl -s http://node-1:7432/health',
+      'cluster exec --node node-2 -- pgrep engram',
+      'cluster exec -- bash',
     )
     .action(async (args, options) =>
       exit(await (await import('./exec.ts')).clusterExec(args, options)),

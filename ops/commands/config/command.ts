@@ -1,13 +1,13 @@
 // `config …`: saved settings for the cluster's address and credentials.
-import { Argument, Command } from 'commander';
-import { examples, json, type SetExitCode } from '../../cli/options.ts';
+import { Argument } from 'commander';
+import { examples, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 import { settingNames, settings } from '../../cli/settings.ts';
 
 const commands = () => import('./action.ts');
 
-export function configCommands(exit: SetExitCode): Command {
+export function configCommands(exit: SetExitCode): OpsCommand {
   const name = () => new Argument('<name>', 'name of the setting').choices(settingNames);
-  const group = new Command('config')
+  const group = new OpsCommand('config')
     .description('Save which cluster the commands work on, and its API key.')
     .addHelpText(
       'after',
@@ -23,7 +23,7 @@ ${examples(['config set CLUSTER_NODES node-1,node-2,node-3', 'config show'])}`,
     .command('show')
     .description('Show the effective settings, and where each of them is set.')
     .addOption(json())
-    .addHelpText('after', examples(['config show', 'config show --json']))
+    .examples('config show', 'config show --json')
     .action(async (options) => exit((await commands()).configShow(options)));
   group
     .command('set')
@@ -33,19 +33,16 @@ ${examples(['config set CLUSTER_NODES node-1,node-2,node-3', 'config show'])}`,
       '<value>',
       'the value; - reads it from standard input, which keeps a key out of the shell history',
     )
-    .addHelpText(
-      'after',
-      examples([
-        'config set CLUSTER_NODES node-1,node-2,node-3',
-        'config set ENGRAM_API_KEY - < engram.key',
-      ]),
+    .examples(
+      'config set CLUSTER_NODES node-1,node-2,node-3',
+      'config set ENGRAM_API_KEY - < engram.key',
     )
     .action(async (setting, value) => exit((await commands()).configSet(setting, value)));
   group
     .command('unset')
     .description('Remove a setting for your user.')
     .addArgument(name())
-    .addHelpText('after', examples(['config unset CLUSTER_NODES']))
+    .examples('config unset CLUSTER_NODES')
     .action(async (setting) => exit((await commands()).configSet(setting, undefined)));
   return group;
 }

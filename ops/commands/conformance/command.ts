@@ -1,9 +1,9 @@
 // `conformance`: compares any server with the contract.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function conformanceCommand(exit: SetExitCode): Command {
-  return new Command('conformance')
+export function conformanceCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('conformance')
     .description(
       'Show which operations and metrics the first server that answers has, and which commands, alerts and pages therefore work on it. Changes nothing without --allow. Exit code 1 if something is missing or has the wrong shape, 3 if the server did not tell.',
     )
@@ -13,16 +13,11 @@ export function conformanceCommand(exit: SetExitCode): Command {
         'also try writes: they leave the empty space `conformance` and a snapshot, and start a full sync',
       ).choices(['mutating']),
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'conformance --nodes localhost:7432',
-        'conformance --allow mutating',
-        'conformance --json',
-      ]),
+    .clusterOptions()
+    .examples(
+      'conformance --nodes localhost:7432',
+      'conformance --allow mutating',
+      'conformance --json',
     )
     .action(async (options) => exit(await (await import('./action.ts')).conformance(options)));
 }

@@ -1,6 +1,5 @@
 // `diagnostics` and `consistency …`: state of a cluster, and whether its data is still complete.
-import { Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 const growing = [
   '--growing',
@@ -9,8 +8,8 @@ const growing = [
 
 const commands = () => import('./action.ts');
 
-export function diagnosticsCommand(exit: SetExitCode): Command {
-  return new Command('diagnostics')
+export function diagnosticsCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('diagnostics')
     .description(
       'Check health, disks, memory, consolidation and errors, and compare with a baseline. Changes nothing.',
     )
@@ -20,27 +19,19 @@ export function diagnosticsCommand(exit: SetExitCode): Command {
     )
     .option('--baseline <file>', 'compare with this earlier record')
     .option(...growing)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'diagnostics',
-        'diagnostics --record before.json',
-        'diagnostics --baseline before.json --growing',
-      ]),
+    .clusterOptions()
+    .examples(
+      'diagnostics',
+      'diagnostics --record before.json',
+      'diagnostics --baseline before.json --growing',
     )
     .action(async (options) => exit(await (await commands()).diagnostics(options)));
 }
 
-export function consistencyCommands(exit: SetExitCode): Command {
-  const group = new Command('consistency')
+export function consistencyCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('consistency')
     .description('Check that all copies are equal and complete.')
-    .addHelpText(
-      'after',
-      examples(['consistency check', 'consistency check --baseline before.json']),
-    );
+    .examples('consistency check', 'consistency check --baseline before.json');
   group
     .command('check')
     .description(
@@ -52,15 +43,10 @@ export function consistencyCommands(exit: SetExitCode): Command {
     )
     .option('--baseline <file>', 'compare with this earlier record')
     .option(...growing)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'consistency check --record before.json',
-        'consistency check --baseline before.json --json',
-      ]),
+    .clusterOptions()
+    .examples(
+      'consistency check --record before.json',
+      'consistency check --baseline before.json --json',
     )
     .action(async (options) => exit(await (await commands()).consistencyCheck(options)));
   return group;

@@ -1,9 +1,9 @@
 // `doctor`: the first command of an incident.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function doctorCommand(exit: SetExitCode): Command {
-  return new Command('doctor')
+export function doctorCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('doctor')
     .description(
       'Find the cause of a problem: examine every node and its host, over HTTP and ssh. Changes nothing. Exit code 1 if there is a finding.',
     )
@@ -18,18 +18,13 @@ export function doctorCommand(exit: SetExitCode): Command {
         'PROMETHEUS_URL',
       ),
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'doctor',
-        'doctor --first',
-        'doctor --node node-2',
-        'doctor --json',
-        'doctor --bundle incident.json',
-      ]),
+    .clusterOptions()
+    .examples(
+      'doctor',
+      'doctor --first',
+      'doctor --node node-2',
+      'doctor --json',
+      'doctor --bundle incident.json',
     )
     .action(async (options) => exit(await (await import('./action.ts')).doctor(options)));
 }

@@ -1,40 +1,39 @@
 // The subcommands of `fault`, built from the table of kinds.
-import { Command } from 'commander';
-import { cluster, examples, json } from '../../cli/options.ts';
+import { cluster, examples, json, OpsCommand } from '../../cli/options.ts';
 import { kindsOfFault } from './kinds/all.ts';
 import type { KindOfFault } from './kinds/kind.ts';
 
-export function faultCommands(): Command {
-  const group = new Command('fault')
+export function faultCommands(): OpsCommand {
+  const group = new OpsCommand('fault')
     .description('Inject faults into a test cluster, list them, and clear them.')
-    .addHelpText(
-      'after',
-      examples([
-        'fault inject partition --sides node-1,node-2/node-3',
-        'fault inject slow-disk --node node-2 --by 200ms --for 30s',
-        'fault list',
-        'fault clear --all',
-      ]),
+    .examples(
+      'fault inject partition --sides node-1,node-2/node-3',
+      'fault inject slow-disk --node node-2 --by 200ms --for 30s',
+      'fault list',
+      'fault clear --all',
     );
   return group.addCommand(injectCommands()).addCommand(clearCommand()).addCommand(listCommand());
 }
 
-function injectCommands(): Command {
-  const group = new Command('inject')
+function injectCommands(): OpsCommand {
+  const group = new OpsCommand('inject')
     .description('Inject a fault. A fault that already exists stays unchanged.')
-    .addHelpText(
-      'after',
-      examples([
-        'fault inject drop --from node-2 --to node-1',
-        'fault inject pause --node node-3 --for 10s',
-      ]),
+    .examples(
+      'fault inject drop --from node-2 --to node-1',
+      'fault inject pause --node node-3 --for 10s',
     );
   for (const kind of kindsOfFault) group.addCommand(injectCommand(kind));
   return group;
 }
 
-function injectCommand({ kind, summary, cleared, options, examples: own }: KindOfFault): Command {
-  const command = new Command(kind).description(
+function injectCommand({
+  kind,
+  summary,
+  cleared,
+  options,
+  examples: own,
+}: KindOfFault): OpsCommand {
+  const command = new OpsCommand(kind).description(
     `${summary.charAt(0).toUpperCase()}${summary.slice(1)}. After \`fault clear\`, ${cleared}.`,
   );
   for (const { flags, description, value } of options) {
@@ -50,8 +49,8 @@ function injectCommand({ kind, summary, cleared, options, examples: own }: KindO
     .action(async (given) => (await import('./action.ts')).faultInject(kind, given));
 }
 
-function clearCommand(): Command {
-  return new Command('clear')
+function clearCommand(): OpsCommand {
+  return new OpsCommand('clear')
     .description('Clear faults. If no fault matches, nothing happens.')
     .argument('[kind]', 'all faults of this kind')
     .option('--node <node>', 'only faults that affect this node')
@@ -60,23 +59,20 @@ function clearCommand(): Command {
     .option('--all', 'all faults')
     .addOption(cluster())
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'fault clear --all',
-        'fault clear partition',
-        'fault clear drop --from node-2 --to node-1',
-        'fault clear --node node-3 --json',
-      ]),
+    .examples(
+      'fault clear --all',
+      'fault clear partition',
+      'fault clear drop --from node-2 --to node-1',
+      'fault clear --node node-3 --json',
     )
     .action(async (kind, options) => (await import('./action.ts')).faultClear(kind, options));
 }
 
-function listCommand(): Command {
-  return new Command('list')
+function listCommand(): OpsCommand {
+  return new OpsCommand('list')
     .description('List the active faults: where they are, when they started and when they end.')
     .addOption(cluster())
     .addOption(json())
-    .addHelpText('after', examples(['fault list', 'fault list --json']))
+    .examples('fault list', 'fault list --json')
     .action(async (options) => (await import('./action.ts')).faultList(options));
 }

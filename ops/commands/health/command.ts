@@ -1,9 +1,9 @@
 // `health`: the cluster health check.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function healthCommand(exit: SetExitCode): Command {
-  return new Command('health')
+export function healthCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('health')
     .description(
       'Check a whole cluster: nodes, membership, partition, spaces, replication, convergence.',
     )
@@ -15,9 +15,6 @@ export function healthCommand(exit: SetExitCode): Command {
       ).env('CLUSTER_NODES'),
     )
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['health', 'health --nodes node-1,node-2,node-3', 'health --json']),
-    )
+    .examples('health', 'health --nodes node-1,node-2,node-3', 'health --json')
     .action(async (options) => exit(await (await import('./action.ts')).health(options)));
 }

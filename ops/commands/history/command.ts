@@ -1,11 +1,10 @@
 // `history …`: checks the recorded history of a load.
-import { Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function historyCommands(exit: SetExitCode): Command {
-  const group = new Command('history')
+export function historyCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('history')
     .description('Check the recorded history of a load.')
-    .addHelpText('after', examples(['history verify writes.jsonl']));
+    .examples('history verify writes.jsonl');
   group
     .command('verify')
     .description(
@@ -17,16 +16,11 @@ export function historyCommands(exit: SetExitCode): Command {
       '--max-staleness <duration>',
       'exit code 1 if more than 0.1 % of the reads missed writes that were acknowledged longer ago than this; default: 5s',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'history verify writes.jsonl',
-        'history verify writes.jsonl --every-copy --json',
-        'history verify writes.jsonl --max-staleness 500ms',
-      ]),
+    .clusterOptions()
+    .examples(
+      'history verify writes.jsonl',
+      'history verify writes.jsonl --every-copy --json',
+      'history verify writes.jsonl --max-staleness 500ms',
     )
     .action(async (file, options) =>
       exit(await (await import('./action.ts')).historyVerify(file, options)),

@@ -1,15 +1,12 @@
 // `load …`: runs a load against a cluster and records it.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 import { workloadCommands } from './workload-command.ts';
 
-export function loadCommands(exit: SetExitCode): Command {
-  const group = new Command('load')
+export function loadCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('load')
     .description('Generate load on a cluster and record the outcome of every operation.')
-    .addHelpText(
-      'after',
-      examples(['load write --space notes --rate 100 --for 20s --history writes.jsonl']),
-    );
+    .examples('load write --space notes --rate 100 --for 20s --history writes.jsonl');
   group
     .command('write')
     .description(
@@ -32,16 +29,11 @@ export function loadCommands(exit: SetExitCode): Command {
       'time after which an operation without a response counts as unknown',
       '5s',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'load write --space notes --rate 100 --for 20s --history writes.jsonl',
-        'load write --space notes --until-stopped --history writes.jsonl &',
-        'load write --space notes --for 30s --read-back 200 --history writes.jsonl && engram-ops history verify writes.jsonl',
-      ]),
+    .clusterOptions()
+    .examples(
+      'load write --space notes --rate 100 --for 20s --history writes.jsonl',
+      'load write --space notes --until-stopped --history writes.jsonl &',
+      'load write --space notes --for 30s --read-back 200 --history writes.jsonl && engram-ops history verify writes.jsonl',
     )
     .action(async (options) => exit(await (await import('./write.ts')).loadWrite(options)));
   for (const command of workloadCommands(exit)) group.addCommand(command);

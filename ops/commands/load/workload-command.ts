@@ -1,50 +1,42 @@
 // The `load` commands that share a workload: `fill`, `run` and `ramp`, and those for several generators.
-import { Command, Option } from 'commander';
-import {
-  cluster,
-  examples,
-  givenOptions,
-  json,
-  nodes,
-  type SetExitCode,
-} from '../../cli/options.ts';
+import { Option } from 'commander';
+import { givenOptions, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 import { loadDefaults as usual } from '../../load/defaults.ts';
 
 const actions = () => import('./run.ts');
 
 export function workloadCommands(exit: SetExitCode): readonly Command[] {
-  const fill = withData(new Command('fill'))
+  const fill = withData(new OpsCommand('fill'))
     .description('Create the spaces of a workload and store its memories: the load phase of YCSB.')
-    .addHelpText('after', examples(['load fill --keys 100000', 'load fill --workload workloada']))
+    .examples('load fill --keys 100000', 'load fill --workload workloada')
     .action(async (options, command) =>
       exit(await (await actions()).loadFill(options, givenOptions(command))),
     );
-  const merge = withLimits(new Command('merge'))
+  const merge = withLimits(new OpsCommand('merge'))
     .description(
       'Add up the results of all generators of `load run --shard`, and check the limits. With a limit, an inconclusive run ends with exit code 3.',
     )
     .argument('<files...>', 'output of the generators; - is standard input')
     .addOption(json())
-    .addHelpText('after', examples(['load merge shard-*.json --max-p99 100ms']))
+    .examples('load merge shard-*.json --max-p99 100ms')
     .action(async (files, options) => exit((await actions()).loadMerge(files, options)));
-  const agent = new Command('agent')
+  const agent = new OpsCommand('agent')
     .description('Act as one generator. The option --agents starts this command over ssh.')
-    .addHelpText('after', examples(['load agent']))
+    .examples('load agent')
     .action(async () => (await import('../../load/agents.ts')).serveAsAgent());
   const onCluster = [fill, runCommand(exit), rampCommand(exit)];
-  for (const command of onCluster)
-    command.addOption(nodes()).addOption(cluster()).addOption(json());
+  for (const command of onCluster) command.clusterOptions();
   return [...onCluster, merge, agent];
 }
 
-function runCommand(exit: SetExitCode): Command {
-  const run = new Command('run')
+function runCommand(exit: SetExitCode): OpsCommand {
+  const run = new OpsCommand('run')
     .description(
       'Read and write at a fixed rate, without waiting for responses. Show the latencies from the time each operation was due, and which programs used the processors. With a limit, an inconclusive run ends with exit code 3.',
     )
     .option('--rate <number>', 'operations per second', usual.rate)
     .option('--for <duration>', 'how long to measure', usual.for);
-  const limits = withLimits(new Command()).options.map((option) => option.attributeName());
+  const limits = withLimits(new OpsCommand()).options.map((option) => option.attributeName());
   withTraffic(run)
     .addOption(
       new Option(
@@ -64,23 +56,20 @@ function runCommand(exit: SetExitCode): Command {
       usual.window,
     );
   return withLimits(run)
-    .addHelpText(
-      'after',
-      examples([
-        'load run --rate 100000 --linger 20ms --for 10s',
-        'load run --rate 2000 --batch 1 --connections 32 --route any',
-        'load run --rate 500 --for 1h --window 1m --max-p99-reads 50ms --max-errors 0.001 --max-lag 2s',
-        'load run --rate 5000 --for 20s --history run.jsonl && engram-ops history verify run.jsonl',
-        'load run --workload workloada --rate 50000 --for 5m --agents load-1,load-2',
-      ]),
+    .examples(
+      'load run --rate 100000 --linger 20ms --for 10s',
+      'load run --rate 2000 --batch 1 --connections 32 --route any',
+      'load run --rate 500 --for 1h --window 1m --max-p99-reads 50ms --max-errors 0.001 --max-lag 2s',
+      'load run --rate 5000 --for 20s --history run.jsonl && engram-ops history verify run.jsonl',
+      'load run --workload workloada --rate 50000 --for 5m --agents load-1,load-2',
     )
     .action(async (options, command) =>
       exit(await (await actions()).loadRun(options, givenOptions(command))),
     );
 }
 
-function rampCommand(exit: SetExitCode): Command {
-  const ramp = new Command('ramp')
+function rampCommand(exit: SetExitCode): OpsCommand {
+  const ramp = new OpsCommand('ramp')
     .description(
       'Find the highest rate that the cluster keeps up with, and what is saturated above it. This overloads the cluster. Exit code 1 if the first rate is too high, 3 if the result is inconclusive.',
     )
@@ -89,16 +78,13 @@ function rampCommand(exit: SetExitCode): Command {
     .option('--step <duration>', 'how long to measure each rate', '10s')
     .option('--max-p99 <duration>', 'the cluster keeps up while p99 is at most this', '100ms');
   return withTraffic(ramp)
-    .addHelpText(
-      'after',
-      examples(['load ramp --from 20000 --linger 20ms', 'load ramp --batch 1 --connections 32']),
-    )
+    .examples('load ramp --from 20000 --linger 20ms', 'load ramp --batch 1 --connections 32')
     .action(async (options, command) =>
       exit(await (await import('./ramp.ts')).loadRamp(options, givenOptions(command))),
     );
 }
 
-function withData(command: Command): Command {
+function withData(command: OpsCommand): OpsCommand {
   return command
     .option('--workload <file>', 'a workload file of YCSB; other options take precedence over it')
     .option('--keys <count>', 'memories to read and overwrite, stored before the run', usual.keys)
@@ -114,7 +100,7 @@ function withData(command: Command): Command {
     );
 }
 
-function withTraffic(command: Command): Command {
+function withTraffic(command: OpsCommand): OpsCommand {
   return withData(command)
     .option('--no-fill', 'the memories are already stored, by `load fill`')
     .option('--warm-up <duration>', 'how long to run before the measurement', usual.warmUp)
@@ -152,7 +138,7 @@ function withTraffic(command: Command): Command {
     );
 }
 
-function withLimits(command: Command): Command {
+function withLimits(command: OpsCommand): OpsCommand {
   return command
     .option('--max-p50 <duration>', 'exit code 1 if 50 % of all operations took longer')
     .option('--max-p90 <duration>', 'exit code 1 if 10 % of all operations took longer')

@@ -1,6 +1,5 @@
 // `node …`: single nodes.
-import { Command } from 'commander';
-import { cluster, examples, json, type SetExitCode } from '../../cli/options.ts';
+import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 import { addNodeLife, addNodeList } from './membership-command.ts';
 
 const nodeVerbs = {
@@ -12,10 +11,10 @@ const nodeVerbs = {
   boot: 'switch on a test machine that is off, and wait until it accepts logins',
 } as const;
 
-export function nodeCommands(exit: SetExitCode): Command {
-  const group = new Command('node')
+export function nodeCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('node')
     .description('Manage single nodes: their processes, and their membership in the cluster.')
-    .addHelpText('after', examples(['node kill node-2', 'node start node-2', 'node drain node-3']));
+    .examples('node kill node-2', 'node start node-2', 'node drain node-3');
   for (const [verb, description] of Object.entries(nodeVerbs)) {
     group
       .command(verb)
@@ -23,10 +22,7 @@ export function nodeCommands(exit: SetExitCode): Command {
       .argument('<node>', 'such as node-2')
       .addOption(cluster())
       .addOption(json())
-      .addHelpText(
-        'after',
-        examples([`node ${verb} node-2`, `node ${verb} node-2 --cluster engram-2 --json`]),
-      )
+      .examples(`node ${verb} node-2`, `node ${verb} node-2 --cluster engram-2 --json`)
       .action(async (node, options) =>
         (await import('./process.ts')).nodeVerb(verb, node, options),
       );

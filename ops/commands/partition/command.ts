@@ -1,26 +1,17 @@
 // `partition …`: network partitions as all nodes see them, and checks of the writes afterwards.
-import { Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function partitionCommands(exit: SetExitCode): Command {
-  const group = new Command('partition')
+export function partitionCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('partition')
     .description('Show a network partition as all nodes see it, and check the recovery from it.')
-    .addHelpText(
-      'after',
-      examples(['partition status', 'partition check-recovery --history writes.jsonl']),
-    );
+    .examples('partition status', 'partition check-recovery --history writes.jsonl');
   group
     .command('status')
     .description(
       'Show which nodes each node reaches, and whether it accepts writes. Exit code 1 unless every node reaches all others.',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['partition status', 'partition status --nodes node-1,node-2,node-3 --json']),
-    )
+    .clusterOptions()
+    .examples('partition status', 'partition status --nodes node-1,node-2,node-3 --json')
     .action(async (options) => exit(await (await import('./status.ts')).partitionStatus(options)));
   group
     .command('check-recovery')
@@ -43,15 +34,10 @@ export function partitionCommands(exit: SetExitCode): Command {
       '--after <time>',
       'ignore writes that were acknowledged after this time, Unix seconds; default: none',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'partition check-recovery --history writes.jsonl --before 1762000496',
-        'partition check-recovery --baseline before.json --json',
-      ]),
+    .clusterOptions()
+    .examples(
+      'partition check-recovery --history writes.jsonl --before 1762000496',
+      'partition check-recovery --baseline before.json --json',
     )
     .action(async (options) =>
       exit(await (await import('./check-recovery.ts')).partitionCheckRecovery(options)),

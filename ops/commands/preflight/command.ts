@@ -1,9 +1,9 @@
 // `preflight`: checks the prerequisites of a procedure.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function preflightCommand(exit: SetExitCode): Command {
-  return new Command('preflight')
+export function preflightCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('preflight')
     .description(
       'Check hosts before a procedure: tools, ssh, sudo, disk, clocks, ports, health. Changes nothing.',
     )
@@ -21,13 +21,10 @@ export function preflightCommand(exit: SetExitCode): Command {
     .option('--min-free <size>', 'minimum free space on the disk of each data folder', '1GiB')
     .option('--max-skew <duration>', 'maximum difference between two clocks', '500ms')
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'preflight',
-        'preflight --nodes node-1,node-2,node-3 --no-cluster --min-free 100GiB',
-        'preflight --json',
-      ]),
+    .examples(
+      'preflight',
+      'preflight --nodes node-1,node-2,node-3 --no-cluster --min-free 100GiB',
+      'preflight --json',
     )
     .action(async (options) => exit(await (await import('./action.ts')).preflight(options)));
 }

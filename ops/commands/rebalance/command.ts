@@ -1,15 +1,14 @@
 // `rebalance …` and `balance …`: distributes copies and primaries evenly.
-import { Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 const commands = () => import('./action.ts');
 
 const within = ['--within <duration>', 'give up waiting after this time', '5m'] as const;
 
-export function rebalanceCommands(exit: SetExitCode): Command {
-  const group = new Command('rebalance')
+export function rebalanceCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('rebalance')
     .description('Spread copies and primaries evenly over the nodes, and follow the progress.')
-    .addHelpText('after', examples(['rebalance start --wait', 'rebalance status']));
+    .examples('rebalance start --wait', 'rebalance status');
   group
     .command('start')
     .description(
@@ -17,19 +16,15 @@ export function rebalanceCommands(exit: SetExitCode): Command {
     )
     .option('--wait', 'wait until it has ended')
     .option(...within)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['rebalance start', 'rebalance start --wait --within 10m']))
+    .clusterOptions()
+    .examples('rebalance start', 'rebalance start --wait --within 10m')
     .action(async (options) => exit(await (await commands()).rebalanceStart(options)));
   group
     .command('status')
     .description('Show the newest rebalance, or the one given with --id, and each of its moves.')
     .option('--id <id>', 'id of the rebalance; the cluster remembers the newest 16')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['rebalance status', 'rebalance status --id "$ID" --json']))
+    .clusterOptions()
+    .examples('rebalance status', 'rebalance status --id "$ID" --json')
     .action(async (options) => exit(await (await commands()).rebalanceStatus(options)));
   group
     .command('wait')
@@ -42,29 +37,22 @@ export function rebalanceCommands(exit: SetExitCode): Command {
       'wait for a rebalance that is newer than this one; `none`: for the very first one',
     )
     .option(...within)
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['rebalance wait --id "$ID"', 'rebalance wait --after "$BEFORE" --within 10m']),
-    )
+    .clusterOptions()
+    .examples('rebalance wait --id "$ID"', 'rebalance wait --after "$BEFORE" --within 10m')
     .action(async (options) => exit(await (await commands()).rebalanceWait(options)));
   group
     .command('retry')
     .description('Retry the failed moves of the newest rebalance.')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['rebalance retry', 'rebalance retry --json']))
+    .clusterOptions()
+    .examples('rebalance retry', 'rebalance retry --json')
     .action(async (options) => exit(await (await commands()).rebalanceRetry(options)));
   return group;
 }
 
-export function balanceCommands(exit: SetExitCode): Command {
-  const group = new Command('balance')
+export function balanceCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('balance')
     .description('Check how evenly copies and primaries are spread over the nodes.')
-    .addHelpText('after', examples(['balance check']));
+    .examples('balance check');
   group
     .command('check')
     .description('Show what each node holds. Exit code 1 if the imbalance is above the threshold.')
@@ -72,10 +60,8 @@ export function balanceCommands(exit: SetExitCode): Command {
       '--threshold <ratio>',
       'tolerated imbalance, 0 or more; default: the threshold of the cluster',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['balance check', 'balance check --threshold 0.15 --json']))
+    .clusterOptions()
+    .examples('balance check', 'balance check --threshold 0.15 --json')
     .action(async (options) => exit(await (await commands()).balanceCheck(options)));
   return group;
 }

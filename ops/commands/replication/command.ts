@@ -1,33 +1,26 @@
 // `replication …`: copies of spaces and their replication lag.
-import { Argument, Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { Argument } from 'commander';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 const commands = () => import('./action.ts');
 
-export function replicationCommands(exit: SetExitCode): Command {
-  const group = new Command('replication')
+export function replicationCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('replication')
     .description('Check whether spaces have all their copies, and how far behind the copies are.')
-    .addHelpText('after', examples(['replication status', 'replication lag']));
+    .examples('replication status', 'replication lag');
   group
     .command('status')
     .description('Show which copies are missing or behind. Exit code 1 if there are any.')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['replication status', 'replication status --json']))
+    .clusterOptions()
+    .examples('replication status', 'replication status --json')
     .action(async (options) => exit(await (await commands()).replicationStatus(options)));
   group
     .command('lag')
     .description('Show how far each replica is behind. Exit code 1 if one exceeds the limit.')
     .option('--space <space>', 'only replicas of this space')
     .option('--limit <duration>', 'maximum acceptable lag', '1s')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['replication lag', 'replication lag --space notes --limit 500ms --json']),
-    )
+    .clusterOptions()
+    .examples('replication lag', 'replication lag --space notes --limit 500ms --json')
     .action(async (options) => exit(await (await commands()).replicationLag(options)));
   group
     .command('repair')
@@ -36,20 +29,15 @@ export function replicationCommands(exit: SetExitCode): Command {
     )
     .option('--wait', 'wait until it has ended')
     .option('--within <duration>', 'give up waiting after this time', '5m')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['replication repair', 'replication repair --wait --within 10m']),
-    )
+    .clusterOptions()
+    .examples('replication repair', 'replication repair --wait --within 10m')
     .action(async (options) => exit(await (await commands()).replicationRepair(options)));
   addSettings(group, exit);
   return group;
 }
 
 /** Settings that are sent to all nodes at once, and persisted there. */
-function addSettings(group: Command, exit: SetExitCode): void {
+function addSettings(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('set-ack')
     .description(
@@ -61,13 +49,8 @@ function addSettings(group: Command, exit: SetExitCode): void {
         'quorum: a majority has it on disk; async: its primary has it on disk',
       ).choices(['quorum', 'async']),
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['replication set-ack async', 'replication set-ack quorum --json']),
-    )
+    .clusterOptions()
+    .examples('replication set-ack async', 'replication set-ack quorum --json')
     .action(async (mode, options) =>
       exit(await (await commands()).replicationSetAck(mode, options)),
     );
@@ -75,13 +58,8 @@ function addSettings(group: Command, exit: SetExitCode): void {
     .command('set-batch')
     .description('Set how many writes a replica gets in one message, permanently and on all nodes.')
     .argument('<entries>', '1 to 10000; initially 100')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['replication set-batch 500', 'replication set-batch 50 --json']),
-    )
+    .clusterOptions()
+    .examples('replication set-batch 500', 'replication set-batch 50 --json')
     .action(async (entries, options) =>
       exit(await (await commands()).replicationSetBatch(entries, options)),
     );

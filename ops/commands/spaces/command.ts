@@ -1,19 +1,16 @@
 // `spaces …`: memory spaces.
-import { Command } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function spacesCommands(exit: SetExitCode): Command {
-  const group = new Command('spaces')
+export function spacesCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('spaces')
     .description('Manage memory spaces.')
-    .addHelpText('after', examples(['spaces create notes']));
+    .examples('spaces create notes');
   group
     .command('create')
     .description('Create spaces. Existing spaces are not changed.')
     .argument('<name...>', '3 to 64 characters of a-z, 0-9, _ and -')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['spaces create notes', 'spaces create space-0 space-1 --json']))
+    .clusterOptions()
+    .examples('spaces create notes', 'spaces create space-0 space-1 --json')
     .action(async (names, options) =>
       exit(await (await import('./create.ts')).spacesCreate(names, options)),
     );
@@ -23,16 +20,8 @@ export function spacesCommands(exit: SetExitCode): Command {
       'Check that no space depends on a node: each has a live primary and all copies on other nodes.',
     )
     .requiredOption('--node <node>', 'the node that you want to remove, or have removed')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'spaces check-promotion --node node-4',
-        'spaces check-promotion --node node-4 --json',
-      ]),
-    )
+    .clusterOptions()
+    .examples('spaces check-promotion --node node-4', 'spaces check-promotion --node node-4 --json')
     .action(async (options) =>
       exit(await (await import('./check-promotion.ts')).checkPromotion(options)),
     );
@@ -42,13 +31,8 @@ export function spacesCommands(exit: SetExitCode): Command {
     .argument('<space>', 'the space')
     .requiredOption('--to <node>', 'the node that gets the copy')
     .option('--primary', 'also make this node the primary')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['spaces promote notes --to node-4', 'spaces promote notes --to node-2 --primary']),
-    )
+    .clusterOptions()
+    .examples('spaces promote notes --to node-4', 'spaces promote notes --to node-2 --primary')
     .action(async (space, options) =>
       exit(await (await import('./promote.ts')).spacesPromote(space, options)),
     );

@@ -1,18 +1,15 @@
 // `upgrade …` and `version …`: rolling upgrades.
-import { Command, Option } from 'commander';
-import { cluster, examples, json, nodes, type SetExitCode } from '../../cli/options.ts';
+import { Option } from 'commander';
+import { json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
-export function upgradeCommands(exit: SetExitCode): Command {
-  const group = new Command('upgrade')
+export function upgradeCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('upgrade')
     .description('Run a rolling upgrade, follow its progress and finalize it.')
-    .addHelpText(
-      'after',
-      examples([
-        'upgrade run --to 0.2.0',
-        'upgrade status',
-        'upgrade wait --state ready --timeout 60s',
-        'upgrade finalize',
-      ]),
+    .examples(
+      'upgrade run --to 0.2.0',
+      'upgrade status',
+      'upgrade wait --state ready --timeout 60s',
+      'upgrade finalize',
     );
   addRun(group, exit);
   group
@@ -20,10 +17,8 @@ export function upgradeCommands(exit: SetExitCode): Command {
     .description(
       'Show which version each node runs, and what prevents the upgrade from being finalized.',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['upgrade status', 'upgrade status --json']))
+    .clusterOptions()
+    .examples('upgrade status', 'upgrade status --json')
     .action(async (options) => exit(await (await import('./status.ts')).upgradeStatus(options)));
   group
     .command('wait')
@@ -37,28 +32,21 @@ export function upgradeCommands(exit: SetExitCode): Command {
         .default('ready'),
     )
     .option('--timeout <duration>', 'give up after this time', '60s')
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['upgrade wait', 'upgrade wait --state finalized --timeout 10s']),
-    )
+    .clusterOptions()
+    .examples('upgrade wait', 'upgrade wait --state finalized --timeout 10s')
     .action(async (options) => exit(await (await import('./status.ts')).upgradeWait(options)));
   group
     .command('finalize')
     .description(
       'Finalize the upgrade to the version that all nodes run. This cannot be undone. Repeating it changes nothing.',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText('after', examples(['upgrade finalize', 'upgrade finalize --json']))
+    .clusterOptions()
+    .examples('upgrade finalize', 'upgrade finalize --json')
     .action(async (options) => exit(await (await import('./status.ts')).upgradeFinalize(options)));
   return group;
 }
 
-function addRun(group: Command, exit: SetExitCode): void {
+function addRun(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('run')
     .description(
@@ -73,20 +61,15 @@ function addRun(group: Command, exit: SetExitCode): void {
       '--finalize',
       'finalize the upgrade when all nodes have the release; this cannot be undone',
     )
-    .addOption(nodes())
-    .addOption(cluster())
-    .addOption(json())
-    .addHelpText(
-      'after',
-      examples(['upgrade run --to 0.2.0', 'upgrade run --to 0.2.0 --within 10m --finalize']),
-    )
+    .clusterOptions()
+    .examples('upgrade run --to 0.2.0', 'upgrade run --to 0.2.0 --within 10m --finalize')
     .action(async (options) => exit(await (await import('./run.ts')).upgradeRun(options)));
 }
 
-export function versionCommands(exit: SetExitCode): Command {
-  const group = new Command('version')
+export function versionCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('version')
     .description('Compare releases.')
-    .addHelpText('after', examples(['version check --from 0.1.0 --to 0.2.0']));
+    .examples('version check --from 0.1.0 --to 0.2.0');
   group
     .command('check')
     .description(
@@ -95,12 +78,9 @@ export function versionCommands(exit: SetExitCode): Command {
     .requiredOption('--from <version>', 'current release')
     .requiredOption('--to <version>', 'new release')
     .addOption(json())
-    .addHelpText(
-      'after',
-      examples([
-        'version check --from 0.1.0 --to 0.2.0',
-        'version check --from 0.1.0 --to 0.2.0 --json',
-      ]),
+    .examples(
+      'version check --from 0.1.0 --to 0.2.0',
+      'version check --from 0.1.0 --to 0.2.0 --json',
     )
     .action(async (options) => exit((await import('./version-check.ts')).versionCheck(options)));
   return group;

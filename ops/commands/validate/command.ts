@@ -1,11 +1,11 @@
 // `validate …`: decides whether a cluster is ready for production.
-import { Argument, Command, Option } from 'commander';
+import { Argument, Option } from 'commander';
 import {
   cluster,
-  examples,
   givenOptions,
   json,
   nodes,
+  OpsCommand,
   type SetExitCode,
 } from '../../cli/options.ts';
 import { loadDefaults } from '../../load/defaults.ts';
@@ -15,15 +15,15 @@ const actions = () => import('./action.ts');
 const exitText =
   'Exit code 0 if the cluster is ready, 1 if it is not or a signed report was edited, 3 if the report is incomplete.';
 
-export function validateCommands(exit: SetExitCode): Command {
-  const group = new Command('validate')
+export function validateCommands(exit: SetExitCode): OpsCommand {
+  const group = new OpsCommand('validate')
     .description('Run the production checklist against a cluster, and write a report to sign.')
-    .addHelpText('after', examples(['validate --plan', 'validate run --help', 'validate status']))
+    .examples('validate --plan', 'validate run --help', 'validate status')
     .addCommand(runCommand(exit), { isDefault: true });
   group
     .command('status')
     .description(`Show every check and question of the report. ${exitText}`)
-    .addHelpText('after', examples(['validate status']))
+    .examples('validate status')
     .action(async (options) => exit((await actions()).validateStatus(options)));
   group
     .command('answer')
@@ -33,12 +33,9 @@ export function validateCommands(exit: SetExitCode): Command {
     .requiredOption('--by <name>', 'your name; the report adds the date')
     .option('--note <text>', 'where the evidence is, or the reason for a waiver')
     .option('--exercise <file>', 'the record of `npm run train`, as evidence')
-    .addHelpText(
-      'after',
-      examples([
-        'validate answer yes cost-model scaling-triggers --by "$USER"',
-        'validate answer waived rolling-upgrade --by "$USER" --note "No newer release yet"',
-      ]),
+    .examples(
+      'validate answer yes cost-model scaling-triggers --by "$USER"',
+      'validate answer waived rolling-upgrade --by "$USER" --note "No newer release yet"',
     )
     .action(async (word, ids, options) => (await actions()).validateAnswer(word, ids, options));
   addSignatureCommands(group, exit);
@@ -47,7 +44,7 @@ export function validateCommands(exit: SetExitCode): Command {
   return group;
 }
 
-function addSignatureCommands(group: Command, exit: SetExitCode): void {
+function addSignatureCommands(group: OpsCommand, exit: SetExitCode): void {
   const signing = () => import('./signature.ts');
   group
     .command('sign')
@@ -56,13 +53,7 @@ function addSignatureCommands(group: Command, exit: SetExitCode): void {
     )
     .requiredOption('--by <name>', 'your name')
     .option('--key <file>', 'also sign with this ssh key, so that others can verify who signed')
-    .addHelpText(
-      'after',
-      examples([
-        'validate sign --by "$USER"',
-        'validate sign --by "$USER" --key ~/.ssh/id_ed25519',
-      ]),
-    )
+    .examples('validate sign --by "$USER"', 'validate sign --by "$USER" --key ~/.ssh/id_ed25519')
     .action(async (options) => exit(await (await signing()).validateSign(options)));
   group
     .command('verify')
@@ -73,15 +64,12 @@ function addSignatureCommands(group: Command, exit: SetExitCode): void {
       '--allowed-signers <file>',
       'require an ssh signature by a key that this file lists for the name of the signer',
     )
-    .addHelpText(
-      'after',
-      examples(['validate verify', 'validate verify --allowed-signers allowed_signers']),
-    )
+    .examples('validate verify', 'validate verify --allowed-signers allowed_signers')
     .action(async (options) => exit(await (await signing()).validateVerify(options)));
 }
 
-function runCommand(exit: SetExitCode): Command {
-  return new Command('run')
+function runCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('run')
     .description(
       `Run the checks that have no result yet, with the options of earlier runs. This is the default command. ${exitText}`,
     )
@@ -115,14 +103,11 @@ function runCommand(exit: SetExitCode): Command {
     .option('--agents <hosts>', 'generate the load on these hosts, over ssh; they get your API key')
     .addOption(nodes())
     .addOption(cluster())
-    .addHelpText(
-      'after',
-      examples([
-        'validate run --plan --spare node-6',
-        'validate run --only configuration,monitoring --prometheus http://prometheus:9090',
-        'validate run --allow mutating --allow destructive',
-        'validate run --cluster engram --rate 5000 --for 30s --fault-for 10s --step 3s',
-      ]),
+    .examples(
+      'validate run --plan --spare node-6',
+      'validate run --only configuration,monitoring --prometheus http://prometheus:9090',
+      'validate run --allow mutating --allow destructive',
+      'validate run --cluster engram --rate 5000 --for 30s --fault-for 10s --step 3s',
     )
     .action(async (options, command) =>
       exit(await (await actions()).validate(options, givenOptions(command))),
