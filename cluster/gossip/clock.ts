@@ -10,8 +10,6 @@ export type VectorClock = readonly (readonly [author: string, changes: number])[
 /** `before`: the left knows less and nothing else. `concurrent`: each knows something that the other does not. */
 export type ClockOrder = 'before' | 'after' | 'equal' | 'concurrent';
 
-export const noChanges: VectorClock = [];
-
 export function compareClocks(left: VectorClock, right: VectorClock): ClockOrder {
   const isCovered = covers(right, left);
   const isCovering = covers(left, right);

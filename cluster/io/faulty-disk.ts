@@ -41,11 +41,6 @@ export class FaultyDisk implements Disk {
     this.#losePower = losePower;
   }
 
-  /** One fault, or none with null. */
-  setFault(fault: DiskFault | null): void {
-    this.setFaults(fault === null ? [] : [fault]);
-  }
-
   /** Replaces all faults. One that is there already goes on: a full disk does not become emptier. */
   setFaults(faults: readonly DiskFault[]): void {
     const full = faults.find((fault) => fault.kind === 'full');

@@ -77,25 +77,3 @@ export const fastTiming: SwimTiming = {
   syncMs: 4_000,
   joinRetryMs: 100,
 };
-
-/** The first thing that makes the numbers contradict each other, as a sentence; null when they fit together. */
-export function findTimingFault(timing: SwimTiming): string | null {
-  for (const [name, value] of Object.entries(timing)) {
-    if (!Number.isFinite(value) || value < 0)
-      return `\`${name}\` is \`${value}\`, expected 0 or more.`;
-  }
-  const positive = [
-    'intervalMs',
-    'probeTimeoutMs',
-    'gossipMs',
-    'reconnectMs',
-    'syncMs',
-    'joinRetryMs',
-  ] as const;
-  const zero = positive.find((name) => timing[name] === 0);
-  if (zero !== undefined) return `\`${zero}\` is \`0\`, expected at least 1 ms.`;
-  if (timing.suspicionMinMs > timing.suspicionMaxMs) {
-    return `\`suspicionMinMs\` is \`${timing.suspicionMinMs}\`, expected at most \`suspicionMaxMs\`, \`${timing.suspicionMaxMs}\`.`;
-  }
-  return null;
-}

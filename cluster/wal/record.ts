@@ -17,22 +17,12 @@
  */
 import { crc32c } from './crc32c.ts';
 
-/** What kinds of record there are. The numbers are on disk: they are never reused. */
-export const recordTypes = {
-  episodeStore: 1,
-  memoryUpdate: 2,
-  memoryDelete: 3,
-  consolidation: 4,
-  checkpoint: 5,
-  compactionMarker: 6,
-} as const;
-
 export type WalRecord = {
   /** Place in the log: 1 for the first record ever, then without gaps, across restarts. */
   readonly sequence: number;
   /** Unix nanoseconds, for people and for replay up to a time. The order is by sequence alone. */
   readonly timestampNs: bigint;
-  /** Unsigned 32 bits, usually one of `recordTypes`. */
+  /** Unsigned 32 bits, usually one of `entryTypes` in `model/entry.ts`. */
   readonly type: number;
   readonly payload: Uint8Array;
 };

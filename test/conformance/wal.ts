@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Disk } from '../../cluster/io/disk.ts';
 import { createSilentLogger } from '../../cluster/io/logger.ts';
-import { recordTypes } from '../../cluster/wal/record.ts';
+import { entryTypes } from '../../cluster/model/entry.ts';
 import { openWal, type Wal, type WalOptions } from '../../cluster/wal/wal.ts';
 
 const wallMs = (): number => 1_767_607_200_000;
@@ -34,8 +34,8 @@ export function walConformance(
   describe(`a log on ${name}`, () => {
     test('sequences begin at 1 and have no gaps', async () => {
       const wal = await (await aLog()).start();
-      expect(await wal.append(recordTypes.episodeStore, text('a'))).toBe(1);
-      expect(await wal.append(recordTypes.memoryUpdate, text('b'))).toBe(2);
+      expect(await wal.append(entryTypes.episodeStore, text('a'))).toBe(1);
+      expect(await wal.append(entryTypes.memoryUpdate, text('b'))).toBe(2);
       expect(wal.lastSequence()).toBe(2);
       await wal.close();
     });
@@ -43,7 +43,7 @@ export function walConformance(
     test('a record comes back with its type, its time and its payload', async () => {
       const log = await aLog();
       const wal = await log.start();
-      await wal.append(recordTypes.memoryDelete, text('{"id":"ops-17"}'));
+      await wal.append(entryTypes.memoryDelete, text('{"id":"ops-17"}'));
       await wal.close();
       const again = await log.start();
       const records = [];

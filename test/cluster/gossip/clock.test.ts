@@ -4,14 +4,13 @@ import {
   type ClockOrder,
   compareClocks,
   joinClocks,
-  noChanges,
   tickClock,
 } from '../../../cluster/gossip/clock.ts';
 import { author, clock } from './arbitraries.ts';
 
 describe('a vector clock', () => {
   it('orders what knows of what, and tells apart what does not', () => {
-    const first = tickClock(noChanges, 'node-1');
+    const first = tickClock([], 'node-1');
     const second = tickClock(first, 'node-2');
     const other = tickClock(first, 'node-3');
     expect(compareClocks(first, second)).toBe('before');
@@ -21,7 +20,7 @@ describe('a vector clock', () => {
   });
 
   it('takes the name of a property of every object for a name', () => {
-    expect(tickClock(noChanges, 'constructor')).toEqual([['constructor', 1]]);
+    expect(tickClock([], 'constructor')).toEqual([['constructor', 1]]);
     expect(compareClocks([['constructor', 1]], [['node-1', 1]])).toBe('concurrent');
   });
 

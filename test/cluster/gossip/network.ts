@@ -1,5 +1,5 @@
 /** Nodes that gossip over a network that loses, doubles, delays and reorders, all by one seed. */
-import { noChanges, tickClock } from '../../../cluster/gossip/clock.ts';
+import { tickClock } from '../../../cluster/gossip/clock.ts';
 import { answerExchange, exchangePatterns } from '../../../cluster/gossip/exchange.ts';
 import type { AnswerTo, SpaceRequest } from '../../../cluster/gossip/message.ts';
 import type { PatternVersion } from '../../../cluster/gossip/pattern.ts';
@@ -30,7 +30,7 @@ export class GossipNetwork {
     const confidence = randomInteger(this.random, 100) / 100;
     await this.#set(node).change((known) => {
       const versions = known.get(id)?.versions ?? [];
-      const clock = (versions[0]?.clock ?? noChanges) as PatternVersion['clock'];
+      const clock = (versions[0]?.clock ?? []) as PatternVersion['clock'];
       const by = `node-${node}`;
       const made = { content: contentOf(confidence, []), clock: tickClock(clock, by), by, at: '' };
       return [{ id, versions: [made] }];

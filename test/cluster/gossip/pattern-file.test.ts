@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { readPatterns, writePatterns } from '../../../cluster/gossip/pattern-file.ts';
 import { PatternSet } from '../../../cluster/gossip/pattern-set.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { createSeededRandom } from '../../../cluster/io/random.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 import { contentOf } from './arbitraries.ts';
 
 const path = '/data/gossip/ops.json';

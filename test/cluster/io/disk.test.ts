@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { replaceFile } from '../../../cluster/io/disk.ts';
 import { FaultyDisk } from '../../../cluster/io/faulty-disk.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { createSeededRandom } from '../../../cluster/io/random.ts';
 import { createSystemDisk } from '../../../cluster/io/system-disk.ts';
 import { diskConformance } from '../../conformance/disk.ts';
 import { FakeClock } from './fake-clock.ts';
+import { MemoryDisk } from './memory-disk.ts';
 
 async function scratch(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'engram-disk-'));
@@ -52,7 +52,7 @@ test('the system disk tells its size and what is left of it, a full one how litt
   const { size = 0, free = 0 } = (await disk.space(directory)) ?? {};
   expect(free).toBeGreaterThan(0);
   expect(size).toBeGreaterThanOrEqual(free);
-  disk.setFault({ kind: 'full', bytesLeft: 5 });
+  disk.setFaults([{ kind: 'full', bytesLeft: 5 }]);
   expect(await disk.space(directory)).toEqual({ size, free: 5 });
   expect(await disk.space(`${directory}/none`)).toBeNull();
 });

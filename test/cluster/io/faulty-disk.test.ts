@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { FaultyDisk } from '../../../cluster/io/faulty-disk.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { FakeClock } from './fake-clock.ts';
+import { MemoryDisk } from './memory-disk.ts';
 
 async function memory(): Promise<{ disk: MemoryDisk; directory: string }> {
   const disk = new MemoryDisk();
@@ -21,15 +21,15 @@ describe('a faulty disk', () => {
 
   test('a failing sync is an EIO until the fault ends', async () => {
     const { disk, file } = await faulty();
-    disk.setFault({ kind: 'sync-fails' });
+    disk.setFaults([{ kind: 'sync-fails' }]);
     await expect(file.datasync()).rejects.toMatchObject({ code: 'EIO' });
-    disk.setFault(null);
+    disk.setFaults([]);
     await expect(file.datasync()).resolves.toBeUndefined();
   });
 
   test('a full disk takes what fits and then says ENOSPC', async () => {
     const { disk, file } = await faulty();
-    disk.setFault({ kind: 'full', bytesLeft: 5 });
+    disk.setFaults([{ kind: 'full', bytesLeft: 5 }]);
     await file.append(bytes('123'));
     await expect(file.append(bytes('4567'))).rejects.toMatchObject({ code: 'ENOSPC' });
     expect(await disk.size(file.path)).toBe(5);
@@ -37,7 +37,7 @@ describe('a faulty disk', () => {
 
   test('a slow disk answers after its delay', async () => {
     const { disk, clock, file } = await faulty();
-    disk.setFault({ kind: 'slow', delayMs: 100 });
+    disk.setFaults([{ kind: 'slow', delayMs: 100 }]);
     let done = false;
     const synced = file.datasync().then(() => {
       done = true;
@@ -137,14 +137,14 @@ describe('a faulty disk', () => {
 
   test('a durable append meets the faults of writes and of syncs', async () => {
     const { disk, file } = await faulty();
-    disk.setFault({ kind: 'full', bytesLeft: 2 });
+    disk.setFaults([{ kind: 'full', bytesLeft: 2 }]);
     await expect(file.appendDurably(bytes('abc'))).rejects.toMatchObject({ code: 'ENOSPC' });
-    disk.setFault({ kind: 'sync-fails' });
+    disk.setFaults([{ kind: 'sync-fails' }]);
     await expect(file.appendDurably(bytes('d'))).rejects.toMatchObject({
       code: 'EIO',
       syscall: 'fdatasync',
     });
-    disk.setFault(null);
+    disk.setFaults([]);
     await file.appendDurably(bytes('e'));
     expect(new TextDecoder().decode(await disk.read(file.path))).toBe('abde');
   });

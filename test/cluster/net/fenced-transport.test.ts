@@ -2,12 +2,12 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createSeededRandom } from '../../../cluster/io/random.ts';
 import { type ClusterEpoch, clusterEpochText } from '../../../cluster/model/cluster-epoch.ts';
 import { fenceTransport } from '../../../cluster/net/fenced-transport.ts';
-import { MemoryNetwork } from '../../../cluster/net/memory-transport.ts';
 import { datagramBytesMax } from '../../../cluster/net/transport.ts';
 import { openUdpTransport } from '../../../cluster/net/udp-transport.ts';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
 import { transportConformance } from '../../conformance/transport.ts';
 import { FakeClock } from '../io/fake-clock.ts';
+import { MemoryNetwork } from './memory-transport.ts';
 
 const first: ClusterEpoch = { number: 0, recovery: '' };
 const second: ClusterEpoch = { number: 1, recovery: '9f3a21bc' };

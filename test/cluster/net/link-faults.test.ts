@@ -3,8 +3,8 @@ import { createSeededRandom } from '../../../cluster/io/random.ts';
 import { exchangeOver } from '../../../cluster/net/faulty-exchange.ts';
 import { FaultyTransport } from '../../../cluster/net/faulty-transport.ts';
 import { judgeMessage, LinkFaults, type LinkRule } from '../../../cluster/net/link-faults.ts';
-import { MemoryNetwork } from '../../../cluster/net/memory-transport.ts';
 import { FakeClock } from '../io/fake-clock.ts';
+import { MemoryNetwork } from './memory-transport.ts';
 
 const seed = Number(process.env['SEED'] ?? 7);
 const random = () => createSeededRandom(seed);

@@ -1,11 +1,11 @@
 import { createSocket } from 'node:dgram';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createSeededRandom } from '../../../cluster/io/random.ts';
-import { MemoryNetwork } from '../../../cluster/net/memory-transport.ts';
 import { openUdpTransport } from '../../../cluster/net/udp-transport.ts';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
 import { transportConformance } from '../../conformance/transport.ts';
 import { FakeClock } from '../io/fake-clock.ts';
+import { MemoryNetwork } from './memory-transport.ts';
 
 transportConformance('UDP', () => ({
   open: () => openUdpTransport('127.0.0.1:0'),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { FaultyDisk } from '../../../cluster/io/faulty-disk.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { FakeClock } from '../io/fake-clock.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 import { cutPowerBefore } from '../wal/power-cut-disk.ts';
 import { SoloNode } from './solo-node.ts';
 
@@ -110,9 +110,9 @@ describe('a checkpoint', () => {
     await node.lead('default');
     const ids = await rememberAll(node, idsOf('a', 20));
     const segments = await disk.list('/data/wal');
-    disk.setFault({ kind: 'full', bytesLeft: 100 });
+    disk.setFaults([{ kind: 'full', bytesLeft: 100 }]);
     await expect(node.checkpointer.run()).rejects.toThrow('ENOSPC');
-    disk.setFault(null);
+    disk.setFaults([]);
     expect(await disk.list('/data/wal')).toEqual(segments);
     await node.checkpointer.run();
     expect(await disk.list('/data/wal')).toHaveLength(1);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { createSilentLogger, type Logger } from '../../../cluster/io/logger.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { type Entry, type EntryType, entryTypes, type Json } from '../../../cluster/model/entry.ts';
 import { catalogGroup } from '../../../cluster/model/ids.ts';
 import { ImpossibleMessage } from '../../../cluster/replication/impossible-message.ts';
 import type { Append } from '../../../cluster/replication/message.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 import { SoloNode } from './solo-node.ts';
 
 const copies = { voters: ['node-2'], learners: ['node-1'] };

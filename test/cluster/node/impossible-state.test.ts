@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import type { Json } from '../../../cluster/model/entry.ts';
 import { catalogGroup } from '../../../cluster/model/ids.ts';
 import { ImpossibleMessage } from '../../../cluster/replication/impossible-message.ts';
 import type { Install } from '../../../cluster/replication/message.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 import { SoloNode } from './solo-node.ts';
 
 const install = (group: string, state: Json): Install => ({

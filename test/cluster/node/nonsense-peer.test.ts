@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { createSystemClock } from '../../../cluster/io/clock.ts';
 import { createSilentLogger, type Logger } from '../../../cluster/io/logger.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { newestRelease } from '../../../cluster/model/release.ts';
 import { Inbox } from '../../../cluster/node/groups/inbox.ts';
 import { ReplicationSender } from '../../../cluster/node/groups/replication-sender.ts';
@@ -10,6 +9,7 @@ import type { GroupMessage } from '../../../cluster/replication/message.ts';
 import { readReply } from '../../../cluster/rpc/replication-reply.ts';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
 import { peerClient, servePeers } from '../http/serve-peers.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 import { SoloNode } from './solo-node.ts';
 
 const head = { group: 'orders', from: 'node-2', epoch: 1 };

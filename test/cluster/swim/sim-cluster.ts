@@ -2,7 +2,6 @@
 import { createSilentLogger } from '../../../cluster/io/logger.ts';
 import { createSeededRandom, type Random } from '../../../cluster/io/random.ts';
 import type { Member, MemberRecord, MemberState } from '../../../cluster/model/member.ts';
-import { MemoryNetwork } from '../../../cluster/net/memory-transport.ts';
 import type { Transport } from '../../../cluster/net/transport.ts';
 import { SwimAgent } from '../../../cluster/swim/agent.ts';
 import { decodeMessage } from '../../../cluster/swim/codec.ts';
@@ -10,6 +9,7 @@ import type { ProbeAnswer } from '../../../cluster/swim/effect.ts';
 import type { Message } from '../../../cluster/swim/message.ts';
 import { fastTiming, type SwimTiming } from '../../../cluster/swim/timing.ts';
 import { FakeClock } from '../io/fake-clock.ts';
+import { MemoryNetwork } from '../net/memory-transport.ts';
 import { recordOf } from './rumors.ts';
 
 export type SimOptions = {

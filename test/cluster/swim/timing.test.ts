@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultTiming, fastTiming, findTimingFault } from '../../../cluster/swim/timing.ts';
+import { defaultTiming, fastTiming } from '../../../cluster/swim/timing.ts';
 
 describe('timings', () => {
   test('the default is the documented one: 500 ms for a probe, 5 s for an unconfirmed suspicion', () => {
@@ -10,19 +10,14 @@ describe('timings', () => {
     });
   });
 
-  test('both presets fit together', () => {
-    expect([defaultTiming, fastTiming].map(findTimingFault)).toEqual([null, null]);
-  });
-
-  test('numbers that contradict each other are named', () => {
-    expect(findTimingFault({ ...defaultTiming, suspicionMinMs: 6_000 })).toBe(
-      '`suspicionMinMs` is `6000`, expected at most `suspicionMaxMs`, `5000`.',
-    );
-    expect(findTimingFault({ ...defaultTiming, intervalMs: 0 })).toBe(
-      '`intervalMs` is `0`, expected at least 1 ms.',
-    );
-    expect(findTimingFault({ ...defaultTiming, gossipMs: Number.NaN })).toBe(
-      '`gossipMs` is `NaN`, expected 0 or more.',
-    );
-  });
+  test.each([defaultTiming, fastTiming])(
+    'no timer of a preset is zero, and its suspicion has a range',
+    (timing) => {
+      const { intervalMs, probeTimeoutMs, gossipMs, reconnectMs, syncMs, joinRetryMs } = timing;
+      expect(
+        Math.min(intervalMs, probeTimeoutMs, gossipMs, reconnectMs, syncMs, joinRetryMs),
+      ).toBeGreaterThan(0);
+      expect(timing.suspicionMinMs).toBeLessThanOrEqual(timing.suspicionMaxMs);
+    },
+  );
 });

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSilentLogger } from '../../../cluster/io/logger.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { openWal, type Wal } from '../../../cluster/wal/wal.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 import { cutPowerBefore } from './power-cut-disk.ts';
 
 /** What one life of the log does: groups of concurrent appends, and truncations by so many records. */

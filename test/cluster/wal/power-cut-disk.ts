@@ -1,7 +1,7 @@
 /** A disk whose plug is pulled before a chosen operation; the same seed leaves the same bytes. */
 import type { AppendFile, Disk } from '../../../cluster/io/disk.ts';
-import type { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { createSeededRandom } from '../../../cluster/io/random.ts';
+import type { MemoryDisk } from '../io/memory-disk.ts';
 
 export function cutPowerBefore(operation: number, seed: number, disk: MemoryDisk): Disk {
   let done = 0;

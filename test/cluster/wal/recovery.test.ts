@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { createJsonLogger } from '../../../cluster/io/json-logger.ts';
 import { createSilentLogger } from '../../../cluster/io/logger.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { openWal, type Wal } from '../../../cluster/wal/wal.ts';
 import { replay, text } from '../../conformance/wal.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 
 const directory = '/wal';
 const firstSegment = '/wal/wal-0000000000000001.log';

@@ -6,12 +6,12 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Disk } from '../../../cluster/io/disk.ts';
 import { FaultyDisk } from '../../../cluster/io/faulty-disk.ts';
 import { createSilentLogger } from '../../../cluster/io/logger.ts';
-import { MemoryDisk } from '../../../cluster/io/memory-disk.ts';
 import { createSeededRandom } from '../../../cluster/io/random.ts';
 import { createSystemDisk } from '../../../cluster/io/system-disk.ts';
 import { openWal, type Wal, WalFailed } from '../../../cluster/wal/wal.ts';
 import { replay, text, walConformance } from '../../conformance/wal.ts';
 import { FakeClock } from '../io/fake-clock.ts';
+import { MemoryDisk } from '../io/memory-disk.ts';
 
 async function scratch(): Promise<{ disk: Disk; directory: string }> {
   const directory = await mkdtemp(join(tmpdir(), 'engram-wal-'));
@@ -77,7 +77,7 @@ describe('the log and its disk', () => {
     const clock = new FakeClock();
     const disk = new FaultyDisk(new MemoryDisk(), clock);
     const wal = await start(disk);
-    disk.setFault({ kind: 'slow', delayMs: 100 });
+    disk.setFaults([{ kind: 'slow', delayMs: 100 }]);
     let acknowledged = false;
     const append = wal.append(1, text('a')).then(() => {
       acknowledged = true;
@@ -95,10 +95,10 @@ describe('the log and its disk', () => {
     const disk = new FaultyDisk(new MemoryDisk(), new FakeClock());
     const wal = await start(disk);
     await wal.append(1, text('a'));
-    disk.setFault({ kind: 'sync-fails' });
+    disk.setFaults([{ kind: 'sync-fails' }]);
     const lost = await Promise.allSettled([wal.append(1, text('b')), wal.append(1, text('c'))]);
     expect(lost.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
-    disk.setFault(null);
+    disk.setFaults([]);
     await expect(wal.append(1, text('d'))).rejects.toThrow(WalFailed);
     await expect(wal.truncateAfter(0)).rejects.toThrow(WalFailed);
     expect(wal.failure()?.message).toBe(
@@ -113,7 +113,7 @@ describe('the log and its disk', () => {
     const disk = new FaultyDisk(memory, new FakeClock());
     const wal = await start(disk);
     await wal.append(1, text('a'));
-    disk.setFault({ kind: 'full', bytesLeft: 70 });
+    disk.setFaults([{ kind: 'full', bytesLeft: 70 }]);
     await expect(wal.append(1, text('does not fit'))).rejects.toThrow(WalFailed);
     expect(wal.failure()?.cause).toMatchObject({ code: 'ENOSPC' });
     await wal.close();
@@ -127,7 +127,7 @@ describe('the log and its disk', () => {
     const disk = new FaultyDisk(memory, new FakeClock());
     const wal = await start(disk);
     // Like kill -9 between write and sync: the kernel still has the bytes, the disk does not.
-    disk.setFault({ kind: 'sync-fails' });
+    disk.setFaults([{ kind: 'sync-fails' }]);
     await expect(wal.append(1, text('a'))).rejects.toThrow(WalFailed);
     const again = await start(memory);
     expect(await replay(again)).toEqual(['1:a']);

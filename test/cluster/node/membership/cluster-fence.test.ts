@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { createSilentLogger, type Logger } from '../../../../cluster/io/logger.ts';
-import { MemoryDisk } from '../../../../cluster/io/memory-disk.ts';
 import { entryTypes, startHlc, startPosition } from '../../../../cluster/model/entry.ts';
 import { openIdentity } from '../../../../cluster/node/disk/identity.ts';
 import {
@@ -9,6 +8,7 @@ import {
 } from '../../../../cluster/node/membership/cluster-fence.ts';
 import { createCatalog } from '../../../../cluster/placement/catalog.ts';
 import { FakeClock } from '../../io/fake-clock.ts';
+import { MemoryDisk } from '../../io/memory-disk.ts';
 
 const ours = '3f2a9c1e-0000-4000-8000-000000000001';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MemoryDisk } from '../../../../cluster/io/memory-disk.ts';
 import { openForcedMode } from '../../../../cluster/node/membership/forced-mode.ts';
 import { FakeClock } from '../../io/fake-clock.ts';
+import { MemoryDisk } from '../../io/memory-disk.ts';
 
 const began = '2026-01-05T10:00:00.000Z';
 

@@ -4,8 +4,8 @@
  */
 import type { Clock } from '../../../../cluster/io/clock.ts';
 import type { AppendFile, Disk } from '../../../../cluster/io/disk.ts';
-import type { MemoryDisk } from '../../../../cluster/io/memory-disk.ts';
 import type { Random } from '../../../../cluster/io/random.ts';
+import type { MemoryDisk } from '../../io/memory-disk.ts';
 import type { Process } from './timeline.ts';
 
 /** A sync fails, as of a device that lost a write; or the disk is full, and takes the first half of what it gets. */

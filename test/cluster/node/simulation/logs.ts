@@ -1,12 +1,12 @@
 /** What is really durable of a node's logs, read from its disk by the code with which a node starts. */
 import { createSilentLogger } from '../../../../cluster/io/logger.ts';
-import type { MemoryDisk } from '../../../../cluster/io/memory-disk.ts';
 import { type Entry, entryTypes, type Position } from '../../../../cluster/model/entry.ts';
 import type { GroupId } from '../../../../cluster/model/ids.ts';
 import type { ReplicaSet } from '../../../../cluster/model/space.ts';
 import { openStorage } from '../../../../cluster/node/disk/storage.ts';
 import { readCopies } from '../../../../cluster/replication/copies.ts';
 import type { InstalledState } from '../../../../cluster/replication/state.ts';
+import type { MemoryDisk } from '../../io/memory-disk.ts';
 
 export type DurableLog = {
   readonly base: InstalledState;

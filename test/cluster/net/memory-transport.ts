@@ -2,14 +2,14 @@
  * A network in memory with chosen faults and seeded randomness, so that a run can be repeated.
  * Every datagram is delivered by the clock that it is given, never inside `send`.
  */
-import type { Clock } from '../io/clock.ts';
-import { type Random, randomInteger } from '../io/random.ts';
+import type { Clock } from '../../../cluster/io/clock.ts';
+import { type Random, randomInteger } from '../../../cluster/io/random.ts';
 import {
   type DatagramHandler,
   datagramBytesMax,
   type Transport,
   type TransportCounters,
-} from './transport.ts';
+} from '../../../cluster/net/transport.ts';
 
 export type MemoryNetworkOptions = {
   readonly clock: Clock;

@@ -2,8 +2,8 @@
  * A disk in memory that can lose power. It keeps apart what was written and what is durable, so `crash` leaves what a
  * real disk may leave: everything that was synced, and of the rest a random part.
  */
-import type { AppendFile, Disk } from './disk.ts';
-import { type Random, randomInteger } from './random.ts';
+import type { AppendFile, Disk } from '../../../cluster/io/disk.ts';
+import { type Random, randomInteger } from '../../../cluster/io/random.ts';
 
 type FileBody = { bytes: Buffer; syncedBytes: number };
 
