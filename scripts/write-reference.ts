@@ -4,7 +4,6 @@ import { dirname, relative } from 'node:path';
 import { dashboardFiles } from './dashboards/files.ts';
 import { errorPages, errorPagesFolder } from './generate/error-pages.ts';
 import type { GeneratedFile } from './generate/generated-file.ts';
-import { hardCasesPage } from './generate/hard-cases-page.ts';
 import { openApiFile } from './generate/http-api/openapi.ts';
 import { httpApiFolder, httpApiPages } from './generate/http-api/pages.ts';
 import { metricsPage } from './generate/metrics-page.ts';
@@ -20,7 +19,6 @@ for (const folder of [errorPagesFolder, httpApiFolder])
 for (const file of [
   ...dashboardFiles(),
   ...errorPages(),
-  hardCasesPage(),
   ...httpApiPages(),
   metricsPage(),
   ...monitoringFiles(),

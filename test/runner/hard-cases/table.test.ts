@@ -1,36 +1,54 @@
-// The table points to what exists, and leaves nothing out.
+// The table on the page Hard cases points to what exists, and leaves nothing out.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Proof } from '../../../scripts/generate/hard-cases/case.ts';
-import { hardCases } from '../../../scripts/generate/hard-cases/table.ts';
 import { pageNames, pagesFolder } from './run-pages.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
-const proofs = hardCases.flatMap(({ cases }) => cases).flatMap((each) => each.proofs);
+const page = readFileSync(join(root, 'content/reference/hard-cases.md'), 'utf8');
+const groups = page
+  .split('\n## ')
+  .slice(1)
+  .map((section) => {
+    const [title, ...lines] = section.split('\n');
+    const rows = lines.filter((line) => line.startsWith('| ')).slice(2);
+    return { title, cases: rows.map((row) => row.slice(2, -2).split(' | ')) };
+  });
+const cases = groups.flatMap((group) => group.cases);
+const proofs = cases.flatMap(([, provedBy]) => provedBy.split('<br>'));
+const leftToOthers = /^Not the runner’s: .{20}/;
 
 /** Why it proves nothing; undefined if it does. */
-function complaint(proof: Proof): string | undefined {
-  switch (proof.kind) {
-    case 'test': {
-      const path = join(root, proof.file);
-      if (!existsSync(path)) return `${proof.file} is not there`;
-      const isNamed = namesIn(readFileSync(path, 'utf8')).has(proof.name);
-      return isNamed ? undefined : `${proof.file} has no test called: ${proof.name}`;
-    }
-    case 'page': {
-      const files = [`${proof.name}.md`, `${proof.name}.txt`];
-      return files.every((file) => existsSync(join(pagesFolder, file)))
-        ? undefined
-        : `pages/${proof.name} is not there`;
-    }
-    case 'sample':
-      return existsSync(join(root, 'test/runner/samples', proof.name, 'expected.txt'))
-        ? undefined
-        : `samples/${proof.name} is not there`;
-    case 'outside':
-      return proof.reason.length > 20 ? undefined : `no reason: ${proof.reason}`;
+function complaint(cell: string): string | undefined {
+  const proof = cell.replaceAll('&lt;', '<').replaceAll(/\\(\||\$\()/g, '$1');
+  const [, name, file] = /^\*(.+)\* in `(.+)`$/.exec(proof) ?? [];
+  if (file !== undefined) {
+    const path = join(root, 'test', file);
+    if (!existsSync(path)) return `${file} is not there`;
+    const isNamed = namesIn(readFileSync(path, 'utf8')).has(name);
+    return isNamed ? undefined : `${file} has no test called: ${name}`;
   }
+  const ownPage = pageOf(proof);
+  if (ownPage !== undefined)
+    return proof === describePage(ownPage) ? undefined : `expected: ${describePage(ownPage)}`;
+  const [, sample] = /^a page with its diagnostics, `(samples\/.+)`$/.exec(proof) ?? [];
+  if (sample !== undefined)
+    return existsSync(join(root, 'test/runner', sample, 'expected.txt'))
+      ? undefined
+      : `${sample} is not there`;
+  return leftToOthers.test(proof) ? undefined : `no proof: ${proof}`;
+}
+
+function pageOf(proof: string): string | undefined {
+  return /\(`pages\/(.+)\.md`\)$/.exec(proof)?.[1];
+}
+
+/** Its title, and the verdict that it really gets. */
+function describePage(name: string): string {
+  const read = (ending: string) => readFileSync(join(pagesFolder, `${name}.${ending}`), 'utf8');
+  const title = /^title: '?(.*?)'?$/m.exec(read('md'))?.[1] ?? 'An empty page';
+  const verdict = /^page (\w+)/.exec(read('txt'))?.[1] ?? 'refused';
+  return `${title}: **${verdict}** (\`pages/${name}.md\`)`;
 }
 
 /** Names of tests and of their rows: strings that begin the arguments of a test, or a row. */
@@ -45,17 +63,17 @@ function namesIn(source: string): ReadonlySet<string> {
 
 describe('the table of hard cases', () => {
   test('has every group of the list once, in order, and the edges of the shell', () => {
-    expect(hardCases.map(({ number }) => number)).toEqual([
-      ...Array.from({ length: 30 }, (_, index) => index + 1),
-      undefined,
+    expect(groups.map(({ title }) => title.split('.')[0])).toEqual([
+      ...Array.from({ length: 30 }, (_, index) => `${index + 1}`),
+      'Edges of the shell',
     ]);
   });
 
-  test('has a proof for every case, and names no case twice in a group', () => {
-    for (const { title, cases } of hardCases) {
-      expect(cases.length, title).toBeGreaterThan(1);
-      expect(new Set(cases.map(({ name }) => name)).size, title).toBe(cases.length);
-      for (const { name, proofs: own } of cases) expect(own.length, name).toBeGreaterThan(0);
+  test('has as many cases as the page says, and names no case twice in a group', () => {
+    expect(page).toContain(`These are ${cases.length} cases`);
+    for (const { title, cases: own } of groups) {
+      expect(own.length, title).toBeGreaterThan(1);
+      expect(new Set(own.map(([name]) => name)).size, title).toBe(own.length);
     }
   });
 
@@ -64,13 +82,12 @@ describe('the table of hard cases', () => {
   });
 
   test('uses every page that was written for it', () => {
-    const used = new Set(proofs.flatMap((proof) => (proof.kind === 'page' ? [proof.name] : [])));
+    const used = new Set(proofs.flatMap((proof) => pageOf(proof) ?? []));
     expect([...used].toSorted()).toEqual(pageNames.toSorted());
   });
 
   test('has few cases that the runner leaves to others', () => {
-    const left = proofs.filter(({ kind }) => kind === 'outside');
-    expect(left.length).toBeLessThan(8);
+    expect(proofs.filter((proof) => leftToOthers.test(proof)).length).toBeLessThan(8);
   });
 });
 
