@@ -1,5 +1,6 @@
 // Adds data that Starlight cannot determine for pages outside of src/: the date of the last change, and the URL of the
 // Markdown source. Stops the build if a page could not be rendered.
+// Starlight's content folder is fixed: https://github.com/withastro/starlight/issues/2698
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
 import { siteData } from './data/site-data.ts';
 import { sourcePath } from './data/source-path.ts';
@@ -7,7 +8,7 @@ import { sourcePath } from './data/source-path.ts';
 export const onRequest = defineRouteMiddleware((context) => {
   const route = context.locals.starlightRoute;
   const { filePath = '' } = route.entry;
-  // Astro only logs rendering errors, and would publish an empty page.
+  // Astro only logs rendering errors, and would publish an empty page: https://github.com/withastro/astro/issues/18054
   if (filePath.startsWith('content/') && route.entry.rendered === undefined) {
     throw new Error(`\`${filePath}\` could not be rendered: see the reason above`);
   }

@@ -58,7 +58,7 @@ export function parseCommandLine(argv: readonly string[], env: Env): CommandLine
   return chosen;
 }
 
-/** Commander takes whatever follows an option as its value, even the next option. */
+/** Commander takes even the next option as a value: https://github.com/tj/commander.js/issues/2280 */
 function refuseMissingValue(command: Command, argv: readonly string[]): void {
   const flags = command.options
     .filter(({ required }) => required)

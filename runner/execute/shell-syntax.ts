@@ -29,7 +29,8 @@ export async function findSyntaxProblem(
       extendEnv: false,
       cwd: '/',
       stdout: 'ignore',
-      // Otherwise execa would handle signals, which the runner does itself.
+      // Otherwise execa would handle signals, which the runner does itself:
+      // https://github.com/sindresorhus/execa/blob/main/docs/termination.md#current-process-exit
       cleanup: false,
       // If bash is missing, the session reports that with a better message.
       reject: false,

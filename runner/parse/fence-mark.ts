@@ -1,4 +1,5 @@
-// A unified plugin that notes the fence lines of each code block. remark's tree does not tell whether a fence is closed.
+// A unified plugin that notes the fence lines of each code block. remark's tree does not tell whether a fence is closed:
+// https://github.com/syntax-tree/mdast#code
 import type { Processor } from 'unified';
 
 export interface FenceMark {

@@ -1,6 +1,7 @@
 #!/bin/sh
 # npm calls this after an installation in a checkout, and when it packs the project or installs it from git. Not by the name
 # `prepare`: then npm would ask whoever installs the package to allow a script that never runs there.
+# See https://docs.npmjs.com/cli/using-npm/scripts#life-cycle-scripts
 set -eu
 cd "$(dirname "$0")/../.."
 sh scripts/setup/link-node.sh

@@ -50,7 +50,8 @@ export class LiveUpgradeActions implements UpgradeActions {
   }
 
   async start(node: string): Promise<void> {
-    // systemd refuses to start a service that failed too often, until its failure counter is reset.
+    // systemd refuses to start a service that failed too often, until its failure counter is reset:
+    // https://www.freedesktop.org/software/systemd/man/latest/systemd.unit.html#StartLimitIntervalSec=interval
     const script = `sudo systemctl reset-failed engram || true
 sudo systemctl start engram`;
     await this.#on(node).runOrThrow(script, 'did not start its service');
