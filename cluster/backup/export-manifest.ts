@@ -2,7 +2,9 @@
  * The manifest of an export: what one node has carried out of its data folder, and the checksum of every file. It is
  * written last, so an export that has one was whole; it is checked on the way in, because it comes from elsewhere.
  */
+
 import * as z from 'zod';
+import { decodeJsonFile, encodeJsonFile } from './json-file.ts';
 import { holdersOf, type SnapshotManifest, snapshotManifest } from './manifest.ts';
 
 export const exportManifestName = 'export.json';
@@ -55,15 +57,10 @@ export function composeExport(
 }
 
 export function encodeExport(manifest: ExportManifest): Buffer {
-  return Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`);
+  return encodeJsonFile(manifest);
 }
 
 /** Null if the bytes are no manifest of an export. */
 export function decodeExport(bytes: Uint8Array): ExportManifest | null {
-  try {
-    const checked = exportManifest.safeParse(JSON.parse(Buffer.from(bytes).toString('utf8')));
-    return checked.success ? checked.data : null;
-  } catch {
-    return null;
-  }
+  return decodeJsonFile(exportManifest, bytes);
 }

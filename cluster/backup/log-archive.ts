@@ -3,7 +3,9 @@
  * last and says what belongs to it. A file is never changed once it has its name: the part of the log that is still
  * being written becomes a longer file of another name at the next run.
  */
+
 import * as z from 'zod';
+import { decodeJsonFile, encodeJsonFile } from './json-file.ts';
 
 export const logManifestName = 'wal.json';
 
@@ -41,17 +43,12 @@ const logManifest = z.object({
 export type LogManifest = z.infer<typeof logManifest>;
 
 export function encodeLogManifest(manifest: LogManifest): Buffer {
-  return Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`);
+  return encodeJsonFile(manifest);
 }
 
 /** Null if the bytes are no manifest of an archive. */
 export function decodeLogManifest(bytes: Uint8Array): LogManifest | null {
-  try {
-    const checked = logManifest.safeParse(JSON.parse(Buffer.from(bytes).toString('utf8')));
-    return checked.success ? checked.data : null;
-  } catch {
-    return null;
-  }
+  return decodeJsonFile(logManifest, bytes);
 }
 
 export function archivedName(first: number, last: number): string {

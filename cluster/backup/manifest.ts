@@ -2,8 +2,10 @@
  * The manifest of a snapshot: when its cut was, which node held what, and the checksum of every file. It is written
  * last, so a snapshot that has one is complete; and it is checked on the way in, because it may come from anywhere.
  */
+
 import { createHash } from 'node:crypto';
 import * as z from 'zod';
+import { decodeJsonFile, encodeJsonFile } from './json-file.ts';
 
 const count = z.int().nonnegative();
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
@@ -70,7 +72,7 @@ export function groupFileName(group: string): string {
 
 /** The one byte form of a manifest; its SHA-256 names the snapshot's content. */
 export function encodeManifest(manifest: SnapshotManifest): Buffer {
-  return Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`);
+  return encodeJsonFile(manifest);
 }
 
 export function hashOf(bytes: Uint8Array): string {
@@ -79,12 +81,7 @@ export function hashOf(bytes: Uint8Array): string {
 
 /** Null if the bytes are no manifest. */
 export function decodeManifest(bytes: Uint8Array): SnapshotManifest | null {
-  try {
-    const checked = snapshotManifest.safeParse(JSON.parse(Buffer.from(bytes).toString('utf8')));
-    return checked.success ? checked.data : null;
-  } catch {
-    return null;
-  }
+  return decodeJsonFile(snapshotManifest, bytes);
 }
 
 /** `snap_2026_01_05_10_00_00`, in UTC. A second one in the same second gets `_2`. */

@@ -1,7 +1,9 @@
 /** What a restored data folder says about itself, and which cluster epoch it gets. */
+
 import { createHash } from 'node:crypto';
 import * as z from 'zod';
 import type { ClusterEpoch } from '../model/cluster-epoch.ts';
+import { decodeJsonFile, encodeJsonFile } from './json-file.ts';
 import { type SnapshotManifest, snapshotManifest } from './manifest.ts';
 
 /** In the data folder. It stays there: it says where the data came from. */
@@ -28,17 +30,12 @@ const restoredRecord = z.object({
 export type RestoredRecord = z.infer<typeof restoredRecord>;
 
 export function encodeRestored(record: RestoredRecord): Buffer {
-  return Buffer.from(`${JSON.stringify(record, null, 2)}\n`);
+  return encodeJsonFile(record);
 }
 
 /** Null if the bytes say nothing of the kind. */
 export function decodeRestored(bytes: Uint8Array): RestoredRecord | null {
-  try {
-    const checked = restoredRecord.safeParse(JSON.parse(Buffer.from(bytes).toString('utf8')));
-    return checked.success ? checked.data : null;
-  } catch {
-    return null;
-  }
+  return decodeJsonFile(restoredRecord, bytes);
 }
 
 export type Recovered = {

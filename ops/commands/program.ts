@@ -1,5 +1,6 @@
 // The command tree, with one folder for each group. Actions are loaded on demand, because most runbook steps
 // call one small command.
+import type { Command } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
 import { OpsCommand, type SetExitCode } from '../cli/options.ts';
 import {
@@ -94,7 +95,7 @@ export function createProgram(exit: SetExitCode, word = ''): OpsCommand {
   return program;
 }
 
-function* everyCommand(command: OpsCommand): Generator<OpsCommand> {
+function* everyCommand(command: Command): Generator<Command> {
   yield command;
   for (const child of command.commands) yield* everyCommand(child);
 }

@@ -1,5 +1,7 @@
 // Converts schema errors of a config to sentences that name the key.
+
 import type { z } from 'zod';
+import { oneOf } from '../model/one-of.ts';
 import { closestWord } from '../parse/closest-word.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
@@ -46,7 +48,7 @@ function describe(issue: z.core.$ZodIssue): readonly Sentence[] {
     return issue.keys.map((key) => {
       const known = knownKeys[pattern(path)] ?? [];
       const closest = closestWord(key, known);
-      const expected = closest === undefined ? list(known) : `\`${closest}\``;
+      const expected = closest === undefined ? oneOf(known) : `\`${closest}\``;
       return [`key \`${[...path, key].join('.')}\``, `expected ${expected}`];
     });
   }
@@ -71,11 +73,4 @@ function nearestBranch(
 
 function pattern(path: readonly string[]): string {
   return path.map((part, index) => (index === 1 ? '*' : part)).join('.');
-}
-
-function list(words: readonly string[]): string {
-  const quoted = words.map((word) => `\`${word}\``);
-  return quoted.length === 1
-    ? (quoted[0] ?? '')
-    : `${quoted.slice(0, -1).join(', ')} or ${quoted.at(-1)}`;
 }

@@ -1,6 +1,8 @@
 // Parses the attributes after the language of a step.
+
 import type { Loop } from '../model/decision.ts';
 import type { Condition, Expectation } from '../model/expectation.ts';
+import { oneOf } from '../model/one-of.ts';
 import type { Step, StepRisk } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { reportConflicts } from './attribute-conflicts.ts';
@@ -139,7 +141,7 @@ function reportUnknown(word: InfoWord, kind: BlockKind, report: Report): void {
   report(
     'parse/unknown-attribute',
     word.nameSpan,
-    `Unexpected attribute \`${word.name}\`, expected ${listNames(near === undefined ? names : [near])}`,
+    `Unexpected attribute \`${word.name}\`, expected ${oneOf(near === undefined ? names : [near])}`,
     near === undefined ? unknownHint(word.name) : `did you mean \`${near}\`?`,
   );
 }
@@ -167,10 +169,4 @@ function reportValue(name: AttributeName, word: InfoWord, report: Report): void 
     `Unexpected value \`${word.value}\` of \`${name}\`, expected ${expected}`,
     near === undefined ? undefined : `did you mean \`${near}\`?`,
   );
-}
-
-function listNames(names: readonly string[]): string {
-  if (names.length === 1) return `\`${names[0]}\``;
-  const quoted = names.map((name) => `\`${name}\``);
-  return `${quoted.slice(0, -1).join(', ')} or ${quoted.at(-1)}`;
 }

@@ -1,5 +1,7 @@
 // Converts schema errors in the front matter to diagnostics with positions.
+
 import type { z } from 'zod';
+import { oneOf } from '../model/one-of.ts';
 import { closestWord } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import { fixtureKeys, runbookKeys } from './front-matter.ts';
@@ -68,12 +70,4 @@ export function reportIssue(
 function knownKeys(key: FrontMatterKey, path: readonly PropertyKey[]): readonly string[] {
   if (key !== 'runbook') return key === 'fixture' ? fixtureKeys : scenarioKeys;
   return path[0] === 'parameters' ? parameterKeys : runbookKeys;
-}
-
-function oneOf(names: readonly string[]): string {
-  if (names.length === 1) return `\`${names[0]}\``;
-  return `${names
-    .slice(0, -1)
-    .map((name) => `\`${name}\``)
-    .join(', ')} or \`${names.at(-1)}\``;
 }

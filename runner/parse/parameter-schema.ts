@@ -1,6 +1,8 @@
 // The schema of `parameters:` in the front matter. Messages complete the sentence *Unexpected X, …*.
+
 import * as z from 'zod';
 import type { ValueType } from '../model/expectation.ts';
+import { oneOf } from '../model/one-of.ts';
 import type { Parameter } from '../model/parameter.ts';
 import { wantedInstead } from '../model/parameter-value.ts';
 import { valueTypes } from '../model/value-type.ts';
@@ -120,9 +122,4 @@ function isExpression(pattern: string): boolean {
   } catch {
     return false;
   }
-}
-
-function oneOf(names: readonly string[]): string {
-  const quoted = names.map((name) => `\`${name}\``);
-  return `${quoted.slice(0, -1).join(', ')} or ${quoted.at(-1)}`;
 }

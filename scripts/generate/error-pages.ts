@@ -1,9 +1,11 @@
 // Generates a reference page per diagnostic: meaning, example page, exact message and fix. Meaning and fix are defined
 // next to the code; example and message come from a sample that a test verifies.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type DiagnosticKind, diagnosticCodes } from '../../runner/index.ts';
 import type { GeneratedFile } from './generated-file.ts';
+import { escapeCell } from './generated-file.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const samples = join(root, 'test/runner/samples');
@@ -36,7 +38,7 @@ function overview(codes: readonly (readonly [string, DiagnosticKind])[]): string
       .filter(([code]) => code.startsWith(`${phase}/`))
       .map(
         ([code, kind]) =>
-          `| [\`${code}\`](/reference/errors/${code}/) | ${kind.severity} | ${cell(kind.meaning)} |`,
+          `| [\`${code}\`](/reference/errors/${code}/) | ${kind.severity} | ${escapeCell(kind.meaning)} |`,
       );
     return [
       '',
@@ -126,8 +128,4 @@ function fenced(language: string, text: string): readonly string[] {
   const rows = (text.match(/[`~]{3,}/g) ?? []).map((row) => row.length + 1);
   const fence = '`'.repeat(Math.max(3, ...rows));
   return [`${fence}${language}`, text, fence];
-}
-
-function cell(text: string): string {
-  return text.replaceAll('|', '\\|');
 }

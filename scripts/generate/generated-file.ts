@@ -5,3 +5,8 @@ export interface GeneratedFile {
   readonly path: string;
   readonly text: string;
 }
+
+/** For a cell of a Markdown table. */
+export function escapeCell(text: string): string {
+  return text.replaceAll('|', '\\|');
+}

@@ -1,4 +1,5 @@
 // Generates the reference page of the metrics: every entry of the catalog with type, unit, labels and description.
+
 import { join, resolve } from 'node:path';
 import {
   labelledSpacesMax,
@@ -7,6 +8,7 @@ import {
   otherSpaces,
 } from '../../cluster/contract.ts';
 import type { GeneratedFile } from './generated-file.ts';
+import { escapeCell } from './generated-file.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
@@ -95,8 +97,4 @@ function labelText({ initial }: MetricSpec, label: string): string {
 
 function unitOf(name: string): string {
   return units.find(([ending]) => name.endsWith(ending))?.[1] ?? 'count';
-}
-
-function escapeCell(text: string): string {
-  return text.replaceAll('|', '\\|');
 }

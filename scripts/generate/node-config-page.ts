@@ -1,7 +1,9 @@
 // Generates the reference page of a node's configuration: every key of the schema with type, default and effect.
+
 import { join, resolve } from 'node:path';
 import { configFile } from '../../cluster/contract.ts';
 import type { GeneratedFile } from './generated-file.ts';
+import { escapeCell } from './generated-file.ts';
 import { type Field, fieldsOf } from './schema-fields.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -62,8 +64,4 @@ function tableOfUnused(keys: readonly Field[]): string {
     unused === undefined ? [] : [`| \`${path}\` | ${type} | ${escapeCell(unused)} |`],
   );
   return ['| key | holds | no effect, because |', '| --- | --- | --- |', ...rows].join('\n');
-}
-
-function escapeCell(text: string): string {
-  return text.replaceAll('|', '\\|');
 }

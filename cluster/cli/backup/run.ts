@@ -1,9 +1,11 @@
 /** `engram backup export|verify|list|prune`. */
+
 import { exportManifestName } from '../../backup/export-manifest.ts';
 import { bySnapshot, type ExportedSnapshot, planPrune } from '../../backup/exported.ts';
 import { StartError } from '../../errors.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
+import { momentText } from '../moment.ts';
 import { loadConfigToRead } from '../node-config.ts';
 import type { BackupWork } from './arguments.ts';
 import { exportSnapshot } from './export.ts';
@@ -107,7 +109,7 @@ async function prune(
     return { ok: true, text: toJson({ dry_run: dryRun, removed: ids(going), kept: ids(kept) }) };
   }
   const verb = dryRun ? 'would remove' : 'removed';
-  const lines = going.map(({ snapshot, cutMs }) => `${verb} ${snapshot}, cut ${moment(cutMs)}`);
+  const lines = going.map(({ snapshot, cutMs }) => `${verb} ${snapshot}, cut ${momentText(cutMs)}`);
   return { ok: true, text: `${[...lines, `${kept.length} snapshots kept`].join('\n')}\n` };
 }
 
@@ -137,13 +139,9 @@ function table(snapshots: readonly ExportedSnapshot[], place: BackupPlace): stri
     const { nodes, missing_nodes: missing, restorable } = toRow(one);
     const without = missing.length === 0 ? '' : `, not from ${missing.join(', ')}`;
     const state = restorable ? 'restorable' : 'incomplete';
-    return `${one.snapshot}  ${moment(one.cutMs)}  ${state}  from ${nodes.join(', ')}${without}`;
+    return `${one.snapshot}  ${momentText(one.cutMs)}  ${state}  from ${nodes.join(', ')}${without}`;
   });
   return `${rows.join('\n')}\n`;
-}
-
-function moment(wallMs: number): string {
-  return new Date(wallMs).toISOString();
 }
 
 function toJson(value: unknown): string {

@@ -5,7 +5,7 @@ import { loadDefaults as usual } from '../../load/defaults.ts';
 
 const actions = () => import('./run.ts');
 
-export function workloadCommands(exit: SetExitCode): readonly Command[] {
+export function workloadCommands(exit: SetExitCode): readonly OpsCommand[] {
   const fill = withData(new OpsCommand('fill'))
     .description('Create the spaces of a workload and store its memories: the load phase of YCSB.')
     .examples('load fill --keys 100000', 'load fill --workload workloada')

@@ -1,4 +1,5 @@
 // One operation on the page of its resource: access, errors, fields of request and response, and examples.
+
 import {
   accessOf,
   commonErrors,
@@ -7,6 +8,7 @@ import {
   endpoints,
   errorStatus,
 } from '../../../cluster/contract.ts';
+import { escapeCell } from '../generated-file.ts';
 import { type Field, fieldsOf } from '../schema-fields.ts';
 import { examples } from './examples/all.ts';
 import type { Example } from './examples/example.ts';
@@ -40,13 +42,13 @@ function requestTable(title: string, fields: readonly Field[]): string {
   if (fields.length === 0) return '';
   const rows = fields.map(
     ({ path, type, required, fallback }) =>
-      `| \`${path}\` | ${cell(type)} | ${required ? 'required' : fallback === undefined ? 'optional' : `\`${cell(fallback)}\``} |`,
+      `| \`${path}\` | ${escapeCell(type)} | ${required ? 'required' : fallback === undefined ? 'optional' : `\`${escapeCell(fallback)}\``} |`,
   );
   return [`| ${title} | Type | Default |`, '| --- | --- | --- |', ...rows].join('\n');
 }
 
 function responseTable(fields: readonly Field[]): string {
-  const rows = fields.map(({ path, type }) => `| \`${path}\` | ${cell(type)} |`);
+  const rows = fields.map(({ path, type }) => `| \`${path}\` | ${escapeCell(type)} |`);
   return ['| Response field | Type |', '| --- | --- |', ...rows].join('\n');
 }
 
@@ -70,8 +72,4 @@ function requestText({ endpoint, params, query, headers, body }: Example): strin
 
 function fence(language: string, text: string): string {
   return `\`\`\`${language}\n${text}\n\`\`\``;
-}
-
-function cell(text: string): string {
-  return text.replaceAll('|', '\\|');
 }

@@ -10,18 +10,18 @@ const groups = page
   .split('\n## ')
   .slice(1)
   .map((section) => {
-    const [title, ...lines] = section.split('\n');
+    const [title = '', ...lines] = section.split('\n');
     const rows = lines.filter((line) => line.startsWith('| ')).slice(2);
     return { title, cases: rows.map((row) => row.slice(2, -2).split(' | ')) };
   });
 const cases = groups.flatMap((group) => group.cases);
-const proofs = cases.flatMap(([, provedBy]) => provedBy.split('<br>'));
+const proofs = cases.flatMap(([, provedBy = '']) => provedBy.split('<br>'));
 const leftToOthers = /^Not the runner’s: .{20}/;
 
 /** Why it proves nothing; undefined if it does. */
 function complaint(cell: string): string | undefined {
   const proof = cell.replaceAll('&lt;', '<').replaceAll(/\\(\||\$\()/g, '$1');
-  const [, name, file] = /^\*(.+)\* in `(.+)`$/.exec(proof) ?? [];
+  const [, name = '', file] = /^\*(.+)\* in `(.+)`$/.exec(proof) ?? [];
   if (file !== undefined) {
     const path = join(root, 'test', file);
     if (!existsSync(path)) return `${file} is not there`;
