@@ -26,7 +26,10 @@ const ofProcesses = {
 
 export default defineConfig({
   test: {
-    tags: [{ name: 'full', description: 'exhaustive, so in `npm run test:full` only' }],
+    tags: [
+      { name: 'full', description: 'exhaustive, so in `npm run test:full` only' },
+      { name: 'stress', description: 'huge input, too slow to repeat for every mutant' },
+    ],
     projects: [
       {
         extends: true,

@@ -5,7 +5,7 @@ import type { Count } from './test/count.ts';
 import { groups } from './test/groups.ts';
 import { groupOf, isTestFile } from './test/keys.ts';
 import { type Passed, readKeys, readPassed, writePassed } from './test/passed.ts';
-import { runBrowser, runVitest } from './test/suites.ts';
+import { measureTests, runBrowser, runVitest } from './test/suites.ts';
 
 const usage = `Usage: npm test [-- OPTION… | FILTER…]
 
@@ -13,7 +13,7 @@ Runs the checks and tests whose inputs have changed since they passed here.
 
   --fresh     run all of them
   --no-tests  run only the checks: format, types, boundaries, dead code, pages
-  --full      run all of them, and the exhaustive tests: npm run test:full
+  --full      run all of them, the exhaustive tests, coverage and mutation testing: npm run test:full
   FILTER      run the test files whose path contains it, changed or not; no checks, no browser
 
 Example: npm test -- runner/parse
@@ -68,6 +68,7 @@ async function runWhatChanged(): Promise<Outcome> {
   const inBrowser = due.filter((id) => id.endsWith('.e2e.ts'));
   const isEvery = !Object.keys(unchanged).some((id) => id.endsWith('.e2e.ts'));
   await stage(inBrowser, () => runBrowser(isEvery ? [] : inBrowser, chosen.full));
+  if (chosen.full) counts.push(await measureTests());
   return { counts, unchanged };
 }
 

@@ -1,8 +1,9 @@
-// Starts vitest and Playwright for some or all of their files.
+// Starts vitest and Playwright for some or all of their files, and the tools that measure the tests.
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { execa } from 'execa';
 import { countBrowserTests, type PlaywrightReport } from './browser-tests.ts';
 import type { Count } from './count.ts';
+import { mutationAreas } from './mutation-areas.ts';
 import { countVitest, type VitestReport } from './vitest.ts';
 
 const results = '.cache/test';
@@ -52,6 +53,20 @@ export async function runBrowser(files: readonly string[], isFull: boolean): Pro
   const report = await readJson<PlaywrightReport>(file);
   if (report === undefined) return broken('playwright wrote no report');
   return countBrowserTests(report, exitCode, files.length > 0);
+}
+
+/** Measures the unit tests: their coverage, and the mutants that they notice. Each tool has its own threshold. */
+export async function measureTests(): Promise<Count> {
+  const run = starter(false);
+  const failures: string[] = [];
+  const covered = await run('vitest', ['run', '--config', 'vitest.coverage.config.ts']);
+  if (covered.exitCode !== 0) failures.push('coverage: see above, and .cache/coverage/index.html');
+  const areas = Object.keys(mutationAreas);
+  for (const area of areas) {
+    const mutated = await run({ env: { MUTATION_AREA: area } })('stryker', ['run']);
+    if (mutated.exitCode !== 0) failures.push(`mutants: MUTATION_AREA=${area} npx stryker run`);
+  }
+  return { passed: 1 + areas.length - failures.length, failed: failures.length, failures };
 }
 
 async function freeReport(name: string): Promise<string> {

@@ -115,7 +115,10 @@ describe('lines that must not appear', () => {
     ]);
   });
 
-  test('take a hostile line in time that grows with its length', { timeout: 10_000 }, () => {
+  test('take a hostile line in time that grows with its length', {
+    tags: 'stress',
+    timeout: 10_000,
+  }, () => {
     const pieces = '<word other than x>a<any>b<integer above 9>a<word>';
     for (const text of ['a', 'ab', 'a 1', 'b1a ']) {
       expect(say(pieces, text.repeat(100_000)).slice(0, 4)).toMatch(/^(pass|fail)$/);

@@ -50,7 +50,7 @@ describe('lines', () => {
     expect(text(['a'], { stdout: output })).toBe('fail: Unexpected line `a\ufffd`, expected `a`');
   });
 
-  test('longer than 64 KiB are compared to their end', () => {
+  test('longer than 64 KiB are compared to their end', { tags: 'stress' }, () => {
     const long = 'x'.repeat(100_000);
     expect(text([long], `${long}\n`)).toBe('pass');
     expect(text([long], `${long}y\n`)).toMatch(/^fail: Unexpected line `x{120}…`/);

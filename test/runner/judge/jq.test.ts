@@ -106,7 +106,10 @@ describe('a jq filter', () => {
     ]);
   });
 
-  test('that never ends is stopped, and the next one is answered', { timeout: 30_000 }, () => {
+  test('that never ends is stopped, and the next one is answered', {
+    tags: 'stress',
+    timeout: 30_000,
+  }, () => {
     expect(say('last(repeat(1))', '{}')).toBe(
       'error: jq returned no result for `last(repeat(1))`: no answer within 5s',
     );
@@ -114,6 +117,7 @@ describe('a jq filter', () => {
   });
 
   test('that needs more memory than there is breaks jq, and the next one is answered', {
+    tags: 'stress',
     timeout: 30_000,
   }, () => {
     expect(say('def f: f + 1; f', '{}')).toBe(
@@ -122,7 +126,7 @@ describe('a jq filter', () => {
     expect(say('. == {}', '{}')).toBe('pass');
   });
 
-  test('reads a megabyte in time', { timeout: 10_000 }, () => {
+  test('reads a megabyte in time', { tags: 'stress', timeout: 10_000 }, () => {
     const list = Array.from({ length: 40_000 }, (_, id) => ({ id, name: `name-${id}` }));
     expect(say('length == 40000', JSON.stringify(list))).toBe('pass');
   });
@@ -140,7 +144,9 @@ test('jq says itself which filters it does not accept', () => {
   ]);
 });
 
-test('the same question gets the same answer, however often it is asked', () => {
+test('the same question gets the same answer, however often it is asked', {
+  tags: 'stress',
+}, () => {
   const blocks = block('jq expect', '.nodes | length == 3');
   const answers = Array.from({ length: 250 }, (_, nodes) =>
     verdictLine(judgeBlocks(blocks, JSON.stringify({ nodes: Array(nodes % 4).fill('up') }))),

@@ -176,7 +176,7 @@ describe('json', () => {
     });
   });
 
-  test('a document nested without end is no crash', () => {
+  test('a document nested without end is no crash', { tags: 'stress' }, () => {
     const deep = (levels: number): string => `${'['.repeat(levels)}${']'.repeat(levels)}`;
     for (const levels of [1000, 100_000]) {
       expect(say({ a: 1 }, deep(levels))).toMatch(

@@ -146,7 +146,10 @@ test('an array with a rest anywhere matches however many items stand there', asy
   );
 });
 
-test('hostile lines are judged in time that grows with their length', { timeout: 20_000 }, () => {
+test('hostile lines are judged in time that grows with their length', {
+  tags: 'stress',
+  timeout: 20_000,
+}, () => {
   const long = 400_000;
   const wild = Array.from({ length: 8 }, () => [mark('any'), 'a'] as const).flat();
   const words = Array.from({ length: 8 }, () => [mark('word'), 'a'] as const).flat();

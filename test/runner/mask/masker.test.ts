@@ -74,7 +74,6 @@ describe.each(Object.entries(spellings))('a secret %s', (_name, spell) => {
         fc.pre(form.length >= 4);
         expect(masked(`${before}|${form}|${after}`, value)).not.toContain(form);
       }),
-      { numRuns: 100 },
     );
   });
 });
@@ -131,7 +130,7 @@ test('what a cut has left of a secret is masked too', () => {
   expect(masked('hunter3…', 'hunter2-and-more')).toBe('hunter3…');
 });
 
-test('a secret of many thousand characters is masked as one', () => {
+test('a secret of many thousand characters is masked as one', { tags: 'stress' }, () => {
   const value = Array.from({ length: 9000 }, (_, index) =>
     String.fromCharCode(33 + ((index * 7) % 90)),
   ).join('');
@@ -149,7 +148,7 @@ test('masking what is masked changes nothing', async () => {
 });
 
 // Backtracking would take it past any deadline.
-test('a large output is masked', () => {
+test('a large output is masked', { tags: 'stress' }, () => {
   const line = 'GET /api/v1/things?token=hunter22%2Fabc HTTP/1.1 "\\\\\\\\\\\\\\\\" 200\n';
   const text = line.repeat(40_000);
   const shown = masked(text, 'hunter22/abc', 'another "secret" value\\\\\\\\\\x', 'third-one-here');

@@ -84,7 +84,7 @@ test.for([
   ['many cut marks', token.repeat(25), 'pod-1 waiting…\n'.repeat(50_000)],
   ['near misses', `${'ab'.repeat(20_000)}c`, `${'ab'.repeat(10)}-`.repeat(50_000)],
   ['backslashes', token, '\\'.repeat(500_000)],
-])('an output with %s is masked', ([, secret = '', text = '']) => {
+])('an output with %s is masked', { tags: 'stress' }, ([, secret = '', text = '']) => {
   expect(maskerOf(secret).mask(`${text} ${secret}`)).toMatch(/ \[secret S\]$/);
 });
 

@@ -1,5 +1,5 @@
 // Every field of a report, a verdict or a plan that can hold a secret is masked, and the others stay as they are.
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import {
   maskPlan,
   maskRunbookReport,
@@ -13,8 +13,11 @@ import type { Mismatch, Verdict } from '../../../runner/model/verdict.ts';
 import { lineSpan, sketchPlan } from '../../support/plan-literals.ts';
 
 const [secret, label] = ['tok_9fQ2xLm7Rv4Kd8Zp', '[secret S]'];
-const masker = new Masker();
-masker.add('S', secret);
+let masker: Masker;
+beforeEach(() => {
+  masker = new Masker();
+  masker.add('S', secret);
+});
 
 const plainStep: StepReport = {
   id: 'a',

@@ -1,0 +1,37 @@
+// The code in which a missed mistake costs most. Stryker changes it in small ways, and its unit tests must notice.
+
+interface MutationArea {
+  /** Patterns of the files that are changed. */
+  readonly sources: readonly string[];
+  /** Patterns of their unit tests. */
+  readonly tests: readonly string[];
+  /** The run fails if the tests notice fewer of the changes. */
+  readonly minimumPercent: number;
+}
+
+export const mutationAreas: Readonly<Record<string, MutationArea>> = {
+  policy: {
+    sources: ['runner/cli/policy.ts', 'runner/model/step-class.ts'],
+    tests: ['test/runner/cli/policy-rules.test.ts'],
+    minimumPercent: 95,
+  },
+  masking: {
+    sources: ['runner/mask/**/*.ts'],
+    tests: ['test/runner/mask/*.test.ts'],
+    minimumPercent: 70,
+  },
+  judging: {
+    // `jq/` only starts jq, in a thread that Stryker cannot reach.
+    sources: ['runner/judge/*.ts', 'runner/judge/matchers/*.ts'],
+    tests: ['test/runner/judge/*.test.ts'],
+    minimumPercent: 70,
+  },
+};
+
+/** The one that `MUTATION_AREA` names. */
+export function chosenArea(): MutationArea & { readonly name: string } {
+  const name = process.env['MUTATION_AREA'] ?? '';
+  const area = mutationAreas[name];
+  if (area !== undefined) return { name, ...area };
+  throw new Error(`Set MUTATION_AREA to one of: ${Object.keys(mutationAreas).join(', ')}.`);
+}

@@ -1,0 +1,28 @@
+// Mutation testing of one area: `MUTATION_AREA=policy npx stryker run`. `npm run test:full` runs all of them.
+import { chosenArea } from './scripts/test/mutation-areas.ts';
+
+const { name, sources, minimumPercent } = chosenArea();
+
+export default {
+  testRunner: 'vitest',
+  vitest: { configFile: 'vitest.mutation.config.ts' },
+  mutate: [...sources],
+  // The sandbox gets only what these tests import.
+  ignorePatterns: [
+    '/*',
+    '!/runner',
+    '!/scripts',
+    '!/test',
+    '!/*.json',
+    '!/*.ts',
+    '/test/runner/samples',
+  ],
+  disableTypeChecks: false,
+  concurrency: 2,
+  incremental: true,
+  incrementalFile: `.cache/mutation/${name}.json`,
+  tempDirName: '.cache/mutation/sandbox',
+  reporters: ['clear-text', 'progress-append-only'],
+  clearTextReporter: { reportTests: false, logTests: false },
+  thresholds: { break: minimumPercent },
+};

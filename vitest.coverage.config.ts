@@ -1,0 +1,28 @@
+// Coverage of the folders without I/O by their unit tests. Part of `npm run test:full`.
+import { defineConfig } from 'vitest/config';
+
+const runner = '{parse,check,plan,judge,report,mask,model}';
+const cluster = '{model,swim,placement,replication,wal,store,gossip,backup,security}';
+
+export default defineConfig({
+  test: {
+    tags: [{ name: 'full', skip: true }, { name: 'stress' }],
+    include: [
+      `test/runner/${runner}/**/*.test.ts`,
+      'test/runner/samples.test.ts',
+      `test/cluster/${cluster}/**/*.test.ts`,
+    ],
+    // A line that only a simulation reaches has no test that says what it is for.
+    exclude: ['**/*.process.test.ts', '**/*simulation*', '**/simulation/**'],
+    testTimeout: 120_000,
+    isolate: false,
+    coverage: {
+      enabled: true,
+      include: [`runner/${runner}/**/*.ts`, `cluster/${cluster}/**/*.ts`],
+      reportsDirectory: '.cache/coverage',
+      reporter: ['text-summary', 'json-summary', 'html'],
+      reportOnFailure: true,
+      thresholds: { lines: 92, branches: 83 },
+    },
+  },
+});

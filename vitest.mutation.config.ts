@@ -1,0 +1,16 @@
+// The unit tests that Stryker runs for one area; see stryker.config.mjs.
+import { defineConfig } from 'vitest/config';
+import { chosenArea } from './scripts/test/mutation-areas.ts';
+
+export default defineConfig({
+  test: {
+    tags: [
+      { name: 'full', skip: true },
+      { name: 'stress', skip: true },
+    ],
+    setupFiles: ['test/support/few-examples.ts'],
+    include: [...chosenArea().tests],
+    exclude: ['**/*.process.test.ts'],
+    testTimeout: 60_000,
+  },
+});
