@@ -51,7 +51,7 @@ export class LiveUpgradeActions implements UpgradeActions {
 
   async start(node: string): Promise<void> {
     // systemd refuses to start a service that failed too often, until its failure counter is reset:
-    // https://www.freedesktop.org/software/systemd/man/latest/systemd.unit.html#StartLimitIntervalSec=interval
+    // https://www.freedesktop.org/software/systemd/man/systemd.unit.html
     const script = `sudo systemctl reset-failed engram || true
 sudo systemctl start engram`;
     await this.#on(node).runOrThrow(script, 'did not start its service');
