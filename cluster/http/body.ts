@@ -20,11 +20,13 @@ export async function readBody(request: IncomingMessage, bytesMax: number): Prom
     );
     // A client that disconnects early is not an error of this node; the response reaches no client.
     const cut = (): void => {
-      if (!request.complete)
+      if (!request.readableEnded)
         reject(new ApiError('BAD_REQUEST', 'The request ended before its body was complete.'));
     };
     request.on('error', cut);
     request.on('close', cut);
+    // It may have left while its key was checked. No event follows then.
+    if (request.destroyed) cut();
   });
 }
 
