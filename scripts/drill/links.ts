@@ -8,7 +8,7 @@ import { waitUntil } from '../processes/wait-until.ts';
 export type Opened = {
   /** Path of the page where the link ended. */
   readonly path: string;
-  /** False if the link has labels, the page has fields, and all of these stayed empty. */
+  /** False if the link has labels, the page has fields for labels, and all of these stayed empty. */
   readonly isFilled: boolean;
 };
 
@@ -37,7 +37,7 @@ export async function openLinks(links: readonly string[]): Promise<ReadonlyMap<s
       // The address of an alert leads on to its page.
       await page.locator('main h1').waitFor();
       await page.waitForURL((url) => !url.pathname.startsWith('/operations/runbooks/'));
-      const fields = await page.locator('main .values input').all();
+      const fields = await page.locator('main .values input[data-label]').all();
       const hasValue = async (): Promise<boolean> =>
         (await Promise.all(fields.map((field) => field.inputValue()))).some(Boolean);
       const isFilled =
