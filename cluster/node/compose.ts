@@ -212,7 +212,11 @@ function composeReading(needs: ComposeNeeds, connected: Connected): Reading {
     patternRoot: (group) => consolidation.patterns.root(group),
     walBytes: () => storage.wal.bytes(),
   });
-  const lastComparison: NodeParts['lastComparison'] = { convergedAt: null, divergent: 0 };
+  const lastComparison: NodeParts['lastComparison'] = {
+    convergedAt: null,
+    divergent: 0,
+    wereUnequal: false,
+  };
   const viewed = { groups, peers, reports, config, changed, clock, lastComparison };
   const consolidation = composeConsolidation({
     ...needs,

@@ -83,6 +83,8 @@ export type NodeParts = {
     convergedAt: string | null;
     /** Copies that differed at the last comparison. */
     divergent: number;
+    /** Some of them differed in content, and were not only behind. */
+    wereUnequal: boolean;
   };
   /** Set on a test node only. */
   readonly faults: FaultEdges | null;

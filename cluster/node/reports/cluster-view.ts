@@ -9,6 +9,7 @@ import { type SpaceView, viewSpaces } from '../spaces/space-view.ts';
 import {
   type Convergence,
   checkConvergence,
+  hasUnequalCopies,
   judgeConvergence,
   type Look,
   type SpaceConvergence,
@@ -58,7 +59,9 @@ export async function compareCopies(parts: ViewParts, deadline: Deadline): Promi
 
 /** The periodic, cheaper variant: copies that differ only because of ongoing writes are not hashed. */
 export async function watchCopies(parts: ViewParts, deadline: Deadline): Promise<void> {
-  remember(parts, await watchConvergence(lookAtCopies(parts, deadline), deadline, parts.clock));
+  const { clock, lastComparison } = parts;
+  const look = lookAtCopies(parts, deadline);
+  remember(parts, await watchConvergence(look, deadline, clock, lastComparison.wereUnequal));
 }
 
 function lookAtCopies({ reports }: ViewParts, deadline: Deadline): Look {
@@ -68,6 +71,7 @@ function lookAtCopies({ reports }: ViewParts, deadline: Deadline): Look {
 
 function remember({ lastComparison, clock }: ViewParts, found: Convergence): Convergence {
   lastComparison.divergent = found.divergenceCount;
+  lastComparison.wereUnequal = hasUnequalCopies(found);
   if (found.converged) lastComparison.convergedAt = new Date(clock.wallMs()).toISOString();
   return found;
 }

@@ -63,13 +63,16 @@ export async function checkConvergence(
 
 /**
  * The same without hashing copies that differ only because of ongoing writes: those that pass the sequence that the
- * most advanced one had at the beginning do not count as divergent.
+ * most advanced one had at the beginning do not count as divergent. Once copies have been seen to differ in content,
+ * now or last time (`wereUnequal`), they are compared in full: otherwise any write would hide the difference.
  */
 export async function watchConvergence(
   look: Look,
   deadline: Deadline,
   clock: Clock,
+  wereUnequal: boolean,
 ): Promise<Convergence> {
+  if (wereUnequal) return await checkConvergence(look, deadline, clock);
   const until = clock.monotonicMs() + Math.min(patienceMs, deadline.remainingMs() / 2);
   const first = judgeConvergence(await look({}));
   const before = newestPerSpace(first);
@@ -79,12 +82,20 @@ export async function watchConvergence(
       // Writes between the two comparisons set the copies apart again.
       const judged = judgeConvergence(await look({ roots: rootsNow }));
       if (judged.converged || isOver) return judged;
+      if (hasUnequalCopies(judged)) return await checkConvergence(look, deadline, clock);
     } else {
       const behind = placed.perSpace.reduce((sum, space) => sum + countBehind(before, space), 0);
       if (behind === 0 || isOver) return { ...placed, divergenceCount: behind };
     }
     await pause(clock);
   }
+}
+
+/** Whether the copies of a space differ although they are at the same sequence. */
+export function hasUnequalCopies({ perSpace }: Convergence): boolean {
+  return perSpace.some(
+    ({ converged, sequences }) => !converged && new Set(Object.values(sequences)).size === 1,
+  );
 }
 
 type Placed = Convergence & { readonly atMs: number };

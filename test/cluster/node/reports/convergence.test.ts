@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Deadline } from '../../../../cluster/io/deadline.ts';
 import {
   checkConvergence,
+  hasUnequalCopies,
   judgeConvergence,
   type Look,
   watchConvergence,
@@ -82,6 +83,7 @@ async function watch(...copies: readonly Copy[]) {
     look,
     new Deadline(60_000, clock),
     clock,
+    false,
   );
   return { converged, divergenceCount, ...counts };
 }
@@ -206,6 +208,22 @@ describe('watching in passing', () => {
       divergenceCount: 0,
       rootsAsked: 1,
     });
+  });
+
+  test('a write does not hide another content that was just seen', async () => {
+    const starting = (lateMs: number): Copy => ({
+      placeAt: (ms) => (ms < 30 ? 900 : moving(300, lateMs).placeAt(ms)),
+    });
+    expect(await watch(starting(0), damaged(starting(20)))).toMatchObject({ divergenceCount: 1 });
+  });
+
+  test.each([
+    ['as long as it differs', damaged(moving(300, 20)), 1],
+    ['until it is repaired', moving(300, 20), 0],
+  ])('a copy that differed last time is compared under writes %s', async (_, copy, count) => {
+    const { clock, look } = createCluster(moving(300, 0), copy);
+    const found = await watchConvergence(look, new Deadline(60_000, clock), clock, true);
+    expect([found.divergenceCount, hasUnequalCopies(found)]).toEqual([count, count > 0]);
   });
 
   test('a copy that stays behind is divergent after a second', async () => {
