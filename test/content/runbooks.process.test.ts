@@ -148,7 +148,9 @@ function describeRunbook({ file, scenario, seed, outcome, reason, steps }: Runbo
   const head = `${path}${seed === undefined ? '' : ` --seed ${seed}`} ${outcome}: ${reason ?? 'see its steps'}`;
   const bad = steps.flatMap((step) => formatTrouble(step, pc.createColors(false)));
   const taken = steps.flatMap(({ id, row }) => (row ? [`${id}: ${row.when} → ${row.action}`] : []));
-  return [head, ...taken, ...bad].join('\n');
+  // A step whose row says Stop has passed, and only its output tells why.
+  const last = steps.findLast(({ row }) => row !== undefined);
+  return [head, ...taken, last?.stdout ?? '', last?.stderr ?? '', ...bad].join('\n');
 }
 
 /** What a step printed is judged anew by each page that says something else of it. */
