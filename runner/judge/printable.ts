@@ -25,9 +25,13 @@ const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
  * a tab or a combining accent, the characters behind it are written out.
  */
 export function tellApart(expected: string, actual: string): readonly [string, string] {
-  return expected !== actual && asSeen(expected) === asSeen(actual)
+  return differInvisibly(expected, actual)
     ? [spellOut(expected), spellOut(actual)]
     : [expected, actual];
+}
+
+export function differInvisibly(left: string, right: string): boolean {
+  return left !== right && asSeen(left) === asSeen(right);
 }
 
 const withoutWidth = /[\u00ad\u200b-\u200d\u2060\ufeff]/gu;

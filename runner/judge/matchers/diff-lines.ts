@@ -2,7 +2,7 @@
 import { diffArrays } from 'diff';
 import { escapeControls } from '../../model/escape-controls.ts';
 import type { DiffLine } from '../../model/verdict.ts';
-import { tellApart } from '../printable.ts';
+import { differInvisibly, tellApart } from '../printable.ts';
 import type { PiecesLine } from './line-shape.ts';
 import { matchLine } from './match-line.ts';
 import type { Variables } from './placeholder.ts';
@@ -43,7 +43,7 @@ function tellLinesApart(lines: readonly DiffLine[]): DiffLine[] {
   for (const [index, line] of lines.entries()) {
     if (line.kind !== 'missing') continue;
     const at = lines.findIndex(
-      ({ kind, text }) => kind === 'unexpected' && tellApart(line.text, text)[0] !== line.text,
+      ({ kind, text }) => kind === 'unexpected' && differInvisibly(line.text, text),
     );
     const other = lines[at];
     if (other === undefined) continue;

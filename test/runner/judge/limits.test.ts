@@ -103,7 +103,10 @@ describe('everything that is wrong', () => {
     expect(verdict.reason).toBe(verdict.mismatches.map(({ message }) => message).join('; '));
   });
 
-  test('outranks what could not be judged, which is asked too', { timeout: 10_000 }, () => {
+  test('outranks what could not be judged, which is asked too', {
+    tags: 'stress',
+    timeout: 10_000,
+  }, () => {
     const verdict = judgeBlocks(block('text expect', 'a') + block('regex expect stderr', '(a+)+'), {
       stdout: 'b\n',
       stderr: `${'a'.repeat(50)}b`,

@@ -45,6 +45,7 @@ describe('a regular expression', () => {
   });
 
   test('that would run for years is stopped, and is an error of the page', {
+    tags: 'stress',
     timeout: 10_000,
   }, () => {
     expect(say('(a+)+', `${'a'.repeat(50)}b`)).toBe(
