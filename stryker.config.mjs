@@ -1,11 +1,15 @@
 // Mutation testing of one area: `MUTATION_AREA=policy npx stryker run`. `npm run test:full` runs all of them.
+import { resolve } from 'node:path';
 import { chosenArea } from './scripts/test/mutation-areas.ts';
 
 const { name, sources, minimumPercent } = chosenArea();
 
+// Every mutant loads the same packages again.
+process.env.NODE_COMPILE_CACHE = resolve('.cache/mutation/compiled');
+
 export default {
   testRunner: 'vitest',
-  vitest: { configFile: 'vitest.mutation.config.ts' },
+  vitest: { configFile: 'vitest.mutation.config.ts', related: false },
   mutate: [...sources],
   // The sandbox gets only what these tests import.
   ignorePatterns: [

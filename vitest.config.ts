@@ -28,7 +28,10 @@ export default defineConfig({
   test: {
     tags: [
       { name: 'full', description: 'exhaustive, so in `npm run test:full` only' },
-      { name: 'stress', description: 'huge input, too slow to repeat for every mutant' },
+      {
+        name: 'stress',
+        description: 'a huge input or a timeout, too slow to repeat for every mutant',
+      },
     ],
     projects: [
       {

@@ -2,6 +2,17 @@
 import { defineConfig } from 'vitest/config';
 import { chosenArea } from './scripts/test/mutation-areas.ts';
 
+const largePackages = [
+  'diff',
+  'execa',
+  'remark',
+  'remark-frontmatter',
+  'remark-parse',
+  'unified',
+  'yaml',
+  'zod',
+];
+
 export default defineConfig({
   test: {
     tags: [
@@ -12,5 +23,8 @@ export default defineConfig({
     include: [...chosenArea().tests],
     exclude: ['**/*.process.test.ts'],
     testTimeout: 60_000,
+    // Each mutant gets a new worker, which spends most of its time loading modules.
+    isolate: false,
+    deps: { optimizer: { ssr: { enabled: true, include: largePackages } } },
   },
 });
