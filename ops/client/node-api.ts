@@ -42,7 +42,7 @@ export async function get<Path extends keyof Reads>(url: string, path: Path): Pr
   return await getPath<Reads[Path]>(url, path);
 }
 
-/** Like `ask`, for a path with parameters. The caller specifies the contract's response type. */
+/** Like `get`, for a path with parameters. The caller specifies the contract's response type. */
 export async function getPath<Body>(url: string, path: string): Promise<Body> {
   return JSON.parse(await getText(url, path)) as Body;
 }
@@ -55,7 +55,7 @@ export async function getMetrics(url: string): Promise<ReadonlyMap<string, numbe
   );
 }
 
-/** Like `askPath`, without parsing the body. `within`: timeout in milliseconds. */
+/** Like `getPath`, without parsing the body. `within`: timeout in milliseconds. */
 export async function getText(url: string, path: string, within = timeoutMs): Promise<string> {
   const answer = await call({ url: `${url}${path}`, timeoutMs: within }).catch((error: unknown) => {
     if (!(error instanceof NoAnswer)) throw error;
@@ -73,7 +73,7 @@ export async function post<Path extends keyof Writes>(
   return await send<Writes[Path]>(url, 'POST', path, body);
 }
 
-/** Like `command`, for any method and a path with parameters. The caller specifies the contract's response type. */
+/** Like `post`, for any method and a path with parameters. The caller specifies the contract's response type. */
 export async function send<Body>(
   url: string,
   method: 'POST' | 'DELETE',

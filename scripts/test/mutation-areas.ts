@@ -18,13 +18,13 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
   masking: {
     sources: ['runner/mask/**/*.ts'],
     tests: ['test/runner/mask/*.test.ts'],
-    minimumPercent: 70,
+    minimumPercent: 85,
   },
   judging: {
     // `jq/` only starts jq, in a thread that Stryker cannot reach.
     sources: ['runner/judge/*.ts', 'runner/judge/matchers/*.ts'],
     tests: ['test/runner/judge/*.test.ts'],
-    minimumPercent: 70,
+    minimumPercent: 85,
   },
 };
 

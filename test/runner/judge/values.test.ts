@@ -55,3 +55,29 @@ test('a JSON value that differs from a variable is shown beside it', () => {
   expect(reasonWith({ A: 'b' })).toBe('Unexpected `a` at `$.id`, expected `<$A>` which is `b`');
   expect(reasonWith({})).toMatch(/^Unexpected use of `\$A`/);
 });
+
+test.each([
+  ['text', 'ready\n...', 'error\nready'],
+  ['text', 'ready', 'error\nready'],
+  ['text', 'state:<any>', 'state:'],
+  ['json', '[1, "..."]', '[0, 1]'],
+  ['json', '1', '1e999999999999'],
+])('the %s %j does not accept %j', (language, sample, output) => {
+  expect(judgeBlocks(block(`${language} expect`, sample), output).outcome).toBe('fail');
+});
+
+test('the first item that fits between two `...` is captured, and only named values are', () => {
+  const sample = block('json expect', '["...", "<V integer above 1>", "...", "<any>"]');
+  expect(judgeBlocks(sample, '[1, 2, 3, 4]').captured).toEqual({ V: '2' });
+});
+
+test('a word ends at a no-break space', () => {
+  expect(judgeBlocks(block('text expect absent', 'lost <word>'), 'lost a\u00a0b').outcome).toBe(
+    'fail',
+  );
+});
+
+test('a failure is not cancelled out by a row that cannot be judged', () => {
+  const table = '| If it reports | Then |\n| --- | --- |\n| `<$GONE>` | Continue |\n';
+  expect(judgeBlocks(block('text expect', 'a') + table, 'b').outcome).toBe('fail');
+});

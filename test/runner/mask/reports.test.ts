@@ -122,3 +122,9 @@ test('a value that a parameter overrides is still a secret, unless it is too sho
   expect(maskerOf(plan, { S: 'on' }).mask(`x7, ${secret}, on`)).toBe(`${label}, ${label}, on`);
   expect(maskerOf(plan, { S: 'inherited-4Kq9' }).mask('inherited-4Kq9')).toBe(label);
 });
+
+test('a secret from the environment is masked without a target or a parameter, however short', () => {
+  const plan = { ...sketchPlan({ steps: [] }), secrets: ['S'] };
+  expect(maskerOf(plan, { S: 'x7' }).mask('x7')).toBe(label);
+  expect(maskerOf(plan, {}).isEmpty).toBe(true);
+});

@@ -124,3 +124,32 @@ test('a secret that is added later is masked, also in the label of an earlier on
   masker.add('', token);
   expect(masker.mask(`hunter22, ${token}`)).toBe('[secret], [secret]');
 });
+
+test.each([
+  ['made of signs of regular expressions', '.*$', '.*$'],
+  ['with a long run of backslashes', 'z\\\\z', `z${'\\'.repeat(16)}z`],
+  ['of four characters, wrapped', 'q9fQ', 'q9\nfQ'],
+  ['wrapped twice', 'hunter2', 'hun\nter\n2'],
+  ['of twelve characters, with a blank', token.slice(0, 12), 'q9fQ2x Lm7Rv4'],
+  ['that is long and mostly quotes', `z${'"'.repeat(40)}z`, `z${'"'.repeat(40)}z`],
+  ['whose line is mostly quotes', `${token}\n  z""z`, 'z""z'],
+  ['whose lines are short, without its line break', 'a\nb c\n', 'a\nb c'],
+])('a secret %s is masked', (_, secret, text) => {
+  expect(masked(secret, `(${text})`)).toBe(`(${label})`);
+});
+
+test('two pieces of one secret are both masked, and the quotes around them are not', () => {
+  const [first, second] = [token.slice(2, 16), token.slice(20, 36)];
+  expect(masked(`"${token}"`, `"${first}", "${second}"`)).toBe(`"${label}", "${label}"`);
+});
+
+test('a wrapped secret hides only its own share of each line', () => {
+  const masker = new Masker();
+  masker.add('S', token);
+  const inLines = masker.within(`ready\nkey: ${token.slice(0, -2)}\n    q4\ndone`);
+  expect(['ready', 'q4', 'done'].map((line) => inLines.mask(line))).toEqual([
+    'ready',
+    label,
+    'done',
+  ]);
+});
