@@ -209,7 +209,7 @@ export function composeConfig(file: ConfigFile, sources: Omit<ConfigSources, 'pa
 }
 
 /**
- * The data folder that a variable, the file or the unit names; undefined where it would be one below the current
+ * The data directory that a variable, the file or the unit names; undefined where it would be one below the current
  * folder.
  */
 export function statedDataRoot(

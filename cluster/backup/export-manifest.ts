@@ -1,5 +1,5 @@
 /**
- * The manifest of an export: what one node has carried out of its data folder, and the checksum of every file. It is
+ * The manifest of an export: what one node has carried out of its data directory, and the checksum of every file. It is
  * written last, so an export that has one was whole; it is checked on the way in, because it comes from elsewhere.
  */
 

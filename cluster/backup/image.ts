@@ -1,5 +1,5 @@
 /**
- * Images of groups as text: what a checkpoint, a snapshot and a restored data folder are made of. Lines of JSON, so
+ * Images of groups as text: what a checkpoint, a snapshot and a restored data directory are made of. Lines of JSON, so
  * that a file can be read without this program, and written and read in pieces, whatever its size:
  *
  *     {"format":"engram-image","version":1,"about":{…}}

@@ -1,4 +1,4 @@
-/** What a restored data folder says about itself, and which cluster epoch it gets. */
+/** What a restored data directory says about itself, and which cluster epoch it gets. */
 
 import { createHash } from 'node:crypto';
 import * as z from 'zod';
@@ -6,7 +6,7 @@ import type { ClusterEpoch } from '../model/cluster-epoch.ts';
 import { decodeJsonFile, encodeJsonFile } from './json-file.ts';
 import { type SnapshotManifest, snapshotManifest } from './manifest.ts';
 
-/** In the data folder. It stays there: it says where the data came from. */
+/** In the data directory. It stays there: it says where the data came from. */
 export const restoredName = 'restored.json';
 
 const count = z.int().nonnegative();

@@ -25,18 +25,21 @@ export async function secretFileOfHost(env: Env): Promise<string | null> {
   return composeConfig(await readConfigFile(path), { env, flags: {} }).security.clusterSecretFile;
 }
 
-/** Rejects where the data folder would only be guessed: a restore into the wrong one looks like success. */
+/** Rejects where the data directory would only be guessed: a restore into the wrong one looks like success. */
 export async function loadNodeConfig(path: string | null, env: Env): Promise<NodeConfig> {
   if (path === null) return await loadConfig({ path, env, flags: {} });
   const file = await readConfigFile(path);
   const config = composeConfig(file, { env, flags: {} });
   if (statedDataRoot(file, env) !== undefined) return config;
-  throw new StartError(`The configuration does not give the data folder of \`${config.nodeId}\`.`, {
-    hint: `add \`data_root = "/var/lib/engram/data"\` below \`[persistence]\` in ${path}, if that is the data folder`,
-  });
+  throw new StartError(
+    `The configuration does not give the data directory of \`${config.nodeId}\`.`,
+    {
+      hint: `add \`data_root = "/var/lib/engram/data"\` below \`[persistence]\` in ${path}, if that is the data directory`,
+    },
+  );
 }
 
-/** For a command that only reads: a guessed data folder does no harm. */
+/** For a command that only reads: a guessed data directory does no harm. */
 export async function loadConfigToRead(
   path: string | null,
   env: Env,

@@ -14,7 +14,7 @@ const persistence = z.strictObject({
   data_root: path
     .optional()
     .describe(
-      'Data folder of the node; created if missing. `~/` is the home of its user. Default: `./engram-data`.',
+      'Data directory of the node; created if missing. `~/` is the home of its user. Default: `./engram-data`.',
     ),
   segment_bytes: z
     .int()
@@ -36,11 +36,13 @@ const persistence = z.strictObject({
 const backup = z.strictObject({
   dir: path
     .optional()
-    .describe('Folder for snapshots; created if missing. Default: `snapshots` in the data folder.'),
+    .describe(
+      'Folder for snapshots; created if missing. Default: `snapshots` in the data directory.',
+    ),
   wal_archive_keep: duration
     .default(0)
     .describe(
-      'How long log files are kept in `wal-archive` in the data folder after a checkpoint has replaced them. Default: `0s`, not at all.',
+      'How long log files are kept in `wal-archive` in the data directory after a checkpoint has replaced them. Default: `0s`, not at all.',
     ),
 });
 

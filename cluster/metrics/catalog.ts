@@ -252,9 +252,9 @@ export const catalog = {
   } satisfies HistogramSpec<never>,
   diskFree: gauge(
     'engram_disk_free_bytes',
-    'What the node can still write to the file system of its data folder.',
+    'What the node can still write to the file system of its data directory.',
   ),
-  diskSize: gauge('engram_disk_size_bytes', 'Size of the file system of the data folder.'),
+  diskSize: gauge('engram_disk_size_bytes', 'Size of the file system of the data directory.'),
   certificateExpiry: gauge(
     'engram_certificate_expiry_timestamp_seconds',
     'Unix time at which the TLS certificate that this node uses expires. No series without TLS.',
@@ -269,7 +269,7 @@ export const catalog = {
   ),
   processCpu: counter(
     'process_cpu_seconds_total',
-    'Processor time that the process has used, in user and system mode.',
+    'CPU time that the process has used, in user and system mode.',
   ),
   processMemory: gauge('process_resident_memory_bytes', 'Main memory that the process occupies.'),
   openFiles: gauge(

@@ -12,7 +12,7 @@ const patienceMs = 200;
 
 export type HostDeps = {
   readonly clock: Clock;
-  /** Of the file system of the data folder. */
+  /** Of the file system of the data directory. */
   readonly readSpace: () => Promise<DiskSpace | null>;
 };
 

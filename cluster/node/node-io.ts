@@ -12,7 +12,7 @@ export type NodeIo = {
   readonly openDatagrams: (bind: string, bytesMax: number) => Promise<Transport>;
   /** Creates the client for requests to other nodes. */
   readonly callPeers: (options: PeerClientOptions) => PeerCalls;
-  /** Samples the load of the host; `readSpace` tells what is left on the disk of the data folder. */
+  /** Samples the load of the host; `readSpace` tells what is left on the disk of the data directory. */
   readonly sampleLoad: (
     readSpace: () => Promise<DiskSpace | null>,
   ) => Pick<HostLoadSampler, 'sample'>;

@@ -1,4 +1,4 @@
-/** Which cluster a data folder belongs to, by its catalog. */
+/** Which cluster a data directory belongs to, by its catalog. */
 import { type Entry, entryTypes, type Json } from '../model/entry.ts';
 import type { CatalogCommand } from './catalog-state.ts';
 

@@ -90,7 +90,7 @@ describeInModes('a cluster in %s isolation', (mode) => {
     expect(out.trim().split('\n')).toHaveLength(1);
   });
 
-  test('a host knows its node, its configuration and its data folder', async () => {
+  test('a host knows its node, its configuration and its data directory', async () => {
     const { out } = await exec(
       '--node',
       'node-2',

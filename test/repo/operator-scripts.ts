@@ -239,7 +239,7 @@ export const cases: readonly Case[] = [
     words: 'engram-backup.sh incremental --to "file://$FILES/wal" --data-dir "$FILES"',
     code: 1,
     last: '',
-    error: 'expected the data folder of a node',
+    error: 'expected the data directory of a node',
   },
   {
     says: 'a mode that nobody knows is no backup',

@@ -16,7 +16,7 @@ export const installed = '/var/lib/engram/data';
 type Options = { config?: string; requireEmpty?: true; json: boolean };
 
 const notes = `
-Without a configuration, the command looks in ${installed}, the data folder of the shipped systemd unit.
+Without a configuration, the command looks in ${installed}, the data directory of the shipped systemd unit.
 Only root and the node's user can read the folder, so run the command with sudo. A folder that cannot be read counts as
 a failure, not as empty.
 
@@ -37,7 +37,7 @@ export const addData: Grammar<DataWork> = (program, env, choose) =>
     )
     .option(
       '--config <file>',
-      "the node's configuration, which gives the data folder; default: ENGRAM_CONFIG, then /etc/engram/engram.toml",
+      "the node's configuration, which gives the data directory; default: ENGRAM_CONFIG, then /etc/engram/engram.toml",
     )
     .addOption(jsonOption())
     .addHelpText('after', notes)

@@ -43,8 +43,8 @@ type Options = {
 
 const notes = `
 Stop all nodes first, then restore all of them from the same snapshot to the same time. The cluster gets a new epoch: it
-refuses nodes that you left out until you restore them, or start them with an empty data folder.
-The command moves the old data folder to DATA.before-restore-TIME and changes nothing in it. If a restore is
+refuses nodes that you left out until you restore them, or start them with an empty data directory.
+The command moves the old data directory to DATA.before-restore-TIME and changes nothing in it. If a restore is
 interrupted, run it again.
 
 Use --rename to restore the cluster on other hosts: each new node gets the data of the node that it replaces. Give all

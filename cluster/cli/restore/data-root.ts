@@ -1,4 +1,4 @@
-/** The data folder of a stopped node: what is known of it before it is replaced, and the replacing. */
+/** The data directory of a stopped node: what is known of it before it is replaced, and the replacing. */
 import { chown, readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { decodeRestored, type RestoredRecord, restoredName } from '../../backup/restored.ts';
@@ -29,7 +29,7 @@ export async function inspectDataRoot(disk: Disk, path: string, node: string): P
   const identity = known === null ? null : await readIdentity(disk, known);
   if (identity !== null && identity.nodeId !== node) {
     throw new StartError(
-      `Unexpected data folder \`${path}\`: it belongs to node \`${identity.nodeId}\`, expected one of \`${node}\`.`,
+      `Unexpected data directory \`${path}\`: it belongs to node \`${identity.nodeId}\`, expected one of \`${node}\`.`,
       { hint: 'pass the configuration of the node that this folder belongs to' },
     );
   }

@@ -80,7 +80,7 @@ function ownGroups(
   throw new StartError(
     `\`${node}\` has no part of \`${snapshot.snapshot_id}\`, expected one of ${[...holders].sort().join(', ')}.`,
     {
-      hint: 'if this node replaces another one, add `--rename OLD=NEW` on every node; otherwise, let it join the restored cluster with an empty data folder',
+      hint: 'if this node replaces another one, add `--rename OLD=NEW` on every node; otherwise, let it join the restored cluster with an empty data directory',
     },
   );
 }
@@ -163,7 +163,7 @@ function report(
       (row) =>
         `  ${row.group}: sequence ${row.snapshot_sequence} of the snapshot, ${row.replayed} entries replayed`,
     ),
-    `its data folder is ${root.path}`,
+    `its data directory is ${root.path}`,
     ...(aside === null ? [] : [`the previous data is in ${aside}`]),
     ...(state === 'would' ? [] : ['restore all nodes of the cluster before you start any of them']),
   ];

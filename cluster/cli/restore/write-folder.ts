@@ -1,4 +1,4 @@
-/** Writes the data folder of a restored node: a checkpoint and an identity, as a node itself would leave them. */
+/** Writes the data directory of a restored node: a checkpoint and an identity, as a node itself would leave them. */
 import { writeCheckpoint } from '../../backup/checkpoint.ts';
 import type { GroupImage } from '../../backup/image.ts';
 import type { ReplayedGroup } from '../../backup/replay.ts';

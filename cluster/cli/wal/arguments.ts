@@ -79,7 +79,7 @@ export const addWalBackup: Grammar<WalBackupWork> = (program, env, choose) =>
     .addOption(configOption())
     .option(
       '--data-dir <dir>',
-      'the data folder, if no configuration gives it. Not with --prune-for: snapshots may be elsewhere',
+      'the data directory, if no configuration gives it. Not with --prune-for: snapshots may be elsewhere',
     )
     .addOption(jsonOption())
     .addHelpText('after', backupNotes)
@@ -101,7 +101,9 @@ export const addWalBackup: Grammar<WalBackupWork> = (program, env, choose) =>
 export const addWalReplay: Grammar<WalReplayWork> = (program, env, choose) =>
   program
     .command('wal-replay')
-    .description('Show the contents of a log archive, or replay them into a restored data folder.')
+    .description(
+      'Show the contents of a log archive, or replay them into a restored data directory.',
+    )
     .usage('--archive <url> --to <time> [options]')
     .option('--archive <url>', 'where `engram wal-backup` stored the logs of all nodes')
     .option('--to <time>', 'end of the range: 2026-01-05T10:00:00Z or Unix seconds', toMomentMs)

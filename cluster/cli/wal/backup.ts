@@ -34,9 +34,12 @@ export async function runWalBackup(work: WalBackupWork, edges: BackupEdges): Pro
   const place = await openPlace(work.to);
   const identity = await readIdentity(disk, root);
   if (identity === null || identity.logId === null) {
-    throw new StartError(`\`${root}\` has no log with an id, expected the data folder of a node.`, {
-      hint: 'start the node once with this version, or pass its data folder with `--data-dir`',
-    });
+    throw new StartError(
+      `\`${root}\` has no log with an id, expected the data directory of a node.`,
+      {
+        hint: 'start the node once with this version, or pass its data directory with `--data-dir`',
+      },
+    );
   }
   const { nodeId: node_id, logId: log_id } = identity;
   const folder = `${node_id}/${log_id}/`;

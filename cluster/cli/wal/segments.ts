@@ -64,7 +64,7 @@ export async function readSegment(
   }
   if (segment.closed && end < all.length) {
     throw new StartError(`\`${segment.path}\` is damaged at byte ${end}.`, {
-      hint: 'the other nodes have the same data: move the data folder of this node aside, and take a new snapshot',
+      hint: 'the other nodes have the same data: move the data directory of this node aside, and take a new snapshot',
     });
   }
   if (last < segment.first) return null;

@@ -1,4 +1,4 @@
-/** Paths of the files in a node's data folder. */
+/** Paths of the files in a node's data directory. */
 
 export type DataFolder = {
   readonly root: string;

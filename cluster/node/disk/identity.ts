@@ -32,7 +32,7 @@ export type Identity = {
   readonly clusterId: string | null;
 };
 
-/** Reads the identity of a data folder; refuses a folder that belongs to another node. */
+/** Reads the identity of a data directory; refuses a folder that belongs to another node. */
 async function readOwnIdentity(
   disk: Disk,
   dataRoot: string,
@@ -41,14 +41,14 @@ async function readOwnIdentity(
   const identity = await readIdentity(disk, dataRoot);
   if (identity !== null && identity.nodeId !== nodeId) {
     throw new StartError(
-      `Unexpected data folder \`${dataRoot}\`: it belongs to node \`${identity.nodeId}\`, expected one of \`${nodeId}\`.`,
+      `Unexpected data directory \`${dataRoot}\`: it belongs to node \`${identity.nodeId}\`, expected one of \`${nodeId}\`.`,
       { hint: 'give every node its own `persistence.data_root`' },
     );
   }
   return identity;
 }
 
-/** The identity in a data folder; null if no node ever started with it. */
+/** The identity in a data directory; null if no node ever started with it. */
 export async function readIdentity(disk: Disk, dataRoot: string): Promise<Identity | null> {
   const path = identityPath(dataRoot);
   if ((await disk.size(path)) === null) return null;
@@ -68,7 +68,7 @@ export function newLogId(): string {
   return randomBytes(6).toString('hex');
 }
 
-/** Reads the identity of a data folder, and keeps it up to date there. */
+/** Reads the identity of a data directory, and keeps it up to date there. */
 export async function openIdentity(
   disk: Disk,
   dataRoot: string,

@@ -1,4 +1,4 @@
-/** Opens the data folder: the identity of the node, its cluster, and its logs. */
+/** Opens the data directory: the identity of the node, its cluster, and its logs. */
 import type { NodeConfig } from '../../config.ts';
 import type { Clock } from '../../io/clock.ts';
 import type { Disk } from '../../io/disk.ts';

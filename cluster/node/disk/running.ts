@@ -1,5 +1,5 @@
 /**
- * Records in the data folder which process uses it, so that commands that need the folder for themselves can check. A
+ * Records in the data directory which process uses it, so that commands that need the folder for themselves can check. A
  * record left by a crash is no obstacle: it identifies the process by its pid and start time.
  */
 import { type Disk, replaceFile } from '../../io/disk.ts';

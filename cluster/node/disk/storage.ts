@@ -160,7 +160,7 @@ async function readStorage(dataRoot: string, deps: StorageDeps): Promise<Storage
 
 /** With an empty folder under its old name, the node would have forgotten its votes, and what it acknowledged. */
 const damagedDataHint =
-  'restore this node from a snapshot, or replace it by a node with another name; do not start it with an empty data folder';
+  'restore this node from a snapshot, or replace it by a node with another name; do not start it with an empty data directory';
 
 /** The code that reads checkpoints is loaded only if there is one. */
 async function readCheckpointInto(

@@ -89,7 +89,7 @@ export function requireSameCluster(
     'STATE_CONFLICT',
     `Unexpected cluster \`${cluster}\` of \`${from}\`, expected \`${own}\`.`,
     {
-      hint: `Move the data folder of \`${from}\` aside: its data belongs to another cluster.`,
+      hint: `Move the data directory of \`${from}\` aside: its data belongs to another cluster.`,
       outcome: 'not_applied',
     },
   );

@@ -86,7 +86,7 @@ export class EpochFence {
     if (newer !== undefined) {
       return (
         `This node has cluster epoch ${own}, \`${newer.address}\` has ${clusterEpochText(newer.epoch)}: the cluster was ` +
-        'restored and this node was not. Restore this node too, or move its data folder aside: it then joins empty and gets its copies from the cluster.'
+        'restored and this node was not. Restore this node too, or move its data directory aside: it then joins empty and gets its copies from the cluster.'
       );
     }
     const other = foreign.find(({ relation }) => relation === 'other');

@@ -1,4 +1,4 @@
-/** Samples the load of the host: processors, memory and the disk under the data folder. */
+/** Samples the load of the host: processors, memory and the disk under the data directory. */
 import { readFileSync } from 'node:fs';
 import { cpus, freemem, totalmem } from 'node:os';
 import type { DiskSpace } from '../../io/disk.ts';
@@ -17,7 +17,7 @@ export class HostLoadSampler {
   #before: ProcessorTimes | null = null;
   #load: { readonly cpuPct: number; readonly ioWaitPct: number | null } | null = null;
 
-  /** `readSpace`: of the file system of the data folder. */
+  /** `readSpace`: of the file system of the data directory. */
   constructor(readSpace: () => Promise<DiskSpace | null>, readTimes = readProcessorTimes) {
     this.#readTimes = readTimes;
     this.#readSpace = readSpace;

@@ -19,7 +19,7 @@ export type HostReport = {
 };
 
 export type Limits = {
-  /** Free bytes required for the data folder. */
+  /** Free bytes required for the data directory. */
   readonly minFree: number;
   /** Largest allowed difference between two clocks, in milliseconds. */
   readonly maxSkew: number;

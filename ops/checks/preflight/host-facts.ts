@@ -6,9 +6,9 @@ export type PreflightFacts = {
   readonly sudo: boolean;
   readonly systemctl: boolean;
   readonly curl: boolean;
-  /** Free bytes on the file system of the data folder. */
+  /** Free bytes on the file system of the data directory. */
   readonly freeBytes: number | null;
-  /** The folder that was checked: the data folder, or its nearest existing parent. */
+  /** The folder that was checked: the data directory, or its nearest existing parent. */
   readonly folder: string;
   /** The host's clock in Unix milliseconds, read first. */
   readonly clock: number | null;

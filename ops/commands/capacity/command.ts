@@ -11,16 +11,16 @@ export function capacityCommands(exit: SetExitCode): OpsCommand {
   group
     .command('plan')
     .description(
-      'Calculate how many nodes keep processor, memory and disk at 70 % or below. Exit code 1 if --target-nodes are not enough.',
+      'Calculate how many nodes keep CPU, memory and disk at 70 % or below. Exit code 1 if --target-nodes are not enough.',
     )
     .option('--nodes <count>', 'nodes that carry the current load')
-    .option('--cpu <percent>', 'processor usage of the busiest node')
+    .option('--cpu <percent>', 'CPU usage of the busiest node')
     .option('--memory <percent>', 'memory usage')
     .option(
       '--disk <percent>',
       'disk usage: space in use or time busy, whichever is higher; not the time spent waiting for the disk',
     )
-    .option('--io-wait <percent>', 'processor time spent waiting for disks; above 30 is a trigger')
+    .option('--io-wait <percent>', 'CPU time spent waiting for disks; above 30 is a trigger')
     .option('--current-load', 'get all of these values from the cluster instead')
     .option(
       '--growth <factor>',

@@ -18,7 +18,7 @@ export function preflightCommand(exit: SetExitCode): OpsCommand {
       '--no-cluster',
       'use this if there is no cluster yet: checks that the ports are free, and skips the health check',
     )
-    .option('--min-free <size>', 'minimum free space on the disk of each data folder', '1GiB')
+    .option('--min-free <size>', 'minimum free space on the disk of each data directory', '1GiB')
     .option('--max-skew <duration>', 'maximum difference between two clocks', '500ms')
     .addOption(json())
     .examples(

@@ -10,9 +10,9 @@ async function configWith(text: string): Promise<string> {
   return path;
 }
 
-test('a data folder that nobody names is refused, with the line that names it', async () => {
+test('a data directory that nobody names is refused, with the line that names it', async () => {
   await expect(loadNodeConfig(await configWith(''), {})).rejects.toMatchObject({
-    message: 'The configuration does not give the data folder of `node-1`.',
+    message: 'The configuration does not give the data directory of `node-1`.',
     hint: expect.stringContaining('data_root = "/var/lib/engram/data"'),
   });
 });

@@ -19,7 +19,7 @@ const clusterPath = '/api/v1/cluster';
 /** Time that an unhealthy cluster has to recover before it counts as a problem. */
 const calmMs = 15_000;
 const calmIntervalMs = 500;
-/** Lists the node's data folder. Only root can read it; a folder that cannot be read does not count as empty. */
+/** Lists the node's data directory. Only root can read it; a folder that cannot be read does not count as empty. */
 const lookForData = `folder=\${ENGRAM_DATA_DIR:-/var/lib/engram/data}
 ! sudo test -e "$folder" || sudo ls -A "$folder" || echo "$folder could not be checked"`;
 

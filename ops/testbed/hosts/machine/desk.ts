@@ -1,6 +1,8 @@
 // What a release holds for the operator's desk: `runbook`, the pages, and the settings with which it finds them.
+
 import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { docsUrl } from '../../../cli/docs.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { programs } from '../../state/layout.ts';
 
@@ -9,7 +11,7 @@ const published = ['operations', 'guides', 'reference'];
 
 const settings = `export const config = {
   pages: ['content/operations'],
-  docs: 'https://docs.engram.example',
+  docs: '${docsUrl}',
   defaultTarget: 'production',
   targets: {
     production: { policy: { unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' } },

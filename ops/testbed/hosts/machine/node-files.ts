@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { DataVolume } from '../../../../lab/index.ts';
 import { nodeFiles } from '../../state/layout.ts';
 
-/** The documented data folder. */
+/** The documented data directory. */
 export const dataOnMachine = '/var/lib/engram/data';
 export const dataVolume: DataVolume = {
   name: 'engram-data',

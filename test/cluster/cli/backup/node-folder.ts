@@ -1,4 +1,4 @@
-// A data folder with the files of a complete snapshot, as a node leaves it.
+// A data directory with the files of a complete snapshot, as a node leaves it.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeImageFile } from '../../../../cluster/backup/image-file.ts';
@@ -10,7 +10,7 @@ import { scratchFolder } from '../../../support/scratch.ts';
 export const snapshot = 'snap_2026_06_01_00_00_00';
 const config = '[cluster]\nenabled = true\nnode_id = "node-1"\n[persistence]\ndata_root = "DATA"\n';
 
-/** A data folder with the files of a snapshot; `root` is what the manifest states of the space. */
+/** A data directory with the files of a snapshot; `root` is what the manifest states of the space. */
 export async function makeNodeFolder({ complete = true, root = '' } = {}) {
   const folder = await scratchFolder({ 'engram.toml': '' });
   await writeFile(join(folder, 'engram.toml'), config.replace('DATA', join(folder, 'data')));

@@ -30,7 +30,7 @@ const wallMs = Date.UTC(2026, 5, 30);
 const disk = createSystemDisk();
 const voters = ['node-1', 'node-2'];
 
-/** Exports of both nodes, and the configuration and data folder of the first. */
+/** Exports of both nodes, and the configuration and data directory of the first. */
 async function makeWorld(node = 'node-1') {
   const folder = await scratchFolder({});
   const store = createStore();

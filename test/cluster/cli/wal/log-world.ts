@@ -1,4 +1,4 @@
-// A node's data folder with a log that goes on, and the archive of it, on a real file system.
+// A node's data directory with a log that goes on, and the archive of it, on a real file system.
 
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
