@@ -1,10 +1,16 @@
 // How this repository runs its runbooks: `engram-ops` and its stand-ins are found on PATH, as on an operator's host.
+import packageFile from './package.json' with { type: 'json' };
 import type { RunbookConfig } from './runner/index.ts';
 
 export const config: RunbookConfig = {
   path: ['ops/bin'],
   alerts: ['deployments/prometheus/*-alerts.yml'],
-  docs: 'https://docs.engram.example',
+  docs: packageFile.homepage,
+  site: {
+    folder: 'content',
+    routes: ['/operations/capacity-planning/calculator/', '/validation-report.html'],
+    examples: true,
+  },
   // For `--reuse`, which `npm start` and `npm run verify` pass: the programs, what they ship, and the kind of cluster.
   inputs: {
     files: [

@@ -4,10 +4,17 @@ import type { DiagnosticKind } from './model/diagnostic.ts';
 
 export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
+export { type AlertRule, readAlertRules } from './cli/alert-rules.ts';
+export { loadConfig } from './cli/config.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
 export { UserError } from './errors.ts';
+export { canJudgePasted } from './judge/can-judge-pasted.ts';
+export { findInLine } from './judge/matchers/find-in-line.ts';
+export { matchLine } from './judge/matchers/match-line.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
+export type { JsonPattern, Placeholder } from './model/expectation.ts';
+export { placeholdersOf } from './model/placeholders.ts';
 export type { Plan, PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
 export { isDrill } from './model/run-order.ts';
@@ -21,14 +28,18 @@ export type {
   StepRisk,
 } from './model/runbook.ts';
 export type { SourceSpan } from './model/source.ts';
+export { namesNeededBy, variablesUsedBy } from './model/step-variables.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
 export { alertSlug, runbookUrlPath } from './parse/alert-slug.ts';
 export { withoutDrillText } from './parse/drill-marks.ts';
 export { fixtureFactsSchema, runbookFactsSchema } from './parse/front-matter.ts';
 export { type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';
+export { tabComment } from './parse/tabs.ts';
 export { planRun } from './plan/plan-run.ts';
 export { resolveFixture } from './plan/resolve-fixture.ts';
+export { findLinked, pagePath } from './plan/site-paths.ts';
 export { type CheckDocument, checkDocumentSchema } from './report/check-schema.ts';
+export { formatDiagnostic } from './report/code-frame.ts';
 export { runReportSchema } from './report/report-schema.ts';
 export { type VacuityDocument, vacuityDocumentSchema } from './report/vacuity-schema.ts';
 export { type RunOptions, runRunbooks } from './run/run.ts';

@@ -6,6 +6,7 @@ export type {
   PolicyConfig,
   PolicyDecision,
   RunbookConfig,
+  SiteConfig,
   TargetConfig,
   TemplateSectionConfig,
 } from './cli/runbook-config.ts';

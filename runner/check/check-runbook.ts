@@ -3,7 +3,7 @@ import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { tracePage } from './changes/recognise.ts';
 import { type CheckCode, checkCodes } from './codes.ts';
-import type { Rule, Script } from './rule.ts';
+import type { Finding, Rule, Script } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { fixture } from './rules/fixture.ts';
@@ -89,10 +89,20 @@ export function checkRunbook(
   const traces = tracePage(runbook).filter(({ step }) => step.skipReason === undefined);
   const page = { runbook, lines, template, scripts, traces, ...(alerts && { alerts }) };
   const findings = rules.flatMap((rule) => [...rule(page)]);
-  return applySilences(findings, lines, (code) => Object.hasOwn(checkCodes, code))
+  const left = applySilences(findings, lines, (code) => Object.hasOwn(checkCodes, code));
+  return toDiagnostics(left, runbook.file, chosen);
+}
+
+/** In page order, with the severities that the config has chosen. */
+export function toDiagnostics(
+  findings: readonly Finding[],
+  file: string,
+  chosen: NonNullable<CheckOptions['rules']>,
+): readonly Diagnostic[] {
+  return findings
     .flatMap((found): readonly Diagnostic[] => {
       const severity = severityOf(found.code, chosen);
-      return severity === 'off' ? [] : [{ ...found, severity, file: runbook.file }];
+      return severity === 'off' ? [] : [{ ...found, severity, file }];
     })
     .toSorted((a, b) => a.span.line - b.span.line || a.span.column - b.span.column);
 }

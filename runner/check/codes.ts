@@ -204,6 +204,23 @@ export const checkCodes = {
     meaning: 'A row of a decision can never match, because a row above it matches the same output.',
     fix: 'Move the more specific row up, or remove it.',
   },
+  'check/dead-link': {
+    severity: 'error',
+    meaning:
+      'A link leads to a page, a file or an anchor that the site does not have. This never stops a run.',
+    fix: 'Correct the link. If something other than a page creates the address, add it to `site.routes` in the config.',
+  },
+  'check/unpublished': {
+    severity: 'error',
+    meaning: 'The site cannot publish a runbook that the runner accepts. This never stops a run.',
+    fix: 'Save it in `site.folder` as a `.md` file whose path has no leading underscore, and give it a `title`.',
+  },
+  'check/shared-section': {
+    severity: 'error',
+    meaning:
+      'The copy of a shared section differs from its source, or cannot be made. This never stops a run.',
+    fix: 'Make your change in the source, then run `runbook check --fix` to update every copy.',
+  },
 } as const satisfies Readonly<Record<string, DiagnosticKind>>;
 
 export type CheckCode = keyof typeof checkCodes;

@@ -13,6 +13,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   secrets: true,
   alerts: true,
   docs: true,
+  site: true,
   rules: true,
   reuse: true,
   inputs: true,

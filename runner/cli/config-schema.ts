@@ -61,6 +61,13 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   docs: z
     .url({ protocol: /^https?$/, error: 'expected an address such as `https://docs.example`' })
     .exactOptional(),
+  site: z
+    .strictObject({
+      folder: z.string().min(1),
+      routes: z.array(z.string().startsWith('/')).exactOptional(),
+      examples: z.boolean().exactOptional(),
+    })
+    .exactOptional(),
   reuse: z.boolean().exactOptional(),
   inputs: z
     .strictObject({

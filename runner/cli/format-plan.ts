@@ -127,7 +127,9 @@ function formatStep(
   { decide, dim }: { readonly decide: PlanFacts['decide']; readonly dim: (text: string) => string },
 ): readonly string[] {
   const language = step.language === 'shell' ? '' : `${step.language}, `;
-  const loops = (step.each ?? []).map(({ element, list }) => `for each ${element} in ${list}, `);
+  const loops = (step.each ?? []).map(({ element, list, only }) =>
+    only !== undefined ? `if ${list} is ${only}, ` : `for each ${element} in ${list}, `,
+  );
   const how = step.isByHand ? 'by hand' : `${language}${riskOf(step, decide)}, ${timesOf(step)}`;
   const facts =
     step.skipReason === undefined ? `${loops.join('')}${how}` : `skipped: ${step.skipReason}`;

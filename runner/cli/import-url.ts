@@ -2,5 +2,5 @@
 // https://github.com/nodejs/node/issues/43663
 
 export function importUrl(url: URL): Promise<Record<string, unknown>> {
-  return import(url.href);
+  return import(/* @vite-ignore */ url.href);
 }

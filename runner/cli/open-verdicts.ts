@@ -29,7 +29,7 @@ export function openVerdicts(
   const surroundings = {
     fixed: [
       [version, buildId, process.versions.node, process.platform, process.arch],
-      [relative(folder, io.cwd), config.path, files.hash],
+      [relative(folder, io.cwd), config.path, files.hash, config.site?.examples],
     ],
     variables: names.map((name) => [name, env[name]] as const),
   };

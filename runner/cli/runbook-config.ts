@@ -22,6 +22,8 @@ export interface RunbookConfig {
   readonly rules?: Readonly<Record<string, 'error' | 'warning' | 'off'>>;
   /** Base URL of the diagnostics' documentation, for links `URL/reference/errors/CODE/`. Default: none. */
   readonly docs?: string;
+  /** The Starlight site that publishes the pages. With it, `check` finds dead links. Default: none. */
+  readonly site?: SiteConfig;
   /** Whether `run` reuses the verdict of a run that passed, if nothing that it depends on has changed. Default false. */
   readonly reuse?: boolean;
   /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
@@ -32,6 +34,15 @@ export interface RunbookConfig {
   readonly defaultTarget?: string;
   /** Environments for `--target`, by name. `local`, which uses the pages' fixtures, always exists. Default: none. */
   readonly targets?: Readonly<Record<string, TargetConfig>>;
+}
+
+export interface SiteConfig {
+  /** The folder with its pages, relative to the config file. */
+  readonly folder: string;
+  /** Addresses that exist without a page or a file in `public/`, such as `/calculator/`. Default: none. */
+  readonly routes?: readonly string[];
+  /** Whether reports of tests keep the output of steps that pass, so that the site shows it. Default false. */
+  readonly examples?: boolean;
 }
 
 export interface InputsConfig {

@@ -31,8 +31,9 @@ function refuseUnfit({ id, skipReason, each }: Step, below: readonly Step[]): vo
       `Unexpected \`--step ${id}\`, expected a step that runs: the page skips it (${skipReason})`,
     );
   }
-  const [loop] = each ?? [];
-  const last = loop && below.findLast((other) => other.each?.[0]?.scope === loop.scope);
+  const loop = each?.find(({ only }) => only === undefined);
+  const last =
+    loop && below.findLast((other) => other.each?.some(({ scope }) => scope === loop.scope));
   if (last === undefined) return;
   throw new UserError(
     `Unexpected \`--step ${id}\` inside a loop, expected its last step, \`${last.id}\`: each element needs all steps of the loop`,

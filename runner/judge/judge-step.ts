@@ -5,19 +5,17 @@ import type { Expectation } from '../model/expectation.ts';
 import type { Ending, Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Mismatch, Outcome, Verdict } from '../model/verdict.ts';
-import { matchAbsent } from './matchers/absent.ts';
+import { collectCaptures } from './captures.ts';
+import { runJq } from './jq/jq.ts';
 import { matchDecision } from './matchers/decision.ts';
 import { matchDuration } from './matchers/duration.ts';
 import { matchExitCode } from './matchers/exit-code.ts';
-import { matchJq } from './matchers/jq.ts';
-import { matchJson } from './matchers/json.ts';
 import { type MatchResult, match as matches } from './matchers/match-result.ts';
+import { matchOutput } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
-import { matchRegex } from './matchers/regex.ts';
-import { matchText } from './matchers/text.ts';
 import { findNegatedMissing } from './negated-program.ts';
 import { findPassedOver } from './passed-over.ts';
-import { quoteValue } from './printable.ts';
+import { testInTime } from './timed-regex.ts';
 
 /** Reasons are checked in this order: deadline, interruption, no shell, output limit, and then the expectations. */
 export function judgeStep(step: Step, observation: Observation, variables: Variables): Verdict {
@@ -62,7 +60,7 @@ function compare(
     ...(decided ? [decided] : []),
   ];
   const mismatches = results.flatMap((result) => result.mismatches ?? []);
-  const captured = collect(results.flatMap((result) => result.captured ?? []));
+  const captured = collectCaptures(results.flatMap((result) => result.captured ?? []));
   // Reports all failures at once, not only the first.
   const failures = [...mismatches.map(({ message }) => message), ...captured.conflicts];
   const unjudged = results.flatMap((result) => result.unjudged ?? []);
@@ -105,8 +103,15 @@ function match(
   ending: Extract<Ending, { kind: 'completed' | 'shell-exited' }>,
   variables: Variables,
 ): MatchResult {
-  const result = matchOutput(expectation, observation, ending, variables);
-  if (!('stream' in expectation) || expectation.stream === 'stdout') return result;
+  if (expectation.kind === 'duration')
+    return matchDuration(expectation, observation.durationMs, variables);
+  if (expectation.kind === 'exit-code') {
+    const mismatch = matchExitCode(expectation, ending, observation.missing);
+    return mismatch ? { mismatches: [mismatch] } : matches;
+  }
+  const engines = { runJq, testRegex: testInTime };
+  const result = matchOutput(expectation, observation[expectation.stream], variables, engines);
+  if (expectation.stream === 'stdout') return result;
   if (result.unjudged !== undefined) return { unjudged: onStandardError(result.unjudged) };
   if (result.mismatches === undefined) return result;
   const [first, ...others] = result.mismatches;
@@ -119,50 +124,6 @@ function match(
 
 function onStandardError(message: string): string {
   return `${message} on standard error`;
-}
-
-function matchOutput(
-  expectation: Expectation,
-  observation: Observation,
-  ending: Extract<Ending, { kind: 'completed' | 'shell-exited' }>,
-  variables: Variables,
-): MatchResult {
-  switch (expectation.kind) {
-    case 'text':
-      return matchText(expectation, observation[expectation.stream], variables);
-    case 'json':
-      return matchJson(expectation, observation[expectation.stream], variables);
-    case 'absent':
-      return matchAbsent(expectation, observation[expectation.stream], variables);
-    case 'regex':
-      return matchRegex(expectation, observation[expectation.stream]);
-    case 'jq':
-      return matchJq(expectation, observation[expectation.stream]);
-    case 'duration':
-      return matchDuration(expectation, observation.durationMs, variables);
-    case 'exit-code': {
-      const mismatch = matchExitCode(expectation, ending, observation.missing);
-      return mismatch ? { mismatches: [mismatch] } : matches;
-    }
-  }
-}
-
-/** A variable with two different values is a failure. */
-function collect(pairs: readonly (readonly [string, string])[]): {
-  readonly values: Readonly<Record<string, string>>;
-  readonly conflicts: readonly string[];
-} {
-  const values: Record<string, string> = {};
-  const conflicts: string[] = [];
-  for (const [name, value] of pairs) {
-    const earlier = Object.hasOwn(values, name) ? values[name] : undefined;
-    if (earlier !== undefined && earlier !== value) {
-      conflicts.push(
-        `Unexpected second value ${quoteValue(value)} for \`${name}\`, expected ${quoteValue(earlier)} again`,
-      );
-    } else values[name] = value;
-  }
-  return { values, conflicts };
 }
 
 const limitNames: Readonly<Record<Extract<Ending, { kind: 'deadline' }>['limit'], string>> = {

@@ -19,7 +19,7 @@ export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
 
 export function maskStepReport(report: StepReport, masker: Masker): StepReport {
   if (masker.isEmpty) return report;
-  const { title, code, stdout, stderr, each, row } = report;
+  const { title, code, stdout, stderr, each, row, example } = report;
   const inLines = masker.within(stdout ?? '', stderr ?? '');
   const mask: Mask = (text) => inLines.mask(text);
   return {
@@ -32,6 +32,9 @@ export function maskStepReport(report: StepReport, masker: Masker): StepReport {
     ...(code === undefined ? {} : { code: mask(code) }),
     ...(stdout === undefined ? {} : { stdout: mask(stdout) }),
     ...(stderr === undefined ? {} : { stderr: mask(stderr) }),
+    ...(example && {
+      example: { output: mask(example.output), values: maskValues(example.values, masker) },
+    }),
     mismatches: report.mismatches.map((mismatch) => maskMismatch(mismatch, mask)),
     attempts: maskAttempts(report.attempts, inLines),
   };

@@ -43,6 +43,8 @@ export interface Loop {
   readonly list: string;
   /** Neighbouring steps with the same scope repeat together: `#anchor` of their section, or the id of one step. */
   readonly scope: string;
+  /** For a tab: its steps run once if `list` has this value, and otherwise not at all. `element` is `list` then. */
+  readonly only?: string;
 }
 
 /** Elements are separated by white space or commas. */

@@ -39,6 +39,15 @@ export interface StepReport {
   /** Truncated, with escaped control characters. Only for steps that did not pass. */
   readonly stdout?: string;
   readonly stderr?: string;
+  /** With `site.examples`, for the steps of a page that pass in a test. */
+  readonly example?: StepExample;
+}
+
+export interface StepExample {
+  /** Standard error, then standard output; in the same form as `stdout`. */
+  readonly output: string;
+  /** The variables that the step used or captured, without secrets. */
+  readonly values: Readonly<Record<string, string>>;
 }
 
 export interface RowReport {

@@ -20,7 +20,7 @@ export function namesSetBy({
   return [
     ...captures,
     ...(decision?.rows ?? []).flatMap((row) => row.captures),
-    ...each.map(({ element }) => element),
+    ...each.flatMap(({ element, only }) => (only === undefined ? element : [])),
     ...(language === 'shell' ? assignedNames(code) : []),
   ];
 }

@@ -5,6 +5,7 @@ import { type Fence, readFence } from './fence.ts';
 import { loopComment } from './loop.ts';
 import { textOf } from './markdown.ts';
 import { spanInLine, toLines } from './source-text.ts';
+import { type TabBlock, tabComment } from './tabs.ts';
 
 export interface Heading {
   readonly kind: 'heading';
@@ -28,6 +29,7 @@ export type PageBlock =
   /** `above` is the fence directly before this one in the same container. */
   | { readonly kind: 'fence'; readonly fence: Fence; readonly above?: Fence }
   | Table
+  | TabBlock
   /** `<!-- each=… -->`. `headingLine`: that of the heading directly before it. */
   | {
       readonly kind: 'loop';
@@ -48,7 +50,7 @@ export function listBlocks(root: Root, lines: readonly string[]): readonly PageB
       else if (block.type === 'paragraph' && isTable(block, lines))
         found.push(readTable(block, lines, above));
       else if (block.type === 'html')
-        found.push(...readLoop(block, parent.children[index - 1], lines));
+        found.push(...readComment(block, parent.children[index - 1], lines));
       else if ('children' in block && block.type !== 'paragraph' && block.type !== 'heading')
         visit(block);
       above = fence;
@@ -75,17 +77,19 @@ function readHeading(heading: MarkdownHeading, lines: readonly string[]): Headin
   };
 }
 
-function readLoop(
+function readComment(
   { position }: RootContent,
   before: RootContent | undefined,
   lines: readonly string[],
 ): readonly PageBlock[] {
   const line = position?.start.line ?? 1;
   const text = lines[line - 1] ?? '';
-  const value = loopComment(text);
-  if (value === undefined) return [];
   const headingLine = before?.type === 'heading' ? before.position?.start.line : undefined;
-  return [{ kind: 'loop', value, span: spanInLine(line, 1, text.trimEnd().length), headingLine }];
+  const span = spanInLine(line, 1, text.trimEnd().length);
+  const tab = tabComment(text);
+  if (tab !== undefined) return [{ kind: 'tab', ...tab, span, headingLine }];
+  const value = loopComment(text);
+  return value === undefined ? [] : [{ kind: 'loop', value, span, headingLine }];
 }
 
 function readTable({ position }: RootContent, lines: readonly string[], above?: Fence): Table {

@@ -204,6 +204,10 @@ export const parseCodes = {
     'An `each` is misspelt, or in a place where nothing is repeated.',
     'Write `each=NODE` in the fence of a step, or `<!-- each=NODE -->` directly below a heading.',
   ),
+  'parse/tab': error(
+    'Tabs do not match the choices of their parameter, or are in a place that cannot have any.',
+    'Give the parameter `choices`, and write one section for each, with `<!-- tab: NAME=choice -->` directly below its heading.',
+  ),
 } as const satisfies Readonly<Record<string, DiagnosticKind>>;
 
 export type ParseCode = keyof typeof parseCodes;

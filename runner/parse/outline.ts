@@ -1,11 +1,13 @@
-// The headings of a page, and what they mean for the steps below them: loops, and remedies off the main path.
+// The headings of a page, and what they mean for the steps below them: loops, tabs, and remedies off the main path.
 import Slugger from 'github-slugger';
 import type { Loop } from '../model/decision.ts';
 import { isBelow } from '../model/outline.ts';
+import type { Parameter } from '../model/parameter.ts';
 import type { Heading, Section, Step } from '../model/runbook.ts';
 import type { PageBlock } from './blocks.ts';
 import type { Report } from './diagnostics.ts';
 import { expectedLoop, readLoop } from './loop.ts';
+import { readTabs } from './tabs.ts';
 
 /** Anchors are those of GitHub and of most site generators. */
 export function readHeadings(blocks: readonly PageBlock[], lineCount: number): readonly Heading[] {
@@ -22,11 +24,25 @@ export function readHeadings(blocks: readonly PageBlock[], lineCount: number): r
 
 export function withOutline(
   sections: readonly Section[],
-  headings: readonly Heading[],
-  blocks: readonly PageBlock[],
+  {
+    headings,
+    blocks,
+    parameters,
+  }: {
+    readonly headings: readonly Heading[];
+    readonly blocks: readonly PageBlock[];
+    readonly parameters: readonly Parameter[];
+  },
   report: Report,
 ): readonly Section[] {
-  const loops = readSectionLoops(headings, blocks, report);
+  const tabs = blocks.filter((block) => block.kind === 'tab');
+  for (const { span } of tabs)
+    if (sections.findLast(({ line }) => line < span.line)?.role === 'teardown')
+      report('parse/tab', span, 'Teardown cannot have tabs: use `case` in its step');
+  const loops = [
+    ...readSectionLoops(headings, blocks, report),
+    ...readTabs(tabs, headings, parameters, report),
+  ].sort((a, b) => a.heading.line - b.heading.line);
   const linked = new Set(
     sections
       .flatMap(({ steps }) => steps)

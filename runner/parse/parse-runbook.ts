@@ -58,6 +58,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   };
   const read = readSections(blocks, options, report);
   const headings = readHeadings(blocks, source.lines.length);
+  const outline = { headings, blocks, parameters: frontMatter.runbook?.parameters ?? [] };
   return {
     runbook: {
       file: path,
@@ -67,7 +68,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       ...(frontMatter.fixture && { fixture: frontMatter.fixture }),
       ...(frontMatter.scenario && { scenario: frontMatter.scenario }),
       ...read,
-      ...(runs && { sections: withOutline(read.sections, headings, blocks, report) }),
+      ...(runs && { sections: withOutline(read.sections, outline, report) }),
       ...(headings.length > 0 && { headings }),
     },
     diagnostics: inOrder(),

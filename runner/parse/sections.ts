@@ -50,7 +50,7 @@ export function readSections(
     } else if (block.kind === 'table') {
       current.hasTable = true;
       if (options.runs) steps.readTable(block);
-    } else if (block.kind === 'loop') continue;
+    } else if (block.kind === 'loop' || block.kind === 'tab') continue;
     else if (options.runs) {
       if (options.isMarked && isLeftOut(block.fence, current.role, report)) unmarkedBlocks++;
       const inDrill = isDrill(current);

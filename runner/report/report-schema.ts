@@ -90,6 +90,12 @@ const step = z.object({
     .describe('Shortened, control characters as \\x1b. Present for steps that did not pass.')
     .exactOptional(),
   stderr: z.string().describe('In the same form as stdout.').exactOptional(),
+  example: z
+    .object({ output: z.string(), values: z.record(z.string(), z.string()) })
+    .describe(
+      'Both streams and the variables of a step that passed in a test, if the config has site.examples.',
+    )
+    .exactOptional(),
 });
 
 const flaky = z

@@ -24,6 +24,8 @@ export interface RunbookContext {
   readonly onHalt?: (halt: Halt) => void;
   /** Reports the output of steps that pass, too. Default false. */
   readonly keepsOutput?: boolean;
+  /** Reports get examples for the site. Default false. */
+  readonly keepsExamples?: boolean;
   /** Asked before each of the page's steps in a run without `lead`. Default: all may run. */
   readonly gate?: StepGate;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */

@@ -12,7 +12,7 @@ import { LastAttempts, type StepResult } from './after-step.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
 import type { RanStep } from './step-controller.ts';
-import { reportAttempt, reportExecution } from './step-report.ts';
+import { reportAttempt, reportExample, reportExecution } from './step-report.ts';
 import type { StepEnd } from './stop-rule.ts';
 import type { RunValues } from './values.ts';
 
@@ -75,8 +75,9 @@ export async function runInShell(
   await keepVariables(run, { phase, step }, session);
   const keepsOutput = options.keepsOutput ?? context.keepsOutput;
   const report = reportExecution(phase, step, execution, masker, keepsOutput);
+  const example = context.keepsExamples && reportExample(plan, { phase, step }, execution, values);
   return {
-    report,
+    report: { ...report, ...example },
     captured,
     row: verdict.row,
     isShellLost: session.isLost,

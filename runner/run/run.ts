@@ -52,6 +52,8 @@ export interface RunOptions {
   readonly gate?: StepGate | undefined;
   /** Reports the output of steps that pass, too. Default false. */
   readonly keepsOutput?: boolean;
+  /** Reports get examples for the site. Default false. */
+  readonly keepsExamples?: boolean;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
@@ -174,6 +176,7 @@ async function runEach(
         ...(settle && { settle }),
         ...(gate && { gate }),
         ...(options.keepsOutput && { keepsOutput: true }),
+        ...(options.keepsExamples && { keepsExamples: true }),
       };
       const result = await runWithRetries(plan, retries, context);
       runbooks[index] = result.report;

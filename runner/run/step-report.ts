@@ -2,13 +2,14 @@
 import type { BackgroundFailure } from '../execute/background.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
 import { decode, printableStart } from '../judge/printable.ts';
-import { maskStepReport } from '../mask/mask-report.ts';
+import { maskStepReport, maskValues } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { mayHoldUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts';
 import { describeWhen } from '../model/decision.ts';
-import { ownerOf, type PlannedPhase } from '../model/plan.ts';
+import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import { namesNeededBy } from '../model/step-variables.ts';
 import type { Mismatch, Outcome } from '../model/verdict.ts';
 import type { RunningJob } from './background-jobs.ts';
 import type { RunValues } from './values.ts';
@@ -52,6 +53,27 @@ export function reportExecution(
     stderr: show(observation.stderr),
   };
   return maskStepReport(report, masker);
+}
+
+/** Nothing for a live system, whose output is not for publication, or if the output may hold an unknown secret. */
+export function reportExample(
+  plan: Plan,
+  { phase, step }: { readonly phase: PlannedPhase; readonly step: Step },
+  { verdict, observation }: StepExecution,
+  values: RunValues,
+): Pick<StepReport, 'example'> {
+  const isTest = plan.target === undefined && plan.isLive !== true;
+  if (!isTest || ownerOf(phase.kind) !== 'page' || verdict.outcome !== 'pass') return {};
+  if (mayHoldUnknownSecret(step, verdict)) return {};
+  const names = [...namesNeededBy(step), ...Object.keys(verdict.captured)];
+  const used = Object.entries(values.of(phase)).filter(
+    ([name]) => names.includes(name) && !plan.secrets.includes(name),
+  );
+  const streams = [observation.stderr, observation.stdout].map((bytes) =>
+    showOutput(bytes, values.masker).trimEnd(),
+  );
+  const output = streams.filter((text) => text !== '').join('\n');
+  return { example: { output, values: maskValues(Object.fromEntries(used), values.masker) } };
 }
 
 export function reportRow({ decision }: Step, index: number | undefined): Pick<StepReport, 'row'> {

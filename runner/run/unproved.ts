@@ -1,7 +1,8 @@
-// The steps and rows of pages with scenarios or decisions that no run has reached.
+// The steps and rows of pages with scenarios, decisions or tabs that no run has reached.
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
 import { describeWhen } from '../model/decision.ts';
+import { allSteps } from '../model/outline.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, Unproved } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
@@ -16,7 +17,8 @@ export function toProve(
   const steps = new Map<Step, { readonly file: string; readonly masker: Masker }>();
   for (const plan of plans) {
     const { isLive, scenario, phases, route, runbook } = plan;
-    if (isLive || (scenario ?? route) === undefined) continue;
+    const hasTabs = allSteps(runbook).some(({ each }) => each?.some(({ only }) => only));
+    if (isLive || !(scenario || route || hasTabs)) continue;
     const masker = maskerOf(plan, env);
     const parts = [
       ...phases.filter(({ kind }) => kind === 'steps'),

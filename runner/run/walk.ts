@@ -109,7 +109,7 @@ class Walk {
   async #repeat(
     body: Pick<Course, 'file' | 'steps'>,
     first: Step,
-    { element, list }: Loop,
+    { element, list, only }: Loop,
     place: Place,
   ): Promise<Jump | undefined> {
     const inner = { ...place, depth: place.depth + 1 };
@@ -122,6 +122,7 @@ class Walk {
         first,
       );
     if (this.#isStopped) return this.follow(body, inner);
+    if (only !== undefined) return value === only ? this.follow(body, inner) : undefined;
     const all = elementsOf(value ?? '');
     for (const [index, each] of all.entries()) {
       const rounds = { ...place.rounds, [element]: { at: index + 1, of: all.length } };

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readAlertNames } from '../../runner/cli/alert-rules.ts';
 import { loadPages } from '../../runner/cli/load-pages.ts';
+import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
 import { diagnosticCodes } from '../../runner/index.ts';
 import { formatDiagnostic } from '../../runner/report/code-frame.ts';
 
@@ -19,17 +20,20 @@ async function report(sample: string): Promise<string> {
   const alerts = existsSync(join(cwd, 'rules.yml')) && {
     alerts: readAlertNames(['rules.yml'], cwd),
   };
-  const { diagnostics, sources } = await loadPages(files, {
+  const loaded = await loadPages(files, {
     cwd,
     env: {},
     within: [cwd],
     ...template,
     ...alerts,
   });
+  const config = sample.startsWith('site-') ? { site: { folder: '.' } } : {};
+  const across = checkAcrossFiles({ ...loaded, settings: { config, folder: cwd } }, cwd);
+  const diagnostics = [...loaded.diagnostics, ...across];
   if (diagnostics.length === 0) return 'no diagnostics\n';
   return diagnostics
     .map((diagnostic) => {
-      const source = sources.get(diagnostic.file) ?? '';
+      const source = loaded.sources.get(diagnostic.file) ?? '';
       return `${formatDiagnostic(diagnostic, source, { color: false })}\n`;
     })
     .join('\n');

@@ -14,8 +14,7 @@ export function* sections({ runbook, lines, template }: CheckedPage): Iterable<F
       yield {
         code: 'check/missing-section',
         span: lineSpan(lines, previous?.line ?? 1),
-        message: `Unexpected runbook without the section \`${wanted.title}\`, expected it${previous === undefined ? '' : ` below \`${previous.title}\``}`,
-        hint: `add \`## ${wanted.title}\``,
+        message: `Missing section: add \`## ${wanted.title}\`${previous?.title ? ` after \`## ${previous.title}\`` : ''}`,
       };
       continue;
     }

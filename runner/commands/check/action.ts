@@ -16,10 +16,12 @@ import { UserError } from '../../errors.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { CheckDocument } from '../../report/check-schema.ts';
 import { toSarif } from '../../report/sarif.ts';
+import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
 
 export interface CheckCommandOptions extends PageOptions {
   readonly json: boolean;
   readonly sarif: boolean;
+  readonly fix: boolean;
   /** Treats warnings as errors. */
   readonly strict: boolean;
 }
@@ -29,11 +31,15 @@ export async function checkCommand(
   options: CheckCommandOptions,
   io: Io,
 ): Promise<number> {
+  for (const path of options.fix ? fixSharedSections(paths, io.cwd) : [])
+    await io.stderr.write(`Updated the shared sections of ${path}\n`);
   const opened = await openPages(paths, { ...options, isLive: false }, io);
   if (opened.pages.length === 0) {
     throw new UserError('No `.md` file found in the given paths');
   }
-  const { diagnostics, sources, settings } = onlyTagged(opened, options);
+  const chosen = onlyTagged(opened, options);
+  const { sources, settings } = chosen;
+  const diagnostics = [...chosen.diagnostics, ...checkAcrossFiles(chosen, io.cwd)];
   const { errors, warnings } = countSeverities(diagnostics);
   if (options.json) {
     const document: CheckDocument = {

@@ -14,6 +14,7 @@ export function addCheck(program: Command, io: Io, onExit: OnExit): void {
     .option('--json', 'print the result as JSON', false)
     .option('--sarif', 'print SARIF, for code scanning', false)
     .option('--strict', 'exit with 2 on warnings too', false)
+    .option('--fix', 'first update the copies of shared sections from their sources', false)
     .option(...configOption)
     .addHelpText(
       'after',

@@ -78,6 +78,7 @@ async function runPlans(
     env,
     verdicts,
     gate,
+    opened,
   }: PreparedRuns & { readonly verdicts: VerdictStore | undefined },
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
@@ -101,6 +102,7 @@ async function runPlans(
     ...(verdicts !== undefined && { verdicts }),
     ...(isWatched && { progressEveryMs: 1_000 }),
     gate,
+    keepsExamples: opened.settings.config.site?.examples === true,
     durationOf: (plan) => durations?.get(planKey(plan, io.cwd)),
   });
   return await reportRun(events, choices, io);

@@ -15,3 +15,5 @@ export type JqAnswer =
   | { readonly kind: 'unavailable'; readonly reason: string }
   /** Timeout, or jq itself crashed: the result is unknown. */
   | { readonly kind: 'crash'; readonly reason: string };
+
+export type RunJq = (filter: string, json: string) => Exclude<JqAnswer, { kind: 'unavailable' }>;

@@ -6,9 +6,14 @@ import type { MatchResult } from './match-result.ts';
 import { outputLines } from './output-lines.ts';
 import type { Variables } from './placeholder.ts';
 
+/** The part of a decision that says which row fits. */
+export interface Conditions extends Pick<Decision, 'span'> {
+  readonly rows: readonly Pick<DecisionRow, 'when'>[];
+}
+
 /** Looks at both streams, as the reader of a terminal does. `row` is the index of the one that matches. */
 export function matchDecision(
-  { rows, span }: Decision,
+  { rows, span }: Conditions,
   { stdout, stderr }: Pick<Observation, 'stdout' | 'stderr'>,
   variables: Variables,
 ): MatchResult & { readonly row?: number } {
@@ -25,7 +30,7 @@ export function matchDecision(
 }
 
 function matchRow(
-  { when }: DecisionRow,
+  { when }: Pick<DecisionRow, 'when'>,
   lines: readonly string[],
   variables: Variables,
 ): MatchResult | undefined {

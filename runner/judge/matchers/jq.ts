@@ -2,8 +2,7 @@
 import { escapeControls } from '../../model/escape-controls.ts';
 import type { Expectation } from '../../model/expectation.ts';
 import type { DiffLine, Mismatch } from '../../model/verdict.ts';
-import { runJq } from '../jq/jq.ts';
-import type { JqAnswer } from '../jq/jq-question.ts';
+import type { JqAnswer, RunJq } from '../jq/jq-question.ts';
 import { decode, quoteValue } from '../printable.ts';
 import { notJson } from './json.ts';
 import { parseJson, toJson } from './json-value.ts';
@@ -12,7 +11,7 @@ import { type MatchResult, match } from './match-result.ts';
 type JqExpectation = Extract<Expectation, { kind: 'jq' }>;
 type Filter = JqExpectation['filters'][number];
 
-export function matchJq(expectation: JqExpectation, output: Uint8Array): MatchResult {
+export function matchJq(expectation: JqExpectation, output: Uint8Array, runJq: RunJq): MatchResult {
   const text = decode(output);
   const parsed = parseJson(text);
   if (parsed.kind === 'no-json') {

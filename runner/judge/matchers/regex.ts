@@ -1,5 +1,4 @@
 // Matches the whole output against a regular expression.
-import { runInNewContext } from 'node:vm';
 import { escapeControls } from '../../model/escape-controls.ts';
 import type { Expectation } from '../../model/expectation.ts';
 import type { DiffLine } from '../../model/verdict.ts';
@@ -10,10 +9,18 @@ import { outputLines } from './output-lines.ts';
 type RegexExpectation = Extract<Expectation, { kind: 'regex' }>;
 
 /** Catastrophic backtracking could take forever; for other expressions this is enough. */
-const limitMs = 1000;
+export const regexLimitMs = 1000;
+export const regexFlags = 'msu';
 const shownOutputLinesMax = 40;
 
-export function matchRegex(expectation: RegexExpectation, output: Uint8Array): MatchResult {
+/** Undefined on timeout. */
+export type TestRegex = (pattern: string, text: string) => boolean | undefined;
+
+export function matchRegex(
+  expectation: RegexExpectation,
+  output: Uint8Array,
+  test: TestRegex,
+): MatchResult {
   const lines = outputLines(output);
   const text = lines.join('\n');
   const pattern = quoteValue(expectation.pattern, 80);
@@ -21,7 +28,7 @@ export function matchRegex(expectation: RegexExpectation, output: Uint8Array): M
   if (whole === true) return match;
   if (whole === undefined) {
     return {
-      unjudged: `Unexpected time over \`${limitMs / 1000}s\` to match ${pattern}, expected an expression without nested repetitions such as \`(a+)+\``,
+      unjudged: `Unexpected time over \`${regexLimitMs / 1000}s\` to match ${pattern}, expected an expression without nested repetitions such as \`(a+)+\``,
     };
   }
   const found = text === '' ? 'empty output' : `output ${quoteValue(text, 80)}`;
@@ -38,16 +45,4 @@ export function matchRegex(expectation: RegexExpectation, output: Uint8Array): M
     });
   }
   return { mismatches: [{ expectation: 'regex', span: expectation.span, message, diff }] };
-}
-
-/** Undefined on timeout. Runs in a separate context, because only that can be interrupted. */
-function test(pattern: string, text: string): boolean | undefined {
-  try {
-    const program = 'new RegExp(pattern, "msu").test(text)';
-    return runInNewContext(program, { pattern, text }, { timeout: limitMs }) as boolean;
-  } catch (error) {
-    // Errors from the other context are instances of another `Error` class.
-    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return undefined;
-    throw error;
-  }
 }

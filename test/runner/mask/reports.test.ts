@@ -62,6 +62,7 @@ function pageWith(text: string): RunbookReport {
     code: text,
     stdout: text,
     stderr: text,
+    example: { output: text, values: { NODE: text } },
     mismatches: [mismatchWith(text)],
     attempts: [{ atMs: 0, durationMs: 1, outcome: 'fail', reason: text }],
   };
