@@ -105,7 +105,7 @@ function withPage(result: DrillResult): DrillResult {
   const expected = `/${result.file.replace(/^content\//, '').replace(/\.md$/, '')}/`;
   const problems = [
     ...result.problems,
-    ...(target.path === expected ? [] : [`its link leads to ${target.path}`]),
+    ...(target.path.endsWith(expected) ? [] : [`its link leads to ${target.path}`]),
     ...(target.isFilled ? [] : ['its link fills in no value']),
   ];
   return { ...result, problems };

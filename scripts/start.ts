@@ -1,7 +1,9 @@
 // `npm start`: executes the six core procedures and one incident, builds the site with their verdicts, and serves it.
+
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import pc from 'picocolors';
+import { docsPath } from '../ops/cli/docs.ts';
 import { runPages } from './run-pages.ts';
 
 const pages = [
@@ -71,7 +73,7 @@ async function serveSite(): Promise<string> {
   const { preview } = await import('astro');
   const { port, stop } = await preview({ logLevel: 'error' });
   process.once('SIGINT', () => void stop());
-  return `http://localhost:${port}/status/`;
+  return `http://localhost:${port}${docsPath}/status/`;
 }
 
 const { fresh } = readOptions();
@@ -88,7 +90,7 @@ if (!(await buildSite())) process.exit(3);
 console.log(
   process.stdin.isTTY && process.stdout.isTTY
     ? `\nThe site is at ${pc.cyan(await serveSite())} until you press Ctrl-C.`
-    : '\n`npm run preview` serves the site at http://localhost:4321/status/',
+    : `\n\`npm run preview\` serves the site at http://localhost:4321${docsPath}/status/`,
 );
 console.log('To prove every runbook against all its scenarios, on Debian machines: npm run verify');
 process.exitCode = code;

@@ -1,5 +1,6 @@
 // `npm run train`: starts an incident on a test cluster, shows only its notification, and opens the operator's shell.
 // When the person leaves it, the scenario judges.
+
 import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { execa } from 'execa';
 import pc from 'picocolors';
+import { docsPath } from '../ops/cli/docs.ts';
 import { waitUntil } from '../ops/cli/wait.ts';
 import type { Exercise } from '../ops/validation/exercise.ts';
 import { alertSlug, runbookUrlPath, runReportSchema } from '../runner/index.ts';
@@ -76,7 +78,7 @@ if (node === '') {
 const query = node === '-' ? '' : `?node=${node}`;
 console.log(`
 ${pc.red(pc.bold(`FIRING: ${incident.alert}`))}${node === '-' ? '' : ` on ${node}`}
-Runbook: http://localhost:4321${runbookUrlPath(alertSlug(incident.alert))}${query}
+Runbook: http://localhost:4321${docsPath}${runbookUrlPath(alertSlug(incident.alert))}${query}
 
 \`npm run dev\` in another terminal serves that page. You are on the operator's host now.
 Type \`exit\` when the cluster is mended, at the latest in ${limitMinutes} minutes.

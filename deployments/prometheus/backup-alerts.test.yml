@@ -25,10 +25,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: The newest snapshot of Engram is too old
+              summary: The latest Engram snapshot is too old
               description: >-
-                No snapshot was completed for 1d 2h 10m 0s; one is due every night. What was written
-                since would be lost with all copies. The cluster works as before, and older backups are as they were.
+                No snapshot has completed for 1d 2h 10m 0s; one is due every night. If all copies
+                fail, writes since then are lost. Clients and older backups are not affected.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now
       - eval_time: 28h10m
@@ -87,10 +87,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: The newest snapshot of Engram is too old
+              summary: The latest Engram snapshot is too old
               description: >-
-                No snapshot was completed for 1d 19h 50m 0s; one is due every night. What was written
-                since would be lost with all copies. The cluster works as before, and older backups are as they were.
+                No snapshot has completed for 1d 19h 50m 0s; one is due every night. If all copies
+                fail, writes since then are lost. Clients and older backups are not affected.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now
       - { eval_time: 45h50m, alertname: EngramSnapshotMissing, exp_alerts: [] }
@@ -102,8 +102,8 @@ tests:
             exp_annotations:
               summary: Engram has no snapshot at all
               description: >-
-                The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. What
-                was written would be lost with all copies. The cluster works as before.
+                The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. If
+                all copies fail, the data is lost. Clients are not affected.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-missing
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now
 

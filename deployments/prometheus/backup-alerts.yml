@@ -24,10 +24,10 @@ groups:
           # Not critical: clients notice nothing, and the snapshots that are there stay.
           severity: warning
         annotations:
-          summary: The newest snapshot of Engram is too old
+          summary: The latest Engram snapshot is too old
           description: >-
-            No snapshot was completed for {{ $value | humanizeDuration }}; one is due every night. What was written
-            since would be lost with all copies. The cluster works as before, and older backups are as they were.
+            No snapshot has completed for {{ $value | humanizeDuration }}; one is due every night. If all copies
+            fail, writes since then are lost. Clients and older backups are not affected.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
@@ -45,7 +45,7 @@ groups:
         annotations:
           summary: Engram has no snapshot at all
           description: >-
-            The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. What
-            was written would be lost with all copies. The cluster works as before.
+            The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. If
+            all copies fail, the data is lost. Clients are not affected.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-missing
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -28,7 +28,7 @@ tests:
             exp_annotations:
               summary: Engram node node-2:7432 is down
               description: >-
-                Prometheus has not reached node-2:7432 for more than a minute. Spaces whose primary lived there
+                Prometheus has not reached node-2:7432 for more than a minute. Spaces whose primary was there
                 have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node=node-2
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
@@ -66,7 +66,7 @@ tests:
             exp_annotations:
               summary: Engram node node-1:7432 is down
               description: >-
-                Prometheus has not reached node-1:7432 for more than a minute. Spaces whose primary lived there
+                Prometheus has not reached node-1:7432 for more than a minute. Spaces whose primary was there
                 have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node=node-1
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
@@ -111,8 +111,8 @@ tests:
             exp_annotations: &majority-lost
               summary: No Engram node has a majority
               description: >-
-                No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
-                writes are safe on disk. Nodes that Prometheus does not reach: none
+                No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged
+                writes are safe on disk. Nodes that Prometheus cannot reach: none
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m
@@ -156,8 +156,8 @@ tests:
             exp_annotations:
               summary: No Engram node has a majority
               description: >-
-                No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
-                writes are safe on disk. Nodes that Prometheus does not reach: node-1:7432, node-2:7432, node-3:7432
+                No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged
+                writes are safe on disk. Nodes that Prometheus cannot reach: node-1:7432, node-2:7432, node-3:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
 
@@ -196,8 +196,8 @@ tests:
             exp_annotations:
               summary: No Engram node has a majority
               description: >-
-                No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
-                writes are safe on disk. Nodes that Prometheus does not reach: a-1:7432
+                No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged
+                writes are safe on disk. Nodes that Prometheus cannot reach: a-1:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
@@ -236,7 +236,7 @@ tests:
               summary: 2 spaces have lost the majority of their copies
               description: >-
                 A space with too few live copies has no primary and refuses writes, although the rest
-                of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: node-2:7432
+                of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: node-2:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m
@@ -269,10 +269,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical }
             exp_annotations:
-              summary: Engram nodes that are up do not reach each other
+              summary: Engram nodes are up but cannot reach each other
               description: >-
-                Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
-                read-only until the network is whole.
+                Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is
+                read-only until the partition heals.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 7m
@@ -331,7 +331,7 @@ tests:
             exp_annotations:
               summary: 3 spaces have too few copies
               description: >-
-                3 spaces work with fewer copies than configured. One more lost node can stop their writes.
+                3 spaces have fewer copies than configured. Losing another node can stop their writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 11m
@@ -362,10 +362,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, slo: replication-lag, replica: node-2, node: node-2 }
             exp_annotations:
-              summary: The copies on node-2 are late
+              summary: The copies on node-2 are lagging
               description: >-
-                P99 of the replication lag of its worst space is 1.5s, the objective is 1s.
-                Acknowledged writes have their majority; what lacks is the spare copy.
+                P99 replication lag in the node's worst space is 1.5s; the objective is 1s.
+                Acknowledged writes are safe on a majority; only the spare copy is behind.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
       - eval_time: 30m
@@ -399,10 +399,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: 4 copies differ from their space's newest one
+              summary: 4 copies differ from the newest copy of their space
               description: >-
                 4 copies have differed at every comparison for two minutes. Gossip and replication should have
-                brought them together within one.
+                synchronized them within a minute.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 10m

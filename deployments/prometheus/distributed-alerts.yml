@@ -42,7 +42,7 @@ groups:
         annotations:
           summary: Engram node {{ $labels.instance }} is down
           description: >-
-            Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary lived there
+            Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary was there
             have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
@@ -65,9 +65,9 @@ groups:
         annotations:
           summary: No Engram node has a majority
           description: >-
-            No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
-            writes are safe on disk. Nodes that Prometheus does not reach:
-            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} misses
+            No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged
+            writes are safe on disk. Nodes that Prometheus cannot reach:
+            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} cannot reach
             {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
@@ -83,8 +83,8 @@ groups:
           summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
           description: >-
             A space with too few live copies has no primary and refuses writes, although the rest
-            of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach:
-            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf "min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0" $labels.cluster) }}. Nodes that no other node reaches:
+            of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach:
+            {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf "min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0" $labels.cluster) }}. Nodes that no other node can reach:
             {{ range $i, $node := sortByLabel "member" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
@@ -104,11 +104,11 @@ groups:
         annotations:
           # Names the nodes that are missed by at least half of those that report.
           summary: >-
-            Engram nodes that are up do not reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }}
+            Engram nodes are up but cannot reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }}
             {{ $node.Labels.member }}{{ end }}
           description: >-
-            Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
-            read-only until the network is whole{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} misses
+            Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is
+            read-only until the partition heals{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} cannot reach
             {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
@@ -125,7 +125,7 @@ groups:
         annotations:
           summary: "{{ $value }} spaces have too few copies"
           description: >-
-            {{ $value }} spaces work with fewer copies than configured. One more lost node can stop their writes.
+            {{ $value }} spaces have fewer copies than configured. Losing another node can stop their writes.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
@@ -146,10 +146,10 @@ groups:
           slo: replication-lag
           node: "{{ $labels.replica }}"
         annotations:
-          summary: The copies on {{ $labels.replica }} are late
+          summary: The copies on {{ $labels.replica }} are lagging
           description: >-
-            P99 of the replication lag of its worst space is {{ $value | humanizeDuration }}, the objective is 1s.
-            Acknowledged writes have their majority; what lacks is the spare copy.
+            P99 replication lag in the node's worst space is {{ $value | humanizeDuration }}; the objective is 1s.
+            Acknowledged writes are safe on a majority; only the spare copy is behind.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}"
 
@@ -161,9 +161,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} copies differ from their space's newest one"
+          summary: "{{ $value }} copies differ from the newest copy of their space"
           description: >-
             {{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have
-            brought them together within one.
+            synchronized them within a minute.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -26,10 +26,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: engram, instance: "node-1:7432", node: node-1 }
             exp_annotations: &filling-up
-              summary: The disk of node-1:7432 fills up
+              summary: The disk on node-1:7432 is filling up
               description: >-
-                The file system of the data folder on node-1:7432 has less than a fifth of its space left, or will
-                be full within a day. A node without space stops accepting writes.
+                The volume of the data directory on node-1:7432 has less than 20% free, or will
+                be full within a day. A node with a full disk stops accepting writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node=node-1
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now&var-node=node-1
 
@@ -70,7 +70,7 @@ tests:
               summary: Engram on node-1:7432 keeps restarting
               description: >-
                 The process on node-1:7432 has started 4 times in 15 minutes. Its copies never catch up,
-                so a second lost node can stop writes.
+                so losing a second node can stop writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node=node-1
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
       - eval_time: 45m
@@ -91,10 +91,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: engram, instance: "node-1:7432", node: node-1 }
             exp_annotations:
-              summary: The clock of node-1:7432 is wrong
+              summary: The clock on node-1:7432 is wrong
               description: >-
-                The clock of node-1:7432 differs by 1m 0s from the one of Prometheus. Writes are
-                safe, but times in logs, snapshots and memories are wrong.
+                The clock on node-1:7432 differs by 1m 0s from the Prometheus clock. Writes are
+                safe, but timestamps in logs, snapshots and memories are wrong.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-clock-skew?node=node-1
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
 
@@ -114,7 +114,7 @@ tests:
               summary: The certificate of node-1:7432 expires soon
               description: >-
                 The TLS certificate of node-1:7432 is valid for another 13d 23h 40m 0s. After that, neither
-                clients nor the other nodes connect to it.
+                clients nor other nodes can connect to it.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-certificate-expiring?node=node-1
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1
 
@@ -136,7 +136,7 @@ tests:
             exp_annotations:
               summary: node-2:7432 has been drained for two hours
               description: >-
-                node-2:7432 is up and takes no primaries, as during maintenance. The other nodes do its work.
+                node-2:7432 is up but takes no primaries, as during maintenance. The other nodes are carrying its load.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-drain-forgotten?node=node-2
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now&var-node=node-2
 
@@ -158,9 +158,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: a }
             exp_annotations:
-              summary: Engram nodes run 2 versions
+              summary: Engram nodes are running 2 versions
               description: >-
-                For two hours, the nodes of one cluster have run 2 different versions. New functions stay off until the
+                For two hours, the nodes of one cluster have run 2 different versions. New features stay off until the
                 upgrade is complete.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now&var-cluster=a
@@ -185,9 +185,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: A rebalance of Engram is stuck
+              summary: An Engram rebalance is stuck
               description: >-
-                No copy has made progress for minutes. Spaces work as before, but a decommissioned node cannot be switched off.
+                No copy has made progress for minutes. Clients are not affected, but a node that is being decommissioned must stay on.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-rebalance-stuck
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 30m
@@ -198,9 +198,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: 3 patterns have several versions
+              summary: 3 patterns have conflicting versions
               description: >-
-                3 patterns got different versions on both sides of a network partition, and nobody has decided which one
-                stays. Both versions are kept until then.
+                3 patterns diverged during a network partition, and nobody has decided which
+                version to keep. Both versions are kept until then.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now

@@ -21,10 +21,10 @@ groups:
           severity: warning
           node: &node '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
         annotations:
-          summary: The disk of {{ $labels.instance }} fills up
+          summary: The disk on {{ $labels.instance }} is filling up
           description: >-
-            The file system of the data folder on {{ $labels.instance }} has less than a fifth of its space left, or will
-            be full within a day. A node without space stops accepting writes.
+            The volume of the data directory on {{ $labels.instance }} has less than 20% free, or will
+            be full within a day. A node with a full disk stops accepting writes.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
@@ -39,7 +39,7 @@ groups:
           summary: Engram on {{ $labels.instance }} keeps restarting
           description: >-
             The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up,
-            so a second lost node can stop writes.
+            so losing a second node can stop writes.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
@@ -51,10 +51,10 @@ groups:
           severity: warning
           node: *node
         annotations:
-          summary: The clock of {{ $labels.instance }} is wrong
+          summary: The clock on {{ $labels.instance }} is wrong
           description: >-
-            The clock of {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the one of Prometheus. Writes are
-            safe, but times in logs, snapshots and memories are wrong.
+            The clock on {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the Prometheus clock. Writes are
+            safe, but timestamps in logs, snapshots and memories are wrong.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-clock-skew?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
@@ -68,7 +68,7 @@ groups:
           summary: The certificate of {{ $labels.instance }} expires soon
           description: >-
             The TLS certificate of {{ $labels.instance }} is valid for another {{ $value | humanizeDuration }}. After that, neither
-            clients nor the other nodes connect to it.
+            clients nor other nodes can connect to it.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-certificate-expiring?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
@@ -84,7 +84,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has been drained for two hours"
           description: >-
-            {{ $labels.instance }} is up and takes no primaries, as during maintenance. The other nodes do its work.
+            {{ $labels.instance }} is up but takes no primaries, as during maintenance. The other nodes are carrying its load.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-drain-forgotten?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
@@ -95,9 +95,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Engram nodes run {{ $value }} versions
+          summary: Engram nodes are running {{ $value }} versions
           description: >-
-            For two hours, the nodes of one cluster have run {{ $value }} different versions. New functions stay off until the
+            For two hours, the nodes of one cluster have run {{ $value }} different versions. New features stay off until the
             upgrade is complete.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
@@ -108,9 +108,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A rebalance of Engram is stuck
+          summary: An Engram rebalance is stuck
           description: >-
-            No copy has made progress for minutes. Spaces work as before, but a decommissioned node cannot be switched off.
+            No copy has made progress for minutes. Clients are not affected, but a node that is being decommissioned must stay on.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-rebalance-stuck
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
@@ -121,9 +121,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} patterns have several versions"
+          summary: "{{ $value }} patterns have conflicting versions"
           description: >-
-            {{ $value }} patterns got different versions on both sides of a network partition, and nobody has decided which one
-            stays. Both versions are kept until then.
+            {{ $value }} patterns diverged during a network partition, and nobody has decided which
+            version to keep. Both versions are kept until then.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -101,11 +101,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: eu }
             exp_annotations:
-              summary: "Engram nodes that are up do not reach each other; cut off: db-c"
+              summary: "Engram nodes are up but cannot reach each other; cut off: db-c"
               description: >-
-                Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
-                read-only until the network is whole. db-a:7432 misses db-c. db-b:7432 misses db-c.
-                db-c:7432 misses db-a, db-b.
+                Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is
+                read-only until the partition heals. db-a:7432 cannot reach db-c. db-b:7432 cannot reach db-c.
+                db-c:7432 cannot reach db-a, db-b.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=eu
       - { eval_time: 2m, alertname: EngramNodeDown, exp_alerts: [] }
@@ -198,10 +198,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: eu }
             exp_annotations:
-              summary: "Engram nodes that are up do not reach each other; cut off: db-c"
+              summary: "Engram nodes are up but cannot reach each other; cut off: db-c"
               description: >-
-                Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is
-                read-only until the network is whole. db-a:7432 misses db-c. db-b:7432 misses db-c.
+                Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is
+                read-only until the partition heals. db-a:7432 cannot reach db-c. db-b:7432 cannot reach db-c.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=eu
       - { eval_time: 2m, alertname: EngramNodeDown, exp_alerts: [] }
@@ -363,7 +363,7 @@ tests:
             exp_annotations:
               summary: Engram node db-c is down
               description: >-
-                Prometheus has not reached db-c for more than a minute. Spaces whose primary lived there
+                Prometheus has not reached db-c for more than a minute. Spaces whose primary was there
                 have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node=db-c
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=eu&var-node=db-c
@@ -439,7 +439,7 @@ tests:
             exp_annotations:
               summary: Engram node db-c:7432 is down
               description: >-
-                Prometheus has not reached db-c:7432 for more than a minute. Spaces whose primary lived there
+                Prometheus has not reached db-c:7432 for more than a minute. Spaces whose primary was there
                 have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node=db-c
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=eu&var-node=db-c
@@ -489,8 +489,8 @@ tests:
             exp_annotations:
               summary: No Engram node has a majority
               description: >-
-                No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged
-                writes are safe on disk. Nodes that Prometheus does not reach: none. db-a:7432 misses db-b, db-c
+                No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged
+                writes are safe on disk. Nodes that Prometheus cannot reach: none. db-a:7432 cannot reach db-b, db-c
               runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=eu
       - eval_time: 2m
@@ -501,7 +501,7 @@ tests:
               summary: One space has lost the majority of its copies
               description: >-
                 A space with too few live copies has no primary and refuses writes, although the rest
-                of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: none.
-                Nodes that no other node reaches: db-b, db-c
+                of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: none.
+                Nodes that no other node can reach: db-b, db-c
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=eu

@@ -23,9 +23,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: a, missing: the write probes }
             exp_annotations:
-              summary: Nobody measures whether Engram works
+              summary: Engram availability is not being measured
               description: >-
-                Prometheus has no samples of the write probes. The objectives are not watched, and their alerts cannot fire.
+                Prometheus has no samples from the write probes. The SLOs are not being monitored, so their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
@@ -44,16 +44,16 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, missing: the read probes }
             exp_annotations:
-              summary: Nobody measures whether Engram works
+              summary: Engram availability is not being measured
               description: >-
-                Prometheus has no samples of the read probes. The objectives are not watched, and their alerts cannot fire.
+                Prometheus has no samples from the read probes. The SLOs are not being monitored, so their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
           - exp_labels: { severity: critical, missing: the write probes }
             exp_annotations:
-              summary: Nobody measures whether Engram works
+              summary: Engram availability is not being measured
               description: >-
-                Prometheus has no samples of the write probes. The objectives are not watched, and their alerts cannot fire.
+                Prometheus has no samples from the write probes. The SLOs are not being monitored, so their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       - eval_time: 8m
@@ -71,9 +71,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: engram, missing: the nodes }
             exp_annotations:
-              summary: Nobody measures whether Engram works
+              summary: Engram availability is not being measured
               description: >-
-                Prometheus has no samples of the nodes. The objectives are not watched, and their alerts cannot fire.
+                Prometheus has no samples from the nodes. The SLOs are not being monitored, so their alerts cannot fire.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
 
@@ -97,9 +97,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: a, job: engram-probe }
             exp_annotations:
-              summary: No exporter of job engram-probe answers
+              summary: No exporter in job engram-probe is responding
               description: >-
-                Prometheus reaches no target of job engram-probe. Job `engram-probe` is the blackbox exporter, job `node` the
+                Prometheus cannot reach any target in job engram-probe. Job `engram-probe` is the blackbox exporter; job `node` is the
                 exporters on the hosts.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
@@ -122,10 +122,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: a, integration: pagerduty }
             exp_annotations:
-              summary: Alerts do not arrive
+              summary: Alerts are not being delivered
               description: >-
-                Prometheus cannot hand alerts to Alertmanager, or Alertmanager cannot deliver them by pagerduty.
-                If you read this, another way still works.
+                Prometheus cannot send alerts to Alertmanager, or Alertmanager cannot deliver them via pagerduty.
+                If you received this, another route still works.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-alerts-undelivered
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
@@ -140,8 +140,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: info }
             exp_annotations:
-              summary: The way from Prometheus to people works
+              summary: The alerting pipeline is working
               description: >-
-                This alert always fires. Its absence is the alarm: alerts are not evaluated or not delivered.
+                This alert always fires. If it stops arriving, alerts are not being evaluated or delivered.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now

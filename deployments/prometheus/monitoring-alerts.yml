@@ -24,9 +24,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Nobody measures whether Engram works
+          summary: Engram availability is not being measured
           description: >-
-            Prometheus has no samples of {{ $labels.missing }}. The objectives are not watched, and their alerts cannot fire.
+            Prometheus has no samples from {{ $labels.missing }}. The SLOs are not being monitored, so their alerts cannot fire.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
@@ -36,9 +36,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: No exporter of job {{ $labels.job }} answers
+          summary: No exporter in job {{ $labels.job }} is responding
           description: >-
-            Prometheus reaches no target of job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter, job `node` the
+            Prometheus cannot reach any target in job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter; job `node` is the
             exporters on the hosts.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
@@ -55,10 +55,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Alerts do not arrive
+          summary: Alerts are not being delivered
           description: >-
-            Prometheus cannot hand alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} by {{ . }}{{ end }}.
-            If you read this, another way still works.
+            Prometheus cannot send alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} via {{ . }}{{ end }}.
+            If you received this, another route still works.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-alerts-undelivered
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
@@ -68,8 +68,8 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: The way from Prometheus to people works
+          summary: The alerting pipeline is working
           description: >-
-            This alert always fires. Its absence is the alarm: alerts are not evaluated or not delivered.
+            This alert always fires. If it stops arriving, alerts are not being evaluated or delivered.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"

@@ -27,9 +27,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, slo: latency, operation: store }
             exp_annotations:
-              summary: Engram is slow at store
+              summary: Engram latency is high for store
               description: >-
-                P99 of store was 75ms in the last hour and is still too high. The
+                P99 latency of store was 75ms in the last hour and is still too high. The
                 objective is 100 ms for recall, 50 ms for store and delete.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
@@ -59,9 +59,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, slo: latency, operation: recall }
             exp_annotations:
-              summary: Engram is slow at recall
+              summary: Engram latency is high for recall
               description: >-
-                P99 of recall was 175ms in the last hour and is still too high. The
+                P99 latency of recall was 175ms in the last hour and is still too high. The
                 objective is 100 ms for recall, 50 ms for store and delete.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
@@ -89,8 +89,8 @@ tests:
             exp_annotations:
               summary: Consolidation on node-2:7432 is stale
               description: >-
-                The last run of consolidation that succeeded on node-2:7432 was 8m 45s ago;
-                one is due every 5 minutes. Memories are stored and recalled as before, patterns grow old.
+                The last successful consolidation on node-2:7432 was 8m 45s ago;
+                one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
       - eval_time: 16m
@@ -139,9 +139,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, instance: "node-1:7432", node: node-1 }
             exp_annotations:
-              summary: Requests through node-1:7432 fail
+              summary: Requests through node-1:7432 are failing
               description: >-
-                For five minutes, a read or a write of the probe through node-1:7432 has failed, although the node
-                is up. Clients that are connected to it are not served.
+                For five minutes, the read or write probe through node-1:7432 has been failing, although the node
+                is up. Clients connected to it are not being served.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-node-not-serving?node=node-1
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-1

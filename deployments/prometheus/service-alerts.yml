@@ -37,9 +37,9 @@ groups:
           severity: warning
           slo: latency
         annotations:
-          summary: Engram is slow at {{ $labels.operation }}
+          summary: Engram latency is high for {{ $labels.operation }}
           description: >-
-            P99 of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The
+            P99 latency of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The
             objective is 100 ms for recall, 50 ms for store and delete.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
@@ -63,8 +63,8 @@ groups:
         annotations:
           summary: Consolidation on {{ $labels.instance }} is stale
           description: >-
-            The last run of consolidation that succeeded on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago;
-            one is due every 5 minutes. Memories are stored and recalled as before, patterns grow old.
+            The last successful consolidation on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago;
+            one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
@@ -83,9 +83,9 @@ groups:
           severity: warning
           node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
         annotations:
-          summary: Requests through {{ $labels.instance }} fail
+          summary: Requests through {{ $labels.instance }} are failing
           description: >-
-            For five minutes, a read or a write of the probe through {{ $labels.instance }} has failed, although the node
-            is up. Clients that are connected to it are not served.
+            For five minutes, the read or write probe through {{ $labels.instance }} has been failing, although the node
+            is up. Clients connected to it are not being served.
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-not-serving?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'

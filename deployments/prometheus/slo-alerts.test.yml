@@ -21,10 +21,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, slo: availability, burn_rate: fast }
             exp_annotations:
-              summary: Engram uses up its availability budget fast
+              summary: Engram is burning its availability budget fast
               description: >-
-                For 4.132% of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days
-                is gone in 2 days.
+                For 4.132% of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will
+                be gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
@@ -81,10 +81,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, slo: error-rate, burn_rate: fast }
             exp_annotations:
-              summary: Engram uses up its error budget fast
+              summary: Engram is burning its error budget fast
               description: >-
-                2.479% of the operations of the last hour failed through no fault of the client. At this rate the budget
-                of 30 days is gone in 2 days.
+                2.479% of operations in the last hour failed with server-side errors. At this rate the 30-day
+                budget will be gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
@@ -164,9 +164,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: a, slo: availability, burn_rate: fast }
             exp_annotations:
-              summary: Engram uses up its availability budget fast
+              summary: Engram is burning its availability budget fast
               description: >-
-                For 100% of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
+                For 100% of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a

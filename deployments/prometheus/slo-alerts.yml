@@ -43,8 +43,8 @@ groups:
           severity: critical
           burn_rate: fast
         annotations:
-          summary: Engram uses up its availability budget fast
-          description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
+          summary: Engram is burning its availability budget fast
+          description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 2 days.
           response_time: 5 minutes
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
@@ -81,8 +81,8 @@ groups:
           severity: critical
           burn_rate: fast
         annotations:
-          summary: Engram uses up its error budget fast
-          description: "{{ $value | humanizePercentage }} of the operations of the last hour failed through no fault of the client. At this rate the budget of 30 days is gone in 2 days."
+          summary: Engram is burning its error budget fast
+          description: "{{ $value | humanizePercentage }} of operations in the last hour failed with server-side errors. At this rate the 30-day budget will be gone in 2 days."
           response_time: 5 minutes
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
@@ -110,8 +110,8 @@ groups:
           severity: warning
           burn_rate: medium
         annotations:
-          summary: Engram uses up its availability budget
-          description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 5 days.
+          summary: Engram is burning its availability budget
+          description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 5 days.
           response_time: 30 minutes
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-medium-burn
@@ -136,8 +136,8 @@ groups:
           severity: warning
           burn_rate: medium
         annotations:
-          summary: Engram uses up its error budget
-          description: "{{ $value | humanizePercentage }} of the operations of the last six hours failed through no fault of the client. At this rate the budget of 30 days is gone in 5 days."
+          summary: Engram is burning its error budget
+          description: "{{ $value | humanizePercentage }} of operations in the last six hours failed with server-side errors. At this rate the 30-day budget will be gone in 5 days."
           response_time: 30 minutes
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
@@ -159,8 +159,8 @@ groups:
           severity: info
           burn_rate: slow
         annotations:
-          summary: Engram uses up its availability budget slowly
-          description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective is missed: 99.9 % of the time, clients can read and write."
+          summary: Engram is burning its availability budget slowly
+          description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective will be missed: 99.9 % of the time, clients can read and write."
           response_time: next business day
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
@@ -179,8 +179,8 @@ groups:
           severity: info
           burn_rate: slow
         annotations:
-          summary: Engram uses up its error budget slowly
-          description: "{{ $value | humanizePercentage }} of the operations of the last three days failed through no fault of the client. At this rate the objective is missed: 99.9 % of operations succeed."
+          summary: Engram is burning its error budget slowly
+          description: "{{ $value | humanizePercentage }} of operations in the last three days failed with server-side errors. At this rate the objective will be missed: 99.9 % of operations succeed."
           response_time: next business day
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-slow-burn
@@ -203,8 +203,8 @@ groups:
           severity: info
           burn_rate: slow
         annotations:
-          summary: Engram uses up its read latency budget slowly
-          description: "{{ $value | humanizePercentage }} of the recalls of the last three days took longer than 100 ms. At this rate the objective is missed: 99 % of recalls take at most 100 ms."
+          summary: Engram is burning its read latency budget slowly
+          description: "{{ $value | humanizePercentage }} of recalls in the last three days took longer than 100 ms. At this rate the objective will be missed: 99 % of recalls take at most 100 ms."
           response_time: next business day
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-read-latency-slow-burn
@@ -227,8 +227,8 @@ groups:
           severity: info
           burn_rate: slow
         annotations:
-          summary: Engram uses up its write latency budget slowly
-          description: "{{ $value | humanizePercentage }} of the stores of the last three days took longer than 50 ms. At this rate the objective is missed: 99 % of stores take at most 50 ms."
+          summary: Engram is burning its write latency budget slowly
+          description: "{{ $value | humanizePercentage }} of stores in the last three days took longer than 50 ms. At this rate the objective will be missed: 99 % of stores take at most 50 ms."
           response_time: next business day
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-write-latency-slow-burn
@@ -251,8 +251,8 @@ groups:
           severity: info
           burn_rate: slow
         annotations:
-          summary: Engram uses up its consolidation budget slowly
-          description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective is missed: the last successful run is at most 450 s old."
+          summary: Engram is burning its consolidation budget slowly
+          description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective will be missed: the last successful run is at most 450 s old."
           response_time: next business day
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-slow-burn
@@ -275,8 +275,8 @@ groups:
           severity: info
           burn_rate: slow
         annotations:
-          summary: Engram uses up its replication lag budget slowly
-          description: "In {{ $value | humanizePercentage }} of the samples of the last three days, a copy was more than 1 s late. At this rate the objective is missed: 99 % of the samples are at most 1 s."
+          summary: Engram is burning its replication lag budget slowly
+          description: "In {{ $value | humanizePercentage }} of samples in the last three days, a copy was more than 1 s behind. At this rate the objective will be missed: 99 % of the samples are at most 1 s."
           response_time: next business day
           dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
           runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-slow-burn

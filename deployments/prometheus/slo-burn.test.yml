@@ -18,8 +18,8 @@ tests:
               slo: availability
               burn_rate: fast
             exp_annotations:
-              summary: Engram uses up its availability budget fast
-              description: For 1.8% of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
+              summary: Engram is burning its availability budget fast
+              description: For 1.8% of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 2 days.
               response_time: 5 minutes
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
@@ -46,8 +46,8 @@ tests:
               slo: availability
               burn_rate: medium
             exp_annotations:
-              summary: Engram uses up its availability budget
-              description: For 0.75% of the last six hours, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 5 days.
+              summary: Engram is burning its availability budget
+              description: For 0.75% of the last six hours, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 5 days.
               response_time: 30 minutes
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-medium-burn
@@ -74,8 +74,8 @@ tests:
               slo: availability
               burn_rate: slow
             exp_annotations:
-              summary: Engram uses up its availability budget slowly
-              description: "For 0.125% of the last three days, no node served reads, or none served writes. At this rate the objective is missed: 99.9 % of the time, clients can read and write."
+              summary: Engram is burning its availability budget slowly
+              description: "For 0.125% of the last three days, no node served reads, or none served writes. At this rate the objective will be missed: 99.9 % of the time, clients can read and write."
               response_time: next business day
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
@@ -104,8 +104,8 @@ tests:
               slo: error-rate
               burn_rate: fast
             exp_annotations:
-              summary: Engram uses up its error budget fast
-              description: 1.8% of the operations of the last hour failed through no fault of the client. At this rate the budget of 30 days is gone in 2 days.
+              summary: Engram is burning its error budget fast
+              description: 1.8% of operations in the last hour failed with server-side errors. At this rate the 30-day budget will be gone in 2 days.
               response_time: 5 minutes
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
@@ -136,8 +136,8 @@ tests:
               slo: error-rate
               burn_rate: medium
             exp_annotations:
-              summary: Engram uses up its error budget
-              description: 0.75% of the operations of the last six hours failed through no fault of the client. At this rate the budget of 30 days is gone in 5 days.
+              summary: Engram is burning its error budget
+              description: 0.75% of operations in the last six hours failed with server-side errors. At this rate the 30-day budget will be gone in 5 days.
               response_time: 30 minutes
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
@@ -168,8 +168,8 @@ tests:
               slo: error-rate
               burn_rate: slow
             exp_annotations:
-              summary: Engram uses up its error budget slowly
-              description: "0.125% of the operations of the last three days failed through no fault of the client. At this rate the objective is missed: 99.9 % of operations succeed."
+              summary: Engram is burning its error budget slowly
+              description: "0.125% of operations in the last three days failed with server-side errors. At this rate the objective will be missed: 99.9 % of operations succeed."
               response_time: next business day
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-slow-burn
@@ -200,8 +200,8 @@ tests:
               slo: read-latency
               burn_rate: slow
             exp_annotations:
-              summary: Engram uses up its read latency budget slowly
-              description: "1.25% of the recalls of the last three days took longer than 100 ms. At this rate the objective is missed: 99 % of recalls take at most 100 ms."
+              summary: Engram is burning its read latency budget slowly
+              description: "1.25% of recalls in the last three days took longer than 100 ms. At this rate the objective will be missed: 99 % of recalls take at most 100 ms."
               response_time: next business day
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-read-latency-slow-burn
@@ -232,8 +232,8 @@ tests:
               slo: write-latency
               burn_rate: slow
             exp_annotations:
-              summary: Engram uses up its write latency budget slowly
-              description: "1.25% of the stores of the last three days took longer than 50 ms. At this rate the objective is missed: 99 % of stores take at most 50 ms."
+              summary: Engram is burning its write latency budget slowly
+              description: "1.25% of stores in the last three days took longer than 50 ms. At this rate the objective will be missed: 99 % of stores take at most 50 ms."
               response_time: next business day
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-write-latency-slow-burn
@@ -262,8 +262,8 @@ tests:
               slo: consolidation
               burn_rate: slow
             exp_annotations:
-              summary: Engram uses up its consolidation budget slowly
-              description: "Consolidation was stale for 2.17% of the last three days. At this rate the objective is missed: the last successful run is at most 450 s old."
+              summary: Engram is burning its consolidation budget slowly
+              description: "Consolidation was stale for 2.17% of the last three days. At this rate the objective will be missed: the last successful run is at most 450 s old."
               response_time: next business day
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-slow-burn
@@ -292,8 +292,8 @@ tests:
               slo: replication-lag
               burn_rate: slow
             exp_annotations:
-              summary: Engram uses up its replication lag budget slowly
-              description: "In 1.25% of the samples of the last three days, a copy was more than 1 s late. At this rate the objective is missed: 99 % of the samples are at most 1 s."
+              summary: Engram is burning its replication lag budget slowly
+              description: "In 1.25% of samples in the last three days, a copy was more than 1 s behind. At this rate the objective will be missed: 99 % of the samples are at most 1 s."
               response_time: next business day
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now
               runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-slow-burn

@@ -23,10 +23,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: info, slo: availability, burn_rate: slow }
             exp_annotations:
-              summary: Engram uses up its availability budget slowly
+              summary: Engram is burning its availability budget slowly
               description: >-
-                For 0.2% of the last three days, no node served reads, or none served writes. At this rate the objective is
-                missed: 99.9 % of the time, clients can read and write.
+                For 0.2% of the last three days, no node served reads, or none served writes. At this rate the objective will
+                be missed: 99.9 % of the time, clients can read and write.
               response_time: next business day
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now

@@ -1,4 +1,5 @@
 // What both dashboards have around their panels: variables, marks for alerts, and links to each other.
+
 import {
   AnnotationQueryBuilder,
   ConstantVariableBuilder,
@@ -11,6 +12,7 @@ import {
   VariableRefresh,
   VariableSort,
 } from '@grafana/grafana-foundation-sdk/dashboard';
+import { docsUrl } from '../../ops/cli/docs.ts';
 import { docs, prometheus } from './panels.ts';
 import { firing } from './promql.ts';
 
@@ -45,15 +47,8 @@ export function emptyDashboard({ uid, title, description }: Identity): Dashboard
         .allValue('.+')
         .current({ text: ['All'], value: ['$__all'] }),
     )
-    .withVariable(new ConstantVariableBuilder('docs').value('https://docs.engram.example'))
-    .annotation(
-      new AnnotationQueryBuilder()
-        .name('Alerts')
-        .datasource(prometheus)
-        .enable(true)
-        .iconColor('red')
-        .expr(`max by (alertname) (ALERTS{${firing}})`),
-    )
+    .withVariable(new ConstantVariableBuilder('docs').value(docsUrl))
+    .annotation({ build: alertMarks })
     .link(
       new DashboardLinkBuilder('Engram dashboards')
         .type(DashboardLinkType.Dashboards)
@@ -76,4 +71,15 @@ function targetsVariable(name: string, query: string): QueryVariableBuilder {
     .query(query)
     .refresh(VariableRefresh.OnTimeRangeChanged)
     .sort(VariableSort.AlphabeticalAsc);
+}
+
+/** The builder lacks `titleFormat`, without which a mark has no name. */
+function alertMarks() {
+  const marks = new AnnotationQueryBuilder()
+    .name('Alerts')
+    .datasource(prometheus)
+    .enable(true)
+    .iconColor('red')
+    .expr(`max by (alertname) (ALERTS{${firing}})`);
+  return { ...marks.build(), titleFormat: '{{alertname}}' };
 }

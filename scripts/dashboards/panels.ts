@@ -7,6 +7,7 @@ import {
   ReduceDataOptionsBuilder,
   StackingConfigBuilder,
   StackingMode,
+  VizLegendOptionsBuilder,
 } from '@grafana/grafana-foundation-sdk/common';
 import {
   DashboardLinkBuilder,
@@ -74,6 +75,7 @@ export function graph(about: Described, queries: readonly Query[]): TimeSeriesBu
     .links([helpLink(about.help)])
     .datasource(prometheus)
     .min(0)
+    .legend(new VizLegendOptionsBuilder().showLegend(true))
     // Thresholds are lines here, and no colors of series.
     .colorScheme(new FieldColorBuilder().mode(FieldColorModeId.PaletteClassic));
   for (const { expr, legend } of queries) {

@@ -25,7 +25,7 @@ function processor() {
   return share(
     {
       title: 'CPU usage per node',
-      description: 'Share of the time in which the processors of the host were busy. Limit: 70 %.',
+      description: 'Share of the time in which the host’s CPUs were busy. Limit: 70 %.',
       help: sizing,
     },
     [
@@ -62,7 +62,7 @@ function disk() {
     {
       title: 'Disk space and I/O wait',
       description:
-        'Solid: used space of the disk that holds the data; a node stops at its next write when it is full. Dashed: time in which processors waited for a disk, at most 30 % is fine.',
+        'Solid: used space of the disk that holds the data; a node stops at its next write when it is full. Dashed: time in which CPUs waited for a disk, at most 30 % is fine.',
       help: '/operations/distributed-troubleshooting/disk-full/',
     },
     [

@@ -1,6 +1,8 @@
 /** Opens the links of notifications in a browser, on the built site, as the person who gets them would. */
+
 import { chromium } from '@playwright/test';
 import { execa } from 'execa';
+import { docsPath } from '../../ops/cli/docs.ts';
 import { chromiumPath } from '../processes/chromium-path.ts';
 import { freePort } from '../processes/free-port.ts';
 import { waitUntil } from '../processes/wait-until.ts';
@@ -24,7 +26,7 @@ export async function openLinks(links: readonly string[]): Promise<ReadonlyMap<s
   const browser = await chromium.launch({ executablePath: chromiumPath, args: ['--no-sandbox'] });
   try {
     const isUp = (): Promise<boolean> =>
-      fetch(site).then(
+      fetch(`${site}${docsPath}/`).then(
         ({ ok }) => ok,
         () => false,
       );
@@ -36,7 +38,7 @@ export async function openLinks(links: readonly string[]): Promise<ReadonlyMap<s
       await page.goto(`${site}${pathname}/${search}`);
       // The address of an alert leads on to its page.
       await page.locator('main h1').waitFor();
-      await page.waitForURL((url) => !url.pathname.startsWith('/operations/runbooks/'));
+      await page.waitForURL((url) => !url.pathname.includes('/operations/runbooks/'));
       const fields = await page.locator('main .values input[data-label]').all();
       const hasValue = async (): Promise<boolean> =>
         (await Promise.all(fields.map((field) => field.inputValue()))).some(Boolean);

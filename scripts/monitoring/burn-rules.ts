@@ -1,6 +1,9 @@
 /** Recording rules and burn-rate alerts of the objectives, as Prometheus reads them. */
+
 import { stringify } from 'yaml';
+import { docsUrl } from '../../ops/cli/docs.ts';
 import { alertSlug, runbookUrlPath } from '../../runner/index.ts';
+import { grafanaUrl } from './links.ts';
 import {
   type Objective,
   objectives,
@@ -132,17 +135,17 @@ export function annotations(
   const { long, respond } = speeds[speed];
   const happened = objective.whatHappened(share, periods[long] ?? long);
   return {
-    summary: `Engram uses up its ${objective.name} budget${paces[speed]}`,
+    summary: `Engram is burning its ${objective.name} budget${paces[speed]}`,
     description: `${happened} ${outlook(objective, speed)}`,
     response_time: respond,
-    dashboard_url: `https://grafana.engram.example/d/engram-cluster-overview?from=now-${long}&to=now${cluster}`,
-    runbook_url: `https://docs.engram.example${runbookUrlPath(alertSlug(alert)).replace(/\/$/, '')}`,
+    dashboard_url: `${grafanaUrl}/d/engram-cluster-overview?from=now-${long}&to=now${cluster}`,
+    runbook_url: `${docsUrl}${runbookUrlPath(alertSlug(alert)).replace(/\/$/, '')}`,
   };
 }
 
 function outlook({ window, target }: Objective, speed: Speed): string {
   const { rate } = speeds[speed];
-  if (rate === 1) return `At this rate the objective is missed: ${target}.`;
+  if (rate === 1) return `At this rate the objective will be missed: ${target}.`;
   const days = Number.parseInt(window, 10);
-  return `At this rate the budget of ${days} days is gone in ${Math.round(days / rate)} days.`;
+  return `At this rate the ${days}-day budget will be gone in ${Math.round(days / rate)} days.`;
 }

@@ -1,9 +1,11 @@
-/** The files that are written from the objectives. */
+/** The files that are written from the objectives, and those that hold the site's address. */
+
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { GeneratedFile } from '../generate/generated-file.ts';
 import { burnRules } from './burn-rules.ts';
 import { burnTests } from './burn-tests.ts';
+import { linkedFiles } from './links.ts';
 import { burnRatesTable, objectivesTable } from './objectives-table.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -13,10 +15,14 @@ const page = join(root, 'content/operations/monitoring/slis-and-slos.md');
 export function monitoringFiles(): readonly GeneratedFile[] {
   const text = readFileSync(page, 'utf8');
   const tables = { objectives: objectivesTable(), 'burn rates': burnRatesTable() };
-  return [
+  const generated = [
     { path: join(rules, 'slo-alerts.yml'), text: burnRules() },
     { path: join(rules, 'slo-burn.test.yml'), text: burnTests() },
     { path: page, text: withTables(text, tables) },
+  ];
+  return [
+    ...generated,
+    ...linkedFiles(rules).filter(({ path }) => !generated.some((file) => file.path === path)),
   ];
 }
 

@@ -31,7 +31,7 @@ export const speeds = {
 export type Objective = {
   /** Value of the label `slo`. */
   readonly slo: string;
-  /** As in "Engram uses up its … budget". */
+  /** As in "Engram is burning its … budget". */
   readonly name: string;
   readonly target: string;
   readonly window: Window;
@@ -117,7 +117,7 @@ export const objectives: readonly Objective[] = [
       for: '20s',
     },
     whatHappened: (part, period) =>
-      `${part} of the operations of ${period} failed through no fault of the client.`,
+      `${part} of operations in ${period} failed with server-side errors.`,
     burns: {
       fast: 'EngramErrorRateHigh',
       medium: 'EngramErrorRateMediumBurn',
@@ -182,7 +182,7 @@ export const objectives: readonly Objective[] = [
         window,
       ),
     whatHappened: (part, period) =>
-      `In ${part} of the samples of ${period}, a copy was more than 1 s late.`,
+      `In ${part} of samples in ${period}, a copy was more than 1 s behind.`,
     burns: { slow: 'EngramReplicationLagSlowBurn' },
     early: 'EngramReplicationLagHigh',
     samples: (badShare) => {
@@ -219,7 +219,7 @@ function latency(given: {
     badShare: (window) =>
       slowShare(durations, { all: labels, within: `${labels}, le="${limit.le}"` }, window),
     whatHappened: (part, period) =>
-      `${part} of the ${operations} of ${period} took longer than ${limit.text}.`,
+      `${part} of ${operations} in ${period} took longer than ${limit.text}.`,
     burns: { slow: given.alert },
     early: 'EngramLatencySLOBreach',
     samples: (badShare) => [

@@ -8,8 +8,7 @@ import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../scripts/processes/free-port.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
-import { siteOptions } from '../../src/site-options.ts';
-import { readAlertRules } from '../../starlight/data/alert-rules.ts';
+import { shippedRules } from '../site/support/project.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const project = join(import.meta.dirname, '../..');
@@ -35,7 +34,7 @@ const receivers: Readonly<Record<string, string>> = {
   info: 'tickets',
 };
 
-test.each(readAlertRules(project, siteOptions.alerts))(
+test.each(shippedRules())(
   '$name goes to whom its severity says',
   async ({ name, severity = '' }) => {
     const expected = name === 'EngramWatchdog' ? 'watchdog' : receivers[severity];

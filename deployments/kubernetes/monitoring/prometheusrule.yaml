@@ -20,8 +20,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The newest snapshot of Engram is too old
-            description: No snapshot was completed for {{ $value | humanizeDuration }}; one is due every night. What was written since would be lost with all copies. The cluster works as before, and older backups are as they were.
+            summary: The latest Engram snapshot is too old
+            description: No snapshot has completed for {{ $value | humanizeDuration }}; one is due every night. If all copies fail, writes since then are lost. Clients and older backups are not affected.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-stale
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSnapshotMissing
@@ -36,7 +36,7 @@ spec:
             severity: warning
           annotations:
             summary: Engram has no snapshot at all
-            description: The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. What was written would be lost with all copies. The cluster works as before.
+            description: The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. If all copies fail, the data is lost. Clients are not affected.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-snapshot-missing
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-2d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_distributed_health
@@ -64,7 +64,7 @@ spec:
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
             summary: Engram node {{ $labels.instance }} is down
-            description: Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary lived there have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
+            description: Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary was there have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramMajorityLost
@@ -82,7 +82,7 @@ spec:
             severity: critical
           annotations:
             summary: No Engram node has a majority
-            description: "No node reaches more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf \"count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)\" $labels.cluster) | sortByLabel \"instance\" }}. {{ .Labels.instance }} misses {{ range $i, $missed := query (printf \"engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0\" $labels.cluster .Labels.instance) | sortByLabel \"member\" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}"
+            description: "No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf \"count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)\" $labels.cluster) | sortByLabel \"instance\" }}. {{ .Labels.instance }} cannot reach {{ range $i, $missed := query (printf \"engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0\" $labels.cluster .Labels.instance) | sortByLabel \"member\" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSpaceWithoutQuorum
@@ -93,7 +93,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
-            description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus does not reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf \"min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0\" $labels.cluster) }}. Nodes that no other node reaches: {{ range $i, $node := sortByLabel \"member\" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}"
+            description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf \"min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0\" $labels.cluster) }}. Nodes that no other node can reach: {{ range $i, $node := sortByLabel \"member\" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramClusterPartitioned
@@ -106,8 +106,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Engram nodes that are up do not reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }} {{ $node.Labels.member }}{{ end }}
-            description: Some nodes answer Prometheus but not each other. The side with a majority goes on, every other side is read-only until the network is whole{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} misses {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
+            summary: Engram nodes are up but cannot reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }} {{ $node.Labels.member }}{{ end }}
+            description: Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is read-only until the partition heals{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} cannot reach {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_copies
@@ -120,7 +120,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $value }} spaces have too few copies"
-            description: "{{ $value }} spaces work with fewer copies than configured. One more lost node can stop their writes."
+            description: "{{ $value }} spaces have fewer copies than configured. Losing another node can stop their writes."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramReplicationLagHigh
@@ -138,8 +138,8 @@ spec:
             slo: replication-lag
             node: "{{ $labels.replica }}"
           annotations:
-            summary: The copies on {{ $labels.replica }} are late
-            description: P99 of the replication lag of its worst space is {{ $value | humanizeDuration }}, the objective is 1s. Acknowledged writes have their majority; what lacks is the spare copy.
+            summary: The copies on {{ $labels.replica }} are lagging
+            description: P99 replication lag in the node's worst space is {{ $value | humanizeDuration }}; the objective is 1s. Acknowledged writes are safe on a majority; only the spare copy is behind.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}
         - alert: EngramGossipNotConverged
@@ -148,8 +148,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} copies differ from their space's newest one"
-            description: "{{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have brought them together within one."
+            summary: "{{ $value }} copies differ from the newest copy of their space"
+            description: "{{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have synchronized them within a minute."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_hosts
@@ -169,8 +169,8 @@ spec:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
-            summary: The disk of {{ $labels.instance }} fills up
-            description: The file system of the data folder on {{ $labels.instance }} has less than a fifth of its space left, or will be full within a day. A node without space stops accepting writes.
+            summary: The disk on {{ $labels.instance }} is filling up
+            description: The volume of the data directory on {{ $labels.instance }} has less than 20% free, or will be full within a day. A node with a full disk stops accepting writes.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramNodeCrashLoop
@@ -181,7 +181,7 @@ spec:
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
             summary: Engram on {{ $labels.instance }} keeps restarting
-            description: The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up, so a second lost node can stop writes.
+            description: The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up, so losing a second node can stop writes.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramClockSkew
@@ -191,8 +191,8 @@ spec:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
-            summary: The clock of {{ $labels.instance }} is wrong
-            description: The clock of {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the one of Prometheus. Writes are safe, but times in logs, snapshots and memories are wrong.
+            summary: The clock on {{ $labels.instance }} is wrong
+            description: The clock on {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the Prometheus clock. Writes are safe, but timestamps in logs, snapshots and memories are wrong.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-clock-skew?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramCertificateExpiring
@@ -203,7 +203,7 @@ spec:
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
             summary: The certificate of {{ $labels.instance }} expires soon
-            description: The TLS certificate of {{ $labels.instance }} is valid for another {{ $value | humanizeDuration }}. After that, neither clients nor the other nodes connect to it.
+            description: The TLS certificate of {{ $labels.instance }} is valid for another {{ $value | humanizeDuration }}. After that, neither clients nor other nodes can connect to it.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-certificate-expiring?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_left_half_done
@@ -217,7 +217,7 @@ spec:
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
             summary: "{{ $labels.instance }} has been drained for two hours"
-            description: "{{ $labels.instance }} is up and takes no primaries, as during maintenance. The other nodes do its work."
+            description: "{{ $labels.instance }} is up but takes no primaries, as during maintenance. The other nodes are carrying its load."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-drain-forgotten?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramVersionMismatch
@@ -226,8 +226,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Engram nodes run {{ $value }} versions
-            description: For two hours, the nodes of one cluster have run {{ $value }} different versions. New functions stay off until the upgrade is complete.
+            summary: Engram nodes are running {{ $value }} versions
+            description: For two hours, the nodes of one cluster have run {{ $value }} different versions. New features stay off until the upgrade is complete.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramRebalanceStuck
@@ -236,8 +236,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A rebalance of Engram is stuck
-            description: No copy has made progress for minutes. Spaces work as before, but a decommissioned node cannot be switched off.
+            summary: An Engram rebalance is stuck
+            description: No copy has made progress for minutes. Clients are not affected, but a node that is being decommissioned must stay on.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-rebalance-stuck
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramConflictsUnresolved
@@ -246,8 +246,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} patterns have several versions"
-            description: "{{ $value }} patterns got different versions on both sides of a network partition, and nobody has decided which one stays. Both versions are kept until then."
+            summary: "{{ $value }} patterns have conflicting versions"
+            description: "{{ $value }} patterns diverged during a network partition, and nobody has decided which version to keep. Both versions are kept until then."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_monitoring
@@ -270,8 +270,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Nobody measures whether Engram works
-            description: Prometheus has no samples of {{ $labels.missing }}. The objectives are not watched, and their alerts cannot fire.
+            summary: Engram availability is not being measured
+            description: Prometheus has no samples from {{ $labels.missing }}. The SLOs are not being monitored, so their alerts cannot fire.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramExporterDown
@@ -280,8 +280,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: No exporter of job {{ $labels.job }} answers
-            description: Prometheus reaches no target of job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter, job `node` the exporters on the hosts.
+            summary: No exporter in job {{ $labels.job }} is responding
+            description: Prometheus cannot reach any target in job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter; job `node` is the exporters on the hosts.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramAlertsUndelivered
@@ -295,8 +295,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Alerts do not arrive
-            description: Prometheus cannot hand alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} by {{ . }}{{ end }}. If you read this, another way still works.
+            summary: Alerts are not being delivered
+            description: Prometheus cannot send alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} via {{ . }}{{ end }}. If you received this, another route still works.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-alerts-undelivered
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramWatchdog
@@ -304,8 +304,8 @@ spec:
           labels:
             severity: info
           annotations:
-            summary: The way from Prometheus to people works
-            description: "This alert always fires. Its absence is the alarm: alerts are not evaluated or not delivered."
+            summary: The alerting pipeline is working
+            description: This alert always fires. If it stops arriving, alerts are not being evaluated or delivered.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_latency
@@ -340,8 +340,8 @@ spec:
             severity: warning
             slo: latency
           annotations:
-            summary: Engram is slow at {{ $labels.operation }}
-            description: P99 of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The objective is 100 ms for recall, 50 ms for store and delete.
+            summary: Engram latency is high for {{ $labels.operation }}
+            description: P99 latency of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The objective is 100 ms for recall, 50 ms for store and delete.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_consolidation
@@ -360,7 +360,7 @@ spec:
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
             summary: Consolidation on {{ $labels.instance }} is stale
-            description: The last run of consolidation that succeeded on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago; one is due every 5 minutes. Memories are stored and recalled as before, patterns grow old.
+            description: The last successful consolidation on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago; one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_probes
@@ -377,8 +377,8 @@ spec:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
           annotations:
-            summary: Requests through {{ $labels.instance }} fail
-            description: For five minutes, a read or a write of the probe through {{ $labels.instance }} has failed, although the node is up. Clients that are connected to it are not served.
+            summary: Requests through {{ $labels.instance }} are failing
+            description: For five minutes, the read or write probe through {{ $labels.instance }} has been failing, although the node is up. Clients connected to it are not being served.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-node-not-serving?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_slo_fast
@@ -419,8 +419,8 @@ spec:
             severity: critical
             burn_rate: fast
           annotations:
-            summary: Engram uses up its availability budget fast
-            description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 2 days.
+            summary: Engram is burning its availability budget fast
+            description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 2 days.
             response_time: 5 minutes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
@@ -457,8 +457,8 @@ spec:
             severity: critical
             burn_rate: fast
           annotations:
-            summary: Engram uses up its error budget fast
-            description: "{{ $value | humanizePercentage }} of the operations of the last hour failed through no fault of the client. At this rate the budget of 30 days is gone in 2 days."
+            summary: Engram is burning its error budget fast
+            description: "{{ $value | humanizePercentage }} of operations in the last hour failed with server-side errors. At this rate the 30-day budget will be gone in 2 days."
             response_time: 5 minutes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-high
@@ -486,8 +486,8 @@ spec:
             severity: warning
             burn_rate: medium
           annotations:
-            summary: Engram uses up its availability budget
-            description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the budget of 30 days is gone in 5 days.
+            summary: Engram is burning its availability budget
+            description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 5 days.
             response_time: 30 minutes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-medium-burn
@@ -512,8 +512,8 @@ spec:
             severity: warning
             burn_rate: medium
           annotations:
-            summary: Engram uses up its error budget
-            description: "{{ $value | humanizePercentage }} of the operations of the last six hours failed through no fault of the client. At this rate the budget of 30 days is gone in 5 days."
+            summary: Engram is burning its error budget
+            description: "{{ $value | humanizePercentage }} of operations in the last six hours failed with server-side errors. At this rate the 30-day budget will be gone in 5 days."
             response_time: 30 minutes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-medium-burn
@@ -535,8 +535,8 @@ spec:
             severity: info
             burn_rate: slow
           annotations:
-            summary: Engram uses up its availability budget slowly
-            description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective is missed: 99.9 % of the time, clients can read and write."
+            summary: Engram is burning its availability budget slowly
+            description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective will be missed: 99.9 % of the time, clients can read and write."
             response_time: next business day
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-slow-burn
@@ -555,8 +555,8 @@ spec:
             severity: info
             burn_rate: slow
           annotations:
-            summary: Engram uses up its error budget slowly
-            description: "{{ $value | humanizePercentage }} of the operations of the last three days failed through no fault of the client. At this rate the objective is missed: 99.9 % of operations succeed."
+            summary: Engram is burning its error budget slowly
+            description: "{{ $value | humanizePercentage }} of operations in the last three days failed with server-side errors. At this rate the objective will be missed: 99.9 % of operations succeed."
             response_time: next business day
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-error-rate-slow-burn
@@ -579,8 +579,8 @@ spec:
             severity: info
             burn_rate: slow
           annotations:
-            summary: Engram uses up its read latency budget slowly
-            description: "{{ $value | humanizePercentage }} of the recalls of the last three days took longer than 100 ms. At this rate the objective is missed: 99 % of recalls take at most 100 ms."
+            summary: Engram is burning its read latency budget slowly
+            description: "{{ $value | humanizePercentage }} of recalls in the last three days took longer than 100 ms. At this rate the objective will be missed: 99 % of recalls take at most 100 ms."
             response_time: next business day
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-read-latency-slow-burn
@@ -603,8 +603,8 @@ spec:
             severity: info
             burn_rate: slow
           annotations:
-            summary: Engram uses up its write latency budget slowly
-            description: "{{ $value | humanizePercentage }} of the stores of the last three days took longer than 50 ms. At this rate the objective is missed: 99 % of stores take at most 50 ms."
+            summary: Engram is burning its write latency budget slowly
+            description: "{{ $value | humanizePercentage }} of stores in the last three days took longer than 50 ms. At this rate the objective will be missed: 99 % of stores take at most 50 ms."
             response_time: next business day
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-write-latency-slow-burn
@@ -627,8 +627,8 @@ spec:
             severity: info
             burn_rate: slow
           annotations:
-            summary: Engram uses up its consolidation budget slowly
-            description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective is missed: the last successful run is at most 450 s old."
+            summary: Engram is burning its consolidation budget slowly
+            description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective will be missed: the last successful run is at most 450 s old."
             response_time: next business day
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-slow-burn
@@ -651,8 +651,8 @@ spec:
             severity: info
             burn_rate: slow
           annotations:
-            summary: Engram uses up its replication lag budget slowly
-            description: "In {{ $value | humanizePercentage }} of the samples of the last three days, a copy was more than 1 s late. At this rate the objective is missed: 99 % of the samples are at most 1 s."
+            summary: Engram is burning its replication lag budget slowly
+            description: "In {{ $value | humanizePercentage }} of samples in the last three days, a copy was more than 1 s behind. At this rate the objective will be missed: 99 % of the samples are at most 1 s."
             response_time: next business day
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-3d&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
             runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-slow-burn

@@ -1,4 +1,5 @@
 // The codes of `doctor`. Pages and scripts decide by them, so a code is never renamed, and none is part of another.
+import { docsUrl } from '../../cli/docs.ts';
 
 /** In the order in which they are printed: causes before their effects. */
 export const findingCodes = [
@@ -88,7 +89,7 @@ export type Code = (typeof findingCodes)[number] | (typeof noticeCodes)[number];
 
 /** The section of the reference that says how to mend it. */
 export function linkOf(code: Code): string {
-  return `https://docs.engram.example/reference/doctor/#${code}`;
+  return `${docsUrl}/reference/doctor/#${code}`;
 }
 
 /** Effects that outlast their cause for some seconds: while a node starts, rejoins and catches up, or until a probe. */

@@ -43,6 +43,7 @@ figure { margin: .6rem 0; }
 figcaption { font-weight: 600; }
 svg { width: 100%; height: auto; }
 figure, tr, li, pre { break-inside: avoid; }
+@media screen and (prefers-color-scheme: dark) { html { filter: invert(.92) hue-rotate(180deg); } }
 @page { margin: 16mm; }
 @media print {
   html { font-size: 11.5px; }

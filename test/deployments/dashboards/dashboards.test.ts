@@ -15,10 +15,8 @@ import {
   panelsOf,
   withValues,
 } from '../../../scripts/dashboards/shipped.ts';
-import { siteOptions } from '../../../src/site-options.ts';
 import { landingPages } from '../../../starlight/data/alert-index.ts';
-import { readAlertRules } from '../../../starlight/data/alert-rules.ts';
-import { project, publishedRunbooks } from '../../site/support/project.ts';
+import { project, publishedRunbooks, shippedRules } from '../../site/support/project.ts';
 import { examine } from './promql.ts';
 
 test.each(dashboardFiles())('$path is what `npm run reference` writes', ({ path, text }) => {
@@ -72,7 +70,7 @@ describe('PromQL', () => {
     const named = queries.flatMap(({ expr }) =>
       [...expr.matchAll(/alertname!?="(\w+)"/g)].map(([, name = '']) => name),
     );
-    const rules = readAlertRules(project, siteOptions.alerts).map(({ name }) => name);
+    const rules = shippedRules().map(({ name }) => name);
     expect(rules).toEqual(expect.arrayContaining([...new Set(named)]));
   });
 

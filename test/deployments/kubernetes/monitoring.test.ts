@@ -8,8 +8,7 @@ import { ServiceMonitor } from '@kubernetes-models/prometheus-operator/monitorin
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { prometheusRule } from '../../../scripts/generate/prometheus-rule.ts';
-import { siteOptions } from '../../../src/site-options.ts';
-import { readAlertRules } from '../../../starlight/data/alert-rules.ts';
+import { shippedRules } from '../../site/support/project.ts';
 import { readManifests } from './manifests.ts';
 
 const project = join(import.meta.dirname, '../../..');
@@ -30,7 +29,7 @@ test('the operator gets every alert', () => {
     };
   };
   const alerts = spec.groups.flatMap(({ rules }) => rules.flatMap(({ alert }) => alert ?? []));
-  expect(alerts).toEqual(readAlertRules(project, siteOptions.alerts).map(({ name }) => name));
+  expect(alerts).toEqual(shippedRules().map(({ name }) => name));
 });
 
 const { resources } = parse(read('kustomization.yaml')) as {
