@@ -1,21 +1,28 @@
 // The site: Starlight over the root `content/` folder.
-import { unified } from '@astrojs/markdown-remark';
+
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
+import packageFile from './package.json' with { type: 'json' };
+import { patchStarlightToc } from './src/patch-starlight-toc.ts';
 import { sidebar } from './src/sidebar.ts';
 import { siteOptions } from './src/site-options.ts';
 import { validationReport } from './src/validation-report.ts';
 import { runbooks } from './starlight/index.ts';
 
+// `SITE_URL` is for a copy at another address, such as a preview.
+const address = new URL(process.env.SITE_URL ?? packageFile.homepage);
+
 export default defineConfig({
-  site: 'https://docs.engram.example',
-  // The processor that runs remark plugins. Its typography would turn `--force` in a sentence into a dash.
-  markdown: { processor: unified({ smartypants: false }) },
+  site: address.origin,
+  base: address.pathname,
+  vite: { plugins: [patchStarlightToc] },
   integrations: [
     starlight({
       title: 'Engram Runbooks',
       description:
-        'Runbooks for Engram clusters. Their commands are executed against a real cluster.',
+        'Runbooks for Engram clusters. Their commands are executed against test clusters.',
+      customCss: ['./src/theme.css'],
+      editLink: { baseUrl: packageFile.config.editUrl },
       // The next page in the alphabet is not the next thing to do.
       pagination: false,
       // content/404.md is the error page; Starlight's own would claim the same route.

@@ -1,44 +1,81 @@
-// The sidebar. Its Operations part has one group per folder under content/operations.
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+// The sidebar, ordered by what people come for. A page that is not named here is listed with its folder.
+import { globSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { groupLabel } from '../starlight/index.ts';
-import { referenceItems } from './reference-sidebar.ts';
 
-/** A sidebar group in Starlight's configuration format. */
-export interface SidebarGroup {
-  label: string;
-  items: { autogenerate: { directory: string } }[];
-}
+/** The folders of content/operations: incidents first, then planned work. */
+export const operationLabels: Readonly<Record<string, string>> = {
+  'cluster-management': 'Nodes and access',
+  'distributed-troubleshooting': 'Disks, clocks and copies',
+  'partition-handling': 'Network partitions',
+  monitoring: 'Errors, latency and monitoring',
+  'distributed-backup-restore': 'Backup and restore',
+  'rolling-upgrades': 'Upgrades',
+  'distributed-deployment': 'Deployment',
+  'capacity-planning': 'Capacity',
+  'production-validation': 'Production readiness',
+};
 
-const folder = 'content/operations';
-
-/** Folders in alphabetical order, without those that contain no page. */
-export function operationGroups(root: string): SidebarGroup[] {
-  return readdirSync(join(root, folder), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && !entry.name.startsWith('_'))
-    .map((entry) => entry.name)
-    .filter((name) => readdirSync(join(root, folder, name)).some((file) => file.endsWith('.md')))
-    .sort()
-    .map((name) => ({
-      label: groupLabel(name),
-      // The path must be relative to the project's root; otherwise Starlight silently creates an empty group.
-      items: [{ autogenerate: { directory: `${folder}/${name}` } }],
-    }));
-}
+/** Within a group, these come first. The other pages follow by file name. */
+const first = `index-of-issues decision-trees fix-a-finding escalation
+  unplanned-node-failure crash-loop majority-lost space-without-quorum replace-a-failed-node add-a-node remove-a-node
+  disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
+  point-in-time-recovery snapshot-and-export rolling-upgrade operator-host install-on-a-host fresh-three-node-cluster
+  how-engram-works write-a-runbook runbook-format expectations decisions scenarios`.split(/\s+/);
 
 export function sidebar(root: string) {
+  const rank = (id: string): number =>
+    first.includes(basename(id)) ? first.indexOf(basename(id)) : first.length;
+  let left = globSync('*/**/*.md', { cwd: join(root, 'content') })
+    // Readers come to a diagnostic from its message.
+    .filter((file) => !/(?:^|\/)_|^reference\/errors\/.*\//.test(file))
+    .map((file) => file.replace(/(?:\/index)?\.md$/, ''))
+    .sort((a, b) => rank(a) - rank(b) || a.localeCompare(b, 'en'));
+  /** Each page is listed once, in the first group that takes it. */
+  const take = (pattern: RegExp): string[] => {
+    const taken = left.filter((id) => pattern.test(id));
+    left = left.filter((id) => !taken.includes(id));
+    return taken;
+  };
+  const incident = take(/\/(?:index-of-issues|decision-trees|fix-a-finding|escalation)$/);
   return [
+    { label: 'In an incident', items: [{ label: 'Alert index', link: '/alerts/' }, ...incident] },
     {
-      label: 'Start here',
+      label: 'Runbooks',
       items: [
-        { label: 'Home', link: '/' },
-        { label: 'Alert index', link: '/alerts/' },
         { label: 'All runbooks', link: '/operations/' },
-        { label: 'Status of the runbooks', link: '/status/' },
+        ...operationGroups(take(/^operations\//)),
       ],
     },
-    { label: 'Operations', items: operationGroups(root) },
-    { label: 'Guides', items: [{ autogenerate: { directory: 'content/guides' } }] },
-    { label: 'Reference', items: referenceItems(root) },
+    folded('Reference for operators', [
+      ...take(
+        /\/(?:how-engram-works|step-through|assistants|secure-a-cluster|load-tests|doctor|metrics|node-config|validation)$/,
+      ),
+      folded('HTTP API', take(/^reference\/http-api/)),
+    ]),
+    folded('For writers', [
+      ...take(/^(?!.*\/(?:test-cluster|faults|conformance|benchmarks|hard-cases)$)/),
+      { label: 'Status of the runbooks', link: '/status/' },
+    ]),
+    folded('For developers', left),
   ];
+}
+
+function operationGroups(pages: readonly string[]) {
+  const byFolder = Map.groupBy(pages, (id) => basename(dirname(id)));
+  const calculator = {
+    label: 'Calculate how many nodes you need',
+    link: '/operations/capacity-planning/calculator/',
+  };
+  return [...new Set([...Object.keys(operationLabels), ...byFolder.keys()])].flatMap((folder) => {
+    const items = [
+      ...(byFolder.get(folder) ?? []),
+      ...(folder === 'capacity-planning' ? [calculator] : []),
+    ];
+    return items.length === 0 ? [] : [folded(operationLabels[folder] ?? groupLabel(folder), items)];
+  });
+}
+
+function folded<Item>(label: string, items: Item[]) {
+  return { label, collapsed: true, items };
 }

@@ -1,20 +1,25 @@
 // What the plugin has to know of Engram. starlight/options.ts describes each option.
+
 import type { RunbooksOptions } from '../starlight/index.ts';
+import { programMessages } from './messages.ts';
+import { operationLabels } from './sidebar.ts';
 
 export const siteOptions = {
-  alerts: ['deployments/prometheus/*-alerts.yml'],
+  escalation: '/operations/distributed-troubleshooting/escalation/',
+  groups: operationLabels,
+  contentPolicy: true,
   alertDetails: 'src/components/AlertPictures.astro',
   shippedDrills: 'src/assets/drills/results.json',
   drawings: 'src/drawings',
   search: {
     fillers: ['cluster', 'engram'],
+    messages: () => programMessages(process.cwd()),
     alertPrefix: 'Engram',
     // Who searches in an incident wants the page that says what to do, before all that only mention the word.
     weights: { '/reference/': 0.4, '/guides/': 0.5 },
   },
   llms: {
-    summary:
-      'Runbooks for Engram clusters. Their commands are executed against a real test cluster.',
+    summary: 'Runbooks for Engram clusters. Their commands are executed against test clusters.',
     exclude: ['reference/errors/'],
   },
   oneFile: {
@@ -23,7 +28,11 @@ export const siteOptions = {
     exclude: ['/operations/capacity-planning/calculator/'],
   },
   offline: {
-    include: ['guides/{secure-a-cluster,how-engram-works}/index.html'],
+    pages: [
+      '{index,runbooks}.html',
+      '{alerts,status,operations,reference/doctor}/**/index.html',
+      'guides/{secure-a-cluster,how-engram-works}/index.html',
+    ],
     // The pictures of the drills.
     exclude: ['_astro/engram-*.webp'],
   },

@@ -1,12 +1,15 @@
 // The entry point: a Starlight plugin that publishes runbooks. The schema of their front matter is in schema.ts.
 import type { StarlightPlugin } from '@astrojs/starlight/types';
-import { ownFile, runbooksIntegration } from './integration.ts';
+import { runbooksIntegration } from './integration.ts';
 import { addRemarkPlugins } from './markdown/remark-plugins.ts';
 import { parseOptions, type RunbooksOptions } from './options.ts';
+import { ownFile } from './own-file.ts';
+import { readProject } from './project.ts';
 import { starlightConfig } from './starlight-config.ts';
 
 export { type DrillResult, drillsPath, readDrills, readLastDrills } from './data/drills.ts';
 export type { RunbooksOptions } from './options.ts';
+export { scriptBundling, scripts } from './postbuild/script.ts';
 export { groupLabel } from './text/group-label.ts';
 
 const en = {
@@ -23,13 +26,17 @@ export function runbooks(userOptions: RunbooksOptions = {}): StarlightPlugin {
     name: 'starlight-runbooks',
     hooks: {
       'i18n:setup': ({ injectTranslations }) => injectTranslations({ en }),
-      'config:setup': (setup) => {
+      'config:setup': async (setup) => {
         const { config, astroConfig, logger } = setup;
-        addRemarkPlugins(astroConfig.markdown.processor, options.drawings);
-        setup.updateConfig(starlightConfig(config, (message) => logger.warn(message)));
+        const project = await readProject(astroConfig);
+        await addRemarkPlugins(astroConfig.markdown, project, options.drawings);
+        setup.updateConfig(
+          starlightConfig(config, project.folder, (message) => logger.warn(message)),
+        );
         setup.addRouteMiddleware({ entrypoint: ownFile('middleware.ts') });
         setup.addIntegration(
           runbooksIntegration(options, {
+            ...project,
             // A site in several languages has a title for each.
             title:
               typeof config.title === 'string'

@@ -1,14 +1,15 @@
 // The part of the plugin that needs Astro's own hooks: routes, Vite plugins, and the steps after the build.
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Options } from './options.ts';
+import { ownFile } from './own-file.ts';
 import { finishSite } from './postbuild/finish.ts';
-import { patchStarlightToc } from './vite/patch-starlight-toc.ts';
-import { type SiteTexts, virtualModules } from './vite/virtual-modules.ts';
+import { reloadOnChanges, showMistakes } from './vite/dev-server.ts';
+import { type Site, virtualModules } from './vite/virtual-modules.ts';
 
 /** Files in routes/, named as for Astro's router. */
 const routes = [
+  '[...moved].astro',
   '[...slug].md.ts',
   'alerts.astro',
   'alerts.json.ts',
@@ -20,28 +21,29 @@ const routes = [
   'status.astro',
 ];
 
-/** The absolute path of a file of the plugin. */
-export function ownFile(path: string): string {
-  return join(import.meta.dirname, path);
-}
-
-export function runbooksIntegration(options: Options, texts: SiteTexts): AstroIntegration {
+export function runbooksIntegration(options: Options, site: Site): AstroIntegration {
   return {
     name: 'starlight-runbooks',
     hooks: {
-      'astro:config:setup': ({ config, injectRoute, updateConfig }) => {
+      'astro:config:setup': ({ injectRoute, updateConfig }) => {
         for (const file of routes) {
           const pattern = `/${file.replace(/(\/index)?\.(astro|ts)$/, '')}`;
           injectRoute({ pattern, entrypoint: ownFile(`routes/${file}`) });
         }
-        const modules = virtualModules(fileURLToPath(config.root), options, texts);
-        updateConfig({ vite: { plugins: [modules, patchStarlightToc] } });
+        // jq is one large file, which a reader loads only to check a step that needs it.
+        updateConfig({
+          vite: {
+            build: { chunkSizeWarningLimit: 1500 },
+            plugins: [virtualModules(options, site)],
+          },
+        });
+      },
+      'astro:server:setup': ({ server }) => {
+        showMistakes(server, site);
+        reloadOnChanges(server, site);
       },
       // Starlight puts the integrations of plugins after itself, so its Pagefind has finished.
-      'astro:build:done': async ({ dir, logger }) => {
-        const kept = await finishSite(fileURLToPath(dir), options);
-        logger.info(`search, /runbooks.html, content policy; ${kept} files can be read offline`);
-      },
+      'astro:build:done': ({ dir }) => finishSite(fileURLToPath(dir), site, options),
     },
   };
 }

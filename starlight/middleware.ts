@@ -1,20 +1,25 @@
 // Adds data that Starlight cannot determine for pages outside of src/: the date of the last change, and the URL of the
 // Markdown source. Stops the build if a page could not be rendered.
 // Starlight's content folder is fixed: https://github.com/withastro/starlight/issues/2698
+import { existsSync } from 'node:fs';
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
+import { sourcePath } from './data/addresses.ts';
 import { siteData } from './data/site-data.ts';
-import { sourcePath } from './data/source-path.ts';
 
 export const onRequest = defineRouteMiddleware((context) => {
   const route = context.locals.starlightRoute;
   const { filePath = '' } = route.entry;
   // Astro only logs rendering errors, and would publish an empty page: https://github.com/withastro/astro/issues/18054
-  if (filePath.startsWith('content/') && route.entry.rendered === undefined) {
+  if (filePath.endsWith('.md') && existsSync(filePath) && route.entry.rendered === undefined) {
     throw new Error(`\`${filePath}\` could not be rendered: see the reason above`);
   }
-  const changed = siteData.gitDates.get(filePath);
+  const changed = siteData.git.dates.get(filePath);
   if (changed !== undefined) route.lastUpdated = changed;
   if (route.entry.data.runbook !== undefined) {
+    if (!filePath.endsWith('.md'))
+      throw new Error(
+        `The runbook \`${filePath}\` cannot be published: rename it to end in \`.md\``,
+      );
     const href = sourcePath(route.entry.id);
     route.head.push({
       tag: 'link',

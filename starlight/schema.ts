@@ -8,6 +8,10 @@ import { fixtureFactsSchema, runbookFactsSchema } from '../runner/index.ts';
 export const runbookSchema = z.strictObject({
   /** What readers call the subject who do not know its name here: shown below the text, and found by the search. */
   keywords: z.array(z.string()).default([]),
+  /** Earlier addresses that git cannot know, such as that of a page that was merged into this one. */
+  redirectFrom: z
+    .array(z.string().regex(/^(?:\/[\w-][\w.-]*)+\/?$/, 'expected a path such as /disks/full/'))
+    .default([]),
   /** Front matter of pages that the runner executes; absent on reference pages. */
   runbook: runbookFactsSchema.optional(),
   /** Allowed here, so that the runner's own check reports a misplaced fixture with a better message. */

@@ -1,7 +1,7 @@
 // What the plugin changes in Starlight's configuration. The site's own components and styles take precedence.
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
-import { ownFile } from './integration.ts';
 import { ecSteps } from './markdown/ec-steps.ts';
+import { ownFile } from './own-file.ts';
 
 // Starlight mounts its search from an idle callback without a deadline. A reader who presses Ctrl+K while the page is
 // still busy would get an empty dialog, and that reader is the one with the incident.
@@ -11,9 +11,15 @@ const idleWithDeadline = `{
 }`;
 
 const overrides = ['Banner', 'MarkdownContent', 'PageTitle', 'Search'] as const;
-const styles = ['site', 'runbook', 'drawings', 'print'];
+const styles = ['site', 'runbook', 'output', 'drawings', 'print'];
 
-export function starlightConfig(config: StarlightUserConfig, warn: (message: string) => void) {
+export function starlightConfig(
+  config: StarlightUserConfig,
+  folder: string,
+  warn: (message: string) => void,
+): Required<
+  Pick<StarlightUserConfig, 'components' | 'customCss' | 'head' | 'markdown' | 'expressiveCode'>
+> {
   const components = { ...config.components };
   for (const name of overrides) {
     const file = ownFile(`components/${name}.astro`);
@@ -31,7 +37,7 @@ export function starlightConfig(config: StarlightUserConfig, warn: (message: str
     markdown: {
       ...config.markdown,
       // Asides and heading links: Starlight applies them to src/content/docs only, by default.
-      processedDirs: [...(config.markdown?.processedDirs ?? []), 'content'],
+      processedDirs: [...(config.markdown?.processedDirs ?? []), folder],
     },
     expressiveCode: codeBlocks(config.expressiveCode),
   };
@@ -46,8 +52,17 @@ function codeBlocks(given: StarlightUserConfig['expressiveCode']) {
     ...own,
     // Tabs stay tabs: here-documents with `<<-` and tab-separated output depend on them.
     tabWidth: 0,
-    // Words of the format that no grammar is called by. Python has the comments and the keywords of jq.
-    shiki: { ...shiki, langAlias: { jq: 'python', node: 'javascript', ...shiki.langAlias } },
+    // Words of the format that no grammar is called by. Python's comments and strings suit the query languages.
+    shiki: {
+      ...shiki,
+      langAlias: {
+        jq: 'python',
+        node: 'javascript',
+        promql: 'python',
+        logql: 'python',
+        ...shiki.langAlias,
+      },
+    },
     plugins: [...(own.plugins ?? []), ecSteps()],
     frames: {
       ...(typeof own.frames === 'object' ? own.frames : {}),

@@ -24,13 +24,16 @@ jobs:
     steps:
       - id: pages
         uses: actions/configure-pages@v5
-      - name: Refuse a base path
-        if: steps.pages.outputs.base_path != ''
-        run: |
-          echo '::error::The site works only at the root of a host. Set a custom domain in Settings, Pages.'
-          exit 1
       - uses: actions/download-artifact@v7
         with: { name: site, path: dist }
+      - name: Refuse a site that was built for another path
+        env:
+          BASE_PATH: ${{ steps.pages.outputs.base_path }}
+          BASE_URL: ${{ steps.pages.outputs.base_url }}
+        run: |
+          grep -qF "href=\"$BASE_PATH/alerts/\"" dist/index.html && exit
+          echo "::error::Run: npm pkg set homepage=$BASE_URL && npm run reference"
+          exit 1
       - uses: actions/upload-pages-artifact@v4
         with: { path: dist }
       - id: deploy

@@ -34,6 +34,8 @@ const fewPages = [
 export const groups: readonly Group[] = [
   // It looks for tests of other groups by name.
   { name: 'repository', tests: ['test/runner/hard-cases/table.test.ts'], inputs: 'all' },
+  // It copies the repository.
+  { name: 'repository', tests: ['test/repo/first-runbook.process.test.ts'], inputs: 'all' },
   {
     name: 'runner',
     tests: ['test/runner/**'],
@@ -88,10 +90,14 @@ export const groups: readonly Group[] = [
     tests: ['test/{repo,scripts}/*.process.test.ts'],
     inputs: [
       ...[...runner, ...programs, ...manual, 'scripts/{generate,setup}/**', 'README.md'],
-      ...['test/repo/*.ts', 'test/site/support/**'],
+      ...['test/repo/*.ts', 'test/site/support/**', 'starlight/**'],
     ],
   },
-  { name: 'published site', tests: ['test/site/published/**'], inputs: [...site, 'content/**'] },
+  {
+    name: 'published site',
+    tests: ['test/site/published/**'],
+    inputs: [...site, 'content/**', 'cluster/**', 'scripts/{generate,monitoring}/**'],
+  },
   { name: 'site', tests: ['test/site/sample/**', 'test/site/*.process.test.ts'], inputs: site },
   // Quick comparisons of pages, generated files and sources with each other.
   { name: 'repository', tests: ['test/**'], inputs: 'all' },

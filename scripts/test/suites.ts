@@ -1,12 +1,15 @@
 // Starts vitest and Playwright for some or all of their files, and the tools that measure the tests.
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { execa } from 'execa';
+import { docsUrl } from '../../ops/cli/docs.ts';
 import { countBrowserTests, type PlaywrightReport } from './browser-tests.ts';
 import type { Count } from './count.ts';
 import { mutationAreas } from './mutation-areas.ts';
 import { countVitest, type VitestReport } from './vitest.ts';
 
 const results = '.cache/test';
+/** Browser tests expect the site at the root of a host, whatever `homepage` says. One builds its own below a path. */
+const SITE_URL = new URL(docsUrl).origin;
 
 function starter(isFull: boolean) {
   return execa({
@@ -39,11 +42,11 @@ export async function runBrowser(files: readonly string[], isFull: boolean): Pro
     (site) => files.length === 0 || files.some((file) => file.startsWith(`test/site/${site}/`)),
   );
   if (sites.includes('published')) {
-    const built = await run('astro', ['build', '--force', '--silent']);
+    const built = await run({ env: { SITE_URL } })('astro', ['build', '--force', '--silent']);
     if (built.exitCode !== 0) return broken('astro build failed');
   }
   const file = await freeReport('playwright.json');
-  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: file, SITES: sites.join(' ') };
+  const env = { SITE_URL, PLAYWRIGHT_JSON_OUTPUT_NAME: file, SITES: sites.join(' ') };
   const { exitCode } = await run({ env })('playwright', [
     'test',
     '--reporter=list,json',

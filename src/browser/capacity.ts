@@ -6,7 +6,13 @@ export function startCapacityPlanner(): void {
   form?.addEventListener('input', () => {
     const value = (name: string) =>
       form.querySelector<HTMLInputElement>(`[name="${name}"]`)?.valueAsNumber ?? Number.NaN;
-    if (!form.checkValidity()) return;
+    const wrong = form.querySelector<HTMLInputElement>('input:invalid');
+    document.querySelector('[data-capacity="answer"]')?.toggleAttribute('hidden', wrong !== null);
+    if (wrong !== null)
+      return setText(
+        'headline',
+        `${wrong.labels?.[0]?.textContent?.trim()}: ${wrong.validationMessage}`,
+      );
     show(
       capacityAnswer({
         nodes: value('nodes'),

@@ -7,6 +7,8 @@ export interface Incident {
   readonly done: Readonly<Record<string, string>>;
   /** Those of the link with which it began. Absent: none. */
   readonly otherLabels?: string;
+  /** The values of that link, once output or the reader may have changed them. */
+  readonly linked?: Values;
 }
 
 /** Hours without a change after which values and ticks belong to an earlier incident. */
@@ -21,7 +23,9 @@ export function readIncident(kept: string | null, link: Link, now: Date): Incide
   const { changedAt, ...incident } = before;
   const isOld = now.getTime() - Date.parse(changedAt) > hoursKept * 3_600_000;
   const isOther =
-    Object.entries(values).some(([name, value]) => incident.values[name] !== value) ||
+    Object.entries(values).some(
+      ([name, value]) => (incident.linked?.[name] ?? incident.values[name]) !== value,
+    ) ||
     (otherLabels !== '' && otherLabels !== incident.otherLabels);
   return isOld || isOther ? fresh : incident;
 }
@@ -37,10 +41,12 @@ interface Kept extends Incident {
 
 function parse(text: string | null): Kept | undefined {
   try {
-    const { values, done, changedAt, otherLabels } = (JSON.parse(text ?? '') ??
+    const { values, done, changedAt, otherLabels, linked } = (JSON.parse(text ?? '') ??
       {}) as Partial<Kept>;
     const isWhole = values !== undefined && done !== undefined && changedAt !== undefined;
-    return isWhole ? { values, done, changedAt, ...(otherLabels && { otherLabels }) } : undefined;
+    return isWhole
+      ? { values, done, changedAt, ...(otherLabels && { otherLabels }), ...(linked && { linked }) }
+      : undefined;
   } catch {
     return undefined;
   }

@@ -1,5 +1,7 @@
-// The search of the file that holds all runbooks: it orders the list of pages, and leaves out those that do not fit.
+// The file that holds all runbooks. Its search orders the list of pages, and leaves out those that do not fit.
 import { rankPages, readIndex, type SearchSettings } from '../search/ranking.ts';
+import { all } from './dom.ts';
+import { startRunbookPage } from './runbook-page.ts';
 
 /** The build puts the site's settings here. */
 declare const SEARCH: SearchSettings;
@@ -10,10 +12,12 @@ const list = document.querySelector('#pages');
 const items = [...(list?.children ?? [])];
 
 query?.addEventListener('input', () => {
-  const links = new Map(items.map((item) => [item.querySelector('a')?.getAttribute('href'), item]));
+  const links = new Map(items.map((item) => [item.getAttribute('data-url'), item]));
   const found = rankPages(index, query.value, SEARCH).flatMap(({ url }) => {
-    const item = links.get(`#${url.split('/').slice(2, -1).join('-')}`);
+    const item = links.get(url);
     return item === undefined ? [] : [item];
   });
   list?.replaceChildren(...(query.value.trim() === '' ? items : found));
 });
+
+for (const article of all(document, 'article')) startRunbookPage(article, article.id);

@@ -16,20 +16,21 @@ registerRoute(
   ({ url }) => url.origin === location.origin,
   async ({ request }) => {
     const answer = fetch(request);
-    try {
-      return await Promise.race([answer, late()]);
-    } catch {
-      const { pathname } = new URL(request.url);
-      // The links of alerts have no slash at their end.
-      return (
-        (await matchPrecache(pathname)) ?? (await matchPrecache(`${pathname}/`)) ?? (await answer)
-      );
-    }
+    const prompt = await Promise.race([answer, late()]).catch(() => undefined);
+    // A proxy answers with 502, 503 or 504 for a site that is down.
+    if (prompt !== undefined && prompt.status < 500) return prompt;
+    return (await savedCopy(new URL(request.url).pathname)) ?? (await answer);
   },
 );
 
-function late(): Promise<never> {
-  return new Promise((_, reject) => {
-    setTimeout(() => reject(new Error('The network does not respond')), patienceMs);
-  });
+/** A page gets the attribute that shows its banner. */
+async function savedCopy(path: string): Promise<Response | undefined> {
+  // The links of alerts have no slash at their end.
+  const copy = (await matchPrecache(path)) ?? (await matchPrecache(`${path}/`));
+  if (!copy?.headers.get('content-type')?.includes('text/html')) return copy;
+  return new Response((await copy.text()).replace('<html', '<html data-saved-copy'), copy);
+}
+
+function late(): Promise<undefined> {
+  return new Promise((resolve) => setTimeout(resolve, patienceMs, undefined));
 }

@@ -1,14 +1,10 @@
 // The values that the commands of a page need: where they come from, whether they can be right, and how they get into a
 // command. Nothing of this leaves the browser.
+import { type Parameter as Declared, wantedInstead } from '../../runner/browser.ts';
+import type { Need } from './step-data.ts';
 
 /** A value that the reader sets once for the whole page; a shell variable in its commands. */
-export interface Parameter {
-  readonly name: string;
-  /** Label of the alert that holds it. */
-  readonly label?: string | undefined;
-  /** What the whole value has to match. */
-  readonly pattern?: string | undefined;
-}
+export type Parameter = Pick<Declared, 'name'> & Partial<Declared>;
 
 export type Values = Readonly<Record<string, string>>;
 
@@ -42,10 +38,15 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
   return { values, refusals, otherLabels: others.toString() };
 }
 
-function flaw(value: string, parameter: Parameter): string | undefined {
+/** Why the runner would refuse the value. A line break would also begin a command of its own. */
+export function flaw(value: string, parameter: Parameter): string | undefined {
   if (value === '') return 'it is empty';
-  if (/[\r\n]/.test(value)) return 'it has a line break';
-  return isValid(value, parameter) ? undefined : `it does not match ${parameter.pattern ?? '.*'}`;
+  if (/\p{Cc}/u.test(value)) return 'it has a line break or another control character';
+  const wanted = (text: string) => wantedInstead({ type: 'string', ...parameter }, text);
+  if (wanted(value) === undefined) return undefined;
+  return wanted(value.toLowerCase()) === undefined
+    ? 'it must be in lower case'
+    : `it must be ${wanted(value)}`;
 }
 
 /** Anyone can write a link, so it gets no room for a message of its own. */
@@ -53,18 +54,24 @@ function shortened(value: string): string {
   return value.length > 64 ? `${value.slice(0, 63)}…` : value;
 }
 
-/** A line break would begin a command of its own. */
-export function isValid(value: string, { pattern = '.*' }: Parameter): boolean {
-  return !/[\r\n]/.test(value) && new RegExp(`^(?:${pattern})$`, 'u').test(value);
+/** The assignments that a command needs, so that it can be pasted into any shell: `FAILED=db-2`. */
+export function assignmentsFor(needs: readonly Need[], values: Values): readonly string[] {
+  return needs.flatMap(({ name, isForCheck, isSetInShell }) => {
+    const value = values[name];
+    if (value === undefined || isForCheck) return [];
+    return `${name}=${isSetInShell ? `\${${name}:-${shellWord(value)}}` : shellWord(value)}`;
+  });
 }
 
-/** The assignments that a command needs, so that it can be pasted into any shell: `FAILED=node-2`. */
-export function assignmentsFor(code: string, values: Values): readonly string[] {
-  return Object.entries(values)
-    .filter(
-      ([name, value]) => value !== '' && new RegExp(`\\$(?:${name}\\b|\\{${name}\\b)`).test(code),
-    )
-    .map(([name, value]) => `${name}=${shellWord(value)}`);
+/** An empty field stands for the default. */
+export function withDefaults(values: Values, parameters: readonly Parameter[]): Values {
+  const defaults = parameters.flatMap((each) =>
+    each.default === undefined ? [] : [[each.name, each.default]],
+  );
+  return Object.fromEntries([
+    ...defaults,
+    ...Object.entries(values).filter(([, value]) => value !== ''),
+  ]);
 }
 
 /** Leads through the same page in a terminal, with the values that are already known. */
@@ -80,4 +87,15 @@ export function guideCommand(file: string, values: Values): string {
 /** One word for the shell, whatever is in it. */
 export function shellWord(value: string): string {
   return /^[\w@%+:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
+}
+
+/** The values of a page, as its parts see them. */
+export interface PageValues {
+  readonly parameters: readonly Parameter[];
+  /** With the defaults. */
+  readonly get: () => Values;
+  /** An empty value removes one. */
+  readonly set: (values: Values) => void;
+  /** `show` is called at once, and after every change. */
+  readonly watch: (show: (values: Values) => void) => void;
 }

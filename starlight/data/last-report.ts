@@ -5,16 +5,16 @@ import { z } from 'zod';
 import { type RunReport, runReportSchema } from '../../runner/index.ts';
 
 /** Default path of the report, relative to the project. */
-const defaultPath = '.runbook/report.json';
+export const reportPath = '.runbook/report.json';
 
 /**
  * The last report, or `undefined` if there is none. `named` (from `RUNBOOK_REPORT`) must exist: a missing report that
  * was requested explicitly is an error.
  */
 export function readLastReport(root: string, named: string | undefined): RunReport | undefined {
-  const path = resolve(root, named ?? defaultPath);
+  const path = resolve(root, named ?? reportPath);
   if (named === undefined && !existsSync(path)) return undefined;
-  return parseReport(named ?? defaultPath, readFileSync(path, 'utf8'));
+  return parseReport(named ?? reportPath, readFileSync(path, 'utf8'));
 }
 
 /** Parses a report. Throws an error with the file's name if the format is invalid. */

@@ -1,13 +1,5 @@
-// Reads the parameters of a page with the runner's parser, because other YAML parsers turn `007` into 7.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parseRunbook, type RunbookFacts } from '../../runner/index.ts';
-
-/** `file` is relative to the project. */
-export function pageParameters(file: string): RunbookFacts['parameters'] {
-  const { runbook } = parseRunbook({ path: file, text: readFileSync(join(process.cwd(), file)) });
-  return runbook.runbook?.parameters ?? [];
-}
+// Describes the values that a parameter takes.
+import type { RunbookFacts } from '../../runner/index.ts';
 
 type Parameter = RunbookFacts['parameters'][number];
 

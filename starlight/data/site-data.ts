@@ -1,43 +1,36 @@
-// Data that all pages of a build share, read once: alert rules, last report and dates.
-
+// Data that all pages share: alert rules, reports and history. A build reads it once, the dev server after each change.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { settings } from 'virtual:runbooks/settings';
-import { parseRunbook, type RunReport } from '../../runner/index.ts';
-import { type AlertRule, readAlertRules } from './alert-rules.ts';
-import { type DrillResult, readLastDrills } from './drills.ts';
-import { readGitDates } from './git-dates.ts';
+import { parseRunbook, readAlertRules } from '../../runner/index.ts';
+import { readLastDrills } from './drills.ts';
+import { readGitHistory } from './git-history.ts';
 import { readLastReport } from './last-report.ts';
 import { publishedSteps } from './published-steps.ts';
-import { type PastRun, readHistory } from './run-history.ts';
+import { readHistory } from './run-history.ts';
 
-/** Astro runs in the project's folder. */
-const root = process.cwd();
-
+const { root } = settings;
 const report = readLastReport(root, process.env['RUNBOOK_REPORT']);
 
-export const siteData: {
-  readonly rules: readonly AlertRule[];
-  readonly report: RunReport | undefined;
-  /** This report and those before it, oldest first. */
-  readonly runs: readonly PastRun[];
-  readonly drills: readonly DrillResult[];
-  readonly gitDates: ReadonlyMap<string, Date>;
-} = {
-  rules: readAlertRules(root, settings.alerts),
+export const siteData = {
+  rules: readAlertRules(settings.alerts, settings.configFolder),
   report,
+  /** This report and those before it, oldest first. */
   runs: readHistory(root, report, process.env['RUNBOOK_RUNS']),
   drills: readLastDrills(root, settings.shippedDrills),
-  gitDates: readGitDates(root),
+  git: readGitHistory(root, settings.folder),
 };
 
-/** A runbook as verdicts need it. `file` is relative to the project. */
-export function publishedPage(file: string): {
-  readonly file: string;
-  readonly sha256: string;
-  readonly stepIds: ReadonlySet<string>;
-} {
+/** A runbook as the runner reads it; another YAML parser would turn `007` into 7. `file` is relative to the project. */
+export function publishedPage(file: string) {
   const { runbook } = parseRunbook({ path: file, text: readFileSync(join(root, file)) });
-  const stepIds = new Set(publishedSteps(runbook).map(({ id }) => id));
-  return { file, sha256: runbook.sha256, stepIds };
+  const steps = publishedSteps(runbook);
+  const parameters = runbook.runbook?.parameters ?? [];
+  return {
+    file,
+    sha256: runbook.sha256,
+    steps,
+    stepIds: new Set(steps.map(({ id }) => id)),
+    parameters,
+  };
 }

@@ -18,8 +18,8 @@ export function ecSteps(): ExpressiveCodePlugin {
       },
       postprocessRenderedBlock: ({ codeBlock, renderData }) => {
         const fence = fences.get(codeBlock);
-        if (fence?.kind === 'command') showCommand(renderData.blockAst, fence.code);
-        if (fence?.kind === 'transcript') showTranscript(renderData.blockAst, fence);
+        if (fence?.kind === 'command' || fence?.kind === 'transcript')
+          showCommand(renderData.blockAst, fence.code);
         if (fence?.kind === 'expectation') showExpectation(renderData.blockAst, fence);
         const number = (codeBlock.parentDocument?.positionInDocument?.groupIndex ?? 0) + 1;
         nameBlock(renderData.blockAst, fence, number);
@@ -37,23 +37,13 @@ function showCommand(figure: Element, code: string): void {
   button.properties['dataCode'] = code.replaceAll('\n', '\u007f');
 }
 
-/** The copy button only copies the commands, without prompts and output. */
-function showTranscript(
-  figure: Element,
-  { code, captures }: Extract<StepFence, { kind: 'transcript' }>,
-): void {
-  showCommand(figure, code);
-  if (captures.length > 0) figure.children.push(byHand(captures));
-}
-
-function showExpectation(figure: Element, { caption, captures }: ExpectationFence): void {
+function showExpectation(figure: Element, { caption }: ExpectationFence): void {
   addClass(figure, 'is-expectation');
   figure.children = figure.children.filter(
     (child) =>
       child.type !== 'element' || !(hasClass(child, 'copy') || child.tagName === 'figcaption'),
   );
   figure.children.unshift(h('figcaption', { 'data-pagefind-ignore': '' }, caption));
-  if (captures.length > 0) figure.children.push(byHand(captures));
 }
 
 /** Scrollable blocks become landmark regions in the browser, and each region of a page needs a unique name. */
@@ -74,16 +64,6 @@ function nameOf(fence: StepFence): string {
     case 'expectation':
       return fence.caption;
   }
-}
-
-/** The runner sets these variables automatically; readers who copy the commands have to set them. */
-function byHand(captures: readonly string[]): Element {
-  const names = captures.flatMap((name, index) => [index === 0 ? '' : ', ', h('code', name)]);
-  return h('p', { className: ['keeps'] }, [
-    'By hand: set ',
-    ...names,
-    ' to the value that you see in its place. Later commands use it.',
-  ]);
 }
 
 function classes(element: Element): readonly string[] {

@@ -10,14 +10,11 @@ export type StepFence =
       readonly kind: 'transcript';
       readonly stepId: string;
       readonly code: string;
-      readonly captures: readonly string[];
     }
   | {
       readonly kind: 'expectation';
       readonly stepId: string;
       readonly caption: string;
-      /** Shell variables that readers must set from this output, because later commands use them. */
-      readonly captures: readonly string[];
     };
 
 const word = 'runbook-step';

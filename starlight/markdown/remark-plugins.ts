@@ -1,20 +1,45 @@
 // Adds the plugin's remark plugins to the site's Markdown processor.
-import { isUnifiedProcessor } from '@astrojs/markdown-remark';
 import type { AstroConfig } from 'astro';
 import { AstroError } from 'astro/errors';
+import type { Project } from '../project.ts';
 import { drawings } from './drawings.ts';
 import { dropDrill } from './drop-drill.ts';
 import { remarkSteps } from './remark-steps.ts';
+import { siteLinks } from './site-links.ts';
+import { tabs } from './tabs.ts';
 
-export function addRemarkPlugins(
-  processor: AstroConfig['markdown']['processor'],
+/** Astro's default processor runs no remark plugins. It is replaced, unless the site has given it plugins of its own. */
+export async function addRemarkPlugins(
+  markdown: AstroConfig['markdown'],
+  project: Project,
   drawingsFolder: string,
-): void {
-  if (!isUnifiedProcessor(processor)) {
+): Promise<void> {
+  const { isUnifiedProcessor, unified } = await import('@astrojs/markdown-remark').catch(
+    (cause: unknown) => {
+      throw new Error(
+        'The runbooks plugin needs remark. Run `npm install @astrojs/markdown-remark`.',
+        { cause },
+      );
+    },
+  );
+  const given = markdown.processor;
+  const hasPlugins = Object.values(given.options).some(
+    (list) => Array.isArray(list) && list.length > 0,
+  );
+  if (hasPlugins && !isUnifiedProcessor(given)) {
     throw new AstroError(
       'The runbooks plugin needs the Markdown processor that runs remark plugins.',
       'Set `markdown.processor` to `unified({ smartypants: false })` from `@astrojs/markdown-remark`.',
     );
   }
-  processor.options.remarkPlugins.push(dropDrill, remarkSteps, [drawings, drawingsFolder]);
+  // Typography would turn `--force` in a sentence into a dash.
+  const processor = isUnifiedProcessor(given) ? given : unified({ smartypants: false });
+  processor.options.remarkPlugins.push(
+    dropDrill,
+    [siteLinks, project],
+    remarkSteps,
+    [drawings, drawingsFolder],
+    tabs,
+  );
+  markdown.processor = processor;
 }

@@ -7,6 +7,8 @@ import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
 import { parseRunbook, type Runbook, type Step } from '../../runner/index.ts';
 import { publishedSteps } from '../data/published-steps.ts';
+import { markDecision } from './decision-table.ts';
+import { stepData } from './step-data.ts';
 import { type StepBlock, toGroup } from './step-group.ts';
 import { valuesToKeep } from './values-to-keep.ts';
 
@@ -24,8 +26,16 @@ export function remarkSteps() {
       // The remaining steps in the map come later on the page.
       const captures = steps.flatMap((step) => valuesToKeep(step, [...left.values()]));
       const expectations = expectationsBelow(parent, index, first, page.linesBefore);
-      const group = toGroup({ steps, node, expectations, captures });
+      const group = toGroup({
+        steps,
+        node,
+        expectations,
+        captures,
+        data: stepData(steps, page.runbook),
+      });
       parent.children.splice(index, 1 + expectations.length, group);
+      const table = parent.children[index + 1];
+      if (first.decision && table?.type === 'table') markDecision(table, first.decision);
       return [SKIP, index + 1];
     });
     const lost = [...left].map(([line, { id }]) => `\`${id}\` of line ${line}`);
@@ -42,6 +52,7 @@ interface Page {
 
 /** `undefined` for pages without steps. Throws an error with the reasons if the runner cannot parse the page. */
 function readPage(file: VFile): Page | undefined {
+  if (file.path.endsWith('.mdx')) return undefined;
   const bytes = readFileSync(file.path);
   const { runbook, diagnostics } = parseRunbook({
     path: relative(process.cwd(), file.path),

@@ -1,5 +1,6 @@
 // A content policy that allows what the site brings along, and nothing else: by hash for what stands in a page, by
-// address for what lies beside it. Each page has its own; /_headers has one for all, for hosts that read such a file.
+// address for what lies beside it. Each page has its own. /_headers lists no hashes, because some hosts drop long lines:
+// https://developers.cloudflare.com/pages/configuration/headers/
 import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,16 +16,9 @@ interface Hashes {
 }
 
 export async function writeContentPolicy(site: string): Promise<void> {
-  const all = {
-    scripts: new Set<string>(),
-    styles: new Set<string>(),
-    attributes: new Set<string>(),
-  };
   await changePages(site, (html, path) => {
     const elements = elementsOf(parseHtml(html));
     const hashes = hashesOf(elements);
-    for (const kind of ['scripts', 'styles', 'attributes'] as const)
-      for (const hash of hashes[kind]) all[kind].add(hash);
     const content = policy(hashes).replaceAll('"', '&quot;');
     // Before everything that it is about. The rest of the page keeps its bytes.
     const charset = elements.find(({ properties }) => properties['charSet'] !== undefined);
@@ -35,7 +29,7 @@ export async function writeContentPolicy(site: string): Promise<void> {
   });
   const headers = {
     // Only a header can say who may show the page in a frame.
-    'Content-Security-Policy': `${policy(all)}; frame-ancestors 'none'`,
+    'Content-Security-Policy': "frame-ancestors 'none'",
     'X-Content-Type-Options': 'nosniff',
     'Referrer-Policy': 'same-origin',
   };

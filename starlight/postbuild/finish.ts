@@ -4,27 +4,28 @@
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Options } from '../options.ts';
+import type { Project } from '../project.ts';
 import { writeContentPolicy } from './content-policy.ts';
 import { writeOneFile } from './one-file.ts';
 import { writeSearch } from './search.ts';
 import { writeServiceWorker } from './service-worker.ts';
 import { shareStyles } from './shared-styles.ts';
 
-/** `site` is the folder of the built site. Returns the number of files that can be read offline. */
-export async function finishSite(site: string, options: Options): Promise<number> {
-  const pages = await writeSearch(site, options.search);
-  await shareStyles(site);
-  await writeOneFile(site, pages, options);
+/** `site` is the folder of the built site. */
+export async function finishSite(
+  site: string,
+  { root, base }: Project,
+  options: Options,
+): Promise<void> {
+  const { search, oneFile, offline, contentPolicy } = options;
+  const pages = search ? await writeSearch(site, search) : [];
+  if (contentPolicy) await shareStyles(site, base);
+  if (oneFile && search) await writeOneFile(site, pages, { ...oneFile, search, base });
   for (const [path, render] of Object.entries(options.standalonePages))
     await writeFile(join(site, path), await render(site));
-  await writeContentPolicy(site);
-  const kept = await writeServiceWorker(site, options.offline);
-  await keepRuns(site);
-  return kept;
-}
-
-/** The next build adds its report to the runs that this one knows. */
-async function keepRuns(site: string): Promise<void> {
-  await mkdir('.runbook', { recursive: true });
-  await copyFile(join(site, 'runs.json'), '.runbook/runs.json');
+  if (contentPolicy) await writeContentPolicy(site);
+  if (offline) await writeServiceWorker(site, base, offline);
+  // The next build adds its report to the runs that this one knows.
+  await mkdir(join(root, '.runbook'), { recursive: true });
+  await copyFile(join(site, 'runs.json'), join(root, '.runbook/runs.json'));
 }

@@ -2,40 +2,48 @@
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { build } from 'esbuild';
 import { select, selectAll } from 'hast-util-select';
 import type { Options } from '../options.ts';
-import { buildIndex, type SearchedPage } from '../search/ranking.ts';
+import { buildIndex, type SearchedPage, type SearchSettings } from '../search/ranking.ts';
 import { escapeHtml } from '../text/html.ts';
 import { elementsOf, parseHtml, toHtml } from './html.ts';
+import { scriptText } from './script.ts';
 import { filesOf } from './site-files.ts';
 
 /** What needs other files. */
-const leftOut = 'script, details.alert-pictures';
+const leftOut = 'script, .offline, details.alert-pictures';
 
 /** `pages` are those of the search. */
 export async function writeOneFile(
   site: string,
   pages: readonly SearchedPage[],
-  { oneFile, search }: Options,
+  {
+    search,
+    base,
+    ...oneFile
+  }: NonNullable<Options['oneFile']> & { readonly search: SearchSettings; readonly base: string },
 ): Promise<void> {
   const runbooks = pages
-    .filter(({ url }) => url.startsWith('/operations/') && !oneFile.exclude.includes(url))
+    .filter(
+      ({ url, filters }) =>
+        (url.startsWith('/operations/') || 'risk' in filters) && !oneFile.exclude.includes(url),
+    )
     .toSorted((left, right) => left.url.localeCompare(right.url));
   const inside = new Set(runbooks.map(({ url }) => url));
   const articles = await Promise.all(
     runbooks.map(async ({ url }) => {
       const html = await readFile(join(site, url, 'index.html'), 'utf8');
-      return `<article id="${nameOf(url)}">${ownPart(html, url, inside)}</article>`;
+      return `<article id="${nameOf(url)}">${ownPart(html, url, inside, base)}</article>`;
     }),
   );
   const [styles, copying, finding] = await Promise.all([
     contentOf(site, '_astro/*.css'),
     contentOf(site, '_astro/ec.*.js'),
-    program(search),
+    scriptText('browser/one-file.ts', { SEARCH: search }),
   ]);
   const list = runbooks.map(
-    ({ url, title }) => `<li><a href="#${nameOf(url)}">${escapeHtml(title)}</a></li>`,
+    ({ url, title }) =>
+      `<li data-url="${url}"><a href="#${nameOf(url)}">${escapeHtml(title)}</a></li>`,
   );
   // Without texts: the reader's browser can find words on a page.
   const index = buildIndex(runbooks.map((page) => ({ ...page, text: '' })));
@@ -46,21 +54,21 @@ export async function writeOneFile(
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta name="robots" content="noindex">
 <title>${escapeHtml(oneFile.title)}</title><style>${styles}</style></head>
 <body class="one-file">
-<header><h1>${escapeHtml(oneFile.title)}</h1>
+<header><p class="offline">The site cannot be reached. This is your saved copy.</p><h1>${escapeHtml(oneFile.title)}</h1>
 <p>Made on ${new Date().toISOString().slice(0, 10)}. Every runbook is below.</p>
 <label>Search by alert, symptom or title <input type="search" id="query" autofocus></label>
 <ul id="pages">${list.join('\n')}</ul></header>
 <main class="sl-markdown-content">${articles.join('\n')}</main>
 <script type="application/json" id="ranking">${JSON.stringify(index).replaceAll('<', '\\u003c')}</script>
 <script type="module">${copying}</script>
-<script type="module">${finding}</script>
+<script type="module">${finding.replaceAll('</script', '<\\/script')}</script>
 </body></html>
 `,
   );
 }
 
 /** The content of a page, with names and links that are unique among all pages. */
-function ownPart(html: string, url: string, inside: ReadonlySet<string>): string {
+function ownPart(html: string, url: string, inside: ReadonlySet<string>, base: string): string {
   const main = select('main', parseHtml(html));
   if (main === undefined) throw new Error(`The page ${url} has no \`main\` element`);
   const dropped = new Set<unknown>(selectAll(leftOut, main));
@@ -72,7 +80,7 @@ function ownPart(html: string, url: string, inside: ReadonlySet<string>): string
     }
     if (typeof properties['href'] !== 'string') continue;
     const [path, anchor] = properties['href'].split('#');
-    const target = path || url;
+    const target = path?.slice(base.length) || url;
     if (inside.has(target))
       properties['href'] = `#${nameOf(target)}${anchor === undefined ? '' : `--${anchor}`}`;
   }
@@ -81,23 +89,15 @@ function ownPart(html: string, url: string, inside: ReadonlySet<string>): string
 
 /** `/operations/x/y/` is `x-y`. */
 function nameOf(url: string): string {
-  return url.split('/').slice(2, -1).join('-');
+  return url
+    .replace(/^\/operations/, '')
+    .split('/')
+    .slice(1, -1)
+    .join('-');
 }
 
 async function contentOf(site: string, pattern: string): Promise<string> {
   const paths = await filesOf(site, pattern);
   const texts = await Promise.all(paths.map((path) => readFile(join(site, path), 'utf8')));
   return texts.join('\n');
-}
-
-async function program(search: Options['search']): Promise<string> {
-  const { outputFiles } = await build({
-    entryPoints: [join(import.meta.dirname, '../browser/one-file.ts')],
-    bundle: true,
-    format: 'esm',
-    minify: true,
-    define: { SEARCH: JSON.stringify(search) },
-    write: false,
-  });
-  return outputFiles[0]?.text.replaceAll('</script', '<\\/script') ?? '';
 }

@@ -2,14 +2,11 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { build } from 'esbuild';
 import { close, createIndex } from 'pagefind';
-import {
-  buildIndex,
-  type Filters,
-  type SearchedPage,
-  type SearchSettings,
-} from '../search/ranking.ts';
+import type { Options } from '../options.ts';
+import { indexMessages } from '../search/messages.ts';
+import { buildIndex, type Filters, type SearchedPage } from '../search/ranking.ts';
+import { scriptText } from './script.ts';
 
 /** Pagefind takes the folder of its files from an address that begins like this. */
 const original = 'pagefind.js.original.js';
@@ -17,22 +14,21 @@ const original = 'pagefind.js.original.js';
 /** `site` is the folder of the built site. Returns the pages that can be found. */
 export async function writeSearch(
   site: string,
-  search: SearchSettings,
+  search: NonNullable<Options['search']>,
 ): Promise<readonly SearchedPage[]> {
   const folder = join(site, 'pagefind');
   await rewritePagefindFiles(site, folder);
   const pages = await readPages(join(folder, 'fragment'));
   await writeFile(join(folder, 'ranking.json'), JSON.stringify(buildIndex(pages)));
   await rename(join(folder, 'pagefind.js'), join(folder, original));
-  await build({
-    entryPoints: [join(import.meta.dirname, '../search/engine.ts')],
-    outfile: join(folder, 'pagefind.js'),
-    bundle: true,
-    format: 'esm',
-    minify: true,
-    define: { SEARCH: JSON.stringify(search) },
-    external: [`./${original}`],
-  });
+  await writeFile(
+    join(folder, 'pagefind.js'),
+    await scriptText('search/engine.ts', { SEARCH: search }),
+  );
+  await writeFile(
+    join(folder, 'messages.json'),
+    JSON.stringify(indexMessages(search.messages?.() ?? {}, pages)),
+  );
   return pages;
 }
 

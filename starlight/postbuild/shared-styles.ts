@@ -11,7 +11,7 @@ const marks = /data-astro-cid-(\w+)/g;
 /** What only sets variables; anything else may be changed by scripts, and stays. */
 const variables = /^(?:\s*--[\w-]+:[^;]*(?:;|$))+$/;
 
-export async function shareStyles(site: string): Promise<void> {
+export async function shareStyles(site: string, base: string): Promise<void> {
   const numbers = new Map<string, number>();
   const names = new Map<string, string>();
   const shorten = (text: string): string =>
@@ -37,7 +37,7 @@ export async function shareStyles(site: string): Promise<void> {
   const name = `_astro/values.${hash}.css`;
   await writeFile(join(site, name), css);
   await changePages(site, (html) =>
-    html.replace('</head>', `<link rel="stylesheet" href="/${name}"></head>`),
+    html.replace('</head>', `<link rel="stylesheet" href="${base}/${name}"></head>`),
   );
   // The code blocks find their coloured words by the attribute that is gone.
   for await (const path of glob('_astro/*.css', { cwd: site })) {

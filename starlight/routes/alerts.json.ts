@@ -1,10 +1,10 @@
 // The alert index for programs, for example to validate rule files and chat bots.
 import type { APIContext } from 'astro';
 import { runbookUrlPath } from '../../runner/index.ts';
+import { absolute, sourcePath, withBase } from '../data/addresses.ts';
 import { alertEntries } from '../data/alert-index.ts';
 import { runbookPages } from '../data/runbook-pages.ts';
 import { siteData } from '../data/site-data.ts';
-import { sourcePath } from '../data/source-path.ts';
 
 /** `{ "alerts": [{ alert, runbookUrl, page, markdown, title, risk, severity? }] }`; URLs are absolute, without trailing slash. */
 export async function GET({ site }: APIContext): Promise<Response> {
@@ -15,9 +15,9 @@ export async function GET({ site }: APIContext): Promise<Response> {
     return {
       alert,
       // Without trailing slash, like in the rule files.
-      runbookUrl: new URL(runbookUrlPath(slug).replace(/\/$/, ''), site).href,
-      page: new URL(`/${pageId}`, site).href,
-      markdown: new URL(sourcePath(pageId), site).href,
+      runbookUrl: absolute(withBase(runbookUrlPath(slug).replace(/\/$/, '')), site),
+      page: absolute(withBase(`/${pageId}`), site),
+      markdown: absolute(sourcePath(pageId), site),
       title: page?.title,
       risk: page?.facts.risk,
       severity: rule?.severity,

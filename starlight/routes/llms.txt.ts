@@ -3,7 +3,7 @@
 import { getCollection } from 'astro:content';
 import { settings } from 'virtual:runbooks/settings';
 import type { APIContext } from 'astro';
-import { sourcePath } from '../data/source-path.ts';
+import { absolute, sourcePath, withBase } from '../data/addresses.ts';
 
 const groups = [
   ['Runbooks', 'operations/'],
@@ -16,17 +16,18 @@ export async function GET({ site }: APIContext): Promise<Response> {
   const lists = groups.map(([title, start]) => {
     const lines = pages
       .filter(
-        ({ id }) =>
-          id.startsWith(start) && !settings.llms.exclude.some((left) => id.startsWith(left)),
+        ({ id, data }) =>
+          (data.runbook ? 'operations/' : id).startsWith(start) &&
+          !settings.llms.exclude.some((left) => id.startsWith(left)),
       )
       .toSorted((left, right) => left.data.title.localeCompare(right.data.title, 'en'))
       .map(
         ({ id, data }) =>
-          `- [${data.title}](${new URL(sourcePath(id), site).href}): ${data.description ?? ''}`,
+          `- [${data.title}](${absolute(sourcePath(id), site)}): ${data.description ?? ''}`,
       );
     return `## ${title}\n\n${lines.join('\n')}\n`;
   });
-  const alerts = new URL('/alerts.json', site).href;
+  const alerts = absolute(withBase('/alerts.json'), site);
   const text = `# ${settings.title}
 
 > ${settings.summary}

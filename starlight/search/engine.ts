@@ -1,12 +1,13 @@
 // The search of the site in the browser. It stands where Pagefind's own program would, so that Pagefind's dialog uses
 // it: our index says which pages answer a query and in which order, Pagefind shows where they do.
+
+import { type MessageIndex, mayBeMessage } from './messages.ts';
 import * as pagefind from './pagefind.js.original.js';
 import {
   type Filters,
   type RankedPage,
   rankPages,
   readIndex,
-  type SearchIndex,
   type SearchSettings,
 } from './ranking.ts';
 import { wordsOfQuery } from './words.ts';
@@ -19,7 +20,8 @@ declare const SEARCH: SearchSettings;
 
 type Counts = Record<string, Record<string, number>>;
 
-let index: Promise<SearchIndex> | undefined;
+const getIndex = loader('ranking.json', readIndex);
+const getMessages = loader<MessageIndex>('messages.json', JSON.parse);
 
 export async function search(
   query: string | null,
@@ -29,7 +31,12 @@ export async function search(
   if (query === null || query.trim() === '' || /^\s*".+"\s*$/.test(query)) {
     return await pagefind.search(query, options);
   }
-  const found = rankPages(await getIndex(), query, SEARCH);
+  const found = rankPages(
+    await getIndex(),
+    query,
+    SEARCH,
+    mayBeMessage(query) ? await getMessages() : {},
+  );
   const chosen = found.filter(({ filters }) => passes(filters, options.filters ?? {}));
   const words = wordsOfQuery(query, SEARCH.fillers, () => true);
   const places = placesOf([words.join(' '), ...words]);
@@ -47,19 +54,21 @@ export async function preload(): Promise<void> {
   await getIndex();
 }
 
-/** Loads it once; after a failure the next key that is typed tries again. */
-function getIndex(): Promise<SearchIndex> {
-  index ??= loadIndex().catch((error: unknown) => {
-    index = undefined;
-    throw error;
-  });
-  return index;
-}
-
-async function loadIndex(): Promise<SearchIndex> {
-  const response = await fetch(new URL('ranking.json', import.meta.url));
-  if (!response.ok) throw new Error(`The search index could not be loaded: ${response.status}`);
-  return readIndex(await response.text());
+/** Loads the file once; after a failure the next key that is typed tries again. */
+function loader<Data>(file: string, read: (text: string) => Data): () => Promise<Data> {
+  let data: Promise<Data> | undefined;
+  const load = async (): Promise<Data> => {
+    const response = await fetch(new URL(file, import.meta.url));
+    if (!response.ok) throw new Error(`The search index could not be loaded: ${response.status}`);
+    return read(await response.text());
+  };
+  return () => {
+    data ??= load().catch((error: unknown) => {
+      data = undefined;
+      throw error;
+    });
+    return data;
+  };
 }
 
 /** Finds what the dialog shows of a page: what it is about, and the sections that hold one of the queries. */
@@ -79,7 +88,7 @@ function placesOf(queries: readonly string[]): (id: string) => Promise<pagefind.
 /** The dialog shows all of `meta`, and the text of a page only if it is that of its first section. */
 function summary(page: pagefind.PageData): pagefind.PageData {
   const { title = '', description } = page.meta;
-  const sections = page.sub_results.filter(({ url }) => /#(?!_top$)/.test(url));
+  const sections = page.sub_results.filter(({ url }) => /#(?!_top$)/.test(url)).slice(0, 1);
   const whole = { title, url: page.url, excerpt: description ?? page.excerpt };
   return { ...page, meta: { title }, excerpt: whole.excerpt, sub_results: [whole, ...sections] };
 }

@@ -1,6 +1,7 @@
 // Which pages answer a query, the best one first. Any of its words may be missing on a page, and names may be misspelt:
 // a person in an incident types what they see, not what the page says.
 import MiniSearch, { type Options } from 'minisearch';
+import { type MessageIndex, matchMessages } from './messages.ts';
 import { nameForm, wordForm, wordsOf, wordsOfQuery } from './words.ts';
 
 /** A page as the index sees it. */
@@ -39,7 +40,9 @@ export interface SearchSettings {
 
 export type SearchIndex = MiniSearch<SearchedPage>;
 
-const boost = { title: 5, alerts: 6, keywords: 6, description: 3, headings: 2, text: 1 };
+const boost = { title: 3, alerts: 6, keywords: 6, description: 2, headings: 1, text: 1 };
+/** A message that makes up a third of the query outranks the page that has most of its words. */
+const messageWeight = 3;
 
 const options: Options<SearchedPage> = {
   fields: Object.keys(boost),
@@ -63,13 +66,35 @@ export function rankPages(
   index: SearchIndex,
   query: string,
   settings: SearchSettings,
+  messages: MessageIndex = {},
+): readonly RankedPage[] {
+  const found = rankByWords(index, query, settings);
+  const shares = matchMessages(messages, query);
+  if (shares.size === 0) return found;
+  const best = found[0]?.score ?? 1;
+  return index
+    .search(MiniSearch.wildcard)
+    .map(({ id, url, filters }) => {
+      const byWords = found.find((page) => page.id === id)?.score ?? 0;
+      return { id, url, filters, score: byWords + messageWeight * best * (shares.get(url) ?? 0) };
+    })
+    .filter(({ score }) => score > 0)
+    .sort((left, right) => right.score - left.score);
+}
+
+function rankByWords(
+  index: SearchIndex,
+  query: string,
+  settings: SearchSettings,
 ): readonly RankedPage[] {
   const words = wordsOfQuery(query, settings.fillers, (word) => holds(index, word));
-  const alert = nameForm(query);
+  const alert = [query, words.join('')].map(nameForm);
   return index
     .search(words.join(' '), {
       tokenize: (text) => text.split(' '),
       boost,
+      // A low `b`: a page with many keywords is no worse a match for one of them.
+      bm25: { k: 1.2, b: 0.3, d: 0.5 },
       prefix: (term) => term.length > 3,
       fuzzy: (term) => (term.length > 4 ? 0.2 : false),
       weights: { prefix: 0.4, fuzzy: 0.3 },
@@ -81,7 +106,7 @@ export function rankPages(
       score:
         score *
         (1 + queryTerms.length / words.length) *
-        (isNamed(alert, String(alerts), settings) ? 100 : 1),
+        (alert.some((name) => isNamed(name, String(alerts), settings)) ? 100 : 1),
       filters: filters as Filters,
     }))
     .sort((left, right) => right.score - left.score);

@@ -5,7 +5,7 @@ import { stemmer } from 'stemmer';
 const fillers = new Set(
   `a an and any are as at be been by can can't cannot could did do does for from get gets had has have how i if in into
   is it its just me my no not of off on or our out should so some than that the their them then there these they this to
-  too up us very was we were what when where which while who why will with won't would you your`.split(
+  too up us very was we were what when where which while who why will with won't would you your about again ago but every few got lot lots now really someone went`.split(
     /\s+/,
   ),
 );
@@ -15,7 +15,7 @@ export function wordsOf(text: string): readonly string[] {
   return split(text).flatMap((word) => [word, ...partsOf(word)]);
 }
 
-/** What to look for: a word that no page holds is looked for by its parts. */
+/** What to look for: a word that no page holds may have two letters swapped, or consist of known parts. */
 export function wordsOfQuery(
   query: string,
   siteFillers: readonly string[],
@@ -26,14 +26,28 @@ export function wordsOfQuery(
     (word) => !fillers.has(word.toLowerCase()) && !siteFillers.includes(word.toLowerCase()),
   );
   return (telling.length === 0 ? words : telling).flatMap((word) => {
-    const parts = isKnown(word) ? [] : partsOf(word);
+    if (isKnown(word)) return word;
+    const meant = withSwappedLetters(word).find(isKnown);
+    if (meant !== undefined) return meant;
+    const parts = partsOf(word);
     return parts.length === 0 ? [word] : parts;
   });
 }
 
-/** The form that `restarted`, `Restarting` and `restart` have in common. */
+function withSwappedLetters(word: string): readonly string[] {
+  if (!/^\p{L}{3,40}$/u.test(word)) return [];
+  return Array.from(
+    word.slice(1),
+    (next, at) => word.slice(0, at) + next + word.charAt(at) + word.slice(at + 2),
+  );
+}
+
+const numbers = 'zero one two three four five six seven eight nine'.split(' ');
+
+/** The form that `restarted`, `Restarting` and `restart` have in common, and `3` and `three`. */
 export function wordForm(word: string): string {
-  const lower = word.toLowerCase().replace(/'s?$/, '');
+  const lower = word.toLowerCase().replace(/'s?$|(?<=\d{3})s$/, '');
+  if (numbers.includes(lower)) return `${numbers.indexOf(lower)}`;
   return /^[a-z]+$/.test(lower) ? stemmer(lower) : lower;
 }
 

@@ -1,4 +1,4 @@
-// The badge next to a step with the result of its last run.
+// The badge next to a step with the result of its last test. It has no tick, which readers would take for their own.
 import type { StepVerdict, VerdictWord } from '../data/verdict.ts';
 import { durationFromMs } from './duration.ts';
 import { escapeHtml } from './html.ts';
@@ -19,20 +19,12 @@ export function fillVerdictSlots(html: string, verdicts: ReadonlyMap<string, Ste
   });
 }
 
-/** A sign in addition to the colour, for readers who cannot distinguish the colours. */
-export const verdictSigns: Readonly<Record<VerdictWord, string>> = {
-  passed: '✓',
-  failed: '✗',
-  'could not judge': '?',
-  skipped: '–',
-};
-
 function verdictBadge(verdict: StepVerdict): string {
   const { word, reason, durationMs, attempts } = verdict;
   const time =
     word === 'skipped' ? '' : ` <span class="badge-time">${durationFromMs(durationMs)}</span>`;
   const tries = attempts > 1 ? ` <span class="badge-time">in ${attempts} attempts</span>` : '';
-  const badge = `<span class="badge" data-verdict="${word}" data-pagefind-ignore><span aria-hidden="true">${verdictSigns[word]}</span> ${word}${time}${tries}</span>`;
+  const badge = `<span class="badge" data-verdict="${word}" data-pagefind-ignore>test: ${word}${time}${tries}</span>`;
   return badge + (reason === undefined ? '' : verdictReason(word, reason));
 }
 

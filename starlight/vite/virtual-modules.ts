@@ -1,30 +1,49 @@
 // Passes the plugin's options to routes and components. virtual.d.ts has the types of these modules.
 import { resolve } from 'node:path';
 import type { Options } from '../options.ts';
+import type { Project } from '../project.ts';
 
-export interface SiteTexts {
+export interface Site extends Project {
   readonly title: string;
   readonly summary: string;
 }
 
-export type Settings = SiteTexts & Pick<Options, 'alerts' | 'shippedDrills' | 'llms'>;
+export type Settings = Site &
+  Pick<Options, 'shippedDrills' | 'llms' | 'escalation' | 'groups'> & {
+    readonly hasOfflineCopy: boolean;
+  };
 
-/** A plugin for Vite. `root` is the project's folder. */
-export function virtualModules(root: string, options: Options, texts: SiteTexts) {
-  const { alerts, shippedDrills, llms, alertDetails } = options;
-  const settings: Settings = { ...texts, alerts, shippedDrills, llms };
+export const settingsModule = '\0virtual:runbooks/settings';
+
+/** A plugin for Vite. */
+export function virtualModules(options: Options, site: Site) {
+  const { shippedDrills, llms, alertDetails, escalation, groups, offline } = options;
+  const settings: Settings = {
+    ...site,
+    shippedDrills,
+    llms,
+    escalation,
+    groups,
+    hasOfflineCopy: offline !== undefined,
+  };
   const modules = new Map([
-    ['\0virtual:runbooks/settings', `export const settings = ${JSON.stringify(settings)};`],
+    [settingsModule, `export const settings = ${JSON.stringify(settings)};`],
     [
       '\0virtual:runbooks/components',
       alertDetails === undefined
         ? 'export const AlertDetails = undefined;'
-        : `export { default as AlertDetails } from ${JSON.stringify(resolve(root, alertDetails))};`,
+        : `export { default as AlertDetails } from ${JSON.stringify(resolve(site.root, alertDetails))};`,
     ],
+    ['\0empty', 'export default {};'],
   ]);
   return {
     name: 'runbooks-virtual-modules',
-    resolveId: (id: string) => (modules.has(`\0${id}`) ? `\0${id}` : undefined),
+    enforce: 'pre' as const,
+    resolveId(id: string, importer = '') {
+      // jq asks for these only where it finds Node. Vite would warn about each.
+      if (importer.includes('/jq-wasm/') && ['fs', 'path', 'crypto'].includes(id)) return '\0empty';
+      return id.startsWith('virtual:') && modules.has(`\0${id}`) ? `\0${id}` : undefined;
+    },
     load: (id: string) => modules.get(id),
   };
 }

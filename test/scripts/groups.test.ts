@@ -28,7 +28,7 @@ function dueAfterEditOf(path: string): string[] {
 
 test.each([
   [some.runner, ['runner', 'repository']],
-  ['cluster/wal/log.ts', ['cluster', 'repository']],
+  ['cluster/wal/log.ts', ['cluster', 'published', 'repository']],
   ['content/operations/new.md', ['published', 'repository']],
   ['starlight/styles/site.css', ['published', 'sample', 'repository']],
   ['CHANGELOG.md', ['repository']],

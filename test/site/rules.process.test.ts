@@ -5,11 +5,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { docsUrl } from '../../ops/cli/docs.ts';
 import { alertSlug, runbookUrlPath } from '../../runner/index.ts';
-import { siteOptions } from '../../src/site-options.ts';
-import { readAlertRules } from '../../starlight/data/alert-rules.ts';
 import { scratchFolder } from '../support/scratch.ts';
-import { project, publishedRunbooks } from './support/project.ts';
+import { project, publishedRunbooks, shippedRules } from './support/project.ts';
 
 const folder = join(project, 'deployments/prometheus');
 const files = readdirSync(folder);
@@ -141,7 +140,7 @@ describe('promtool', () => {
 });
 
 describe('alerts and runbooks', () => {
-  const rules = readAlertRules(project, siteOptions.alerts);
+  const rules = shippedRules();
   const named = publishedRunbooks().flatMap(({ runbook }) => runbook.runbook?.alerts ?? []);
 
   test('there is at least one alert', () => {
@@ -150,7 +149,7 @@ describe('alerts and runbooks', () => {
 
   test.each(rules)('$name links to the address that its name gives', ({ name, runbookUrl }) => {
     expect(`${runbookUrl?.replace(/\?.*/, '')}/`).toBe(
-      `https://docs.engram.example${runbookUrlPath(alertSlug(name))}`,
+      `${docsUrl}${runbookUrlPath(alertSlug(name))}`,
     );
   });
 

@@ -1,20 +1,28 @@
 import { expect, test } from 'vitest';
-import { operationGroups } from '../../src/sidebar.ts';
+import { sidebar } from '../../src/sidebar.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
-test('each folder with pages is a group with a readable label; empty and hidden folders are none', async () => {
-  const root = await scratchFolder({
-    'content/operations/cluster-management/a.md': '',
-    'content/operations/backup/b.md': '',
-    'content/operations/empty/notes.txt': '',
-    'content/operations/_drafts/c.md': '',
-    'content/operations/index.md': '',
-  });
-  expect(operationGroups(root)).toEqual([
-    { label: 'Backup', items: [{ autogenerate: { directory: 'content/operations/backup' } }] },
-    {
-      label: 'Cluster management',
-      items: [{ autogenerate: { directory: 'content/operations/cluster-management' } }],
-    },
-  ]);
+const slugsIn = (items: readonly unknown[]): string[] =>
+  items.flatMap((item) =>
+    typeof item === 'string' ? item : slugsIn((item as { items?: unknown[] }).items ?? []),
+  );
+
+test('every page is listed once, from incidents to development, wherever a writer saves it', async () => {
+  const listed = [
+    'operations/distributed-troubleshooting/escalation',
+    'operations/cluster-management/unplanned-node-failure',
+    'operations/cluster-management/a-new-page',
+    'operations/backup/in-a-new-folder',
+    'operations/in-no-folder',
+    'reference/http-api',
+    'reference/http-api/spaces',
+    'guides/write-a-runbook',
+    'guides/another',
+    'reference/benchmarks',
+  ];
+  const hidden = ['operations/_drafts/a', '_fixtures/cluster', 'reference/errors/check/sleep'];
+  const root = await scratchFolder(
+    Object.fromEntries([...listed, ...hidden].map((id) => [`content/${id}.md`, ''])),
+  );
+  expect(slugsIn(sidebar(root))).toEqual(listed);
 });

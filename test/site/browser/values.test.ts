@@ -2,8 +2,8 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import {
   assignmentsFor,
+  flaw,
   guideCommand,
-  isValid,
   readLink,
   shellWord,
 } from '../../../starlight/browser/values.ts';
@@ -24,8 +24,9 @@ test.each([
 test.each([
   [
     '?node=db-7.prod',
-    'The link’s node “db-7.prod” was not filled in: it does not match [a-z0-9-]+.',
+    'The link’s node “db-7.prod” was not filled in: it must be a match of `[a-z0-9-]+`.',
   ],
+  ['?node=DB-7', 'it must be in lower case'],
   ['?node=', 'it is empty'],
   ['?node=a%0Ab', 'it has a line break'],
   ['?node=a&node=b', 'several values'],
@@ -39,24 +40,31 @@ test.each([
 test('a value with a space and a substitution is copied as one word that runs nothing', async () => {
   const value = 'my data $(echo ran)';
   const code = 'printf "<%s>" "$FOLDER"';
-  const copied = [...assignmentsFor(code, { FOLDER: value }), code].join('\n');
+  const copied = [...assignmentsFor([{ name: 'FOLDER' }], { FOLDER: value }), code].join('\n');
   expect((await execa('bash', ['-c', copied])).stdout).toBe(`<${value}>`);
 });
 
 test('a value is valid as a whole, or not at all', () => {
-  expect(isValid('node-2', failed)).toBe(true);
-  expect(isValid('node-2; reboot', failed)).toBe(false);
-  expect(isValid('/var/lib/my data', { name: 'FOLDER' })).toBe(true);
-  expect(isValid('a\nb', { name: 'FOLDER' })).toBe(false);
+  expect(flaw('node-2', failed)).toBeUndefined();
+  expect(flaw('node-2; reboot', failed)).toBeDefined();
+  expect(flaw('/var/lib/my data', { name: 'FOLDER' })).toBeUndefined();
+  expect(flaw('yesterday', { name: 'TARGET', type: 'integer' })).toBe(
+    'it must be an integer such as `3`',
+  );
+  expect(flaw('db-a db-b', { ...failed, type: 'list' })).toBeUndefined();
+  expect(flaw('a\nb', { name: 'FOLDER' })).toBeDefined();
 });
 
 test.each([
-  ['echo "$FAILED"', ['FAILED=node-2']],
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of the shell.
-  ['echo "${FAILED:?the node}"', ['FAILED=node-2']],
-  ['echo "$FAILED_BEFORE" FAILED', []],
-])('%s needs %j', (code, assignments) => {
-  expect(assignmentsFor(code, { FAILED: 'node-2', OTHER: 'x' })).toEqual(assignments);
+  ['', 'from page'],
+  ['A=own', 'own'],
+])('a value that an earlier command assigns gives way to the shell: %j', async (before, value) => {
+  const lines = [
+    before,
+    ...assignmentsFor([{ name: 'A', isSetInShell: true }], { A: 'from page' }),
+    'echo "$A"',
+  ];
+  expect((await execa('bash', ['-c', lines.join(';').replace(/^;/, '')])).stdout).toBe(value);
 });
 
 test.each(['node-2', "it's", '$(reboot) `reboot` "$HOME" \\ !! *', ' a  b ', '~/x'])(

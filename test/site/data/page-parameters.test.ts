@@ -1,17 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunbookFacts } from '../../../runner/index.ts';
-import { pageParameters, parameterForm } from '../../../starlight/data/page-parameters.ts';
-
-test('parameters are read as they are written', () => {
-  const file = 'test/site/support/sample/operations/node-care/every-kind.md.txt';
-  expect(
-    pageParameters(file).map(({ name, example, default: value }) => [name, example, value]),
-  ).toEqual([
-    ['NODE', 'node-1', undefined],
-    ['CODE', '007', '007'],
-    ['TOKEN', 'abcdef', undefined],
-  ]);
-});
+import { parameterForm } from '../../../starlight/data/page-parameters.ts';
 
 test.each([
   [{ type: 'string' }, ''],

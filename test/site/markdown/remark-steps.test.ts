@@ -62,9 +62,9 @@ test('a transcript is one group for all its commands, and what is copied are the
       kind: 'transcript',
       stepId: 'talk-1',
       code: `printf '%s\\n' "one" \\\n  two\ncat no-such-file\ntrue`,
-      captures: ['NEXT'],
     },
   ]);
+  expect(JSON.stringify(talk)).toContain('Set <code>NEXT</code> from this output');
 });
 
 test('every step of the page has its group', () => {

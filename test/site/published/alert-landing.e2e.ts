@@ -1,13 +1,12 @@
 // From the link in an alert to the page that answers it, as an operator's browser goes.
 
 import { expect } from '@playwright/test';
-import { siteOptions } from '../../../src/site-options.ts';
-import { readAlertRules } from '../../../starlight/data/alert-rules.ts';
+import { docsPath } from '../../../ops/cli/docs.ts';
 import { durationInWords } from '../../../starlight/text/duration.ts';
-import { project, publishedRunbooks } from '../support/project.ts';
+import { publishedRunbooks, shippedRules } from '../support/project.ts';
 import { test } from '../support/reader.ts';
 
-const rules = readAlertRules(project, siteOptions.alerts);
+const rules = shippedRules();
 const runbooks = publishedRunbooks();
 const nodeFailure = '/operations/cluster-management/unplanned-node-failure/';
 
@@ -16,7 +15,9 @@ test('the shipped rules define at least one alert', () => {
 });
 
 for (const rule of rules) {
-  const path = new URL(rule.runbookUrl ?? '', 'http://none.invalid').pathname;
+  const path = new URL(rule.runbookUrl ?? '', 'http://none.invalid').pathname.slice(
+    docsPath.length,
+  );
 
   test(`the runbook_url of ${rule.name} opens the runbook that names it, with query and anchor kept`, {
     tag: '@full',
@@ -45,7 +46,7 @@ test('the alert of a dead node leads to the runbook for an unplanned node failur
 }) => {
   const rule = rules.find(({ name }) => name === 'EngramNodeDown');
   expect(rule?.runbookUrl).toMatch(/\/operations\/runbooks\/engram-node-down\?node=/);
-  await page.goto(new URL(rule?.runbookUrl ?? '').pathname);
+  await page.goto(new URL(rule?.runbookUrl ?? '').pathname.slice(docsPath.length));
   await page.waitForURL(nodeFailure);
 });
 
@@ -81,4 +82,29 @@ test('the index for programs names every alert, and every address in it answers'
     for (const url of [runbookUrl, page])
       expect((await request.get(new URL(url).pathname)).status(), url).toBe(200);
   }
+});
+
+for (const { name, runbookUrl = '' } of rules) {
+  test(`on a phone, the first screen of ${name} has the alert, its meaning, the dashboard and the escalation`, {
+    tag: name === 'EngramAvailabilityFastBurn' ? [] : '@full',
+  }, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(new URL(runbookUrl).pathname.slice(docsPath.length));
+    await expect(page.locator('.alert-name')).toHaveText([name]);
+    const links = ['Dashboard', 'Escalate'].map((text) =>
+      page.locator('.facts').getByRole('link', { name: text }),
+    );
+    for (const part of [
+      ...links,
+      page.locator('.alert-summary'),
+      page.locator('.facts-page > p').first(),
+    ])
+      await expect(part).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test('the summary and the dashboard are about the node of the alert', async ({ page }) => {
+  await page.goto('/operations/runbooks/engram-node-down?node=kv7.prod.example');
+  await expect(page.locator('.alert-summary')).toContainText('kv7.prod.example');
+  await expect(page.locator('.alerts a')).toHaveAttribute('href', /&var-node=kv7\.prod\.example$/);
 });

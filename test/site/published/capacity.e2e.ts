@@ -24,3 +24,10 @@ test('the form and the command compute the same', async ({ page }) => {
     );
   }
 });
+
+test('an invalid figure takes the old answer away', async ({ page }) => {
+  await page.goto('/operations/capacity-planning/calculator/');
+  await page.getByLabel('Disk, %').fill('140');
+  await expect(page.locator('[data-capacity="headline"]')).toContainText(/^Disk, %: .*100/);
+  await expect(page.locator('[data-capacity="rows"]')).toBeHidden();
+});

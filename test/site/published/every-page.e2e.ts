@@ -11,7 +11,14 @@ import { test } from '../support/reader.ts';
 
 const runbooks = publishedRunbooks();
 /** Pages that are no runbook and are read in an incident all the same. */
-const others = ['/', '/alerts/', '/operations/', '/guides/runbook-format/'];
+const others = [
+  '/',
+  '/alerts/',
+  '/operations/',
+  '/status/',
+  '/operations/capacity-planning/calculator/',
+  '/guides/runbook-format/',
+];
 
 /** Compressed bytes by kind of file, and requests, up to the load event: a runbook must open on a phone in a cellar. */
 const limits = { document: 24_000, stylesheet: 24_000, script: 12_000, requests: 16 };
@@ -30,18 +37,33 @@ for (const [index, { runbook, url }] of runbooks.entries()) {
       expect(shown).toEqual(steps.map(({ id }) => `step-${id}`));
     });
 
-    await test.step('its button copies exactly the command that runs', async () => {
+    await test.step('its button copies exactly the command that runs, with the defaults that it needs', async () => {
       const copied = await page
         .locator('.step .is-command .copy button')
         .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-code')));
+      const assignments = await page
+        .locator('.step')
+        .evaluateAll((groups) =>
+          groups.map((group) =>
+            [...group.querySelectorAll('.value-line')].map((line) => line.textContent),
+          ),
+        );
+      const shown = steps.map(({ code }, at) => [...(assignments[at] ?? []), code].join('\n'));
       // The renderer writes line ends as DEL, which its script turns back.
-      expect(copied.map((code) => code?.replaceAll('\u007f', '\n'))).toEqual(
-        steps.map(({ code }) => code),
+      expect(copied.map((code) => code?.replaceAll('\u007f', '\n'))).toEqual(shown);
+      const defaults = (runbook.runbook?.parameters ?? []).filter(
+        (each) => each.default !== undefined,
       );
+      for (const [at, { code }] of steps.entries()) {
+        const used = defaults.filter(({ name }) => new RegExp(`[$][{]?${name}\\b`).test(code));
+        expect(assignments[at]?.map((line) => line.split('=')[0]).sort()).toEqual(
+          used.map(({ name }) => name).sort(),
+        );
+      }
       const first = steps[0];
       if (first === undefined) return;
       await page.locator(`#step-${first.id} .is-command .copy button`).click();
-      expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(first.code);
+      expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(shown[0]);
     });
 
     await test.step('an expected output stands under every step that has one, without a button', async () => {
@@ -93,6 +115,8 @@ test('fixtures and scenarios are not published', async ({ request }) => {
 });
 
 async function openLight(page: Page, path: string, own: string): Promise<void> {
+  // The page of the test before may still be loading something.
+  await page.goto('about:blank');
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
   // As on the first visit: what is in the cache has no weight.
@@ -108,7 +132,10 @@ async function openLight(page: Page, path: string, own: string): Promise<void> {
   expect(elsewhere, 'asks only its own host').toEqual([]);
   expect(weights.document).toBeGreaterThan(0);
   for (const kind of ['document', 'stylesheet', 'script', 'requests'] as const) {
-    expect(weights[kind], kind).toBeLessThanOrEqual(limits[kind]);
+    expect(
+      weights[kind],
+      `${kind} of ${responses.map((each) => each.url()).join(' ')}`,
+    ).toBeLessThanOrEqual(limits[kind]);
   }
 }
 

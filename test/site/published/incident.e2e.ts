@@ -1,6 +1,8 @@
 // The page of an alert as a person uses it in an incident: the link fills in the values, and what was done is kept.
 
 import { expect } from '@playwright/test';
+import { expectNoViolation } from '../support/axe.ts';
+import { paste } from '../support/paste.ts';
 import { test } from '../support/reader.ts';
 
 const page = '/operations/cluster-management/unplanned-node-failure/';
@@ -15,7 +17,7 @@ test('the node of the alert stands in every command that needs it, seen and copi
 }) => {
   await reader.goto('/operations/runbooks/engram-node-down?node=node-2');
   await reader.waitForURL(`${page}?node=node-2`);
-  await expect(reader.getByLabel('FAILED')).toHaveValue('node-2');
+  await expect(reader.locator('.facts').getByLabel('FAILED')).toHaveValue('node-2');
   await expect(reader.locator(`${command} .value-line`)).toHaveText('FAILED=node-2');
   await reader.locator(`${command} .copy button`).click();
   expect(await reader.evaluate(() => navigator.clipboard.readText())).toMatch(/^FAILED=node-2\n/);
@@ -23,9 +25,9 @@ test('the node of the alert stands in every command that needs it, seen and copi
 
 test('a value typed by hand is taken if it can be one', async ({ page: reader }) => {
   await reader.goto(page);
-  await reader.getByLabel('FAILED').fill('node-3');
+  await reader.locator('.facts').getByLabel('FAILED').fill('node-3');
   await expect(reader.locator(`${command} .value-line`)).toHaveText('FAILED=node-3');
-  await reader.getByLabel('FAILED').fill('node 3; reboot');
+  await reader.locator('.facts').getByLabel('FAILED').fill('node 3; reboot');
   await expect(reader.locator('.value-line')).toHaveCount(0);
 });
 
@@ -52,11 +54,38 @@ test('a link whose label is refused says why, and shows nothing of the incident 
   await reader.goto(`${page}?node=node-2`);
   await reader.getByLabel('diagnose is done').check();
   await reader.goto(`${page}?node=db_7`);
-  const refusal = reader.locator('.value-refused');
-  await expect(refusal).toContainText('“db_7” was not filled in: it does not');
-  await expect(reader.getByLabel('FAILED')).toHaveValue('');
+  const refusal = reader.locator('.facts .value-refused');
+  await expect(refusal).toContainText('“db_7” was not filled in: it must be');
+  await expect(reader.locator('.facts').getByLabel('FAILED')).toHaveValue('');
   await expect(reader.locator('.value-line')).toHaveCount(0);
   await expect(reader.getByLabel('diagnose is done')).not.toBeChecked();
-  await reader.getByLabel('FAILED').fill('db-7');
+  await reader.locator('.facts').getByLabel('FAILED').fill('db-7');
   await expect(refusal).toBeHidden();
+});
+
+test('pasted output chooses the row and the node, and never leaves the browser', async ({
+  page: reader,
+}) => {
+  await reader.goto(`${page}?node=db-a`);
+  const sent: string[] = [];
+  reader.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`));
+  const result = await paste(reader, 'diagnose', 'process-frozen  kv7.prod.example  critical');
+  await expect(reader.locator('.decision [aria-current]')).toContainText('Restart the node');
+  await expectNoViolation(reader);
+  await result.getByRole('link', { name: 'Restart the node' }).click();
+  await reader.reload();
+  await expect(reader.locator('#step-restart-node .value-line')).toHaveText(
+    'FAILED=kv7.prod.example',
+  );
+  expect(sent.join()).not.toContain('kv7');
+  await reader.goto('/');
+  await reader.goto(`${page}?node=db-a`);
+  await expect(reader.locator('#step-restart-node .value-line')).toHaveText('FAILED=db-a');
+});
+
+test('a row that leads to another page hands on its values', async ({ page: reader }) => {
+  await reader.goto('/operations/distributed-troubleshooting/fix-a-finding/');
+  await (await paste(reader, 'diagnose', 'service-stopped kv7')).getByRole('link').click();
+  await expect(reader.locator('#step-start-service .value-line')).toHaveText('FAILED=kv7');
+  expect(reader.url()).not.toContain('kv7');
 });

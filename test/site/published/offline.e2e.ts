@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { project } from '../support/project.ts';
+import { staticHost } from '../support/static-host.ts';
 
 const runbook = '/operations/cluster-management/unplanned-node-failure/';
 
@@ -19,7 +20,7 @@ test('after one visit, runbooks, alerts and the search work without a network', 
   await context.setOffline(true);
   await page.goto('/operations/runbooks/engram-node-down?node=node-2');
   await page.waitForURL(`${runbook}?node=node-2`);
-  await expect(page.getByText('You are offline. This copy of the site was made on')).toBeVisible();
+  await expect(page.getByText('The site cannot be reached. This saved copy is from')).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.locator('.pagefind-ui__search-input').fill('no space left on device');
   await expect(page.locator('.pagefind-ui__result-title').first()).toHaveText(
@@ -32,4 +33,27 @@ test('the file with all runbooks works on its own', async ({ page }) => {
   await page.getByLabel('Search by alert, symptom or title').fill('EngramNodeDown');
   await page.getByRole('link', { name: 'Handle an unplanned node failure' }).first().click();
   await expect(page.locator('#cluster-management-unplanned-node-failure')).toBeInViewport();
+  const article = page.locator('#cluster-management-unplanned-node-failure');
+  await article.locator('.facts').getByLabel('FAILED').fill('db-7');
+  await expect(article.locator('.value-line').first()).toHaveText('FAILED=db-7');
 });
+
+for (const trouble of ['answers 502', 'resets', 'hangs'] as const) {
+  test(`the saved copy is shown with its banner when the server ${trouble}`, {
+    tag: trouble === 'answers 502' ? [] : '@full',
+  }, async ({ page }) => {
+    const host = await staticHost(`${project}/dist`);
+    try {
+      await page.goto(`${host.url}/`);
+      await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
+      await expect(page.locator('.offline')).toBeHidden();
+      host.fail(trouble);
+      for (const path of [runbook, '/runbooks.html']) {
+        await page.goto(host.url + path, { waitUntil: 'commit' });
+        await expect(page.getByText('The site cannot be reached.')).toBeVisible();
+      }
+    } finally {
+      host.stop();
+    }
+  });
+}

@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import { siteOptions } from '../../../src/site-options.ts';
 import { rankPages, readIndex } from '../../../starlight/search/ranking.ts';
+import { incidentQueries } from '../support/incident-queries.ts';
 import { test } from '../support/reader.ts';
 import { searchQueries } from '../support/search-queries.ts';
 
@@ -46,19 +47,24 @@ test('the result of a search by alert name opens the runbook', async ({ page }) 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
 });
 
-test('what people type leads to the right page', async ({ baseURL }) => {
-  const index = readIndex(await (await fetch(`${baseURL}/pagefind/ranking.json`)).text());
-  const places = searchQueries.map(([query, ...right]) => ({
-    query,
-    place: rankPages(index, query, siteOptions.search).findIndex(({ url }) =>
-      right.includes(url.split('/').findLast((part) => part !== '') ?? ''),
-    ),
-  }));
-  const isAmong = (first: number) => places.filter(({ place }) => place >= 0 && place < first);
-  const missed = places.filter((found) => !isAmong(3).includes(found)).map(({ query }) => query);
-  expect(isAmong(3).length / places.length, missed.join('\n')).toBeGreaterThan(0.95);
-  expect(isAmong(1).length / places.length).toBeGreaterThan(0.85);
-});
+for (const [kind, queries] of Object.entries({
+  type: searchQueries,
+  'paste or mistype': incidentQueries,
+}))
+  test(`what people ${kind} leads to the right page`, async ({ baseURL }) => {
+    const index = readIndex(await (await fetch(`${baseURL}/pagefind/ranking.json`)).text());
+    const messages = await (await fetch(`${baseURL}/pagefind/messages.json`)).json();
+    const places = queries.map(([query, ...right]) => ({
+      query,
+      place: rankPages(index, query, siteOptions.search, messages).findIndex(({ url }) =>
+        right.includes(url.split('/').findLast((part) => part !== '') ?? ''),
+      ),
+    }));
+    const isAmong = (first: number) => places.filter(({ place }) => place >= 0 && place < first);
+    const missed = places.filter((found) => !isAmong(3).includes(found)).map(({ query }) => query);
+    expect(isAmong(3).length / places.length, missed.join('\n')).toBeGreaterThan(0.95);
+    expect(isAmong(1).length / places.length).toBeGreaterThan(0.85);
+  });
 
 test('what is typed before the search box is there is searched for', async ({ page }) => {
   await page.goto('/', { waitUntil: 'commit' });

@@ -70,7 +70,7 @@ test('the expected output stands under its command, names what it keeps, and can
     'Expected output (JSON; objects may contain more)',
   );
   await expect(page.locator('.keeps')).toHaveText([
-    'By hand: set PID to the value that you see in its place. Later commands use it.',
+    'Set PID from this output. Later commands need it.',
   ]);
   await expect(page.locator('#step-step-1 .is-expectation code')).toHaveText("1it's <any>");
   await expect(page.locator('.is-expectation button')).toHaveCount(0);
@@ -118,7 +118,7 @@ test('every block that says what must come out stands below its command with its
     'Standard error',
     'Regular expression that the standard error matches',
   ]);
-  await expect(page.locator('.value label')).toHaveText(['NODE', 'CODE', 'TOKEN']);
+  await expect(page.locator('.facts .value label')).toHaveText(['NODE', 'CODE', 'TOKEN']);
   await expect(page.locator('.value-about code:last-child')).toHaveText([
     'node-1',
     '007',

@@ -8,17 +8,17 @@ const allPass = '/operations/node-care/all-pass/';
 const pages = [
   {
     path: allPass,
-    word: '✓ passed',
+    word: 'Last test of this page: passed',
     text: '5 of 6 steps passed, 1 skipped · 14 s · 23 Nov 2026, 23:58 UTC',
   },
   {
     path: '/operations/node-care/one-fails/',
-    word: '✗ failed',
+    word: 'Last test of this page: failed',
     text: '1 of 3 steps passed, 1 skipped · 14 s',
   },
   {
     path: '/operations/disk-care/cannot-judge/',
-    word: '? could not judge',
+    word: 'Last test of this page: could not judge',
     text: '0 of 1 steps passed · 14 s',
   },
   {
@@ -51,12 +51,12 @@ test('each step carries its verdict, its time and its attempts; a step of the fi
       steps.map((step) => [step.id, step.querySelector('.badge')?.textContent]),
     );
   expect(badges).toEqual([
-    ['step-step-1', '✓ passed 42 ms'],
-    ['step-start-it', '✓ passed 1.2 s'],
-    ['step-wait-for-answer', '✓ passed 3.1 s in 3 attempts'],
-    ['step-step-4', '✓ passed 20 ms'],
-    ['step-forget', '✓ passed 8.0 ms'],
-    ['step-elsewhere', '– skipped'],
+    ['step-step-1', 'test: passed 42 ms'],
+    ['step-start-it', 'test: passed 1.2 s'],
+    ['step-wait-for-answer', 'test: passed 3.1 s in 3 attempts'],
+    ['step-step-4', 'test: passed 20 ms'],
+    ['step-forget', 'test: passed 8.0 ms'],
+    ['step-elsewhere', 'test: skipped'],
   ]);
 });
 
@@ -71,11 +71,11 @@ test('a reused verdict says so, on its page and on the status page', async ({ pa
 
 test('a failed step says why', async ({ page }) => {
   await page.goto('/operations/node-care/one-fails/');
-  await expect(page.locator('#step-second .badge')).toHaveText('✗ failed 15 ms');
+  await expect(page.locator('#step-second .badge')).toHaveText('test: failed 15 ms');
   await expect(page.locator('#step-second .step-reason')).toHaveText(
     'Unexpected line two, expected three',
   );
-  await expect(page.locator('#step-third .badge')).toHaveText('– skipped');
+  await expect(page.locator('#step-third .badge')).toHaveText('test: skipped');
 });
 
 for (const path of ['/operations/disk-care/changed-since/', '/operations/disk-care/never-ran/']) {
@@ -103,6 +103,7 @@ test('the list of runbooks shows the same verdicts', async ({ page }) => {
     ['A step that fails', 'failed'],
     ['Bring a stopped service back', 'passed'],
     ['Show every kind of block', 'never run'],
+    ['Work on two platforms', 'never run'],
   ]);
 });
 

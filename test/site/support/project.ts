@@ -1,7 +1,9 @@
 // The project's own pages and rules, for tests that compare what is published with what is written.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseRunbook, type Runbook } from '../../../runner/index.ts';
+import { config } from '../../../runbook.config.ts';
+import { parseRunbook, type Runbook, readAlertRules } from '../../../runner/index.ts';
 
 /** The project's folder. */
 export const project = join(import.meta.dirname, '../../..');
@@ -25,3 +27,5 @@ export function publishedRunbooks(root = project): readonly PublishedRunbook[] {
         : [{ runbook, url: `/${file.replace(/\.md$/, '')}/` }];
     });
 }
+
+export const shippedRules = () => readAlertRules(config.alerts ?? [], project);

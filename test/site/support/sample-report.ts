@@ -49,7 +49,10 @@ export function sampleReport(root: string): RunReport {
           // A fixture's step has the id of a step of the page, and another verdict.
           step(fixture, 'step-1', 'error', { phase: 'fixture-setup' }),
           step(allPass, 'step-1', 'pass', { durationMs: 42 }),
-          step(allPass, 'start-it', 'pass', { durationMs: 1_234 }),
+          {
+            ...step(allPass, 'start-it', 'pass', { durationMs: 1_234 }),
+            example: { output: '{"pid": 4711, "state": "running", "note": "<b>"}', values: {} },
+          },
           step(allPass, 'wait-for-answer', 'pass', { durationMs: 3_070, attemptCount: 3 }),
           step(allPass, 'step-4', 'pass', { durationMs: 20.4 }),
           step(allPass, 'forget', 'pass', { durationMs: 8 }),
@@ -65,7 +68,17 @@ export function sampleReport(root: string): RunReport {
         step(oneFails, 'third', 'skip', { reason: 'an earlier step did not pass' }),
       ]),
       run(cannotJudge, 'error', [step(cannotJudge, 'step-1', 'error', { durationMs: 60_000 })]),
-      run(changedSince, 'pass', [step(changedSince, 'step-1', 'pass', {})], '0'.repeat(64)),
+      run(
+        changedSince,
+        'pass',
+        [
+          {
+            ...step(changedSince, 'step-1', 'pass', {}),
+            example: { output: 'outdated', values: {} },
+          },
+        ],
+        '0'.repeat(64),
+      ),
     ],
   };
 }

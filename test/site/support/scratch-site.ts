@@ -12,10 +12,10 @@ const sources = [
   'public',
   'deployments',
   'astro.config.mjs',
-  'ops/commands/capacity',
-  'ops/cli/duration.ts',
-  'ops/cli/failure.ts',
-  'ops/validation',
+  'runbook.config.ts',
+  'cluster',
+  'lab',
+  'ops',
   'tsconfig.json',
   'package.json',
 ];
@@ -38,6 +38,8 @@ export function layOutSite(name: string, files: Readonly<Record<string, string>>
   }
   for (const page of ['index.md', '404.md'])
     cpSync(join(project, 'content', page), join(root, 'content', page));
+  // The pages that the real messages lead to are not here.
+  writeFileSync(join(root, 'src/messages.ts'), 'export const programMessages = () => ({});\n');
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);

@@ -6,3 +6,9 @@ test('text between backticks becomes code, and no text becomes markup', () => {
     'Run <code>a &lt;b&gt; &amp;&amp; c</code> first, &lt;i&gt;then&lt;/i&gt; ` wait',
   );
 });
+
+test('asterisks are emphasis, except in code', () => {
+  expect(inlineCode('See *Restore it*, not `ls *a*`')).toBe(
+    'See <em>Restore it</em>, not <code>ls *a*</code>',
+  );
+});

@@ -1,17 +1,10 @@
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { parseGitLog, readGitDates } from '../../../starlight/data/git-dates.ts';
+import { readGitHistory } from '../../../starlight/data/git-history.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
-test('the newest commit that names a file dates it', () => {
-  const log =
-    'commit:1700000300\n\ncontent/a.md\n\ncommit:1700000000\n\ncontent/a.md\ncontent/b.md\n';
-  expect([...parseGitLog(log)]).toEqual([
-    ['content/a.md', new Date(1_700_000_300_000)],
-    ['content/b.md', new Date(1_700_000_000_000)],
-  ]);
-});
+const readGitDates = (root: string) => readGitHistory(root, 'content').dates;
 
 test('a folder without history has no dates', async () => {
   expect(readGitDates(await scratchFolder({ 'content/a.md': 'a' })).size).toBe(0);
@@ -32,4 +25,27 @@ test('a full checkout has dates, also for names outside ASCII; a shallow one has
   const shallow = await scratchFolder();
   await execa('git', ['clone', '--quiet', '--depth=1', pathToFileURL(root).href, shallow]);
   expect(readGitDates(shallow).size).toBe(0);
+});
+
+test('a page has the date of its newest commit, and all its earlier names', async () => {
+  const root = await scratchFolder({ 'content/a.md': 'a' });
+  const git = execa({ cwd: root, env: { GIT_CONFIG_GLOBAL: '/dev/null' } });
+  await git`git init --quiet`;
+  for (const [day, change] of [
+    'add .',
+    'mv content/a.md content/b.md',
+    'mv content/b.md content/c.md',
+    'add --chmod=+x .',
+  ].entries()) {
+    await git('git', change.split(' '));
+    await git({
+      env: { GIT_COMMITTER_DATE: `2026-01-0${day + 1}T10:00:00Z` },
+    })`git -c user.name=Test -c user.email=test@localhost commit -m Change`;
+  }
+  const { dates, renames } = readGitHistory(root, 'content');
+  expect(dates.get('content/c.md')).toEqual(new Date('2026-01-04T10:00:00Z'));
+  expect(Object.fromEntries(renames)).toEqual({
+    'content/a.md': 'content/c.md',
+    'content/b.md': 'content/c.md',
+  });
 });

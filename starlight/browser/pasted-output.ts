@@ -1,0 +1,31 @@
+/**
+ * The output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
+ * command must go: `… && echo restarted` would fit the row for `restarted`.
+ */
+export function outputIn(pasted: string, command: readonly string[]): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes
+  let rest = pasted.replaceAll(/\x1b\[[\d;]*m/g, '').replaceAll(/\r\n?/g, '\n');
+  let prompt: string | undefined;
+  for (const line of command) {
+    // A terminal may wrap a line anywhere.
+    const typed = Array.from(
+      line.replaceAll(/\s/g, ''),
+      (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`,
+    );
+    const echo = new RegExp(
+      `^\\s*((?:[^\\n]*[$#%>❯] )?)\\s*${typed.join('\\s*')}[ \\t]*(?:\\n|$)`,
+      'u',
+    ).exec(rest);
+    if (echo === null || typed.length === 0) continue;
+    prompt ||= echo[1]?.trim();
+    rest = rest.slice(echo[0].length);
+  }
+  const lines = rest.trimEnd().split('\n');
+  const last = lines.at(-1) ?? '';
+  if (last === prompt || /^(?:\[?[\w.-]+@[\w.-]+[: ].*[$#]|\$)$/.test(last)) lines.pop();
+  // With a prompt of another form, the command is still there.
+  const long = command.map((line) => line.trim()).filter((line) => line.length > 20);
+  return lines
+    .slice(lines.findLastIndex((line) => long.some((each) => line.trimEnd().endsWith(each))) + 1)
+    .join('\n');
+}

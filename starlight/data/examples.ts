@@ -1,0 +1,31 @@
+// Chooses, for each step of a page, one output that it really had.
+import { normalize } from 'node:path/posix';
+import type { RunReport } from '../../runner/index.ts';
+import type { Example } from '../output/example.ts';
+
+/**
+ * Only runs that passed with this very text count. The page's own runs come first, and each gives all the examples that
+ * it has, so that neighbouring steps show the same system.
+ */
+export function stepExamples(
+  report: RunReport | undefined,
+  { file, sha256 }: { readonly file: string; readonly sha256: string },
+): ReadonlyMap<string, Example> {
+  const passed = (report?.runbooks ?? []).filter(
+    ({ outcome }) => outcome === 'pass' || outcome === 'skip',
+  );
+  const own = passed.filter((run) => normalize(run.file) === file && run.sha256 === sha256);
+  // Tables list the most frequent cause first.
+  const firstRow = ({ steps }: (typeof own)[number]): number =>
+    steps.find(({ row }) => row)?.row?.index ?? 0;
+  const runs = [
+    ...own.sort((a, b) => firstRow(a) - firstRow(b)),
+    ...passed.filter(({ linked }) => linked?.[file] === sha256),
+  ];
+  const examples = new Map<string, Example>();
+  for (const { id, example, each, row, ...step } of runs.flatMap(({ steps }) => steps)) {
+    if (example === undefined || normalize(step.file) !== file || examples.has(id)) continue;
+    examples.set(id, { ...example, values: { ...example.values, ...each }, row: row?.index });
+  }
+  return examples;
+}

@@ -1,0 +1,126 @@
+// Draws the output that a step really had: shortened, with marks on what it was judged by. Returns HTML.
+import {
+  findInLine,
+  type JsonPattern,
+  matchLine,
+  namesNeededBy,
+  type Step,
+} from '../../runner/index.ts';
+import { escapeHtml } from '../text/html.ts';
+import { gap, valueMark } from './sample.ts';
+
+export interface Example {
+  readonly output: string;
+  /** The variables of that run. */
+  readonly values: Readonly<Record<string, string>>;
+  /** Index of the row of the decision that fitted. */
+  readonly row?: number | undefined;
+}
+
+/** Longer output keeps its first lines, its last one, and those that are marked. */
+const wholeLinesMax = 8;
+const firstLines = 3;
+/** Of a stretch without a mark. */
+const charactersMax = 200;
+
+export function exampleOf(step: Step, example: Example): string {
+  const lines = example.output.split('\n');
+  const judged = judgedLines(step, lines, example);
+  const keys = step.expectations.flatMap((each) =>
+    each.kind === 'json' ? keysOf(each.pattern) : [],
+  );
+  const fields = new RegExp(
+    `("(?:${keys.map(literally).join('|')})": ?(?:"(?:[^"\\\\]|\\\\.)*"|\\[[^[\\]{}]*\\]|[\\w.+-]+))`,
+  );
+  const draw = drawer(step, example);
+  const drawn = lines.map((line, at) => {
+    if (judged.has(at)) return `<mark>${draw(line)}</mark>`;
+    const parts = keys.length === 0 ? [line] : line.split(fields);
+    return parts
+      .map((part, index) => (index % 2 === 1 ? `<mark>${draw(part)}</mark>` : cut(part, draw)))
+      .join('');
+  });
+  return shortened(drawn).join('\n');
+}
+
+/** The first line that fits each line of the sample in turn, and the one that chose the row. */
+function judgedLines(
+  { expectations, decision }: Step,
+  lines: readonly string[],
+  { values, row = -1 }: Example,
+): ReadonlySet<number> {
+  const found = new Set<number>();
+  for (const expectation of expectations) {
+    let from = 0;
+    for (const wanted of expectation.kind === 'text' ? expectation.lines : []) {
+      if (wanted.kind !== 'pieces' || wanted.source.trim() === '') continue;
+      const at = lines.findIndex(
+        (line, index) =>
+          index >= from && matchLine(wanted, line.trimEnd(), values).kind === 'match',
+      );
+      found.add(at);
+      from = Math.max(from, at + 1);
+    }
+  }
+  const when = decision?.rows[row]?.when;
+  const fits = (line: string): boolean =>
+    when?.kind === 'lines' &&
+    when.lines.some(
+      (wanted) =>
+        findInLine(wanted, line.replaceAll(/[ \t]+/g, ' '), values, { wholeWords: true }).kind ===
+        'found',
+    );
+  return found.add(lines.findIndex(fits));
+}
+
+function keysOf(pattern: JsonPattern | { readonly kind: 'rest' }): readonly string[] {
+  if (pattern.kind === 'array') return pattern.items.flatMap(keysOf);
+  return pattern.kind === 'object'
+    ? pattern.members.flatMap(([key, value]) => [key, ...keysOf(value)])
+    : [];
+}
+
+/** Escapes text, and marks the values that the step was given. A small number or a plain word may be there by chance. */
+function drawer(step: Step, { values }: Example): (text: string) => string {
+  const given = namesNeededBy(step)
+    .map((name) => ({ name, value: values[name] ?? '' }))
+    .filter(({ value }) => !/^(?:[\d.]{0,4}[a-z]?|true|false|yes|no|none|all)$/.test(value))
+    .sort((left, right) => right.value.length - left.value.length);
+  if (given.length === 0) return escapeHtml;
+  const pattern = new RegExp(
+    `(?<![\\w.-])(${given.map(({ value }) => literally(value)).join('|')})(?![\\w-]|\\.\\w)`,
+  );
+  return (text) =>
+    text
+      .split(pattern)
+      .map((part) => {
+        const name = given.find(({ value }) => value === part)?.name;
+        return name === undefined ? escapeHtml(part) : valueMark(name, part);
+      })
+      .join('');
+}
+
+function cut(text: string, draw: (text: string) => string): string {
+  if (text.length <= charactersMax) return draw(text);
+  return (
+    draw(text.slice(0, charactersMax * 0.6)) + gap(' … ') + draw(text.slice(-charactersMax * 0.2))
+  );
+}
+
+function shortened(lines: readonly string[]): readonly string[] {
+  if (lines.length <= wholeLinesMax) return lines;
+  const shown: string[] = [];
+  let left: string[] = [];
+  for (const [at, line] of lines.entries()) {
+    if (at >= firstLines && at < lines.length - 1 && !line.includes('<mark>')) left.push(line);
+    else {
+      shown.push(...(left.length > 1 ? [gap(`… ${left.length} more lines`)] : left), line);
+      left = [];
+    }
+  }
+  return shown;
+}
+
+function literally(text: string): string {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+}

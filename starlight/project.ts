@@ -1,0 +1,36 @@
+// Where the pages and the alert rules are, from the runner's config and Astro's.
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { AstroConfig } from 'astro';
+import { loadConfig, type RunbookConfig } from '../runner/index.ts';
+
+/** Folders are absolute. */
+export interface Project {
+  readonly root: string;
+  /** Of the pages. */
+  readonly folder: string;
+  /** Patterns of rule files, from `configFolder`. */
+  readonly alerts: readonly string[];
+  readonly configFolder: string;
+  readonly rules: NonNullable<RunbookConfig['rules']>;
+  /** Astro's `base` without the last slash: empty at the root of a host. */
+  readonly base: string;
+}
+
+export async function readProject(
+  astro: Pick<AstroConfig, 'root' | 'srcDir' | 'base'>,
+): Promise<Project> {
+  const root = resolve(fileURLToPath(astro.root));
+  const { config, folder: configFolder } = await loadConfig(undefined, root);
+  const folder = config.site
+    ? resolve(configFolder, config.site.folder)
+    : join(fileURLToPath(astro.srcDir), 'content/docs');
+  return {
+    root,
+    folder,
+    alerts: config.alerts ?? [],
+    configFolder,
+    rules: config.rules ?? {},
+    base: astro.base.replace(/\/$/, ''),
+  };
+}

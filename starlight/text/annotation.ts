@@ -1,0 +1,67 @@
+// The annotations of an alert rule are Go templates. These functions show them without an alert to fill them from.
+import type { AlertRule, RunbookFacts } from '../../runner/index.ts';
+import { valueMark } from '../output/sample.ts';
+import { escapeHtml } from './html.ts';
+
+type Parameters = RunbookFacts['parameters'];
+
+/** HTML. A label that the alert's link passes to a parameter gets that parameter's value in the browser. */
+export function summaryHtml(rule: AlertRule, parameters: Parameters = []): string {
+  return withoutConditions(rule.summary ?? '')
+    .split(/(\{\{.*?\}\})/s)
+    .map((part) => {
+      if (!part.startsWith('{{')) return escapeHtml(part);
+      const text = labelIn(part) ?? (/\$value|\.Value/.test(part) ? 'N' : '…');
+      const name = parameterFor(text, rule, parameters);
+      return name === undefined ? `<var>${text}</var>` : valueMark(name, text);
+    })
+    .join('');
+}
+
+/** `fill`: by key of the query, the parameter that has its value. Undefined if the address needs more of the alert. */
+export function dashboardLink(rule: AlertRule, parameters: Parameters) {
+  const [address = '', query = ''] = withoutConditions(rule.dashboardUrl ?? '').split(/\?(.*)/s);
+  if (!/^https?:\/\/[^{]+$/.test(address)) return undefined;
+  const fixed = query.split('&').filter((pair) => pair !== '' && !/\{\{|\}\}/.test(pair));
+  const fill = labelsByKey(`?${query}`).flatMap(([key, label]) => {
+    const name = parameterFor(label, rule, parameters);
+    return name === undefined ? [] : [[key, name]];
+  });
+  return { href: fixed.length === 0 ? address : `${address}?${fixed.join('&')}`, fill };
+}
+
+/** Keeps the `else` parts, which are the general case. */
+function withoutConditions(template: string): string {
+  /** For each open block, whether its `else` has begun. */
+  const blocks: boolean[] = [];
+  let kept = '';
+  for (const part of template.split(/(\{\{.*?\}\})/s)) {
+    const word = /^\{\{-?\s*(if|with|range|else|end)\b/.exec(part)?.[1];
+    if (word === 'end' || word === 'else') blocks.pop();
+    if (word === undefined) kept += blocks.every(Boolean) ? part : '';
+    else if (word !== 'end') blocks.push(/^\W*else\W*$/.test(part));
+  }
+  return kept;
+}
+
+function labelIn(action: string): string | undefined {
+  return /(?:\$labels|\.Labels)\.(\w+)/.exec(action)?.[1];
+}
+
+function labelsByKey(url: string): readonly (readonly [key: string, label: string])[] {
+  return [...url.matchAll(/[?&]([\w-]+)=(\{\{.*?\}\})/g)].map(([, key = '', action = '']) => [
+    key,
+    labelIn(action) ?? '',
+  ]);
+}
+
+function parameterFor(
+  label: string,
+  { runbookUrl = '' }: AlertRule,
+  parameters: Parameters,
+): string | undefined {
+  const key = labelsByKey(runbookUrl).find(([, each]) => each === label)?.[0];
+  return (
+    key && parameters.find((parameter) => parameter.label === key || parameter.name === key)?.name
+  );
+}

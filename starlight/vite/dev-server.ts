@@ -1,0 +1,68 @@
+// What writers get from `astro dev`: mistakes in the browser, and new verdicts without a restart.
+import { globSync, mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
+import type { HookParameters } from 'astro';
+import { checkRunbook, formatDiagnostic, pagePath, parseRunbook } from '../../runner/index.ts';
+import { drillsPath } from '../data/drills.ts';
+import { reportPath } from '../data/last-report.ts';
+import type { Project } from '../project.ts';
+import { escapeHtml } from '../text/html.ts';
+import { settingsModule } from './virtual-modules.ts';
+
+type Server = HookParameters<'astro:server:setup'>['server'];
+
+/** Astro only logs a page that it cannot read, and serves its last good version: https://github.com/withastro/astro/issues/18054 */
+export function showMistakes(server: Server, project: Project): void {
+  const { folder, base } = project;
+  server.middlewares.use((request, response, next) => {
+    if (!request.headers.accept?.includes('text/html')) return next();
+    const path = (request.originalUrl ?? '').replace(/\/?(?:\?.*)?$/, '/');
+    const file = globSync('**/*.md', { cwd: folder })
+      .map((name) => join(folder, name))
+      .find(
+        (each) => encodeURI(base + pagePath(folder, each, readFileSync(each, 'utf8'))) === path,
+      );
+    const mistakes = file === undefined ? '' : mistakesIn(file, project);
+    if (mistakes === '') return next();
+    response.writeHead(500, { 'content-type': 'text/html; charset=utf-8' });
+    response.end(`<!doctype html><html lang="en"><meta name="color-scheme" content="light dark"><title>This page has a mistake</title>
+<script type="module" src="/@vite/client"></script>
+<body style="font-family: system-ui; margin: 2rem"><h1>This page has a mistake</h1>
+<pre style="font-size: 1rem; white-space: pre-wrap">${escapeHtml(mistakes)}</pre><p>The page reloads when you save the file.</p>`);
+  });
+}
+
+function mistakesIn(file: string, { root, rules }: Project): string {
+  const bytes = readFileSync(file);
+  const { runbook, diagnostics } = parseRunbook({ path: relative(root, file), text: bytes });
+  return [...diagnostics, ...checkRunbook(runbook, bytes.toString(), { rules })]
+    .filter(({ severity }) => severity === 'error')
+    .map((diagnostic) => formatDiagnostic(diagnostic, bytes.toString(), { color: false }))
+    .join('\n\n');
+}
+
+export function reloadOnChanges(
+  server: Server,
+  { root, folder, alerts, configFolder }: Project,
+): void {
+  const results = [process.env['RUNBOOK_REPORT'] ?? reportPath, drillsPath].map((path) =>
+    resolve(root, path),
+  );
+  // The watcher would miss the first file of a new folder.
+  for (const file of results) mkdirSync(dirname(file), { recursive: true });
+  server.watcher.add(results.map((file) => dirname(file)));
+  server.watcher.on('all', (_, file) => {
+    const isData =
+      results.includes(file) ||
+      alerts.some((pattern) => matchesGlob(file, resolve(configFolder, pattern)));
+    if (isData) {
+      // The module that reads the data imports the settings, so it is evaluated again.
+      for (const { moduleGraph, hot } of Object.values(server.environments)) {
+        const settings = moduleGraph.getModuleById(settingsModule);
+        if (settings !== undefined) moduleGraph.invalidateModule(settings);
+        hot.send({ type: 'full-reload' });
+      }
+    } else if (file.startsWith(folder) && file.endsWith('.md'))
+      server.ws.send({ type: 'full-reload' });
+  });
+}

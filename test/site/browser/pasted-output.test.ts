@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { outputIn } from '../../../starlight/browser/pasted-output.ts';
+
+const command = 'ssh "$NODE" restart && echo restarted';
+
+test.each([
+  'denied',
+  '\x1b[31mdenied\x1b[0m\r\n',
+  `${command}\ndenied`,
+  `ops@desk:~$ NODE=db-a\n${command}\ndenied\nops@desk:~$ `,
+  `❯ NODE=db-a\n❯ ${command.replace('restart ', 'res\ntart ')}\ndenied\n❯ `,
+  `~/work on main\n➜  ~ ${command}\ndenied`,
+  'denied\n[root@desk ~]# ',
+])('%j has the output `denied`', (pasted) => {
+  expect(outputIn(pasted, ['NODE=db-a', command])).toBe('denied');
+});
+
+test.each(['  indented\n\n55%', 'restarted', ''])('the output %j stays whole', (pasted) => {
+  expect(outputIn(pasted, [command])).toBe(pasted);
+});

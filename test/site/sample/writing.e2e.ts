@@ -1,0 +1,43 @@
+// What a writer sees in `npm run dev`, without ever restarting it or reloading the page.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { freePort } from '../../../scripts/processes/free-port.ts';
+import { sampleReport } from '../support/sample-report.ts';
+import { astro, layOutSite } from '../support/scratch-site.ts';
+
+test('a mistake appears at its line, and a new verdict on its page', { tag: '@full' }, async ({
+  page,
+  request,
+}) => {
+  test.setTimeout(600_000);
+  const soon = expect.configure({ timeout: 120_000 });
+  const root = layOutSite('site-dev');
+  const port = await freePort();
+  const server = astro(root, ['dev', '--host', '127.0.0.1', '--port', `${port}`]);
+  const isListening = () =>
+    page.waitForEvent('console', (message) => message.text() === '[vite] connected.');
+  try {
+    const url = `http://127.0.0.1:${port}/operations/node-care/all-pass/`;
+    await soon.poll(() => request.get(url).then((answer) => answer.status(), String)).toBe(200);
+    await Promise.all([isListening(), page.goto(url)]);
+    await soon(page.locator('body')).toContainText('check/unverified-change');
+    const save = (file: string, text: string) =>
+      Promise.all([isListening(), writeFileSync(join(root, file), text)]);
+    const file = 'content/operations/node-care/all-pass.md';
+    const text = readFileSync(join(root, file), 'utf8').replace(/```bash name=forget.*?```/s, '');
+    await save(file, text);
+    await soon(page.locator('.verdict')).toContainText('never run');
+    await save('.runbook/report.json', JSON.stringify(sampleReport(root)));
+    await soon(page.locator('#step-start-it')).toContainText('test: passed');
+    await save(file, text.replace('risk: medium', 'risk: lo'));
+    await soon(page.locator('body')).toContainText(`${file}:5:`);
+    await save(file, text.replace('within=', 'witin='));
+    await soon(page.locator('body')).toContainText(/all-pass\.md:58:.*witin/);
+    await save(file, text.replace('changes nothing', 'is harmless'));
+    await soon(page.locator('main')).toContainText('is harmless');
+  } finally {
+    server.kill();
+    await server;
+  }
+});
