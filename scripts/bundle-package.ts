@@ -1,8 +1,10 @@
-// Writes the generated files of the npm package to `build/`: programs, library and types. npm runs this as `prepare`
+// Writes the generated files of the npm package to `build/`: programs, library, plugin and types. npm runs this as `prepare`
 // when it packs the project or installs it from git. Must run in the project's root folder.
+
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { thirdPartyNotices } from './bundle/notices.ts';
+import { bundlePlugin } from './bundle/plugin.ts';
 import { bundlePrograms } from './bundle/programs.ts';
 import { writeTypes } from './bundle/types.ts';
 
@@ -11,9 +13,11 @@ const target = join(root, 'build');
 
 await rm(target, { recursive: true, force: true });
 await mkdir(target, { recursive: true });
-const [metafiles] = await Promise.all([
+const [programs, plugin] = await Promise.all([
   bundlePrograms(root),
+  bundlePlugin(root, join(target, 'starlight')),
+  writeTypes(root, join(target, 'starlight/types'), 'plugin-types.json'),
   writeTypes(root, join(target, 'runner/types')),
 ]);
-const notices = await thirdPartyNotices(root, metafiles);
+const notices = await thirdPartyNotices(root, [...programs, ...plugin]);
 await writeFile(join(target, 'THIRD-PARTY-NOTICES.md'), notices);

@@ -28,8 +28,8 @@ export function shortPackageFile(root: string): Plugin {
     setup({ onLoad }) {
       onLoad({ filter: /package\.json$/ }, async ({ path }) => {
         if (path !== join(root, 'package.json')) return undefined;
-        const { name, version, engines } = JSON.parse(await readFile(path, 'utf8'));
-        return { contents: JSON.stringify({ name, version, engines }), loader: 'json' };
+        const { name, version, engines, homepage } = JSON.parse(await readFile(path, 'utf8'));
+        return { contents: JSON.stringify({ name, version, engines, homepage }), loader: 'json' };
       });
     },
   };

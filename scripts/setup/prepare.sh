@@ -8,7 +8,7 @@ sh scripts/setup/link-node.sh
 # `npm pack` in a fresh clone.
 [ -d node_modules/esbuild ] || sh scripts/setup/install-packages.sh
 # An installation from git asks twice.
-sources='cluster lab ops runner public/schemas scripts/bundle scripts/bundle-package.ts package.json package-lock.json'
+sources='cluster lab ops runner starlight public/schemas scripts/bundle scripts/bundle-package.ts package.json package-lock.json'
 done=build/THIRD-PARTY-NOTICES.md
 if [ -f "$done" ] && [ -z "$(find $sources -newer "$done" -print -quit)" ]; then exit 0; fi
 # As JavaScript first: the machine's own Node may be one that does not read TypeScript.

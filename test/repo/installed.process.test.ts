@@ -4,8 +4,12 @@ import { readFileSync } from 'node:fs';
 import { copyFile, cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { expect as browserExpect, chromium } from '@playwright/test';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { chromiumPath } from '../../scripts/processes/chromium-path.ts';
+import { paste } from '../site/support/paste.ts';
+import { staticHost } from '../site/support/static-host.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { startSshServer } from '../support/ssh-server.ts';
 import { guideSteps, workflowCommands } from './guide-steps.ts';
@@ -202,3 +206,70 @@ describe('the guide to another repository', () => {
       expect(guide).toMatch(new RegExp(`^\\| ${code} \\|`, 'm'));
   });
 });
+
+test('the guide to the plugin gives a new Starlight project a site that judges pasted output', async () => {
+  const guide = readFileSync(join(root, 'content/guides/starlight-plugin.md'), 'utf8');
+  const files = [...guide.matchAll(/^```\w+ title="(.*?)"\n(.*?)^```/gms)].map(([, name, text]) => [
+    name,
+    text,
+  ]);
+  const facts =
+    'alerts: [QueueLong], parameters: { HOST: { description: A host., example: a, default: a, label: host } }';
+  const table =
+    '\n| If it reports | Then |\n| --- | --- |\n| `4` | Continue |\n| anything else | Stop: call us |\n';
+  const there = await scratchFolder({
+    ...Object.fromEntries(files),
+    'package.json': '{ "type": "module" }',
+    'src/content/docs/index.mdx': '---\ntitle: Home\n---\n\n[Queue](queue.md)\n',
+    'src/content/docs/queue.md':
+      page.replace('risk: low', `risk: low, ${facts}`).replace('echo', ': "$HOST"; echo') + table,
+    'monitoring/rules.yml':
+      'kind: PrometheusRule\nspec: { groups: [{ rules: [{ alert: QueueLong, expr: n > 4, labels: { severity: page } }] }] }',
+  });
+  const { devDependencies: versions, peerDependencies: peers } = JSON.parse(
+    readFileSync(join(root, 'package.json'), 'utf8'),
+  );
+  // Astro needs a newer Node than the runner does.
+  const env = {
+    PATH: dirname(process.execPath) + delimiter + path,
+    ASTRO_TELEMETRY_DISABLED: '1',
+    NODE_ENV: 'production',
+  };
+  const run = execa({ cwd: there, env });
+  await run('npm', [
+    'install',
+    '--prefer-offline',
+    tarball,
+    ...Object.keys(peers).map((name) => `${name}@${versions[name]}`),
+  ]);
+  await run('sh', ['-ec', /^```sh\n(.*?)^```/ms.exec(guide)?.[1] ?? 'false']);
+
+  const expectOnPage = browserExpect.configure({ timeout: 60_000 });
+  const host = await staticHost(join(there, 'dist'));
+  onTestFinished(host.stop);
+  const browser = await chromium.launch({ executablePath: chromiumPath });
+  onTestFinished(() => browser.close());
+  const reader = await browser.newPage({ permissions: ['clipboard-read', 'clipboard-write'] });
+  await reader.goto(`${host.url}/operations/runbooks/queue-long?host=mq-2`);
+  await expectOnPage(reader.locator('.severity, .step .badge, .value-line, samp')).toContainText([
+    'page',
+    'test: passed',
+    'HOST=mq-2',
+    '{"n":4}',
+  ]);
+  await expectOnPage(await paste(reader, 'step-1', '{"n":3}')).toContainText('Stop: call us');
+  await reader.goto(`${host.url}/status/`);
+  await expectOnPage(reader.locator('main')).toContainText('1 passed');
+
+  const config = join(there, 'astro.config.mjs');
+  await writeFile(
+    config,
+    (await readFile(config, 'utf8')).replace(
+      'runbooks()',
+      'runbooks({ search: {}, offline: {}, oneFile: {}, contentPolicy: true })',
+    ),
+  );
+  await run('npx', ['--no', 'astro', 'build']);
+  await reader.goto(`${host.url}/runbooks.html`);
+  await expectOnPage(reader.locator('.value-line')).toHaveText('HOST=a');
+}, 900_000);

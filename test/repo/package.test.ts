@@ -27,7 +27,10 @@ async function packedFiles(): Promise<readonly string[]> {
 test('whoever installs the package gets no other with it', () => {
   expect(facts['dependencies']).toBeUndefined();
   expect(facts['optionalDependencies']).toBeUndefined();
-  expect(facts['peerDependencies']).toBeUndefined();
+  const peers = Object.keys(facts['peerDependencies'] ?? {});
+  expect(facts['peerDependenciesMeta']).toEqual(
+    Object.fromEntries(peers.map((name) => [name, { optional: true }])),
+  );
 });
 
 test('npm has nothing to run, and to ask about, where the package is installed', () => {
