@@ -33,7 +33,7 @@ ${sections
   })
   .join('')}## Accepted without effect
 
-A node also accepts files that were written for upstream's Engram. It checks the following keys, but does not use them. If the file contains one of them, the node logs \`key-without-effect\` when it starts, and \`engram config check\` lists it.
+A node also accepts files that were written for Engram 0.1.0 itself. It checks the following keys, but does not use them. If the file contains one of them, the node logs \`key-without-effect\` when it starts, and \`engram config check\` lists it.
 
 ${tableOfUnused(keys)}
 `;

@@ -1,13 +1,15 @@
 // Generates the published JSON Schemas. A test compares them with the existing files.
+
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
+import { docsUrl } from '../../ops/cli/docs.ts';
 import { reportSchema } from '../../ops/validation/report.ts';
 import { checkDocumentSchema, runReportSchema, vacuityDocumentSchema } from '../../runner/index.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
 const folder = resolve(import.meta.dirname, '../../public/schemas');
 /** Same host as `site` in astro.config.mjs. */
-const address = 'https://docs.engram.example/schemas';
+const address = `${docsUrl}/schemas`;
 
 const schemas = [
   {
