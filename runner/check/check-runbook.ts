@@ -2,8 +2,8 @@
 import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { tracePage } from './changes/recognise.ts';
-import { type CheckCode, checkCodes } from './codes.ts';
-import type { Finding, Rule, Script } from './rule.ts';
+import { checkCodes } from './codes.ts';
+import type { Rule, Script } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { fixture } from './rules/fixture.ts';
@@ -36,6 +36,7 @@ import { wait } from './rules/wait.ts';
 import { readCommands } from './shell/commands.ts';
 import { applySilences } from './silences.ts';
 import { type Template, templateFor } from './template.ts';
+import { toDiagnostics } from './to-diagnostics.ts';
 
 const rules: readonly Rule[] = [
   sections,
@@ -91,24 +92,6 @@ export function checkRunbook(
   const findings = rules.flatMap((rule) => [...rule(page)]);
   const left = applySilences(findings, lines, (code) => Object.hasOwn(checkCodes, code));
   return toDiagnostics(left, runbook.file, chosen);
-}
-
-/** In page order, with the severities that the config has chosen. */
-export function toDiagnostics(
-  findings: readonly Finding[],
-  file: string,
-  chosen: NonNullable<CheckOptions['rules']>,
-): readonly Diagnostic[] {
-  return findings
-    .flatMap((found): readonly Diagnostic[] => {
-      const severity = severityOf(found.code, chosen);
-      return severity === 'off' ? [] : [{ ...found, severity, file }];
-    })
-    .toSorted((a, b) => a.span.line - b.span.line || a.span.column - b.span.column);
-}
-
-function severityOf(code: CheckCode, chosen: NonNullable<CheckOptions['rules']>): Severity | 'off' {
-  return (Object.hasOwn(chosen, code) ? chosen[code] : undefined) ?? checkCodes[code].severity;
 }
 
 function scriptsOf({ sections }: Runbook): readonly Script[] {

@@ -1,7 +1,7 @@
 // Checks that only `runbook check` makes, because a dead link must not keep an operator from running a page.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { toDiagnostics } from '../../check/check-runbook.ts';
+import { toDiagnostics } from '../../check/to-diagnostics.ts';
 import { collectFiles } from '../../cli/collect-files.ts';
 import type { OpenedPages } from '../../cli/open-pages.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
