@@ -3,7 +3,7 @@
 import type { ServingNode, ServingNodes } from '../client/connection.ts';
 import { get } from '../client/node-api.ts';
 import type { WriteOperation } from './history.ts';
-import { type Reading, type ReadResult, verifyAll } from './verify.ts';
+import { type Reading, type ReadResult, readAll, verifyCopies } from './verify.ts';
 
 export type HistoryVerdict = ReturnType<typeof judge>;
 
@@ -27,11 +27,12 @@ export async function examine(
   const readings = nodes.flatMap((node) =>
     acknowledged.map((operation) => throughApi(operation, node)),
   );
-  if (by.everyCopy) readings.push(...(await fromCopies(acknowledged, nodes)));
+  const asClient = await readAll(readings);
+  const ofCopies = by.everyCopy ? await verifyCopies(() => fromCopies(acknowledged, nodes)) : [];
   const denied = refused.map((operation) => throughApi(operation, nodes[0]));
   return judge(acknowledged, {
-    findings: await verifyAll(readings),
-    deniedFindings: await verifyAll(denied),
+    findings: [...asClient, ...ofCopies],
+    deniedFindings: await readAll(denied),
     nodes,
   });
 }

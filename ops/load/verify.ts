@@ -31,36 +31,40 @@ const retryIntervalMs = 100;
 /** Time for a copy to catch up. */
 const catchUpTimeoutMs = 10_000;
 const neverCame = `not found after ${catchUpTimeoutMs / 1_000} s`;
+const noCopy = 'the node holds no copy';
 const atOnce = 48;
 
 /**
- * Returns a finding for every reading. Retries copies that do not have the memory yet: an acknowledged write is on a
- * majority of the copies, and reaches the others shortly after.
+ * Reads copies until they have the memories: an acknowledged write is on a majority of them, and reaches the others
+ * shortly after. `list` is asked for each round, because copies move. Returns a finding for each of its last readings.
  */
-export async function verifyAll(readings: readonly Reading[]): Promise<readonly ReadResult[]> {
-  const settled: ReadResult[] = [];
-  let open = readings;
-  await waitUntil(
-    async () => {
-      const findings = await readAll(open);
-      const late = new Set(
-        findings.filter(
-          ({ reading, found }) => found === 'absent' && reading.consistency === 'local',
-        ),
-      );
-      settled.push(...findings.filter((finding) => !late.has(finding)));
-      open = [...late].map(({ reading }) => reading);
-      return open.length === 0;
-    },
-    { timeoutMs: catchUpTimeoutMs, intervalMs: retryIntervalMs },
-  );
-  return [
-    ...settled,
-    ...open.map((reading): ReadResult => ({ reading, found: 'absent', reason: neverCame })),
-  ];
+export async function verifyCopies(
+  list: () => Promise<readonly Reading[]>,
+): Promise<readonly ReadResult[]> {
+  const known = new Map<string, ReadResult>();
+  const keyOf = ({ node, space, memoryId }: Reading): string => `${node} ${space} ${memoryId}`;
+  const isOpen = (reading: Reading): boolean => {
+    const finding = known.get(keyOf(reading));
+    return finding === undefined || finding.found === 'absent' || finding.reason === noCopy;
+  };
+  let readings: readonly Reading[] = [];
+  let hasNewCopy = false;
+  const round = async (): Promise<boolean> => {
+    readings = await list();
+    hasNewCopy = readings.some((reading) => !known.has(keyOf(reading)));
+    for (const finding of await readAll(readings.filter(isOpen)))
+      known.set(keyOf(finding.reading), finding);
+    return hasNewCopy || !readings.some(isOpen);
+  };
+  // The time to catch up begins after the first round with a copy, however long that took.
+  do await waitUntil(round, { timeoutMs: catchUpTimeoutMs, intervalMs: retryIntervalMs });
+  while (hasNewCopy && readings.some(isOpen));
+  return readings
+    .flatMap((reading) => known.get(keyOf(reading)) ?? [])
+    .map((finding) => (finding.found === 'absent' ? { ...finding, reason: neverCame } : finding));
 }
 
-async function readAll(readings: readonly Reading[]): Promise<readonly ReadResult[]> {
+export async function readAll(readings: readonly Reading[]): Promise<readonly ReadResult[]> {
   const findings: ReadResult[] = new Array(readings.length);
   let next = 0;
   const work = async (): Promise<void> => {
@@ -99,6 +103,8 @@ export async function readOnce(reading: Reading, timeoutMs = answerTimeoutMs): P
     const error = errorOf(answer);
     if (error?.code === 'MEMORY_NOT_FOUND')
       return { reading, found: 'absent', reason: error.message };
+    if (error?.code === 'RESOURCE_NOT_FOUND' && consistency === 'local')
+      return { reading, found: 'unread', reason: noCopy, isLasting: true };
     return { reading, found: 'unread', reason: `${answer.status} ${error?.code ?? ''}`.trim() };
   } catch (error) {
     if (!(error instanceof NoAnswer)) throw error;
