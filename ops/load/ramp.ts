@@ -100,11 +100,11 @@ function judgeStep(load: Measurement, p99Ms: number): RampStep {
 }
 
 /** How a conclusion names a host without processor time to spare. */
-export const hostProcessors = 'the processors of the host of';
+export const hostProcessors = 'the CPUs of the host of';
 
 const ceilings: readonly (readonly [SampledResource, number, string, string])[] = [
   ['host_cpu_pct', 85, hostProcessors, ' %'],
-  ['processors', 0.9, 'the main thread of', ' processors'],
+  ['processors', 0.9, 'the main thread of', ' CPUs'],
   ['host_io_wait_pct', 30, 'the disk of', ' % I/O wait'],
   ['host_memory_pct', 90, 'the memory of', ' %'],
 ];

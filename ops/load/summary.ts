@@ -76,11 +76,8 @@ export function summarise(
 
 /** Why a run says nothing about the cluster, given the processors that other programs used on a generator's host. */
 export function disturbanceOf(others: number | null): string | undefined {
-  if (others === null)
-    return 'the processor time of other programs cannot be measured on this system';
-  return others > othersMax
-    ? `other programs used ${others.toFixed(2)} of the processors`
-    : undefined;
+  if (others === null) return 'the CPU time of other programs cannot be measured on this system';
+  return others > othersMax ? `other programs used ${others.toFixed(2)} CPUs` : undefined;
 }
 
 function judge(run: {
@@ -144,7 +141,7 @@ export function summaryText(summary: RunSummary): string {
       ],
     ),
     table(['MILLISECONDS', 'P50', 'P90', 'P99', 'P99.9', 'MAX'], rows),
-    table(['PROCESSORS', 'IN USE', 'US/OPERATION'], use),
+    table(['CPUS', 'IN USE', 'US/OPERATION'], use),
     `Operations in a request: ${batch.mean.toFixed(1)} on average, at most ${batch.max}`,
     `Generator at most ${generator.longest_lag_ms} ms late`,
     `${summary.verdict}${reasons}`,

@@ -18,7 +18,7 @@ export function baselineOf(
   if (!headroom?.ramp || headroom.nodes.length >= nodes)
     throw new Obstacle('Needs the result of headroom, measured with fewer nodes');
   if (isTestCluster && headroom.criteria.some(({ observed }) => observed.includes(hostProcessors)))
-    throw new Obstacle('The nodes of a test cluster share their processors, so one more adds none');
+    throw new Obstacle('The nodes of a test cluster share their CPUs, so one more adds none');
   const { knee, steps } = headroom.ramp;
   if (knee === null)
     throw new Obstacle('Needs the knee, which is below the rates of headroom: lower --rate');

@@ -32,7 +32,7 @@ export function workloadCommands(exit: SetExitCode): readonly OpsCommand[] {
 function runCommand(exit: SetExitCode): OpsCommand {
   const run = new OpsCommand('run')
     .description(
-      'Read and write at a fixed rate, without waiting for responses. Show the latencies from the time each operation was due, and which programs used the processors. With a limit, an inconclusive run ends with exit code 3.',
+      'Read and write at a fixed rate, without waiting for responses. Show the latencies from the time each operation was due, and which programs used the CPUs. With a limit, an inconclusive run ends with exit code 3.',
     )
     .option('--rate <number>', 'operations per second', usual.rate)
     .option('--for <duration>', 'how long to measure', usual.for);

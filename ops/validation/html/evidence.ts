@@ -72,7 +72,7 @@ function ofLatency({ distribution, ramp }: Evidence): readonly Chart[] {
 }
 
 const resourceCharts = [
-  ['Processors in use', 'processors', 1],
+  ['CPUs in use', 'processors', 1],
   ['Memory in MiB', 'memory_bytes', 2 ** 20],
   ['Open files', 'descriptors', 1],
   ['Write-ahead log in MiB', 'log_bytes', 2 ** 20],

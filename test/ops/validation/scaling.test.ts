@@ -34,5 +34,5 @@ test('no gain is computed without a first knee', async () => {
 });
 
 test('a test cluster that has used up its host is not judged', async () => {
-  await expect(addFourthNode(6_000, 6_000, 99)).rejects.toThrow('share their processors');
+  await expect(addFourthNode(6_000, 6_000, 99)).rejects.toThrow('share their CPUs');
 });
