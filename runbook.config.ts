@@ -4,7 +4,12 @@ import type { RunbookConfig } from './runner/index.ts';
 
 export const config: RunbookConfig = {
   path: ['ops/bin'],
-  alerts: ['deployments/prometheus/*-alerts.yml'],
+  alerts: {
+    rules: ['deployments/prometheus/*-alerts.yml'],
+    folder: 'content',
+    url: packageFile.homepage,
+    generator: 'starlight',
+  },
   docs: packageFile.homepage,
   site: {
     folder: 'content',

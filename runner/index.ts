@@ -2,9 +2,10 @@
 import { diagnosticKinds } from './cli/print-diagnostics.ts';
 import type { DiagnosticKind } from './model/diagnostic.ts';
 
+export type { AlertRule } from './alerts/rule-file.ts';
 export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
-export { type AlertRule, readAlertRules } from './cli/alert-rules.ts';
+export { readAlertRules, rulePatterns } from './cli/alert-rules.ts';
 export { loadConfig } from './cli/config.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
 export { UserError } from './errors.ts';

@@ -2,6 +2,7 @@
 export { checkRunbook } from './check/check-runbook.ts';
 export type { Template, TemplateSection } from './check/template.ts';
 export type {
+  AlertsConfig,
   InputsConfig,
   PolicyConfig,
   PolicyDecision,

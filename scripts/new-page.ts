@@ -28,7 +28,7 @@ if (alert !== undefined && !/^Engram[A-Z][A-Za-z\d]+$/.test(alert))
 const taken = incidents(process.cwd()).find((incident) => incident.alert === alert);
 if (taken) command.error(`error: ${alert} already has a page. To add a cause, copy ${taken.file}`);
 
-const hasRule = readAlertRules(config.alerts ?? [], '.').some(({ name }) => name === alert);
+const hasRule = readAlertRules(config.alerts, '.').some(({ name }) => name === alert);
 const files = newPageFiles(id, alert === undefined ? undefined : { name: alert, hasRule });
 const existing = Object.keys(files).find(existsSync);
 if (existing) command.error(`error: ${existing} already exists. Choose another name`);

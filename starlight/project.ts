@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroConfig } from 'astro';
-import { loadConfig, type RunbookConfig } from '../runner/index.ts';
+import { loadConfig, type RunbookConfig, rulePatterns } from '../runner/index.ts';
 
 /** Folders are absolute. */
 export interface Project {
@@ -28,7 +28,7 @@ export async function readProject(
   return {
     root,
     folder,
-    alerts: config.alerts ?? [],
+    alerts: rulePatterns(config.alerts),
     configFolder,
     rules: config.rules ?? {},
     base: astro.base.replace(/\/$/, ''),

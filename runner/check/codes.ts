@@ -168,6 +168,40 @@ export const checkCodes = {
     meaning: 'A page names an alert that no rule file defines, so no alert leads to the page.',
     fix: 'Correct the name, or add the rule. The config lists the rule files under `alerts`.',
   },
+  'check/alert-without-page': {
+    severity: 'error',
+    meaning: 'No page names an alert, and its link leads to none. This never stops a run.',
+    fix: 'Write the page, or list the alert under `alerts.without` in the config.',
+  },
+  'check/alert-link': {
+    severity: 'error',
+    meaning:
+      'The `runbook_url` of an alert is missing, leads somewhere other than its page, or has a dead anchor. This never stops a run.',
+    fix: 'Use the address in the hint. If that is not where the page is published, correct `alerts.url` or `alerts.generator` in the config.',
+  },
+  'check/alert-query': {
+    severity: 'warning',
+    meaning:
+      'A key in the query of a `runbook_url` fills no parameter, so the reader has to enter the value.',
+    fix: 'Give a parameter of the page this `label`, or rename the key.',
+  },
+  'check/alert-with-several-pages': {
+    severity: 'error',
+    meaning:
+      'Several pages name the same alert, but its link can open only one. This never stops a run.',
+    fix: 'Merge the pages, or name the alert under `alerts` in only one of them.',
+  },
+  'check/page-without-alert': {
+    severity: 'warning',
+    meaning: 'A page is named like an alert that no rule defines, and no rule links to it.',
+    fix: 'If the alert was renamed or removed, do the same to the page. Otherwise add its rule file to `alerts.rules` in the config.',
+  },
+  'check/unreadable-rules': {
+    severity: 'error',
+    meaning:
+      'The alerts of a rule file were not checked, because it is a template, is not valid YAML, or has another structure. This never stops a run.',
+    fix: 'List the file that Prometheus gets under `alerts.rules`, such as the output of `helm template`.',
+  },
   'check/unseen-branch': {
     severity: 'warning',
     meaning:

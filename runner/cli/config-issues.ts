@@ -27,6 +27,8 @@ const knownKeys: Readonly<Record<string, readonly string[]>> = {
   '': Object.keys(topLevel),
   'template.*': ['title', 'contains'],
   inputs: ['files', 'env'],
+  site: ['folder', 'routes', 'examples'],
+  alerts: ['rules', 'folder', 'url', 'generator', 'without'],
   'targets.*': ['shell', 'env', 'secrets', 'policy'],
   'targets.*.policy': ['unclassed', 'mutating', 'destructive'],
 };

@@ -49,7 +49,20 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   folder: z.enum(['caller', 'page', 'new']).exactOptional(),
   template: z.array(templateSection).exactOptional(),
   secrets: z.array(variableName).exactOptional(),
-  alerts: z.array(z.string().min(1)).exactOptional(),
+  alerts: z
+    .union([
+      z.array(z.string().min(1)),
+      z.strictObject({
+        rules: z.array(z.string().min(1)).min(1),
+        folder: z.string().min(1),
+        url: z.string().refine((url) => /^https?:\/\/[^?#{]+$/.test(url) && URL.canParse(url), {
+          error: 'expected the address of the folder, such as `https://sre.example/runbooks/`',
+        }),
+        generator: z.enum(['starlight', 'hugo', 'mkdocs', 'docusaurus', 'none']),
+        without: z.array(z.string()).exactOptional(),
+      }),
+    ])
+    .exactOptional(),
   rules: z
     .record(
       z.string().refine((code) => Object.hasOwn(checkCodes, code), {

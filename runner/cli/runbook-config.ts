@@ -16,8 +16,8 @@ export interface RunbookConfig {
   readonly template?: readonly (string | TemplateSectionConfig)[];
   /** Environment variables whose values are masked in all output. Default: none. */
   readonly secrets?: readonly string[];
-  /** Prometheus rule files or patterns, relative to the config file, with the valid alert names. Default: any name. */
-  readonly alerts?: readonly string[];
+  /** Prometheus rule files or patterns, relative to the config file, with the valid alert names. As an object, it also makes `check` follow the link of every alert. Default: any name. */
+  readonly alerts?: readonly string[] | AlertsConfig;
   /** Severity of single checks, such as `'check/sleep': 'off'`. Default: that of each check. */
   readonly rules?: Readonly<Record<string, 'error' | 'warning' | 'off'>>;
   /** Base URL of the diagnostics' documentation, for links `URL/reference/errors/CODE/`. Default: none. */
@@ -34,6 +34,19 @@ export interface RunbookConfig {
   readonly defaultTarget?: string;
   /** Environments for `--target`, by name. `local`, which uses the pages' fixtures, always exists. Default: none. */
   readonly targets?: Readonly<Record<string, TargetConfig>>;
+}
+
+export interface AlertsConfig {
+  /** Prometheus rule files or patterns, relative to the config file. */
+  readonly rules: readonly string[];
+  /** The folder with the site's pages, relative to the config file. */
+  readonly folder: string;
+  /** The address at which that folder is published. */
+  readonly url: string;
+  /** What gives the pages their addresses. `none`: links lead to the Markdown files, as on GitHub. */
+  readonly generator: 'starlight' | 'hugo' | 'mkdocs' | 'docusaurus' | 'none';
+  /** Alerts that need no page in this folder. Default: none. */
+  readonly without?: readonly string[];
 }
 
 export interface SiteConfig {

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { readAlertNames } from '../../runner/cli/alert-rules.ts';
 import { loadPages } from '../../runner/cli/load-pages.ts';
 import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
+import { checkAlerts } from '../../runner/commands/check/alerts.ts';
 import { diagnosticCodes } from '../../runner/index.ts';
 import { formatDiagnostic } from '../../runner/report/code-frame.ts';
 
@@ -18,7 +19,7 @@ async function report(sample: string): Promise<string> {
   // Only the samples about the template need its six sections.
   const template = sample.startsWith('template-') ? {} : { template: [] };
   const alerts = existsSync(join(cwd, 'rules.yml')) && {
-    alerts: readAlertNames(['rules.yml'], cwd),
+    alerts: readAlertNames(['rules.yml'], cwd) ?? new Set<string>(),
   };
   const loaded = await loadPages(files, {
     cwd,
@@ -29,11 +30,22 @@ async function report(sample: string): Promise<string> {
   });
   const config = sample.startsWith('site-') ? { site: { folder: '.' } } : {};
   const across = checkAcrossFiles({ ...loaded, settings: { config, folder: cwd } }, cwd);
-  const diagnostics = [...loaded.diagnostics, ...across];
+  const linked = {
+    rules: ['*.yaml'],
+    folder: '.',
+    url: 'https://sre.example/',
+    generator: 'hugo',
+  } as const;
+  const links = checkAlerts(
+    { config: sample.startsWith('alerts-') ? { alerts: linked } : {}, folder: cwd },
+    cwd,
+  );
+  const diagnostics = [...loaded.diagnostics, ...across, ...links.diagnostics];
   if (diagnostics.length === 0) return 'no diagnostics\n';
   return diagnostics
     .map((diagnostic) => {
-      const source = loaded.sources.get(diagnostic.file) ?? '';
+      const source =
+        loaded.sources.get(diagnostic.file) ?? links.sources.get(diagnostic.file) ?? '';
       return `${formatDiagnostic(diagnostic, source, { color: false })}\n`;
     })
     .join('\n');

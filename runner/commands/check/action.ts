@@ -17,6 +17,7 @@ import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { CheckDocument } from '../../report/check-schema.ts';
 import { toSarif } from '../../report/sarif.ts';
 import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
+import { checkAlerts } from './alerts.ts';
 
 export interface CheckCommandOptions extends PageOptions {
   readonly json: boolean;
@@ -38,8 +39,14 @@ export async function checkCommand(
     throw new UserError('No `.md` file found in the given paths');
   }
   const chosen = onlyTagged(opened, options);
-  const { sources, settings } = chosen;
-  const diagnostics = [...chosen.diagnostics, ...checkAcrossFiles(chosen, io.cwd)];
+  const { settings } = chosen;
+  const alerts = checkAlerts(settings, io.cwd);
+  const sources = new Map([...chosen.sources, ...alerts.sources]);
+  const diagnostics = [
+    ...chosen.diagnostics,
+    ...checkAcrossFiles(chosen, io.cwd),
+    ...alerts.diagnostics,
+  ];
   const { errors, warnings } = countSeverities(diagnostics);
   if (options.json) {
     const document: CheckDocument = {

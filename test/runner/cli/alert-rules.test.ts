@@ -12,7 +12,7 @@ describe('the alerts of rule files', () => {
       'rules/deep/b.yml': group('"KeysGone"'),
       'rules/notes.txt': 'no: [yaml',
     });
-    expect([...readAlertNames(['rules/**/*.yml'], folder)].toSorted()).toEqual([
+    expect([...(readAlertNames(['rules/**/*.yml'], folder) ?? [])].toSorted()).toEqual([
       'KeysExpire',
       'KeysGone',
     ]);
@@ -23,7 +23,7 @@ describe('the alerts of rule files', () => {
     const folder = await scratchFolder({
       'a.yml': `kind: ConfigMap\ndata: {}\n---\nkind: PrometheusRule\nspec:\n${nested}`,
     });
-    expect([...readAlertNames(['a.yml'], folder)]).toEqual(['KeysExpire']);
+    expect([...(readAlertNames(['a.yml'], folder) ?? [])]).toEqual(['KeysExpire']);
   });
 
   test('must be somewhere: a pattern that matches no file is a mistake', async () => {

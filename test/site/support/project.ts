@@ -28,4 +28,4 @@ export function publishedRunbooks(root = project): readonly PublishedRunbook[] {
     });
 }
 
-export const shippedRules = () => readAlertRules(config.alerts ?? [], project);
+export const shippedRules = () => readAlertRules(config.alerts, project);

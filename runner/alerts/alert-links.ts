@@ -1,0 +1,150 @@
+// Follows the link of an alert through the sources of a site, and compares the page there with the alert's own.
+import { unescape as decode } from 'node:querystring';
+import type { Finding } from '../check/rule.ts';
+import { oneOf } from '../model/one-of.ts';
+import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
+import { closestWord } from '../parse/closest-word.ts';
+import { nameKey, pageName } from './alert-name.ts';
+import type { SitePage } from './generators.ts';
+import type { LocatedRule } from './rule-file.ts';
+
+interface Destination {
+  readonly page: SitePage;
+  /** Empty for the whole page. */
+  readonly anchor: string;
+}
+
+/** Where a link leads, or why it leads nowhere. */
+type Followed = (Destination & { readonly keys: readonly string[] }) | string;
+
+export class AlertLinks {
+  readonly #base: string;
+  readonly #alerts: ReadonlySet<string>;
+  readonly #byPath: ReadonlyMap<string, SitePage>;
+  /** By the key of a name: the pages that declare it, those that are named after it, and sections named after it. */
+  readonly #claims: readonly ReadonlyMap<string, readonly Destination[]>[];
+  /** The pages that the rules checked so far name or link to. */
+  readonly reached = new Set<SitePage>();
+
+  constructor(url: string, pages: readonly SitePage[], alerts: readonly string[]) {
+    this.#base = withoutSlash(new URL(url).href);
+    this.#alerts = new Set(alerts.map(nameKey));
+    this.#byPath = new Map(
+      pages.flatMap((page) => page.paths.map((path) => [withoutSlash(path), page])),
+    );
+    const whole = (page: SitePage, names: readonly string[]) =>
+      [...new Set(names.map(nameKey))].map((key) => ({ key, page, anchor: '' }));
+    this.#claims = [
+      pages.flatMap((page) => whole(page, page.runbook.runbook?.alerts ?? [])),
+      pages.flatMap((page) => whole(page, [pageName(page.runbook.file), page.runbook.title])),
+      pages.flatMap((page) =>
+        page.headings.map(({ title, anchor }) => ({ key: nameKey(title), page, anchor })),
+      ),
+    ].map((claims) => Map.groupBy(claims, ({ key }) => key));
+  }
+
+  *check(located: LocatedRule): Iterable<Finding> {
+    const {
+      rule: { name, runbookUrl },
+      nameSpan,
+      urlSpan,
+    } = located;
+    const owners = this.#claims.map((claims) => claims.get(nameKey(name))).find(Boolean) ?? [];
+    for (const { page } of owners) this.reached.add(page);
+    const [owner] = owners;
+    // An index may repeat the heading of a section, so only whole pages compete.
+    if (owners.length > 1 && owner?.anchor === '')
+      yield {
+        code: 'check/alert-with-several-pages',
+        span: nameSpan,
+        message: `\`${name}\` has ${owners.length} pages: ${owners.map(({ page }) => quoted(page)).join(', ')}`,
+      };
+    const link = runbookUrl ? this.#follow(runbookUrl) : 'is missing';
+    const wrong = typeof link === 'string' ? link : this.#whyMisled(link, owners);
+    if (wrong !== undefined)
+      yield owner === undefined
+        ? {
+            code: 'check/alert-without-page',
+            span: urlSpan,
+            message: `\`${name}\` has no page, and its \`runbook_url\` ${wrong}`,
+          }
+        : {
+            code: 'check/alert-link',
+            span: urlSpan,
+            message: `The \`runbook_url\` of \`${name}\` ${wrong}`,
+            hint: `its page is at ${this.#addressOf(owner, name)}`,
+          };
+    else if (typeof link !== 'string') {
+      this.reached.add(link.page);
+      yield* checkAnchorAndQuery(located, link);
+    }
+  }
+
+  #follow(written: string): Followed {
+    const plain = written
+      .replaceAll(/\{\{-?\s*(?:if|with|else|end)\b.*?\}\}/gs, '')
+      .replaceAll(/\{\{.*?\}\}/gs, '{}');
+    if (plain.replace(/\?[^#]*/, '').includes('{}'))
+      return 'has a template outside its query, so it cannot be checked';
+    if (!URL.canParse(plain)) return 'is not a complete URL';
+    const { origin, pathname, hash, searchParams } = new URL(plain);
+    const address = withoutSlash(origin + pathname);
+    if (!`${address}/`.startsWith(`${this.#base}/`)) return `is not below ${this.#base}/`;
+    const page = this.#byPath.get(decode(address.slice(this.#base.length)));
+    return page === undefined
+      ? 'leads to an address that the site does not have'
+      : { page, anchor: decode(hash.slice(1)), keys: [...new Set(searchParams.keys())] };
+  }
+
+  /** An alert without a page of its own may share any other. */
+  #whyMisled({ page, anchor }: Destination, owners: readonly Destination[]): string | undefined {
+    if (owners.length === 0) return undefined;
+    const here = owners.filter((owner) => owner.page === page);
+    if (here.length === 0) return `leads to another page, ${quoted(page)}`;
+    if (here.some((owner) => owner.anchor === '' || owner.anchor === anchor)) return undefined;
+    const title = page.headings.find((heading) => heading.anchor === anchor)?.title ?? '';
+    return this.#alerts.has(nameKey(title)) ? `leads to the section for \`${title}\`` : undefined;
+  }
+
+  #addressOf({ page: { paths }, anchor }: Destination, name: string): string {
+    // The route of an alert survives when its page is renamed.
+    const path = paths.find((each) => each === runbookUrlPath(alertSlug(name))) ?? paths[0];
+    return this.#base + encodeURI(`${path}${anchor && `#${anchor}`}`);
+  }
+}
+
+function* checkAnchorAndQuery(
+  { rule: { name }, urlSpan: span }: LocatedRule,
+  { page, anchor, keys }: Exclude<Followed, string>,
+): Iterable<Finding> {
+  if (anchor !== '' && !page.hasAnchor(anchor)) {
+    const closest = closestWord(
+      anchor,
+      page.headings.map((heading) => heading.anchor),
+    );
+    yield {
+      code: 'check/alert-link',
+      span,
+      message: `The \`runbook_url\` of \`${name}\` has the anchor \`#${anchor}\`, which is not in ${quoted(page)}`,
+      ...(closest && { hint: `did you mean \`#${closest}\`?` }),
+    };
+  }
+  const known = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
+    [each.label ?? [], each.name].flat(),
+  );
+  for (const key of keys.filter((each) => !known.includes(each)))
+    yield {
+      code: 'check/alert-query',
+      span,
+      message: `The query key \`${key}\` of \`${name}\` fills no parameter of ${quoted(page)}`,
+      hint: known.length > 0 ? `the page takes ${oneOf(known)}` : 'the page has no parameters',
+    };
+}
+
+function quoted({ runbook }: SitePage): string {
+  return `\`${runbook.file}\``;
+}
+
+function withoutSlash(path: string): string {
+  return path.replace(/\/(?:index\.html)?$/, '');
+}

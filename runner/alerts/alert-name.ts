@@ -1,0 +1,23 @@
+// Recognises the names of alerts in pages that do not declare them.
+import { basename, dirname } from 'node:path';
+
+/** The same for `DiskFull`, `disk-full` and `Disk full`. */
+export function nameKey(name: string): string {
+  return name.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, '');
+}
+
+/** The file's name without its extension; for an index, the folder's name. */
+export function pageName(file: string): string {
+  const name = basename(file).replace(/\.[^.]*$/, '');
+  return /^(?:_?index|readme)$/i.test(name) ? basename(dirname(file)) : name;
+}
+
+/** The alert that a page appears to be named after: a word in camel case, or any word above a section *Meaning*. */
+export function guessAlert(name: string, text: string): string | undefined {
+  const headings = [...text.matchAll(/^(?:# +|title *[:=] *)["'`]?(\w+)["'`]?\s*$/gm)].map(
+    ([, word = '']) => word,
+  );
+  const words = [...headings.filter((word) => nameKey(word) === nameKey(name)), name];
+  const form = /^#+ Meaning\s*$/m.test(text) ? /^\w*[A-Z]\w+$/ : /^\w+[A-Z][a-z]\w*$/;
+  return words.find((word) => form.test(word));
+}

@@ -1,0 +1,113 @@
+// The addresses and anchors that site generators give to a page with their default settings.
+import { basename, dirname, join } from 'node:path/posix';
+import type { AlertsConfig } from '../cli/runbook-config.ts';
+import { allSteps } from '../model/outline.ts';
+import type { Runbook } from '../model/runbook.ts';
+import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
+import { foreignFrontMatter } from '../parse/foreign-front-matter.ts';
+import { parseRunbook } from '../parse/parse-runbook.ts';
+import { readReferences } from '../parse/references.ts';
+import { pagePath } from '../plan/site-paths.ts';
+
+type Generator = AlertsConfig['generator'];
+
+export interface SitePage {
+  /** Its `file` is relative to the site's folder. */
+  readonly runbook: Runbook;
+  readonly text: string;
+  /** Below the site's address, starting with a slash; its own first. None for a page that is not published. */
+  readonly paths: readonly string[];
+  readonly headings: readonly { readonly title: string; readonly anchor: string }[];
+  readonly hasAnchor: (anchor: string) => boolean;
+}
+
+export function readSitePage(file: string, text: string, generator: Generator): SitePage {
+  const { runbook } = parseRunbook({ path: file, text });
+  const taken = new Set<string>();
+  const headings = (runbook.headings ?? []).map((heading) => {
+    const [, title = heading.title, own] =
+      /^(.*?)\s*\{:?\s*#([^\s}]+)[^}]*\}$/.exec(heading.title) ?? [];
+    return {
+      title,
+      anchor: own ?? (generator === 'mkdocs' ? mkdocsAnchor(title, taken) : heading.anchor),
+    };
+  });
+  const ofPlugin =
+    generator === 'starlight' ? ['_top', ...allSteps(runbook).map(({ id }) => `step-${id}`)] : [];
+  const hasAnchor = (anchor: string): boolean =>
+    headings.some((heading) => heading.anchor === anchor) ||
+    ofPlugin.includes(anchor) ||
+    readReferences(text).htmlAnchors.includes(anchor);
+  const data = foreignFrontMatter(text) ?? {};
+  const values = (key: string): readonly string[] => [data[key] ?? []].flat().map(String);
+  const stem = `/${file.replace(/\.\w+$/, '')}`;
+  const paths = pathsBy[generator]({
+    runbook,
+    text,
+    stem,
+    values,
+    isDraft: data['draft'] === true,
+  });
+  return { runbook, text, paths, headings, hasAnchor };
+}
+
+interface Source extends Pick<SitePage, 'runbook' | 'text'> {
+  /** `/disks/Full` for `disks/Full.md`. */
+  readonly stem: string;
+  /** Of a key of the front matter. */
+  readonly values: (key: string) => readonly string[];
+  readonly isDraft: boolean;
+}
+
+const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> = {
+  none: ({ runbook, stem }) => [
+    `/${runbook.file}`,
+    ...(/\/readme$/i.test(stem) ? [dirname(stem)] : []),
+  ],
+  mkdocs: ({ stem }) => [`${stem.replace(/\/(?:index|README)$/, '')}/`],
+  hugo({ stem, values, isDraft }) {
+    const page = stem.replace(/(?<=\/)_?index$/, '');
+    const [slug = basename(page)] = values('slug');
+    const [own = join(dirname(page), slug, '/').toLowerCase().replaceAll(' ', '-')] = values('url');
+    return isDraft
+      ? []
+      : [join('/', own), ...values('aliases').map((alias) => from(dirname(own), alias))];
+  },
+  docusaurus({ stem, values, isDraft }) {
+    if (isDraft || stem.includes('/_')) return [];
+    // A number in front only orders the sidebar, unless it looks like a date or a version.
+    const page = stem.replaceAll(/\/(?!\d+[-_.]\d)\d+\s*[-_.]+\s*/g, '/');
+    const isIndex = ['index', 'readme', basename(dirname(stem)).toLowerCase()].includes(
+      basename(stem).toLowerCase(),
+    );
+    const [id = basename(page)] = values('id');
+    const [slug = isIndex ? '' : id] = values('slug');
+    return [from(dirname(page), slug)];
+  },
+  starlight({ runbook, text, stem, values, isDraft }) {
+    if (isDraft || stem.includes('/_')) return [];
+    const { alerts = [], aliases = [] } = runbook.runbook ?? {};
+    const routes = [...alerts.map(alertSlug), ...alerts, ...aliases].map((slug) =>
+      runbookUrlPath(slug),
+    );
+    return [pagePath('/', `/${runbook.file}`, text), ...routes, ...values('redirectFrom')];
+  },
+};
+
+function from(folder: string, path: string): string {
+  return path.startsWith('/') ? path : join('/', folder, path);
+}
+
+/** As in https://python-markdown.github.io/extensions/toc/ */
+function mkdocsAnchor(title: string, taken: Set<string>): string {
+  const slug = title
+    .normalize('NFKD')
+    .replaceAll(/[^\w\s-]/g, '')
+    .trim()
+    .toLowerCase()
+    .replaceAll(/[-\s]+/g, '-');
+  let anchor = slug;
+  for (let count = 1; anchor === '' || taken.has(anchor); count += 1) anchor = `${slug}_${count}`;
+  taken.add(anchor);
+  return anchor;
+}

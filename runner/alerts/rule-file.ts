@@ -1,0 +1,135 @@
+// The alerts in the text of a Prometheus rule file or of Kubernetes `PrometheusRule` objects, with their positions.
+import { type Document, isCollection, isNode, LineCounter, parseAllDocuments, visit } from 'yaml';
+import type { SourceSpan } from '../model/source.ts';
+import { spanInLine } from '../parse/source-text.ts';
+
+export interface AlertRule {
+  readonly name: string;
+  /** PromQL, without surrounding white space. */
+  readonly expression: string;
+  /** Its `for`, as written; `0s` if it has none. */
+  readonly pendingFor: string;
+  readonly severity: string | undefined;
+  readonly summary: string | undefined;
+  readonly description: string | undefined;
+  readonly runbookUrl: string | undefined;
+  readonly dashboardUrl: string | undefined;
+}
+
+export interface LocatedRule {
+  readonly rule: AlertRule;
+  readonly nameSpan: SourceSpan;
+  /** That of the name, if the rule has no `runbook_url` of its own. */
+  readonly urlSpan: SourceSpan;
+}
+
+export interface RuleFile {
+  readonly rules: readonly LocatedRule[];
+  /** The parser's message, if the text is not YAML. */
+  readonly syntaxError?: string | undefined;
+  /** Why `rules` may be incomplete. */
+  readonly problem?: { readonly reason: string; readonly span: SourceSpan };
+}
+
+type Path = readonly (string | number)[];
+
+export function parseRuleFile(text: string): RuleFile {
+  const lineCounter = new LineCounter();
+  const spanAt = (start: number, end = start + 1): SourceSpan => {
+    const { line, col } = lineCounter.linePos(start);
+    return spanInLine(line, col, text.slice(start, end).search(/$/m));
+  };
+  const documents: readonly Document[] = parseAllDocuments(text, {
+    lineCounter,
+    merge: true,
+    logLevel: 'error',
+  });
+  const [error] = documents.flatMap(({ errors }) => errors);
+  const syntaxError = error?.message.replace(/:?\n.*/s, '');
+  const rules = error ? [] : documents.flatMap((document) => rulesIn(document, spanAt));
+  const incomplete = (reason: string, offset: number): RuleFile => ({
+    rules,
+    syntaxError,
+    problem: { reason, span: spanAt(offset) },
+  });
+
+  const template = templateOffset(text, documents);
+  if (template !== undefined) return incomplete('it is a template, so render it first', template);
+  if (error) return incomplete(`it is not valid YAML (${syntaxError})`, error.pos[0]);
+  const names = new Set(rules.map(({ rule }) => rule.name));
+  const missed = [...text.matchAll(/- +["']?alert["']?: +["']?(\w+)["']?\r?$/gm)].find(
+    ({ 1: name = '', index }) =>
+      !names.has(name) && !text.slice(text.lastIndexOf('\n', index) + 1, index).includes('#'),
+  );
+  return missed
+    ? incomplete(`\`${missed[1]}\` is outside \`groups\` and \`spec.groups\``, missed.index)
+    : { rules };
+}
+
+/** Prometheus has templates too, but only inside strings, and without Helm's objects. */
+function templateOffset(text: string, documents: readonly Document[]): number | undefined {
+  let offset = /\{\{[^{}\n]*\.(?:Values|Release|Chart)\./.exec(text)?.index;
+  for (const document of documents)
+    visit(document, {
+      Pair(_, { key }) {
+        // To YAML, `{{ x }}` is a map whose key is a map.
+        if (isCollection(key)) offset ??= key.range?.[0];
+      },
+    });
+  return offset;
+}
+
+function rulesIn(
+  document: Document,
+  spanAt: (start: number, end: number) => SourceSpan,
+): readonly LocatedRule[] {
+  const spanOf = (path: Path): SourceSpan | undefined => {
+    const node = document.getIn(path, true);
+    return isNode(node) && node.range ? spanAt(node.range[0], node.range[1]) : undefined;
+  };
+  const below = (value: unknown, path: Path): readonly LocatedRule[] => {
+    if (path.at(-2) === 'rules' && path.at(-4) === 'groups') {
+      const nameSpan = spanOf([...path, 'alert']) ?? spanOf(path) ?? spanAt(0, 1);
+      const urlSpan = spanOf([...path, 'annotations', 'runbook_url']) ?? nameSpan;
+      return alertOf(value).map((rule) => ({ rule, nameSpan, urlSpan }));
+    }
+    const spec = fieldOf(value, 'spec');
+    if (spec !== undefined) return below(spec, [...path, 'spec']);
+    return ['items', 'groups', 'rules'].flatMap((key) =>
+      listOf(value, key).flatMap((each, index) => below(each, [...path, key, index])),
+    );
+  };
+  return below(document.toJS({ maxAliasCount: 10_000 }), []);
+}
+
+function alertOf(rule: unknown): readonly AlertRule[] {
+  const name = fieldOf(rule, 'alert');
+  if (typeof name !== 'string') return [];
+  const annotations = fieldOf(rule, 'annotations');
+  return [
+    {
+      name,
+      expression: textOf(rule, 'expr') ?? '',
+      pendingFor: textOf(rule, 'for') ?? '0s',
+      severity: textOf(fieldOf(rule, 'labels'), 'severity'),
+      summary: textOf(annotations, 'summary'),
+      description: textOf(annotations, 'description'),
+      runbookUrl: textOf(annotations, 'runbook_url'),
+      dashboardUrl: textOf(annotations, 'dashboard_url'),
+    },
+  ];
+}
+
+function textOf(value: unknown, key: string): string | undefined {
+  const found = fieldOf(value, key);
+  return typeof found === 'string' || typeof found === 'number' ? `${found}`.trim() : undefined;
+}
+
+function listOf(value: unknown, key: string): readonly unknown[] {
+  const found = fieldOf(value, key);
+  return Array.isArray(found) ? found : [];
+}
+
+function fieldOf(value: unknown, key: string): unknown {
+  return typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
+}

@@ -1,0 +1,78 @@
+// Checks all rules against the whole site, whichever pages were named: a deleted page is nobody's argument.
+import { globSync, readFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { AlertLinks } from '../../alerts/alert-links.ts';
+import { guessAlert, pageName } from '../../alerts/alert-name.ts';
+import { readSitePage, type SitePage } from '../../alerts/generators.ts';
+import type { Finding } from '../../check/rule.ts';
+import { toDiagnostics } from '../../check/to-diagnostics.ts';
+import { readRuleFiles } from '../../cli/alert-rules.ts';
+import type { LoadedConfig } from '../../cli/config.ts';
+import type { AlertsConfig } from '../../cli/runbook-config.ts';
+import { UserError } from '../../errors.ts';
+import type { Diagnostic } from '../../model/diagnostic.ts';
+import { spanInLine } from '../../parse/source-text.ts';
+
+export function checkAlerts(
+  { config: { alerts, rules: severities = {} }, folder: root }: LoadedConfig,
+  cwd: string,
+) {
+  const diagnostics: Diagnostic[] = [];
+  const sources = new Map<string, string>();
+  if (alerts === undefined || !('rules' in alerts)) return { diagnostics, sources };
+  const report = (path: string, text: string, findings: readonly Finding[]): void => {
+    sources.set(relative(cwd, path), text);
+    diagnostics.push(...toDiagnostics(findings, relative(cwd, path), severities));
+  };
+  const files = readRuleFiles(alerts, root);
+  const names = files.flatMap(({ rules }) => rules.map(({ rule }) => rule.name));
+  const isComplete = files.every(({ problem }) => problem === undefined);
+  if (isComplete && names.length === 0)
+    throw new UserError('The files of `alerts.rules` in the config define no alert');
+  const pages = publishedPages(alerts, root);
+  const links = new AlertLinks(alerts.url, pages, names);
+  for (const { path, text, rules, problem } of files) {
+    const wanted = rules.filter(({ rule }) => !alerts.without?.includes(rule.name));
+    report(
+      path,
+      text,
+      problem === undefined
+        ? wanted.flatMap((rule) => [...links.check(rule)])
+        : [
+            {
+              code: 'check/unreadable-rules',
+              span: problem.span,
+              message: `Cannot check the alerts of this file: ${problem.reason}`,
+            },
+          ],
+    );
+  }
+  // The rule of a page may be in a file that could not be read.
+  for (const { runbook, text } of pages.filter((page) => isComplete && !links.reached.has(page))) {
+    const name = runbook.runbook?.alerts.length
+      ? undefined
+      : guessAlert(pageName(runbook.file), text);
+    if (name === undefined || names.includes(name)) continue;
+    const message = `This page is named like an alert, but no rule defines \`${name}\` or links here`;
+    report(resolve(root, alerts.folder, runbook.file), text, [
+      { code: 'check/page-without-alert', span: spanInLine(1, 1, 1), message },
+    ]);
+  }
+  return { diagnostics, sources };
+}
+
+function publishedPages({ folder, generator }: AlertsConfig, root: string): readonly SitePage[] {
+  const cwd = resolve(root, folder);
+  const files = globSync('**/*.{md,mdx,markdown}', {
+    cwd,
+    exclude: (path) => path.endsWith('node_modules'),
+  });
+  if (files.length === 0)
+    throw new UserError(
+      `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,
+    );
+  return files
+    .sort()
+    .map((file) => readSitePage(file, readFileSync(join(cwd, file), 'utf8'), generator))
+    .filter(({ paths }) => paths.length > 0);
+}
