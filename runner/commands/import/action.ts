@@ -1,75 +1,125 @@
-// `runbook import`: converts files of similar tools, and says what it could not carry over.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+// `runbook import`: converts files of similar tools and whole collections, and says what it could not carry over.
+import { existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
-import { decodeUtf8 } from '../../cli/utf-8.ts';
 import { UserError } from '../../errors.ts';
-import { longestPage } from '../../parse/parse-runbook.ts';
 import { count } from '../../report/format-time.ts';
-import { fromCram } from './from-cram.ts';
-import { fromMarkdown } from './from-markdown.ts';
-import type { ImportedPage } from './page.ts';
+import { type Conversion, convert, convertInCollection, cramFile } from './convert.ts';
+import { factsNote } from './page.ts';
 
 export interface ImportOptions {
   readonly to?: string;
 }
 
+interface Imported extends Conversion {
+  readonly file: string;
+  /** Below the folder of `--to`. */
+  readonly name: string;
+}
+
 export async function importCommand(
-  files: readonly string[],
+  paths: readonly string[],
   { to }: ImportOptions,
   io: Io,
 ): Promise<number> {
-  const [first] = files;
-  if (to === undefined && files.length > 1)
+  const folders = paths.filter((path) => statOf(resolve(io.cwd, path))?.isDirectory());
+  if (to === undefined && (paths.length > 1 || folders.length > 0))
     throw new UserError(
-      `Unexpected ${files.length} files without \`--to\`, expected one`,
+      `Unexpected ${folders.length > 0 ? 'folder' : `${paths.length} files`} without \`--to\`, expected one file`,
       '`--to FOLDER` writes one page per file',
     );
-  const pages = files.map((file) => ({ file, ...convert(file, io.cwd) }));
-  for (const { file, notes } of pages)
+  const all = paths.flatMap((file): readonly Imported[] =>
+    folders.includes(file)
+      ? importFolder(file, io.cwd)
+      : [
+          {
+            file,
+            name: basename(file).replace(/\.[^.]*$/, '.md'),
+            ...convert(file, read(file, io.cwd)),
+          },
+        ],
+  );
+  if (to !== undefined) refuseToOverwrite(all, to, io.cwd);
+  for (const { file, notes } of all)
     for (const { line, message } of notes) await io.stderr.write(`${file}:${line}: ${message}\n`);
-  if (to === undefined) {
-    await io.stdout.write(pages.find(({ file }) => file === first)?.text ?? '');
-    return exitCodes.pass;
+  for (const { file, name, text, steps } of all) {
+    const content = text ?? read(file, io.cwd);
+    if (to === undefined) await io.stdout.write(content.toString());
+    else {
+      write(join(to, name), content, io.cwd);
+      if (folders.length === 0)
+        await io.stdout.write(`wrote  ${join(to, name)}  ${count(steps, 'step')}\n`);
+    }
   }
-  mkdirSync(resolve(io.cwd, to), { recursive: true });
-  for (const { file, text, steps } of pages) {
-    const path = join(to, basename(file).replace(/\.[^.]*$/, '.md'));
-    write(path, text, io.cwd);
-    await io.stdout.write(`wrote  ${path}  ${count(steps, 'step')}\n`);
-  }
-  await io.stdout.write(`\nnext: runbook check ${to}\n`);
+  if (folders.length > 0) await io.stdout.write(summary(all));
+  if (to !== undefined) await io.stdout.write(`\nnext: runbook check ${to}\n`);
   return exitCodes.pass;
 }
 
-function convert(file: string, cwd: string): ImportedPage {
-  const name = basename(file).replace(/\.[^.]*$/, '');
-  const text = read(file, cwd);
-  const page = /\.(?:t|cram)$/i.test(file) ? fromCram(text, name) : fromMarkdown(text, name);
-  if (page.text.length <= longestPage) return page;
-  const message = `the page has ${page.text.length} characters, and runs only with at most ${longestPage}: replace long outputs with \`...\``;
-  return { ...page, notes: [...page.notes, { line: 1, message }] };
+/** With its images and other files, so that links keep working. */
+function importFolder(folder: string, cwd: string): readonly Imported[] {
+  const names = globSync('**', {
+    cwd: resolve(cwd, folder),
+    exclude: (path) => basename(path) === 'node_modules',
+  }).filter((name) => statOf(resolve(cwd, folder, name))?.isFile());
+  if (names.length === 0) throw new UserError(`\`${folder}\` has no files`);
+  return names.sort().map((name) => {
+    const file = join(folder, name);
+    const page = convertInCollection(file, read(file, cwd));
+    const notes = page.notes.filter((note) => note !== factsNote);
+    return {
+      ...page,
+      file,
+      notes,
+      name: page.text === undefined ? name : name.replace(cramFile, '.md'),
+    };
+  });
 }
 
-function read(file: string, cwd: string): string {
-  let bytes: Uint8Array;
+function summary(all: readonly Imported[]): string {
+  const pages = all.filter(({ text }) => text !== undefined).length;
+  const steps = all.reduce((sum, each) => sum + each.steps, 0);
+  const noted = all.filter(({ notes }) => notes.length > 0).length;
+  return [
+    `\nwrote   ${count(pages, 'runbook')} with ${count(steps, 'step')}\n`,
+    `copied  ${count(all.length - pages, 'other file')}\n`,
+    noted > 0 ? `review  ${count(noted, 'page')}, listed above\n` : '',
+    pages > 0
+      ? '\nIn each runbook, correct the risk, duration, prerequisites and rollback, and replace each `risk=unknown`.\n'
+      : '',
+  ].join('');
+}
+
+/** Before anything is written: a page may have been edited since the last import. */
+function refuseToOverwrite(all: readonly Imported[], to: string, cwd: string): void {
+  for (const [path, [first, second]] of Map.groupBy(all, ({ name }) => join(to, name))) {
+    if (existsSync(resolve(cwd, path))) throw new UserError(`\`${path}\` already exists`);
+    if (second !== undefined)
+      throw new UserError(
+        `\`${first?.file}\` and \`${second.file}\` would both become \`${path}\``,
+        'to keep the folders, import the folder that contains both',
+      );
+  }
+}
+
+function statOf(path: string) {
+  return existsSync(path) ? statSync(path) : undefined;
+}
+
+function read(file: string, cwd: string): Buffer {
   try {
-    bytes = readFileSync(resolve(cwd, file));
+    return readFileSync(resolve(cwd, file));
   } catch (error) {
     throw new UserError(`\`${file}\` could not be read (${(error as NodeJS.ErrnoException).code})`);
   }
-  return decodeUtf8(bytes, file).replaceAll(/\r\n?/g, '\n');
 }
 
-/** Never overwrites a page: it may have been edited since. */
-function write(path: string, text: string, cwd: string): void {
+function write(path: string, content: string | Buffer, cwd: string): void {
   try {
-    writeFileSync(resolve(cwd, path), text, { flag: 'wx' });
+    mkdirSync(dirname(resolve(cwd, path)), { recursive: true });
+    writeFileSync(resolve(cwd, path), content, { flag: 'wx' });
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new UserError(
-      code === 'EEXIST' ? `\`${path}\` already exists` : `Cannot write \`${path}\` (${code})`,
-    );
+    throw new UserError(`Cannot write \`${path}\` (${(error as NodeJS.ErrnoException).code})`);
   }
 }

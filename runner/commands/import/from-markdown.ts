@@ -1,18 +1,17 @@
 // Markdown for scrut and runme, and pages that show commands behind a `$ `. Everything else on the page stays.
-import { type ExpectedLine, readExpectedLine } from './expected-line.ts';
+import { readExpectedLine } from './expected-line.ts';
+import { fromProse } from './from-prose.ts';
+import { splitFrontMatter, writeFrontMatter } from './front-matter.ts';
 import { harnessNotes } from './harness.ts';
 import {
   type Exchange,
-  factLines,
   factsNote,
   type ImportedPage,
   type ImportNote,
-  literalLine,
-  quoteYaml,
   step,
-  transcript,
   unknownRisk,
 } from './page.ts';
+import { Placeholders } from './placeholders.ts';
 import { areRunmeWords, readRunmeWords } from './runme-words.ts';
 
 interface Block {
@@ -41,12 +40,13 @@ const settings = /^(?:cwd|prepend|append|defaults|total_timeout|shell(?!: *(?:\S
 export function fromMarkdown(source: string, name: string): ImportedPage {
   const lines = source.split('\n');
   const notes: ImportNote[] = [];
-  const { facts, rest, offset } = splitFrontMatter(lines, name);
-  if (facts.isNew) notes.push(factsNote);
+  const placeholders = new Placeholders(source);
+  const { isNew, offset } = splitFrontMatter(lines);
+  if (isNew) notes.push(factsNote);
   for (const [index, line] of lines.slice(0, offset).entries())
     if (settings.test(line))
       notes.push({ line: index + 1, message: `\`${line}\` has no counterpart` });
-  const parts = splitBlocks(rest, offset);
+  const parts = splitBlocks(lines.slice(offset), offset);
   const isScrut = parts.some((part) => typeof part !== 'string' && scrut.test(part.language));
   const body: string[] = [];
   let steps = 0;
@@ -56,11 +56,15 @@ export function fromMarkdown(source: string, name: string): ImportedPage {
       continue;
     }
     const isProse = isScrut && !scrut.test(part.language);
-    const converted = isProse ? leaveOut(part, notes) : convert(part, notes);
-    for (const line of converted.lines) body.push(line === '' ? line : part.indent + line);
+    const converted = isProse ? leaveOut(part, notes) : convert(part, placeholders, notes);
+    for (const line of converted.lines)
+      body.push(line === '' ? part.indent.trimEnd() : part.indent + line);
     steps += converted.steps;
   }
-  return { text: `${[...facts.lines, ...body].join('\n').trimEnd()}\n`, steps, notes };
+  for (const parameter of isNew ? [] : Object.keys(placeholders.parameters))
+    notes.push({ line: 1, message: `declare the parameter \`${parameter}\`` });
+  const facts = writeFrontMatter(lines, name, placeholders.parameters);
+  return { text: `${[...facts, ...body].join('\n').trimEnd()}\n`, steps, notes };
 }
 
 /** Fenced blocks, and the lines between them. `offset`: number of lines above `rest`. */
@@ -68,16 +72,17 @@ function splitBlocks(rest: readonly string[], offset: number): readonly (string 
   const parts: (string | Block)[] = [];
   for (let index = 0; index < rest.length; ) {
     const [, indent = '', fence, language = '', info = ''] =
-      /^( *)(`{3,}|~{3,})[ \t]*([^\s{`]*)([^`]*)$/.exec(rest[index] ?? '') ?? [];
+      /^([ >]*)(`{3,}|~{3,})[ \t]*([^\s{`]*)([^`]*)$/.exec(rest[index] ?? '') ?? [];
     if (fence === undefined) {
       parts.push(rest[index] ?? '');
       index++;
       continue;
     }
-    const closing = new RegExp(`^ {0,${indent.length + 3}}${fence}+\\s*$`);
+    const blank = indent.includes('>') ? '[ >]' : ' ';
+    const closing = new RegExp(`^${blank}{0,${indent.length + 3}}${fence}+\\s*$`);
     let last = index + 1;
     while (last < rest.length && !closing.test(rest[last] ?? '')) last++;
-    const margin = new RegExp(`^ {0,${indent.length}}`);
+    const margin = new RegExp(`^${blank}{0,${indent.length}}`);
     const content = rest.slice(index + 1, last).map((line) => line.replace(margin, ''));
     parts.push({ indent, fence, language, info, content, line: offset + index + 1 });
     index = last + 1;
@@ -99,40 +104,34 @@ function unchanged({ fence, language, info, content }: Block): Converted {
   return { lines: [`${fence}${language}${info}`, ...content, fence], steps: 0 };
 }
 
-function convert(block: Block, notes: ImportNote[]): Converted {
+function convert(block: Block, placeholders: Placeholders, notes: ImportNote[]): Converted {
   const { language, content, info, line } = block;
   const first = content.find((line) => line.trim() !== '' && !line.startsWith('#')) ?? '';
   if (scrut.test(language)) {
     if (info.trim() !== '') notes.push({ line, message: `\`${info.trim()}\` has no counterpart` });
     notes.push(...harnessNotes(content, line + 1));
-    return fromTranscript(block, notes, { read: readExpectedLine, write: step });
+    return fromScrut(block, notes);
   }
   // To runme, a prompt is decoration, and every line is a command.
   if (shells.test(language) && areRunmeWords(info))
     return fromRunme({ ...block, content: content.map((text) => text.replace(/^\$ /, '')) }, notes);
   if (interpreted.test(language) && areRunmeWords(info))
     notes.push({ line, message: `a \`${language}\` block does not run in a runbook` });
-  if ((shells.test(language) || language === '') && first.startsWith('$ '))
-    return fromTranscript(block, notes, {
-      read: (line) => ({ text: literalLine(line) }),
-      write: transcript,
-    });
-  if (shells.test(language)) return fromRunme(block, notes);
-  return unchanged(block);
+  if (!shells.test(language) && !(language === '' && first.startsWith('$ ')))
+    return unchanged(block);
+  for (const message of readRunmeWords(info).lost) notes.push({ line, message });
+  const steps = fromProse({ content, line, risk: statedRisk(info) }, placeholders, notes);
+  if (steps !== undefined)
+    return { lines: steps.flatMap((each) => ['', ...each]).slice(1), steps: steps.length };
+  notes.push({
+    line,
+    message: 'this block does not look like complete commands, so it is not a step',
+  });
+  return unchanged({ ...block, language: 'text', info: '' });
 }
 
 /** One block for each command, so that each has its own exit code. */
-function fromTranscript(
-  { content, line }: Block,
-  notes: ImportNote[],
-  {
-    read,
-    write,
-  }: {
-    readonly read: (line: string) => ExpectedLine;
-    readonly write: (exchange: Exchange) => readonly string[];
-  },
-): Converted {
+function fromScrut({ content, line }: Block, notes: ImportNote[]): Converted {
   const exchanges: { code: string[]; output: string[]; exitCode: number }[] = [];
   for (const [index, text] of content.entries()) {
     const current = exchanges.at(-1);
@@ -144,7 +143,7 @@ function fromTranscript(
     else if (current.code.at(-1)?.endsWith(' \\')) current.code.push(text);
     else if (/^\[\d+\]$/.test(text)) current.exitCode = Number(text.slice(1, -1));
     else {
-      const expected = read(text);
+      const expected = readExpectedLine(text);
       current.output.push(expected.text);
       if (expected.note !== undefined)
         notes.push({ line: line + 1 + index, message: expected.note });
@@ -152,7 +151,7 @@ function fromTranscript(
   }
   const lines = exchanges.flatMap((exchange: Exchange, index) => [
     ...(index === 0 ? [] : ['']),
-    ...write({ ...exchange, output: trimEnd(exchange.output) }),
+    ...step({ ...exchange, output: trimEnd(exchange.output) }),
   ]);
   return { lines, steps: exchanges.length };
 }
@@ -160,9 +159,12 @@ function fromTranscript(
 function fromRunme({ fence, info, content, line }: Block, notes: ImportNote[]): Converted {
   const { words, lost } = readRunmeWords(info);
   for (const message of lost) notes.push({ line, message });
-  const risk = /(?:^|\s)(risk=(?:read-only|mutating|destructive))(?:\s|$)/.exec(info)?.[1];
   return {
-    lines: [`${fence}${['bash', ...words, risk ?? unknownRisk].join(' ')}`, ...content, fence],
+    lines: [
+      `${fence}${['bash', ...words, statedRisk(info) ?? unknownRisk].join(' ')}`,
+      ...content,
+      fence,
+    ],
     steps: 1,
   };
 }
@@ -171,19 +173,6 @@ function trimEnd(lines: readonly string[]): readonly string[] {
   return lines.slice(0, lines.findLastIndex((line) => line !== '') + 1);
 }
 
-function splitFrontMatter(lines: readonly string[], name: string) {
-  const end = lines[0] === '---' ? lines.indexOf('---', 1) : -1;
-  const own = end < 0 ? [] : lines.slice(1, end);
-  const rest = lines.slice(end + 1);
-  const isNew = !own.some((line) => line.startsWith('runbook:'));
-  const heading = rest.find((line) => line.startsWith('# '))?.slice(2);
-  const title = own.some((line) => line.startsWith('title:'))
-    ? []
-    : [`title: ${quoteYaml(heading ?? name)}`];
-  const facts = ['---', ...title, ...own, ...(isNew ? factLines : []), '---'];
-  return {
-    facts: { lines: end < 0 ? [...facts, ''] : facts, isNew },
-    rest,
-    offset: end + 1,
-  };
+function statedRisk(info: string): string | undefined {
+  return /(?:^|\s)(risk=(?:read-only|mutating|destructive))(?:\s|$)/.exec(info)?.[1];
 }

@@ -30,6 +30,11 @@ test.for([
   [block('scrut {timeout: 3s}', '$ true'), 1, '`{timeout: 3s}` has no counterpart'],
   [block('scrut', '$ ls $TESTDIR'), 2, 'the original tool sets `$TESTDIR`; a runbook does not'],
   [block('scrut', '$ exit 80'), 2, '`exit 80` skipped the test; in a runbook, it fails'],
+  [
+    block('sh', '$ oc debug node/a'),
+    2,
+    'this command enters or leaves another shell, but all steps run in the same one',
+  ],
   [block('py {"name":"sum"}', 'print(1)'), 1, 'a `py` block does not run in a runbook'],
 ] as const)('a note says what is lost of %j', ([source, line, message]) => {
   expect(fromMarkdown(source, 'page').notes.slice(1)).toEqual([{ line, message }]);

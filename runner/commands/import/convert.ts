@@ -1,0 +1,64 @@
+// Decides what becomes of one file: a runbook, or a copy.
+import { basename } from 'node:path';
+import { pageName } from '../../alerts/alert-name.ts';
+import { checkRunbook } from '../../check/check-runbook.ts';
+import { decodeUtf8 } from '../../cli/utf-8.ts';
+import { UserError } from '../../errors.ts';
+import { allSteps } from '../../model/outline.ts';
+import { longestPage, parseRunbook } from '../../parse/parse-runbook.ts';
+import { fromCram } from './from-cram.ts';
+import { fromMarkdown } from './from-markdown.ts';
+import { factsNote, type ImportedPage, type ImportNote } from './page.ts';
+
+/** Without `text`, the file stays as it is. */
+export type Conversion = Omit<ImportedPage, 'text'> & { readonly text?: string };
+
+export const cramFile = /\.(?:t|cram)$/i;
+
+export function convert(file: string, bytes: Uint8Array): Conversion {
+  const text = decodeUtf8(bytes, file).replaceAll(/\r\n?/g, '\n');
+  const isCram = cramFile.test(file);
+  const page = isCram
+    ? fromCram(text, basename(file).replace(cramFile, ''))
+    : fromMarkdown(text, pageName(file).replace(/^\.*$/, 'index'));
+  if (page.steps === 0 && !isCram)
+    return { steps: 0, notes: page.notes.filter((note) => note !== factsNote) };
+  if (page.text.length <= longestPage) return page;
+  const message = `the page has ${page.text.length} characters, and runs only with at most ${longestPage}: replace long outputs with \`...\``;
+  return { ...page, notes: [...page.notes, { line: 1, message }] };
+}
+
+/** One bad page must neither stop a collection nor keep its other pages from running. */
+export function convertInCollection(file: string, bytes: Uint8Array): Conversion {
+  const isPage = cramFile.test(file) || /\.(?:md|mdx|markdown)$/i.test(file);
+  if (!isPage || /^(?:runbook|fixture|scenario):\s*(?:\{|$)/m.test(new TextDecoder().decode(bytes)))
+    return { steps: 0, notes: [] };
+  try {
+    const page = convert(file, bytes);
+    return page.text === undefined ? page : checked(file, { ...page, text: page.text });
+  } catch (error) {
+    if (error instanceof UserError) return notConverted(error.message);
+    throw error;
+  }
+}
+
+function checked(file: string, page: ImportedPage): Conversion {
+  const { runbook, diagnostics } = parseRunbook({ path: file, text: page.text });
+  const found = [...diagnostics, ...checkRunbook(runbook, page.text, { template: [] })];
+  const error = found.find(({ severity }) => severity === 'error');
+  if (error !== undefined) return notConverted(error.message);
+  // A block that only the runner finds would lack `risk=unknown`.
+  if (allSteps(runbook).length !== page.steps)
+    return notConverted('Put each fence on a line of its own, indented like the text around it');
+  const stuck = found.filter(
+    ({ code }) => code === 'check/interactive' || code === 'check/foreign-placeholder',
+  );
+  const notes = [...new Set(stuck.map(({ message }) => message))].map(
+    (message): ImportNote => ({ line: 1, message }),
+  );
+  return { ...page, notes: [...page.notes, ...notes] };
+}
+
+function notConverted(reason: string): Conversion {
+  return { steps: 0, notes: [{ line: 1, message: `copied but not converted. ${reason}` }] };
+}
