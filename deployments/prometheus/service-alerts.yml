@@ -87,5 +87,6 @@ groups:
           description: >-
             For five minutes, the read or write probe through {{ $labels.instance }} has been failing, although the node
             is up. Clients connected to it are not being served.
+          # runbook ignore check/alert-query: the page examines all nodes, and the key only tells incidents apart
           runbook_url: 'https://docs.engram.example/operations/runbooks/engram-node-not-serving?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'

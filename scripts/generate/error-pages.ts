@@ -56,7 +56,7 @@ function overview(codes: readonly (readonly [string, DiagnosticKind])[]): string
     'Every message about a page that `runbook check` can print, with an example and how to fix it.',
     [
       'A diagnostic is a message about a page, never about the system that the page is about.',
-      'An **error** stops everything: no page runs while one of them has an error. A **warning** is printed, and the run goes on; `runbook check --strict` ends with 2 for warnings too.',
+      'An **error** stops everything: no page runs while one of them has an error, unless its entry below says otherwise. A **warning** is printed, and the run goes on; `runbook check --strict` ends with 2 for warnings too.',
       ...sections,
     ],
   );
@@ -99,7 +99,8 @@ function sampleFor(code: string): { readonly page: string; readonly report: stri
   const names = [own, ...readdirSync(samples).filter((name) => name !== own)];
   for (const name of names) {
     const report = only(code, read(name, 'expected.txt'));
-    if (report !== '') return { page: read(name, 'page.md').trimEnd(), report };
+    const file = /^\w+\.md(?=:)/.exec(report)?.[0] ?? 'page.md';
+    if (report !== '') return { page: read(name, file).trimEnd(), report };
   }
   throw new Error(`Unexpected absence of a sample for \`${code}\`, expected a folder \`${own}\``);
 }

@@ -37,7 +37,9 @@ export function checkAlerts(
       path,
       text,
       problem === undefined
-        ? wanted.flatMap((rule) => [...links.check(rule)])
+        ? wanted
+            .flatMap((rule) => [...links.check(rule)])
+            .filter((found) => !isSilenced(found, text))
         : [
             {
               code: 'check/unreadable-rules',
@@ -59,6 +61,13 @@ export function checkAlerts(
     ]);
   }
   return { diagnostics, sources };
+}
+
+/** By a comment with a reason, on the line above. */
+function isSilenced({ code, span }: Finding, text: string): boolean {
+  return (
+    /^\s*# runbook ignore (\S+): *\S/.exec(text.split('\n')[span.line - 2] ?? '')?.[1] === code
+  );
 }
 
 function publishedPages({ folder, generator }: AlertsConfig, root: string): readonly SitePage[] {

@@ -99,3 +99,12 @@ test.for([
 test('a check of no alerts does not pass', async () => {
   await expect(messages({ 'a.md': '', 'a.yml': 'global: {}' })).rejects.toThrow('define no alert');
 });
+
+test.for([
+  ['alert-query: intended', 0],
+  ['alert-query:', 1],
+  ['alert-link: intended', 1],
+] as const)('the comment %j leaves %i findings', async ([comment, left]) => {
+  const text = `# runbook ignore check/${comment}\n${rules(rule(`${url}diskfull?a=b`))}`;
+  expect(await messages({ 'DiskFull.md': '', 'a.yml': text })).toHaveLength(left);
+});
