@@ -35,7 +35,10 @@ export function convertInCollection(file: string, bytes: Uint8Array): Conversion
     return { steps: 0, notes: [] };
   try {
     const page = convert(file, bytes);
-    return page.text === undefined ? page : checked(file, { ...page, text: page.text });
+    if (page.text !== undefined) return checked(file, { ...page, text: page.text });
+    const { diagnostics } = parseRunbook({ path: file, text: bytes });
+    const mistakes = diagnostics.map(({ span: { line }, message }) => ({ line, message }));
+    return { ...page, notes: [...page.notes, ...mistakes] };
   } catch (error) {
     if (error instanceof UserError) return notConverted(error.message);
     throw error;
