@@ -23,6 +23,8 @@ function starter(isFull: boolean) {
 export async function runVitest(filters: readonly string[], isFull: boolean): Promise<Count> {
   const run = starter(isFull);
   const file = await freeReport('vitest.json');
+  // Otherwise the test that packs the project would replace `build/` while others run its programs.
+  if (isFull) await run('sh', ['scripts/setup/prepare.sh']);
   // The first machines of a system take longer to build than a fixture may. A system that cannot have any says so here.
   await run('ops/bin/engram-ops', ['cluster', 'prepare']);
   const { exitCode } = await run('vitest', [
