@@ -1,6 +1,6 @@
 // Puts the reader's values into a step's command. What is copied is what is shown: the assignments are above it.
 import { all, element } from './dom.ts';
-import { stepField } from './fields.ts';
+import { stepField, whenNear } from './fields.ts';
 import type { StepData } from './step-data.ts';
 import { assignmentsFor, type PageValues } from './values.ts';
 
@@ -18,7 +18,9 @@ export function startCommand(
   if (button === null || lines === null) return () => [];
   const code = button.dataset['code'];
   const asked = needs.filter(({ isSetInShell, isForCheck }) => !isSetInShell && !isForCheck);
-  step.querySelector('.step-head')?.after(...asked.map((need) => stepField(need, page)));
+  whenNear(step, () =>
+    step.querySelector('.step-head')?.after(...asked.map((need) => stepField(need, page))),
+  );
   page.watch((values) => {
     const assignments = assignmentsFor(needs, values);
     button.dataset['code'] = [...assignments, code].join(lineBreak);

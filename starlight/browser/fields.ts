@@ -48,6 +48,26 @@ export function stepField({ name, list }: Need, page: PageValues): HTMLElement {
   return field;
 }
 
+/**
+ * On a phone, runbook.css skips the layout of distant steps. Chromium lays out every step that has a text field anyway,
+ * one at a time, so those fields are added when the reader comes near.
+ */
+export function whenNear(step: HTMLElement, addFields: () => void): void {
+  if (!matchMedia('(max-width: 50em)').matches) {
+    addFields();
+    return;
+  }
+  const observer = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      addFields();
+    },
+    { rootMargin: '100%' },
+  );
+  observer.observe(step);
+}
+
 function bindField(
   input: HTMLInputElement,
   note: HTMLElement,

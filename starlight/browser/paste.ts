@@ -1,6 +1,6 @@
 // Lets a step judge the reader's own output with the runner's matchers. The output is neither sent nor stored.
 import { all, element } from './dom.ts';
-import { stepField } from './fields.ts';
+import { stepField, whenNear } from './fields.ts';
 import type { StepData } from './step-data.ts';
 import type { PageValues } from './values.ts';
 
@@ -21,22 +21,18 @@ export function startPaste(
   });
   const button = element('button', { type: 'button' }, 'Check');
   const result = element('div', { className: 'pasted-result', role: 'status' });
-  const fields = data.needs
-    .filter(
-      ({ name, isForCheck, isSetInShell }) =>
-        isForCheck || (isSetInShell && JSON.stringify(check).includes(`$${name}`)),
-    )
-    .map((need) => stepField(need, page));
-  step.append(
-    element(
-      'details',
-      { className: 'paste not-content print:hidden' },
-      element('summary', {}, 'Paste what you got'),
-      ...fields,
-      box,
-      button,
-      result,
-    ),
+  const needs = data.needs.filter(
+    ({ name, isForCheck, isSetInShell }) =>
+      isForCheck || (isSetInShell && JSON.stringify(check).includes(`$${name}`)),
+  );
+  const fold = element(
+    'details',
+    { className: 'paste not-content print:hidden' },
+    element('summary', {}, 'Paste what you got'),
+  );
+  step.append(fold);
+  whenNear(step, () =>
+    fold.append(...needs.map((need) => stepField(need, page)), box, button, result),
   );
   const rows =
     check.decision && step.nextElementSibling ? all(step.nextElementSibling, 'tbody tr') : [];

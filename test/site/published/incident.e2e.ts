@@ -89,3 +89,14 @@ test('a row that leads to another page hands on its values', async ({ page: read
   await expect(reader.locator('#step-start-service .value-line')).toHaveText('FAILED=kv7');
   expect(reader.url()).not.toContain('kv7');
 });
+
+test('on a phone, a step far down has its fields when the reader gets there', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 600 });
+  await page.goto('/operations/cluster-management/add-a-node/');
+  const step = page.locator('#step-add-node');
+  await expect(step.locator('.paste')).toBeAttached();
+  await expect(step.locator('textarea')).toHaveCount(0);
+  await step.scrollIntoViewIfNeeded();
+  await step.getByLabel('NEW').fill('db-9');
+  await expect(await paste(page, 'add-node', 'db-9 is in')).toContainText('Continue');
+});
