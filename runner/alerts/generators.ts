@@ -68,7 +68,7 @@ const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> 
   hugo({ stem, values, isDraft }) {
     const page = stem.replace(/(?<=\/)_?index$/, '');
     const [slug = basename(page)] = values('slug');
-    const [own = join(dirname(page), slug, '/').toLowerCase().replaceAll(' ', '-')] = values('url');
+    const [own = hugoPath(join(dirname(page), slug, '/'))] = values('url');
     return isDraft
       ? []
       : [join('/', own), ...values('aliases').map((alias) => from(dirname(own), alias))];
@@ -93,6 +93,13 @@ const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> 
     return [pagePath('/', `/${runbook.file}`, text), ...routes, ...values('redirectFrom')];
   },
 };
+
+function hugoPath(path: string): string {
+  return path
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{M}\p{N}\s./_#+~@-]/gu, '')
+    .replaceAll(/\s*-\s*|\s+/g, '-');
+}
 
 function from(folder: string, path: string): string {
   return path.startsWith('/') ? path : join('/', folder, path);

@@ -24,7 +24,7 @@ runbook:
 `;
 
 test.for([
-  ['hugo', 'Host Care/DiskFull.md', '', 'host-care/diskfull', 'Host%20Care/DiskFull'],
+  ['hugo', 'Host (Care)/DiskFull.md', '', 'host-care/diskfull', 'Host%20Care/DiskFull'],
   ['hugo', 'DiskFull/_index.md', '', 'diskfull/', 'diskfull/_index'],
   ['hugo', 'a/DiskFull.md', '+++\r\nslug = "full"\r\n+++\r\n', 'a/full/', 'a/diskfull/'],
   ['hugo', 'a/DiskFull.md', '---\naliases: [old]\n---\n', 'a/old/', 'old/'],
