@@ -21,5 +21,7 @@ export const test = base.extend<{ page: Page }, { openPage: Page }>({
     if (viewport !== null) await openPage.setViewportSize(viewport);
     await openPage.emulateMedia({ media: null, colorScheme: null });
     await use(openPage);
+    // An alert's link leaves its values behind.
+    if (openPage.url().startsWith('http')) await openPage.evaluate(() => localStorage.clear());
   },
 });
