@@ -123,7 +123,9 @@ function removeUnused(folder: string, kept: string): void {
   for (const name of readdirSync(folder)) {
     const path = join(folder, name);
     if (!name.startsWith('engram-') || path === kept) continue;
-    if (Date.now() - statSync(path).mtimeMs > keptMs)
+    // The draft of a concurrent build can vanish between the listing and this call.
+    const found = statSync(path, { throwIfNoEntry: false });
+    if (found !== undefined && Date.now() - found.mtimeMs > keptMs)
       rmSync(path, { recursive: true, force: true });
   }
 }
