@@ -85,7 +85,8 @@ export default {
       comment: `Outside ${name}/, only its index.ts may be imported. Export from there.`,
       severity: 'error',
       from: { pathNot: `^(${name}|test)/` },
-      to: behind(name, `${name}/index\\.ts`),
+      // The schema is apart, so that `engram-ops` does not load zod for every test cluster.
+      to: behind(name, `${name}/(index|file/schema)\\.ts`),
     })),
     ...opsLayers.slice(1).map((layer, index) => ({
       name: `ops-${layer}-imports-downwards`,

@@ -4,6 +4,7 @@ import type { RunbookConfig } from './runner/index.ts';
 
 export const config: RunbookConfig = {
   path: ['ops/bin'],
+  pages: ['content'],
   alerts: {
     rules: ['deployments/prometheus/*-alerts.yml'],
     folder: 'content',
@@ -15,6 +16,14 @@ export const config: RunbookConfig = {
     folder: 'content',
     routes: ['/operations/capacity-planning/calculator/', '/validation-report.html'],
     examples: true,
+  },
+  drill: {
+    pager: { receiver: 'pager', within: '60s' },
+    checks: ['scripts/drill/check.ts'],
+    // By the windows of their rules.
+    endsWithin: { '*SlowBurn': '6h', '*MediumBurn': '5m', EngramNodeCrashLoop: '20m' },
+    heartbeats: ['EngramWatchdog'],
+    alone: ['*Latency*'],
   },
   // For `--reuse`, which `npm start` and `npm run verify` pass: the programs, what they ship, and the kind of cluster.
   inputs: {

@@ -9,6 +9,7 @@ const proofs = 'test/ops/proof/*.process.test.ts';
  * a test beside them that only computes gets a tenth of a core.
  */
 const onMachines = [
+  'test/{examples,lab}/*.process.test.ts',
   'test/ops/doctor/causes.process.test.ts',
   'test/content/{healthy-cluster,machines}.process.test.ts',
 ];

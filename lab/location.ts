@@ -4,3 +4,6 @@ import { fileURLToPath } from 'node:url';
 export function scriptPath(name: string): string {
   return fileURLToPath(new URL(`../lab/machines/${name}`, import.meta.url));
 }
+
+/** Starts the running `runbook-lab` again. */
+export const labProgram = [process.execPath, process.argv[1] ?? ''] as const;

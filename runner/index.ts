@@ -7,6 +7,7 @@ export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
 export { readAlertRules, rulePatterns } from './cli/alert-rules.ts';
 export { loadConfig } from './cli/config.ts';
+export { type DrillResult, drillsPath, readDrills } from './cli/drill-results.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
 export { UserError } from './errors.ts';
 export { canJudgePasted } from './judge/can-judge-pasted.ts';
@@ -14,6 +15,13 @@ export { findInLine } from './judge/matchers/find-in-line.ts';
 export { matchLine } from './judge/matchers/match-line.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
+export type {
+  DrillCheck,
+  DrillFindings,
+  DrillNotification,
+  DrillTimes,
+  FinishedDrill,
+} from './model/drill.ts';
 export type { JsonPattern, Placeholder } from './model/expectation.ts';
 export { placeholdersOf } from './model/placeholders.ts';
 export type { Plan, PlannedPhase } from './model/plan.ts';

@@ -3,6 +3,7 @@ export { checkRunbook } from './check/check-runbook.ts';
 export type { Template, TemplateSection } from './check/template.ts';
 export type {
   AlertsConfig,
+  DrillConfig,
   InputsConfig,
   PolicyConfig,
   PolicyDecision,
@@ -12,6 +13,13 @@ export type {
   TemplateSectionConfig,
 } from './cli/runbook-config.ts';
 export type { Diagnostic, Severity } from './model/diagnostic.ts';
+export type {
+  DrillCheck,
+  DrillFindings,
+  DrillNotification,
+  DrillTimes,
+  FinishedDrill,
+} from './model/drill.ts';
 export type { RunEvent } from './model/event.ts';
 export type { Plan, PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';

@@ -5,6 +5,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { thirdPartyNotices } from './bundle/notices.ts';
 import { bundlePlugin } from './bundle/plugin.ts';
+import { bundleLibrary } from './bundle/program.ts';
 import { bundlePrograms } from './bundle/programs.ts';
 import { writeTypes } from './bundle/types.ts';
 
@@ -17,6 +18,8 @@ const [programs, plugin] = await Promise.all([
   bundlePrograms(root),
   bundlePlugin(root, join(target, 'starlight')),
   writeTypes(root, join(target, 'starlight/types'), 'plugin-types.json'),
+  bundleLibrary(root, 'lab/index.ts', join(target, 'runbook-lab-library.cjs')),
+  writeTypes(root, join(target, 'lab-types'), 'lab-types.json'),
   writeTypes(root, join(target, 'runner/types')),
 ]);
 const notices = await thirdPartyNotices(root, [...programs, ...plugin]);

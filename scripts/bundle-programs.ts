@@ -1,4 +1,4 @@
-// Bundles the three programs into `build/`. `scripts/set-up.sh` runs this when a source is newer than the bundles; until
+// Bundles the programs into `build/`. `scripts/set-up.sh` runs this when a source is newer than the bundles; until
 // then the launchers run the sources.
 import { resolve } from 'node:path';
 import { bundlePrograms } from './bundle/programs.ts';

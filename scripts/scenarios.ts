@@ -10,9 +10,6 @@ export type Incident = {
   readonly alert: string;
   /** It is the one that `npm run drill` takes for its alert. */
   readonly isDrill: boolean;
-  readonly needsMachines: boolean;
-  /** Its drill needs namespaces: only there can a page restart the services that record the drill. */
-  readonly breaksMonitoring: boolean;
   /** A person can mend it from the operator's shell alone. */
   readonly isExercise: boolean;
 };
@@ -30,8 +27,6 @@ export function incidents(root: string): readonly Incident[] {
         title: runbook.title,
         alert,
         isDrill: tags.includes('drill'),
-        needsMachines: tags.includes('machines'),
-        breaksMonitoring: fixture === 'monitored-cluster',
         isExercise:
           fixture === 'cluster' &&
           ends === 'mended' &&

@@ -7,7 +7,7 @@ import { ownFile } from './own-file.ts';
 import { readProject } from './project.ts';
 import { starlightConfig } from './starlight-config.ts';
 
-export { type DrillResult, drillsPath, readDrills, readLastDrills } from './data/drills.ts';
+export { readDrills, readLastDrills } from './data/drills.ts';
 export type { RunbooksOptions } from './options.ts';
 export { scriptBundling, scripts } from './postbuild/script.ts';
 export { groupLabel } from './text/group-label.ts';

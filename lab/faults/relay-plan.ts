@@ -14,7 +14,7 @@ export type RelayEffect = Readonly<
 export type RelayedPeer = {
   /** The peer's address. */
   readonly peer: string;
-  /** Port on which the relay receives the peer's packets, UDP and TCP. */
+  /** Port on which the relay receives the peer's datagrams. See `streamPort` for TCP. */
   readonly port: number;
   /** The relay's source address towards the node. Rules translate it to the peer's address. */
   readonly alias: string;
@@ -25,7 +25,7 @@ export type RelayedPeer = {
 };
 
 /** The ports of the service whose packets are relayed. */
-export type ServicePorts = { readonly udp: number; readonly tcp: number };
+export type ServicePorts = { readonly udp: number; readonly tcp: readonly number[] };
 
 export type RelayPlan = {
   readonly address: string;
@@ -38,6 +38,11 @@ const firstPort = 20_000;
 /** Connection tracking zones of datagrams into the relay, and out of it. */
 const zones = { taken: 1, given: 2 } as const;
 const calm: RelayEffect = { delay_ms: 0, jitter_ms: 0, duplicate: 0, reorder: 0, reorder_ms: 0 };
+
+/** Where the relay takes a peer's connections to the service's TCP port with this index. */
+export function streamPort(port: number, index: number): number {
+  return port + 256 * index;
+}
 
 /** The relay plan of `node`; without peers if none of its links needs a relay. */
 export function relayPlan(
@@ -77,7 +82,8 @@ export function relayRules({ address, ports, peers }: RelayPlan): string {
   if (peers.length === 0) return clean;
   const chain = (name: string, hook: string, rules: readonly string[]): string =>
     `  chain ${name} {\n    type ${hook}; policy accept;\n${rules.map((rule) => `    ${rule}\n`).join('')}  }`;
-  const { udp, tcp } = ports;
+  const { udp } = ports;
+  const tcp = `{ ${ports.tcp.join(', ')} }`;
   return [
     `${clean}${table} {`,
     chain(
@@ -100,7 +106,9 @@ export function relayRules({ address, ports, peers }: RelayPlan): string {
         const from = `iifname != "lo" ip saddr ${peer} ip daddr ${address}`;
         return [
           `${from} udp dport ${udp} redirect to :${port}`,
-          `${from} tcp dport ${tcp} redirect to :${port}`,
+          ...ports.tcp.map(
+            (own, index) => `${from} tcp dport ${own} redirect to :${streamPort(port, index)}`,
+          ),
         ];
       }),
     ),

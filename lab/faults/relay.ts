@@ -4,7 +4,14 @@ import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket as Stream } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { RelayEffect, RelayedPeer, RelayPlan, ServicePorts } from './relay-plan.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+import {
+  type RelayEffect,
+  type RelayedPeer,
+  type RelayPlan,
+  type ServicePorts,
+  streamPort,
+} from './relay-plan.ts';
 
 type Relayed = { peer: RelayedPeer; readonly close: () => void };
 
@@ -32,15 +39,17 @@ async function open(address: string, ports: ServicePorts, first: RelayedPeer): P
   const streams = new Set<Stream>();
   const taking = await bound(address, first.port);
   const giving = await bound(first.alias, first.port);
-  const server = createServer((inner) =>
-    join(inner, { host: address, port: ports.tcp }, opened, streams),
+  const servers = ports.tcp.map((port) =>
+    createServer({ allowHalfOpen: true }, (outer) =>
+      join(outer, { host: address, port }, opened, streams),
+    ),
   );
   const opened: Relayed = {
     peer: first,
     close() {
       taking.close();
       giving.close();
-      server.close();
+      for (const server of servers) server.close();
       for (const stream of streams) stream.destroy();
     },
   };
@@ -58,7 +67,8 @@ async function open(address: string, ports: ServicePorts, first: RelayedPeer): P
       }, delay);
     }
   });
-  await listening(server, address, first.port);
+  for (const [index, server] of servers.entries())
+    await listening(server, address, streamPort(first.port, index));
   return opened;
 }
 
@@ -79,15 +89,17 @@ function join(
     ...service,
     localAddress: opened.peer.alias,
     noDelay: true,
+    allowHalfOpen: true,
   });
   outer.setNoDelay(true);
   const ends = [outer, inner] as const;
   for (const end of ends) {
     streams.add(end);
     end.on('error', () => undefined);
-    end.on('close', () => {
+    end.on('close', (hadError) => {
       streams.delete(end);
-      for (const other of ends) other.destroy();
+      // After an orderly end, what is still delayed must arrive.
+      if (hadError) for (const other of ends) other.destroy();
     });
   }
   pass(outer, inner, () => opened.peer.inward);
@@ -96,12 +108,15 @@ function join(
 
 /** TCP delivers in order, so a delayed packet also delays those behind it. */
 function pass(from: Stream, to: Stream, effect: () => RelayEffect): void {
-  let due = 0;
+  let queue = Promise.resolve();
   const later = (action: () => void): void => {
     const { delay_ms: delay, jitter_ms: jitter } = effect();
-    const now = performance.now();
-    due = Math.max(due, now + delay + Math.random() * jitter);
-    setTimeout(action, due - now);
+    const due = performance.now() + delay + Math.random() * jitter;
+    // Timers of different lengths can fire out of order, and up to two milliseconds early.
+    queue = queue.then(async () => {
+      while (performance.now() < due) await pause(Math.max(1, due - performance.now()));
+      action();
+    });
   };
   from.on('data', (bytes) => later(() => to.writable && to.write(bytes)));
   from.on('end', () => later(() => to.end()));

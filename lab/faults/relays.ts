@@ -42,14 +42,14 @@ export class Relays {
     const before = this.#plans.get(id);
     if (before === text || (before === undefined && plan.peers.length === 0)) return;
     const pid = this.#options.pidOn(id);
-    if (pid === undefined) throw new LabError('relay-failed', `\`${id}\` no longer has a host`);
-    this.#plans.set(id, text);
     // The rules are added after the relay has started, and removed before it ends.
     if (plan.peers.length === 0) {
-      await runNft(relayRules(plan), pid);
+      if (pid !== undefined) await runNft(relayRules(plan), pid);
       this.#end(id);
       return;
     }
+    if (pid === undefined) throw new LabError('relay-failed', `\`${id}\` no longer has a host`);
+    this.#plans.set(id, text);
     try {
       await this.#send(id, pid, text);
       await runNft(relayRules(plan), pid);

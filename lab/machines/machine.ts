@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { scriptPath } from '../location.ts';
 import { LabError, lastLines } from '../system/error.ts';
-import { childrenOf } from '../system/processes.ts';
+import { childrenOf, signalProcess } from '../system/processes.ts';
 import { loadExeca, longLived, run } from '../system/run.ts';
 import { waitUntil } from '../system/wait.ts';
 import { plugIn, unplug } from './network.ts';
@@ -166,7 +166,7 @@ export class Machine {
     this.#isEnded = true;
     const pid = this.#leader ?? this.#child?.pid;
     if (pid === undefined) this.#listener?.onGone('it is off');
-    else killNow(pid);
+    else signalProcess(pid, 'SIGKILL');
   }
 
   #wentOff(how: string | number | null): void {
@@ -247,13 +247,5 @@ function hasJournal(pid: number): boolean {
     );
   } catch {
     return false;
-  }
-}
-
-function killNow(pid: number): void {
-  try {
-    process.kill(pid, 'SIGKILL');
-  } catch {
-    // It has ended already.
   }
 }

@@ -19,6 +19,7 @@ export async function probeMachines(home: string, image: DebianImage): Promise<s
   const needed = ['systemd-nspawn', ...(existsSync(layerOf(image)) ? [] : ['mmdebstrap', 'flock'])];
   const look = `for program; do command -v "$program" >/dev/null || echo "$program"; done`;
   const missing = await attempt(['sh', '-c', look, 'sh', ...needed], { timeoutMs });
+  if (missing.failed) return '`sh` is not in PATH';
   const [first] = missing.stdout.split('\n');
   if (first) return `\`${first}\` is not installed`;
   const folder = mkdtempSync(join(home, '.trial-'));

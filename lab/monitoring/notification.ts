@@ -6,7 +6,7 @@ export const drillMark = 'This is a drill';
 export type Notification = {
   /** Unix milliseconds. */
   readonly at: number;
-  /** `pager`, `channel`, `tickets` or `watchdog`. */
+  /** Such as `pager`. */
   readonly receiver: string;
   readonly status: 'firing' | 'resolved';
   readonly title: string;
@@ -16,6 +16,8 @@ export type Notification = {
   readonly text: string;
   /** Notifications to the pager with the same key update one page. */
   readonly incident?: string | undefined;
+  /** Of the alert, if the receiver gets them. */
+  readonly labels?: Readonly<Record<string, string>> | undefined;
 };
 
 type PagerDuty = {
@@ -35,9 +37,12 @@ type Slack = {
   }[];
 };
 type Webhook = {
+  readonly receiver: string;
+  readonly groupKey: string;
   readonly status: 'firing' | 'resolved';
   readonly alerts: readonly {
-    readonly labels?: { readonly drill?: string };
+    readonly status: 'firing' | 'resolved';
+    readonly labels?: Readonly<Record<string, string>>;
     readonly annotations: Readonly<Record<string, string>>;
   }[];
 };
@@ -48,6 +53,21 @@ export function readNotification(path: string, body: string, at: number): Notifi
   if (path === 'pager') return fromPagerDuty(sent as PagerDuty, at);
   if (path === 'slack') return fromSlack(sent as Slack, at);
   return fromWebhook(path, sent as Webhook, at);
+}
+
+/** The address for the webhooks of any receiver. */
+export const alertsPath = 'alerts';
+
+/** One for each alert of a group. */
+export function readAlerts(body: string, at: number): readonly Notification[] {
+  const sent = JSON.parse(body) as Webhook;
+  // Alertmanager escapes the name as it would in a regular expression.
+  const receiver = sent.receiver.replaceAll(/\\(.)/g, '$1');
+  return sent.alerts.map((alert) => ({
+    ...fromWebhook(receiver, { ...sent, status: alert.status, alerts: [alert] }, at),
+    incident: sent.groupKey,
+    labels: alert.labels,
+  }));
 }
 
 function fromPagerDuty(
@@ -87,7 +107,7 @@ function fromWebhook(receiver: string, { status, alerts }: Webhook, at: number):
     description = '',
   } = alerts[0]?.annotations ?? {};
   // Webhooks have no templates, so their receiver shows the label.
-  const drill = alerts[0]?.labels?.drill;
+  const drill = alerts[0]?.labels?.['drill'];
   const title = drill === undefined ? summary : `${drill}: ${summary}`;
   return { at, receiver, status, title, link, dashboard, text: description };
 }

@@ -2,7 +2,7 @@
 import { appendFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { type Notification, readNotification } from './notification.ts';
+import { alertsPath, type Notification, readAlerts, readNotification } from './notification.ts';
 
 /**
  * `GET /` returns everything that has arrived, and `POST /backfill/ALERT` calls `backfill`. `log`: a file that gets a line
@@ -12,7 +12,7 @@ export function startReceiver(
   address: string,
   port: number,
   log: string | undefined,
-  backfill: (alert: string) => Promise<void>,
+  backfill?: (alert: string) => Promise<void>,
 ): Server {
   const arrived: Notification[] = [];
   const server = createServer((request, response) => {
@@ -22,7 +22,7 @@ export function startReceiver(
       return;
     }
     const alert = /^\/backfill\/(.+)$/.exec(request.url ?? '')?.[1];
-    if (alert !== undefined) {
+    if (alert !== undefined && backfill) {
       backfill(alert).then(
         () => response.end(),
         (error: Error) => response.writeHead(409).end(error.message),
@@ -31,9 +31,14 @@ export function startReceiver(
     }
     const take = async (): Promise<void> => {
       const receiver = (request.url ?? '/').slice(1);
-      const notification = readNotification(receiver, await text(request), Date.now());
-      arrived.push(notification);
-      if (log !== undefined) await appendFile(log, `${JSON.stringify(notification)}\n`);
+      const body = await text(request);
+      const read =
+        receiver === alertsPath
+          ? readAlerts(body, Date.now())
+          : [readNotification(receiver, body, Date.now())];
+      arrived.push(...read);
+      if (log !== undefined)
+        await appendFile(log, read.map((one) => `${JSON.stringify(one)}\n`).join(''));
       // PagerDuty answers with 202 and JSON, Slack with 200 and `ok`.
       response.writeHead(receiver === 'pager' ? 202 : 200, { 'content-type': 'application/json' });
       response.end(receiver === 'pager' ? '{"status":"success"}' : 'ok');

@@ -1,6 +1,8 @@
 // Expected errors of the lab. The caller chooses a hint by the code, because it knows its own options.
 
 export type LabErrorCode =
+  | 'usage'
+  | 'fault-failed'
   | 'image-failed'
   | 'machine-failed'
   | 'filter-missing'

@@ -1,4 +1,4 @@
-// Translates pids between pid namespaces.
+// Looks at processes, and translates pids between pid namespaces.
 import { readFileSync } from 'node:fs';
 
 /**
@@ -28,6 +28,24 @@ function pidsOf(pid: number): readonly number[] {
 /** The direct children of a process. */
 export function childrenOf(pid: number): readonly number[] {
   return read(`/proc/${pid}/task/${pid}/children`).trim().split(' ').filter(Boolean).map(Number);
+}
+
+/** Undefined if the process has ended. See proc_pid_stat(5). */
+export function statusOf(
+  pid: number,
+): { readonly state: string; readonly startTime: string } | undefined {
+  const { 0: state = '', 19: startTime } = read(`/proc/${pid}/stat`)
+    .replace(/^.*\) /s, '')
+    .split(' ');
+  return startTime === undefined || state === 'Z' ? undefined : { state, startTime };
+}
+
+export function signalProcess(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // It has ended already.
+  }
 }
 
 function read(path: string): string {

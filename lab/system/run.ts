@@ -16,7 +16,7 @@ export async function loadExeca() {
 /** Runs a program to its end, whatever its exit code is. */
 export async function attempt(
   [program = '', ...args]: readonly string[],
-  { input = '', timeoutMs = 30_000, env = {} } = {},
+  { input = '' as string | Uint8Array, timeoutMs = 30_000, env = {} } = {},
 ) {
   const execa = await loadExeca();
   const limits = { timeout: timeoutMs, killSignal: 'SIGKILL', cleanup: false } as const;

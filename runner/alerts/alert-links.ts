@@ -80,6 +80,21 @@ export class AlertLinks {
     }
   }
 
+  /** For a link that has arrived. `file`: relative to the site's folder. */
+  whyNotTo(url: string | undefined, file: string): string | undefined {
+    const link = url ? this.#follow(url) : 'is missing';
+    if (typeof link === 'string') return link;
+    const { page, anchor, keys } = link;
+    if (page.runbook.file !== file) return `leads to another page, ${quoted(page)}`;
+    if (anchor !== '' && !page.hasAnchor(anchor)) return `has the dead anchor \`#${anchor}\``;
+    const labels = (page.runbook.runbook?.parameters ?? []).flatMap(({ label, name }) =>
+      label ? [label, name] : [],
+    );
+    const isIdle =
+      keys.length > 0 && labels.length > 0 && !keys.some((key) => labels.includes(key));
+    return isIdle ? 'fills in no value' : undefined;
+  }
+
   #follow(written: string): Followed {
     const plain = written
       .replaceAll(/\{\{-?\s*(?:if|with|else|end)\b.*?\}\}/gs, '')

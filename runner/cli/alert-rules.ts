@@ -35,12 +35,13 @@ export function readAlertRules(alerts: Alerts, folder: string): readonly AlertRu
 export function readRuleFiles(
   alerts: Alerts,
   folder: string,
+  source = '`alerts` in the config',
 ): readonly (RuleFile & { readonly path: string; readonly text: string })[] {
   const paths = rulePatterns(alerts).flatMap((pattern) => {
     const files = globSync(pattern, { cwd: folder }).sort();
     if (files.length > 0) return files.map((file) => resolve(folder, file));
     throw new UserError(
-      `No rule file matches \`${pattern}\`, which \`alerts\` in the config lists`,
+      `No rule file matches \`${pattern}\`, which ${source} lists`,
       `patterns are relative to \`${folder}\``,
     );
   });

@@ -1,6 +1,7 @@
 // The schema of `export const config` in a config file. Loaded only if there is one.
 import * as z from 'zod';
 import { checkCodes } from '../check/codes.ts';
+import { parseDuration } from '../parse/duration.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
 const variableName = z
@@ -42,6 +43,22 @@ const target = z.strictObject({
   policy: policy.exactOptional(),
 });
 
+const time = z
+  .string()
+  .refine((text) => (parseDuration(text) ?? 0) > 0, { error: 'expected a time such as `60s`' });
+const alertPattern = z
+  .string()
+  .regex(/^[\w*]+$/, 'expected the name of an alert, with `*` for any text');
+
+const drill = z.strictObject({
+  within: time.exactOptional(),
+  pager: z.strictObject({ receiver: z.string().min(1), within: time }).exactOptional(),
+  checks: z.array(z.string().min(1)).exactOptional(),
+  endsWithin: z.record(alertPattern, time).exactOptional(),
+  heartbeats: z.array(alertPattern).exactOptional(),
+  alone: z.array(alertPattern).exactOptional(),
+});
+
 /** Unknown keys are errors. */
 export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   path: z.array(z.string().min(1)).exactOptional(),
@@ -81,6 +98,7 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
       examples: z.boolean().exactOptional(),
     })
     .exactOptional(),
+  drill: drill.exactOptional(),
   reuse: z.boolean().exactOptional(),
   inputs: z
     .strictObject({

@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { addApprove } from '../commands/approve/command.ts';
 import { addCheck } from '../commands/check/command.ts';
 import { addComplete, addCompletion } from '../commands/completion/command.ts';
+import { addDrill } from '../commands/drill/command.ts';
 import { addExplain } from '../commands/explain/command.ts';
 import { addGuide } from '../commands/guide/command.ts';
 import { addImport } from '../commands/import/command.ts';
@@ -26,6 +27,7 @@ const grammars: Readonly<Record<string, (program: Command, io: Io, onExit: OnExi
   init: addInit,
   import: addImport,
   run: addRun,
+  drill: addDrill,
   check: addCheck,
   list: addList,
   plan: addPlan,

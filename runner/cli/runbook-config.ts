@@ -24,6 +24,8 @@ export interface RunbookConfig {
   readonly docs?: string;
   /** The Starlight site that publishes the pages. With it, `check` finds dead links. Default: none. */
   readonly site?: SiteConfig;
+  /** What `runbook drill` asks of an alert, besides its arrival, its link and its end. Default: nothing. */
+  readonly drill?: DrillConfig;
   /** Whether `run` reuses the verdict of a run that passed, if nothing that it depends on has changed. Default false. */
   readonly reuse?: boolean;
   /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
@@ -56,6 +58,22 @@ export interface SiteConfig {
   readonly routes?: readonly string[];
   /** Whether reports of tests keep the output of steps that pass, so that the site shows it. Default false. */
   readonly examples?: boolean;
+}
+
+/** In the names of alerts, `*` stands for any text. */
+export interface DrillConfig {
+  /** How long to wait for an alert, and for its end. Default: `15m`. */
+  readonly within?: string;
+  /** The receiver that wakes people. It must get at most one incident for a fault, and in time. Default: none. */
+  readonly pager?: { readonly receiver: string; readonly within: string };
+  /** Modules that export a function `check`, relative to the config file. Default: none. */
+  readonly checks?: readonly string[];
+  /** By alert, when it ends after the fix, if that is too late to wait for. Default: none. */
+  readonly endsWithin?: Readonly<Record<string, string>>;
+  /** Alerts that always fire. Their fixture must wait until they stay away. Default: none. */
+  readonly heartbeats?: readonly string[];
+  /** Alerts that the load of other drills would raise. They run before the others. Default: none. */
+  readonly alone?: readonly string[];
 }
 
 export interface InputsConfig {

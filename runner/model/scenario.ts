@@ -41,3 +41,9 @@ export const seedVariable = 'RUNBOOK_SEED';
 
 /** The variable that tells them the alert of the scenario; empty for planned work. */
 export const alertVariable = 'RUNBOOK_ALERT';
+
+/** In a drill, the folder to which the fixture's monitoring writes; otherwise empty. */
+export const drillVariable = 'RUNBOOK_DRILL';
+
+/** The folder of the fixture, for the files beside it. */
+export const fixturesVariable = 'RUNBOOK_FIXTURES';

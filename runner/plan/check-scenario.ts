@@ -6,6 +6,8 @@ import type { Runbook, Step } from '../model/runbook.ts';
 import {
   alertVariable,
   beforeEach,
+  drillVariable,
+  fixturesVariable,
   referencedNames,
   scenarioSteps,
   seedVariable,
@@ -27,9 +29,13 @@ export function checkHandOver(
   if (frontMatter === undefined) return [];
   const declared = page.runbook?.parameters ?? [];
   const refuse = (key: string, message: string) => ({ key, message });
+  const causing = [
+    ...scenarioSteps(scenario, 'Cause'),
+    ...(fixture ? scenarioSteps(fixture, beforeEach) : []),
+  ];
   const set = new Set([
-    ...scenarioSteps(scenario, 'Cause').flatMap(namesSetBy),
-    ...(fixture === undefined ? [] : scenarioSteps(fixture, beforeEach)).flatMap(namesSetBy),
+    ...causing.flatMap(namesSetBy),
+    ...causing.flatMap(namesReadBy),
     ...(fixture === undefined ? [] : allSteps(fixture)).flatMap(({ captures }) => captures),
   ]);
   const key = frontMatter.alert === undefined ? 'page' : 'alert';
@@ -83,7 +89,9 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
     );
   const variables = new Map([
     ...providers(namesSetBy).toReversed(),
-    ...[seedVariable, alertVariable].map((name) => [name, 'a test'] as const),
+    ...[seedVariable, alertVariable, drillVariable, fixturesVariable].map(
+      (name) => [name, 'a test'] as const,
+    ),
   ]);
   const functions = new Map(providers(functionsOf).filter(([name]) => !own.has(name)));
   const words = new Map(
@@ -110,11 +118,18 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
         { ...step.span, endLine: step.span.line },
         {
           message: `Unexpected \`${what}\` in step \`${step.id}\`, expected what an operator has: only \`${file}\` provides it`,
-          hint: 'make it a parameter, or capture it from the output of a step',
+          hint: `make it a parameter, or capture it from the output of a step${what?.startsWith('$') ? "; if every operator's shell has it, list it in the fixture's `exports`" : ''}`,
         },
       ),
     );
   });
+}
+
+/** As in `read -r FIRST OTHERS <<< "$HOSTS"`. */
+function namesReadBy({ code }: Step): readonly string[] {
+  return [...code.matchAll(/\bread(?: +-\w+)*((?: +\w+)+)/g)].flatMap(([, names = '']) =>
+    names.trim().split(/ +/),
+  );
 }
 
 function functionsOf({ code }: Step): readonly string[] {

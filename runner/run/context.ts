@@ -1,6 +1,7 @@
 // Input and output of one run of one page.
 
 import type { RunEvent } from '../model/event.ts';
+import type { PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport } from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
@@ -9,6 +10,9 @@ import type { Halt, Visit } from './walk.ts';
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
 export type StepGate = (visit: Visit) => Promise<string | undefined>;
+
+/** Must call `run`, which resolves to whether all steps have passed so far. */
+export type PhaseHook = (phase: PlannedPhase, run: () => Promise<boolean>) => Promise<void>;
 
 export interface RunbookContext {
   /** Environment variables of every shell. */
@@ -28,6 +32,8 @@ export interface RunbookContext {
   readonly keepsExamples?: boolean;
   /** Asked before each of the page's steps in a run without `lead`. Default: all may run. */
   readonly gate?: StepGate;
+  /** Wraps each phase that is not skipped. Default: none. */
+  readonly aroundPhase?: PhaseHook | undefined;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */
   readonly settle?: AfterStepHook;
 }

@@ -106,7 +106,8 @@ class RunbookRun {
     const problem = phase.kind === 'steps' ? await this.#handValues(phase) : undefined;
     if (problem !== undefined) return leave('error', problem);
     if (phase.kind === 'fixture-setup') this.#hasSetUpStarted = true;
-    await this.#runSteps(phase);
+    const run = () => this.#runSteps(phase).then(() => !reports.some(isBad));
+    await (state.context.aroundPhase?.(phase, run) ?? run());
     if (phase.kind === 'fixture-setup') this.#noteFacts();
   }
 

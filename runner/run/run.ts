@@ -7,7 +7,7 @@ import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, RunReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import type { AfterStepHook } from './after-step.ts';
-import type { StepGate } from './context.ts';
+import type { PhaseHook, StepGate } from './context.ts';
 import { createEventQueue } from './event-queue.ts';
 import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
@@ -54,6 +54,8 @@ export interface RunOptions {
   readonly keepsOutput?: boolean;
   /** Reports get examples for the site. Default false. */
   readonly keepsExamples?: boolean;
+  /** Wraps each phase that is not skipped. Default: none. */
+  readonly aroundPhase?: PhaseHook | undefined;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
@@ -173,6 +175,7 @@ async function runEach(
         signal,
         keepGoing,
         emit: say,
+        aroundPhase: options.aroundPhase,
         ...(settle && { settle }),
         ...(gate && { gate }),
         ...(options.keepsOutput && { keepsOutput: true }),

@@ -1,5 +1,6 @@
 // The shell variables of one run from all sources, and the secrets among them.
 
+import { dirname, resolve } from 'node:path';
 import { type KeptVariables, readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
@@ -20,7 +21,7 @@ import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
-import { alertVariable, seedVariable } from '../model/scenario.ts';
+import { alertVariable, drillVariable, fixturesVariable, seedVariable } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -74,6 +75,10 @@ export class RunValues {
       const drawn = seed && { [seedVariable]: `${seed.own}` };
       return {
         ...parameters,
+        ...(document && {
+          [fixturesVariable]: dirname(resolve(document.file)),
+          [drillVariable]: '',
+        }),
         ...scenario?.facts.with,
         ...drawn,
         ...(scenario && { [alertVariable]: scenario.facts.alert ?? '' }),

@@ -107,6 +107,21 @@ export async function bundleFile(
   return metafile;
 }
 
+/** Writes a bundle that other programs import. */
+export function bundleLibrary(
+  root: string,
+  entry: string,
+  file: string,
+  define: Program['define'] = {},
+): Promise<Metafile> {
+  return bundleFile(root, file, {
+    entryPoints: [entry],
+    inject: ['scripts/bundle/old-node.ts'],
+    banner: { js: 'const IMPORT_URL = require("node:url").pathToFileURL(__filename).href;' },
+    define: { ...define, 'import.meta.url': 'IMPORT_URL' },
+  });
+}
+
 async function bundle(root: string, options: BuildOptions) {
   const { oldestNode } = await readPackageInfo(root);
   const { outputFiles, metafile } = await build({

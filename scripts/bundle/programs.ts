@@ -1,4 +1,4 @@
-// The three programs in `build/`. A checkout runs the same files as the npm package and the releases on test machines.
+// The programs in `build/`. A checkout runs the same files as the npm package and the releases on test machines.
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
 import { readPackageInfo } from './package-info.ts';
@@ -20,7 +20,7 @@ const charts: Library = {
     export { SVGRenderer } from 'echarts/renderers';`,
 };
 
-function engramProgram(name: string, main: string, libraries: readonly Library[]): Program {
+function programOf(name: string, main: string, libraries: readonly Library[]): Program {
   return {
     name,
     entry: `import './${main}';`,
@@ -33,11 +33,12 @@ function engramProgram(name: string, main: string, libraries: readonly Library[]
 }
 
 const programs = [
-  engramProgram('engram', 'cluster/main.ts', [objectStorage]),
-  engramProgram('engram-ops', 'ops/main.ts', [
+  programOf('engram', 'cluster/main.ts', [objectStorage]),
+  programOf('engram-ops', 'ops/main.ts', [
     charts,
     ...['hdr-histogram-js', 'yaml', 'zod'].map(wholePackage),
   ]),
+  programOf('runbook-lab', 'lab/main.ts', []),
 ];
 
 /** Returns esbuild's metafiles. */

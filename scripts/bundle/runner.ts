@@ -1,7 +1,7 @@
 // Bundles the runner: the program, its worker for jq, and the library.
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { bundleFile, bundleProgram, wholePackage } from './program.ts';
+import { bundleFile, bundleLibrary, bundleProgram, wholePackage } from './program.ts';
 
 export type RunnerBundle = {
   readonly root: string;
@@ -60,16 +60,10 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
         js: 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url); const __filename = import.meta.filename; const __dirname = import.meta.dirname;',
       },
     }),
-    bundleFile(root, join(target, 'index.cjs'), {
-      entryPoints: ['runner/public-api.ts'],
-      inject: ['scripts/bundle/old-node.ts'],
-      banner: { js: 'const IMPORT_URL = require("node:url").pathToFileURL(__filename).href;' },
-      define: {
-        ...define,
-        RUNBOOK_BUILD_ID: JSON.stringify(id),
-        RUNBOOK_JQ_WORKER: '"./bin/jq-worker.mjs"',
-        'import.meta.url': 'IMPORT_URL',
-      },
+    bundleLibrary(root, 'runner/public-api.ts', join(target, 'index.cjs'), {
+      ...define,
+      RUNBOOK_BUILD_ID: JSON.stringify(id),
+      RUNBOOK_JQ_WORKER: '"./bin/jq-worker.mjs"',
     }),
   ]);
   return [...metafiles, ...others];

@@ -14,8 +14,8 @@ export type Opened = {
   readonly isFilled: boolean;
 };
 
-/** The host of the links is replaced by a local server of `dist/`. */
-export async function openLinks(links: readonly string[]): Promise<ReadonlyMap<string, Opened>> {
+/** The host of the link is replaced by a local server of `dist/`. */
+export async function openLink(link: string): Promise<Opened> {
   const port = await freePort();
   const site = `http://127.0.0.1:${port}`;
   const server = execa({ reject: false })('astro', [
@@ -32,26 +32,22 @@ export async function openLinks(links: readonly string[]): Promise<ReadonlyMap<s
       );
     await waitUntil(isUp, 60_000, 'the site to be served');
     const page = await browser.newPage();
-    const opened = new Map<string, Opened>();
-    for (const link of new Set(links)) {
-      const { pathname, search } = new URL(link);
-      await page.goto(`${site}${pathname}/${search}`);
-      // The address of an alert leads on to its page.
-      await page.locator('main h1').waitFor();
-      await page.waitForURL((url) => !url.pathname.includes('/operations/runbooks/'));
-      const fields = await page.locator('main .values input[data-label]').all();
-      const hasValue = async (): Promise<boolean> =>
-        (await Promise.all(fields.map((field) => field.inputValue()))).some(Boolean);
-      const isFilled =
-        search === '' ||
-        fields.length === 0 ||
-        (await waitUntil(hasValue, 5_000, 'a value').then(
-          () => true,
-          () => false,
-        ));
-      opened.set(link, { path: new URL(page.url()).pathname, isFilled });
-    }
-    return opened;
+    const { pathname, search } = new URL(link);
+    await page.goto(`${site}${pathname}/${search}`);
+    // The address of an alert leads on to its page.
+    await page.locator('main h1').waitFor();
+    await page.waitForURL((url) => !url.pathname.includes('/operations/runbooks/'));
+    const fields = await page.locator('main .values input[data-label]').all();
+    const hasValue = async (): Promise<boolean> =>
+      (await Promise.all(fields.map((field) => field.inputValue()))).some(Boolean);
+    const isFilled =
+      search === '' ||
+      fields.length === 0 ||
+      (await waitUntil(hasValue, 5_000, 'a value').then(
+        () => true,
+        () => false,
+      ));
+    return { path: new URL(page.url()).pathname, isFilled };
   } finally {
     await browser.close();
     server.kill();

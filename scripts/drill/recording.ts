@@ -1,10 +1,10 @@
 /** Reads what Prometheus recorded during a drill: when clients were served, and what the dashboards showed. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { DrillTimes } from '../../runner/index.ts';
 import { panelQueries, type Query, withValues } from '../dashboards/shipped.ts';
 import { startPrometheus } from '../dashboards/watched-clusters.ts';
-import { watchdog } from './expected.ts';
-import type { DrillTimes, Recording } from './result.ts';
+import type { Recording } from './judge.ts';
 import { keepViews } from './views.ts';
 
 const serves = 'min(max by (probe) (probe_success{job="engram-probe"}))';
@@ -31,7 +31,7 @@ export async function readRecording(
         const series = await (panel.isInstant
           ? ask('query', { query, time: at / 1_000 })
           : range(query, at));
-        const hasAlert = state === 'broken' && alert !== watchdog;
+        const hasAlert = state === 'broken' && alert !== 'EngramWatchdog';
         const hasValue = series
           .filter(({ labels }) => (labels['alertname'] ?? alert) === alert)
           .some(({ values }) => values.some(([, value]) => !Number.isNaN(value)));

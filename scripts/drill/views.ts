@@ -1,12 +1,11 @@
 /** Keeps what the dashboards showed in a drill, for `scripts/draw-dashboards.ts --drills`. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { alertSlug } from '../../runner/index.ts';
+import { alertSlug, type DrillTimes } from '../../runner/index.ts';
 import { answerPanels } from '../dashboards/answer.ts';
 import type { DrawnDashboard } from '../dashboards/drawn.ts';
 import { dashboards, withValues } from '../dashboards/shipped.ts';
 import type { startPrometheus } from '../dashboards/watched-clusters.ts';
-import type { DrillTimes } from './result.ts';
 
 export const viewsFolder = join(import.meta.dirname, '../../.cache/drills');
 

@@ -2,6 +2,7 @@
 
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
+import { labFileSchema } from '../../lab/file/schema.ts';
 import { docsUrl } from '../../ops/cli/docs.ts';
 import { reportSchema } from '../../ops/validation/report.ts';
 import { checkDocumentSchema, runReportSchema, vacuityDocumentSchema } from '../../runner/index.ts';
@@ -35,6 +36,12 @@ const schemas = [
     title: 'Report of a production validation',
     description: 'What `engram-ops validate` writes to report.json, and prints with `--json`.',
     schema: reportSchema,
+  },
+  {
+    name: 'lab-1.json',
+    title: 'Lab file',
+    description: 'What `runbook-lab up` reads.',
+    schema: labFileSchema,
   },
 ] as const;
 

@@ -59,6 +59,7 @@ export const groups: readonly Group[] = [
       ...['scripts/*.sh', 'content/reference/**', 'test/repo/*.ts', 'test/site/support/**'],
     ],
   },
+  { name: 'lab', tests: ['test/lab/**'], inputs: [...programs, 'test/lab/**'] },
   {
     name: 'pages',
     tests: ['test/content/runbooks.process.test.ts'],
@@ -104,4 +105,4 @@ export const groups: readonly Group[] = [
 ];
 
 /** Files that only the groups with `all` read. */
-export const readByNoOther = ['*.md', 'docs/**', '.ci/**', '.github/**'];
+export const readByNoOther = ['*.md', 'docs/**', 'examples/**', '.ci/**', '.github/**'];

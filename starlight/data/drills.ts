@@ -1,50 +1,7 @@
-// The last result of each alert's drill, which `npm run drill` keeps beside the report of the runbooks.
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { z } from 'zod';
+// The results of drills that the site shows.
+import { type DrillResult, readDrills } from '../../runner/index.ts';
 
-export const drillsPath = '.runbook/drills.json';
-
-const drillSchema = z.object({
-  alert: z.string(),
-  /** Of the page, relative to the project. */
-  file: z.string(),
-  /** RFC 3339. */
-  startedAt: z.string(),
-  /** How often it ran. The times are the worst of these runs. */
-  runs: z.int().positive(),
-  /** Milliseconds from the fault to the first receiver, and to the notification that it is over; null if none came. */
-  deliveredMs: z.number().nullable(),
-  resolvedMs: z.number().nullable(),
-  /** Milliseconds from the fault until the probes succeeded again; 0 if they always did through some node. */
-  servedMs: z.number().nullish(),
-  /** If the drill did not wait for the end: how long after the fix it comes at the latest, computed from the rule. */
-  endsWithinSeconds: z.number().optional(),
-  /** Its rule got made-up history, so a real alert takes longer. */
-  isBackfilled: z.boolean().optional(),
-  /** The receiver that got it first. */
-  receiver: z.string().nullable(),
-  /** The link in the notification. */
-  link: z.string().nullable(),
-  /** What is wrong; empty if the drill passed. */
-  problems: z.array(z.string()),
-});
-
-export type DrillResult = z.infer<typeof drillSchema>;
-
-/** Empty if no drill has run. */
-export function readDrills(root: string, file = drillsPath): readonly DrillResult[] {
-  const path = join(root, file);
-  if (!existsSync(path)) return [];
-  try {
-    return z.array(drillSchema).parse(JSON.parse(readFileSync(path, 'utf8')));
-  } catch (cause) {
-    throw new Error(
-      `Unexpected content of \`${path}\`, expected the results of \`npm run drill\`. Remove the file.`,
-      { cause },
-    );
-  }
-}
+export { type DrillResult, drillsPath, readDrills } from '../../runner/index.ts';
 
 /** For each alert, the drill of this checkout if it has run one, else the shipped result. */
 export function readLastDrills(

@@ -49,7 +49,7 @@ export class FaultRegistry {
       hosts: hosts.map(({ id }) => id),
       addressOf,
       pidOn: (id) => hosts.find((host) => host.id === id)?.launcherPid,
-      ports: { udp: ports.swim, tcp: ports.http },
+      ports: { udp: ports.swim, tcp: [ports.http] },
       command: [process.execPath, mainProgram, 'relay'],
     });
     this.#network = kindOf(record).isIsolated

@@ -1,14 +1,12 @@
 // Checks all rules against the whole site, whichever pages were named: a deleted page is nobody's argument.
-import { globSync, readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { AlertLinks } from '../../alerts/alert-links.ts';
 import { guessAlert, pageName } from '../../alerts/alert-name.ts';
-import { readSitePage, type SitePage } from '../../alerts/generators.ts';
 import type { Finding } from '../../check/rule.ts';
 import { toDiagnostics } from '../../check/to-diagnostics.ts';
 import { readRuleFiles } from '../../cli/alert-rules.ts';
 import type { LoadedConfig } from '../../cli/config.ts';
-import type { AlertsConfig } from '../../cli/runbook-config.ts';
+import { publishedPages } from '../../cli/published-pages.ts';
 import { UserError } from '../../errors.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { spanInLine } from '../../parse/source-text.ts';
@@ -68,20 +66,4 @@ function isSilenced({ code, span }: Finding, text: string): boolean {
   return (
     /^\s*# runbook ignore (\S+): *\S/.exec(text.split('\n')[span.line - 2] ?? '')?.[1] === code
   );
-}
-
-function publishedPages({ folder, generator }: AlertsConfig, root: string): readonly SitePage[] {
-  const cwd = resolve(root, folder);
-  const files = globSync('**/*.{md,mdx,markdown}', {
-    cwd,
-    exclude: (path) => path.endsWith('node_modules'),
-  });
-  if (files.length === 0)
-    throw new UserError(
-      `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,
-    );
-  return files
-    .sort()
-    .map((file) => readSitePage(file, readFileSync(join(cwd, file), 'utf8'), generator))
-    .filter(({ paths }) => paths.length > 0);
 }

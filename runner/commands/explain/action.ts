@@ -23,6 +23,7 @@ const pages = fileURLToPath(
 /** Pages about the runner, in recommended reading order. */
 const guides = [
   'guides/use-it-anywhere',
+  'guides/your-own-system',
   'guides/existing-runbooks',
   'guides/write-a-runbook',
   'guides/runbook-format',
@@ -30,6 +31,8 @@ const guides = [
   'guides/branches-and-parameters',
   'guides/decisions',
   'guides/scenarios',
+  'guides/labs',
+  'guides/drills',
   'guides/tabs-and-shared-sections',
   'guides/waiting-and-background',
   'guides/updating-samples',

@@ -1,36 +1,31 @@
 // `runbook init`: creates a first, working runbook.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import pc from 'picocolors';
-import { findConfig } from '../../cli/config.ts';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { UserError } from '../../errors.ts';
-import { quoteForBash } from '../../execute/quote.ts';
-import { type FirstFile, firstConfig, firstPages } from './first-pages.ts';
+import type { FirstFile } from './first-pages.ts';
+import { type ScaffoldOptions, scaffold } from './scaffold.ts';
 
-export interface InitCommandOptions {
+export interface InitCommandOptions extends ScaffoldOptions {
   readonly json: boolean;
 }
 
 /** `folder` is relative to the working directory. Never overwrites files: if one of them exists, nothing is written. */
 export async function initCommand(
   folder: string,
-  { json }: InitCommandOptions,
+  { json, ...options }: InitCommandOptions,
   io: Io,
 ): Promise<number> {
-  const config = findConfig(io.cwd);
-  const files: readonly FirstFile[] = [
-    ...firstPages.map(({ path, text }) => ({ path: join(folder, path), text })),
-    ...(config === undefined ? [firstConfig] : []),
-  ];
+  const { files, kept, notes, next } = scaffold(folder, options, io);
   for (const { path } of files) if (existsSync(resolve(io.cwd, path))) throw inTheWay(path);
   for (const file of files) writeNew(file, io.cwd);
   const written = files.map(({ path }) => path);
-  const kept = config === undefined ? [] : [relative(io.cwd, config)];
-  const next = nextCommands(folder, io);
   if (json) {
-    await io.stdout.write(`${JSON.stringify({ schema: 1, written, kept, next }, null, 2)}\n`);
+    await io.stdout.write(
+      `${JSON.stringify({ schema: 1, written, kept, next, ...(notes.length > 0 && { notes }) }, null, 2)}\n`,
+    );
     return exitCodes.pass;
   }
   const { green, dim, bold } = pc.createColors(wantsColor(io.stdout, io.env));
@@ -38,20 +33,11 @@ export async function initCommand(
     ...written.map((path) => `${green('wrote')}  ${path}`),
     ...kept.map((path) => `${dim('kept')}   ${path}`),
     '',
+    ...notes.map((note) => `note: ${note}`),
     ...next.map(({ command, what }) => `next: ${bold(command)}  ${dim(what)}`),
   ];
   await io.stdout.write(`${lines.join('\n')}\n`);
   return exitCodes.pass;
-}
-
-function nextCommands(folder: string, { env }: Io) {
-  // With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name.
-  const program = env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
-  const pages = /^[\w./-]+$/.test(folder) ? folder : quoteForBash(folder);
-  return [
-    { command: `${program} run ${pages}`, what: 'runs the page on its fixture' },
-    { command: `${program} watch ${pages}`, what: 'runs it again whenever you save it' },
-  ] as const;
 }
 
 function writeNew({ path, text }: FirstFile, cwd: string): void {

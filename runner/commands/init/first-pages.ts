@@ -2,7 +2,7 @@
 import { packageName } from '../../cli/version.ts';
 
 export interface FirstFile {
-  /** Relative to the folder of the pages; for the config, to the working directory. */
+  /** Relative to the working directory; in `firstPages`, to the folder of the pages. */
   readonly path: string;
   readonly text: string;
 }
@@ -124,7 +124,7 @@ export const firstPages: readonly FirstFile[] = [
 ];
 
 /** JavaScript, because every Node version loads it without warnings. Editors still check its type. */
-export const firstConfig: FirstFile = {
+export const firstConfig = (more: string): FirstFile => ({
   path: 'runbook.config.mjs',
   text: `// Settings for all runbooks of this repository. Every key is optional.
 
@@ -133,7 +133,7 @@ const policy = /** @type {const} */ ({ unclassed: 'confirm', mutating: 'confirm'
 
 /** @type {import('${packageName}').RunbookConfig} */
 export const config = {
-  // Each run starts in an empty folder, so that pages cannot affect each other or this repository.
+${more}  // Each run starts in an empty folder, so that pages cannot affect each other or this repository.
   folder: 'new',
   // Other places where the pages can run: \`runbook run PAGE --target production --param LOGS=/var/log/app\`.
   targets: {
@@ -143,4 +143,4 @@ export const config = {
   },
 };
 `,
-};
+});

@@ -8,7 +8,7 @@ import { nodeFaults } from '../../../ops/testbed/faults/node-faults.ts';
 import type { Isolation } from '../../../ops/testbed/state/record.ts';
 import { recordOf } from './record.ts';
 
-const ports = { udp: 7946, tcp: 7432 };
+const ports = { udp: 7946, tcp: [7432] };
 const addressOf = (id: string): string => `10.0.1.${9 + Number(id.slice('node-'.length))}`;
 const delay = { kind: 'delay', from: 'node-1', to: 'node-2', byMs: 60, jitterMs: 0 } as const;
 

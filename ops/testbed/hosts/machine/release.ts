@@ -78,7 +78,9 @@ export function bundleFolder(): string {
 }
 
 export function bundleFiles(): readonly string[] {
-  return readdirSync(bundleFolder()).filter((name) => name.endsWith('.cjs'));
+  return readdirSync(bundleFolder()).filter(
+    (name) => name.endsWith('.cjs') && !name.startsWith('runbook-lab'),
+  );
 }
 
 /** Copies the Node binary to `folder` once; all releases link to this copy. */

@@ -1,18 +1,33 @@
 // How a drill is judged, from the report of its page and the notifications that arrived.
 import { expect, test } from 'vitest';
 import type { Notification } from '../../../lab/monitoring/notification.ts';
+import { config } from '../../../runbook.config.ts';
+import { expectedOf } from '../../../runner/commands/drill/expected.ts';
+import { judgeDrill as judgeAny, spanOf, worstOf } from '../../../runner/commands/drill/judge.ts';
 import type { RunbookReport } from '../../../runner/index.ts';
-import { judgeDrill, timesOf, withRecording, worstOf } from '../../../scripts/drill/result.ts';
+import { judgeRecording, notificationProblems } from '../../../scripts/drill/judge.ts';
 
 const startedAt = '2026-01-05T10:00:00.000Z';
-const step = (id: string, durationMs: number): RunbookReport['steps'][number] => ({
-  ...{ id, title: 'Drill', phase: 'steps', file: 'page.md', line: 1, outcome: 'pass' },
-  ...{ durationMs, assertions: 1, mismatches: [], attempts: [] },
-});
+const at = (seconds: number) => Date.parse(startedAt) + seconds * 1_000;
+const times = { causeAt: at(1), faultAt: at(5), arrivedAt: at(65), endAt: at(90) };
+
+/** By the runner with Engram's config, and by Engram's own check. */
+function judgeDrill(alert: string, ran: RunbookReport, notifications: readonly Notification[]) {
+  const [drill, expected] = [
+    { alert, report: ran, notifications, times, folder: '' },
+    expectedOf(alert, config.drill),
+  ];
+  const [{ first }, result] = [spanOf(drill, expected), judgeAny(drill, expected)];
+  return {
+    ...result,
+    problems: [...(first ? notificationProblems({ ...drill, first }) : []), ...result.problems],
+  };
+}
+
 const report: RunbookReport = {
   ...{ file: 'page.md', title: 'A page', sha256: '0'.repeat(64), outcome: 'pass' },
   ...{ startedAt, durationMs: 90_000 },
-  steps: [step('kill-node', 5_000), step('await-alert', 60_000)],
+  steps: [],
   facts: { ALL_NODES: 'node-1 node-2' },
   scenario: {
     file: 's.md',
@@ -29,9 +44,8 @@ function arrived(
   receiver: string,
   { status = 'firing', title = 'Engram node is down', to = link } = {},
 ): Notification {
-  const at = Date.parse(startedAt) + afterSeconds * 1_000;
   return {
-    at,
+    at: at(afterSeconds),
     receiver,
     status: status as Notification['status'],
     title: `This is a drill: ${title}`,
@@ -114,13 +128,11 @@ test.for([
 ] as const)(
   'with the probes `%s`, clients are served after %s ms',
   ([probes, servedMs, problems]) => {
-    const times = timesOf(report);
     const served = [...probes].map((mark, second) => ({
       at: times.faultAt + second * 1_000,
       isServed: mark === '+',
     }));
-    const result = judge([arrived(50, 'channel')]);
-    expect(withRecording(result, { served, blank: [] }, times)).toMatchObject({
+    expect(judgeRecording({ served, blank: [] }, times)).toMatchObject({
       servedMs,
       problems,
     });
@@ -142,8 +154,23 @@ test('a link that names another node than the scenario fails the drill', () => {
   );
 });
 
-test('the time between steps does not date the arrival before the alert', () => {
-  const steps = [step('kill', 1_000), step('await-alert', 60_000)];
-  const { arrivedAt } = timesOf({ ...report, steps, durationMs: 61_200 });
-  expect(arrivedAt - Date.parse(startedAt)).toBe(61_200);
+test('an alert that fired before the cause does not count', () => {
+  expect(judge([arrived(0, 'channel')]).problems).toEqual(['no notification arrived']);
+});
+
+test('an alert for two hosts is over only when both are', () => {
+  const labels = (node: string) => ({ labels: { alertname: 'EngramNodeDown', node } });
+  const firing = ['node-1', 'node-2'].map((node) => ({
+    ...arrived(50, 'channel'),
+    ...labels(node),
+  }));
+  const ends = firing.map((one, index) => ({
+    ...one,
+    at: at(70 + index),
+    status: 'resolved' as const,
+  }));
+  expect(
+    judgeDrill('EngramNodeDown', report, [...firing, ...ends.slice(0, 1)]).resolvedMs,
+  ).toBeNull();
+  expect(judgeDrill('EngramNodeDown', report, [...firing, ...ends]).resolvedMs).toBe(66_000);
 });

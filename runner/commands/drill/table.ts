@@ -1,5 +1,6 @@
 /** The result of all drills as a table for people. */
-import type { DrillResult } from '../../starlight/index.ts';
+import type { DrillResult } from '../../cli/drill-results.ts';
+import { safeLine } from '../../report/safe-lines.ts';
 
 export function resultTable(results: readonly DrillResult[]): string {
   const rows = [
@@ -21,7 +22,7 @@ export function resultTable(results: readonly DrillResult[]): string {
   return rows
     .map((row) =>
       row
-        .map((cell, column) => cell.padEnd(widths?.[column] ?? 0))
+        .map((cell, column) => safeLine(cell).padEnd(widths?.[column] ?? 0))
         .join('  ')
         .trimEnd(),
     )

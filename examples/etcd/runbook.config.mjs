@@ -1,0 +1,14 @@
+const folder = 'src/content/docs';
+
+export const config = {
+  pages: [folder],
+  template: ['When to use', 'Steps', 'Verification', 'Escalate'],
+  site: { folder, examples: true },
+  alerts: {
+    rules: ['monitoring/rules.yml'],
+    folder,
+    url: 'https://sre.example/etcd/',
+    generator: 'starlight',
+  },
+  drill: { pager: { receiver: 'pager', within: '60s' } },
+};

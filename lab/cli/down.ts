@@ -1,0 +1,17 @@
+// `runbook-lab down`.
+import { isRunning, type LabRecord, removeLab } from '../state/labs.ts';
+import { LabError } from '../system/error.ts';
+import { signalProcess } from '../system/processes.ts';
+import { waitUntil } from '../system/wait.ts';
+
+export async function endLab(record: LabRecord): Promise<void> {
+  const { name, keeper } = record;
+  if (isRunning(record)) signalProcess(keeper.pid, 'SIGTERM');
+  if (!(await waitUntil(() => !isRunning(record), { timeoutMs: 60_000, intervalMs: 20 })))
+    throw new LabError(
+      'machine-failed',
+      `\`${name}\` (process ${keeper.pid}) did not end within a minute`,
+    );
+  // A keeper that had only just started has not done so.
+  removeLab(name, keeper.pid);
+}

@@ -1,0 +1,33 @@
+// `runbook-lab prepare`: builds the layers that a lab lacks.
+import { mkdirSync } from 'node:fs';
+import type { LabPlan } from '../file/plan.ts';
+import { provideDebian } from '../machines/debian.ts';
+import { providePackages } from '../machines/packages.ts';
+import { probeMachines } from '../machines/probe.ts';
+import { labsFolder, layersFolder } from '../state/labs.ts';
+import type { Order } from '../supervisor/order.ts';
+import { LabError } from '../system/error.ts';
+
+export function printStage(stage: string): void {
+  process.stderr.write(`${(performance.now() / 1_000).toFixed(1).padStart(5)} s  ${stage}\n`);
+}
+
+export async function prepare({ hosts }: LabPlan): Promise<Order['layers']> {
+  const image = { cache: layersFolder(), suite: 'bookworm', packages: [] };
+  if (process.getuid?.() === 0) mkdirSync(labsFolder(), { recursive: true, mode: 0o700 });
+  const why = await probeMachines(labsFolder(), image);
+  if (why !== undefined)
+    throw new LabError(
+      'machine-failed',
+      `Cannot start machines (${why}): a lab needs root on Linux, and \`apt install systemd-container mmdebstrap debian-archive-keyring iproute2 nftables openssh-client\``,
+    );
+  const debian = await provideDebian(image, (stage) =>
+    printStage(stage ?? 'building the Debian image; this happens once and takes about two minutes'),
+  );
+  const layers: Record<string, readonly string[]> = {};
+  for (const { name, packages } of hosts)
+    layers[name] = await providePackages(debian, packages, () =>
+      printStage(`installing ${packages.join(', ')}; this happens once`),
+    );
+  return layers;
+}

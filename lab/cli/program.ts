@@ -1,0 +1,132 @@
+// The commands of `runbook-lab`: arguments, help and output.
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { addFault } from '../faults/command.ts';
+import { serveAsRelay } from '../faults/relay.ts';
+import { operatorHost } from '../file/plan.ts';
+import { type LabRecord, runningLabs, selectLab } from '../state/labs.ts';
+import { askSupervisor } from '../supervisor/control.ts';
+import { keep } from '../supervisor/keeper.ts';
+import { supervise } from '../supervisor/supervise.ts';
+import { examples, labOption, readDuration } from '../system/command-line.ts';
+import { endLab } from './down.ts';
+import { prepare } from './prepare.ts';
+import { shell } from './shell.ts';
+import { describeLab, type UpOptions, up } from './up.ts';
+
+type Shared = { readonly lab?: string; readonly json?: boolean };
+
+export function defineProgram(program: Command, args: readonly string[]): void {
+  program
+    .description('Start Debian machines from a lab file, and break them on purpose.')
+    .addHelpText(
+      'after',
+      examples('up lab.yml', 'shell db-1', 'fault inject kill --host db-2', 'down'),
+    )
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 done, 2 a mistake in the arguments or a file, 3 it could not be done.\nManual: runbook explain labs',
+    );
+  addStarting(program);
+  addRunning(program);
+  addFault(program, async (_, lab) => {
+    const { code, stdout, stderr } = await askSupervisor(selectLab(lab).name, args);
+    process.stdout.write(stdout);
+    process.stderr.write(stderr);
+    process.exitCode = code;
+  });
+  program.command('keep <name>', { hidden: true }).action(keep);
+  program.command('supervise', { hidden: true }).action(supervise);
+  program.command('relay', { hidden: true }).action(() => serveAsRelay().then(() => process.exit()));
+}
+
+function addStarting(program: Command): void {
+  const read = async (file: string) => (await import('../file/read.ts')).readLab(file);
+  program
+    .command('check <file>')
+    .description('find mistakes in a lab file; needs no root')
+    .action(async (file: string) => {
+      await read(file);
+      print({}, `${file} is valid`);
+    });
+  program
+    .command('prepare <file>')
+    .description('download the packages into the cache, which the first `up` would do')
+    .action(async (file: string) => {
+      await prepare(await read(file));
+      print({}, `the packages of ${file} are cached`);
+    });
+  const time = (flags: string, text: string, usual: string) =>
+    new Option(flags, text).argParser(readDuration).default(readDuration(usual), usual);
+  program
+    .command('up <file>')
+    .description('start a lab, and wait until its `ready` command succeeds')
+    .option('--seed <number>', 'draw the names and the number of hosts', readSeed)
+    .option('--count <group=number>', 'set the number of hosts in a group; repeatable', readCount)
+    .option('--monitoring', 'also start Prometheus and Alertmanager, as a drill does')
+    .addOption(time('--ttl <time>', 'end the lab after this time', '2h'))
+    .addOption(time('--timeout <time>', 'limit for each `setup`, service start and wait', '2m'))
+    .option('--json', 'print JSON, for a fixture')
+    .addHelpText('after', examples('up lab.yml', 'up lab.yml --seed 7 --count db=5'))
+    .action(async (file: string, options: UpOptions & Shared) => {
+      const record = await up(file, options);
+      print(options, summary(record), describeLab(record));
+    });
+}
+
+function addRunning(program: Command): void {
+  program
+    .command('down')
+    .description('end a lab, and remove its machines')
+    .addOption(labOption())
+    .option('--all', 'every lab')
+    .option('--json', 'print JSON')
+    .action(async (options: Shared & { readonly all?: boolean }) => {
+      const labs = options.all ? runningLabs() : [selectLab(options.lab)];
+      await Promise.all(labs.map(endLab));
+      const ended = labs.map(({ name }) => name);
+      print(options, ended.map((name) => `${name} is down`).join('\n') || 'no lab is running', {
+        ended,
+      });
+    });
+  program
+    .command('list')
+    .description('list the running labs')
+    .option('--json', 'print JSON')
+    .action((options: Shared) => {
+      const labs = runningLabs();
+      print(options, labs.map(summary).join('\n') || 'no lab is running', {
+        labs: labs.map(describeLab),
+      });
+    });
+  program
+    .command('shell')
+    .description('log in to a host as `debian`, who may use sudo')
+    .argument('[host]', 'a host, or a group for its first host', operatorHost)
+    .argument('[command...]', 'run this instead of a shell, after `--`')
+    .addOption(labOption())
+    .addHelpText('after', examples('shell', 'shell db-1 -- sudo journalctl -n 20'))
+    .action(async (host: string, command: string[], { lab }: Shared) => {
+      process.exitCode = await shell(selectLab(lab), host, command);
+    });
+}
+
+function print({ json }: Shared, text: string, value?: object): void {
+  process.stdout.write(`${json ? JSON.stringify(value, null, 2) : text}\n`);
+}
+
+function summary({ name, file, endsAt, hosts }: LabRecord): string {
+  const minutes = Math.ceil((Date.parse(endsAt) - Date.now()) / 60_000);
+  const lines = hosts.map((host) => `  ${host.address}  ${host.name}`);
+  return [`${name}  ${file}  ends in ${minutes} min`, ...lines].join('\n');
+}
+
+function readSeed(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Expected a whole number.');
+}
+
+function readCount(text: string, earlier: UpOptions['count']): UpOptions['count'] {
+  const [, group, count] = /^(.+)=(\d{1,3})$/.exec(text) ?? [];
+  if (group !== undefined) return new Map(earlier).set(group, Number(count));
+  throw new InvalidArgumentError('Expected a group and a number, such as db=5.');
+}

@@ -1,0 +1,112 @@
+// `runbook-lab up`: starts the keeper of a new lab, and follows the supervisor until the lab works.
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { type LabPlan, monitoringHost, operatorHost } from '../file/plan.ts';
+import { labProgram } from '../location.ts';
+import { type LabRecord, labFiles, runningLabs, writeRecord } from '../state/labs.ts';
+import type { Order, Progress } from '../supervisor/order.ts';
+import { LabError, lastLines } from '../system/error.ts';
+import { statusOf } from '../system/processes.ts';
+import { shellLine } from '../system/quote.ts';
+import { endLab } from './down.ts';
+import { prepare, printStage } from './prepare.ts';
+
+export type UpOptions = {
+  readonly seed?: number;
+  readonly count?: ReadonlyMap<string, number>;
+  readonly monitoring?: boolean;
+  readonly ttl: number;
+  readonly timeout: number;
+};
+
+export async function up(file: string, options: UpOptions): Promise<LabRecord> {
+  const drill = process.env['RUNBOOK_DRILL'] || undefined;
+  const plan = await planOf(file, options, drill !== undefined || options.monitoring === true);
+  const layers = await prepare(plan);
+  const notifications = drill && resolve(drill, 'notifications.jsonl');
+  if (notifications) writeFileSync(notifications, '', { flag: 'a' });
+  runningLabs();
+  const name = `lab-${randomBytes(3).toString('hex')}`;
+  const files = labFiles(name);
+  mkdirSync(files.folder, { mode: 0o700 });
+  const [node, ...args] = labProgram;
+  const keeper = spawn(node, [...args, 'keep', name], {
+    detached: true,
+    stdio: ['pipe', 'pipe', openSync(files.log, 'a')],
+  });
+  // Opened now, because the keeper removes it after a crash.
+  const log = openSync(files.log, 'r');
+  const { pid, stdin, stdout } = keeper;
+  if (!(pid && stdin && stdout))
+    throw new LabError('machine-failed', `Could not start \`${node}\``);
+  const record: LabRecord = {
+    name,
+    file: resolve(file),
+    seed: options.seed ?? null,
+    endsAt: new Date(Date.now() + options.ttl).toISOString(),
+    hosts: plan.hosts.map((host) => ({
+      name: host.name,
+      group: host.group,
+      address: host.address,
+    })),
+    keeper: { pid, startTime: statusOf(pid)?.startTime ?? '' },
+  };
+  writeRecord(record);
+  const order: Order = { record, plan, layers, notifications, timeoutMs: options.timeout };
+  stdin.on('error', () => undefined).write(`${JSON.stringify(order)}\n`);
+  try {
+    await follow(stdout, log);
+    return record;
+  } catch (error) {
+    await endLab(record);
+    throw error;
+  } finally {
+    stdin.destroy();
+    stdout.destroy();
+    keeper.unref();
+  }
+}
+
+async function planOf(
+  file: string,
+  { seed, count }: UpOptions,
+  isWatched: boolean,
+): Promise<LabPlan> {
+  const { readLab } = await import('../file/read.ts');
+  const plan = readLab(file, { seed, counts: count });
+  const hosts = plan.hosts.filter(({ name }) => name !== monitoringHost);
+  if (!isWatched) return { ...plan, hosts };
+  if (hosts.length < plan.hosts.length) return plan;
+  throw new LabError(
+    'usage',
+    `\`${file}\` has no key \`monitoring\`, which a drill and \`--monitoring\` need`,
+  );
+}
+
+async function follow(input: Readable, log: number): Promise<void> {
+  for await (const line of createInterface({ input })) {
+    const progress = JSON.parse(line) as Progress;
+    if ('isUp' in progress) return;
+    if ('stage' in progress) printStage(progress.stage);
+    else throw new LabError(progress.error.code, progress.error.message, progress.error.details);
+  }
+  throw new LabError(
+    'machine-failed',
+    'The lab ended while it was starting',
+    lastLines(readFileSync(log, 'utf8')),
+  );
+}
+
+/** What `--json` prints. */
+export function describeLab({ name, file, seed, endsAt, hosts }: LabRecord) {
+  const { login, scenarioShell } = labFiles(name);
+  return {
+    ...{ lab: name, file, seed, endsAt, isolation: 'machine', hosts },
+    shell: shellLine([login(operatorHost)]),
+    scenarioShell: shellLine([scenarioShell]),
+  };
+}

@@ -1,0 +1,81 @@
+// Faults that act on the processes or the disk of any systemd service.
+import { readFileSync } from 'node:fs';
+import { type Host, runOn, unitOf } from '../file/host.ts';
+import { LabError, lastLines } from '../system/error.ts';
+import { signalProcess, statusOf } from '../system/processes.ts';
+import { shellLine } from '../system/quote.ts';
+import { waitUntil } from '../system/wait.ts';
+import type { HostFault } from './fault.ts';
+import { Throttle } from './throttle.ts';
+
+export type Undo = () => Promise<void>;
+
+export async function injectOnHost(fault: HostFault, host: Host): Promise<Undo> {
+  if (host.service === undefined) throw cannot(host, 'has no `service` in the lab file');
+  const unit = unitOf(host.service);
+  // Not waiting for it, because the unit may wait for its peers.
+  const start = `systemctl reset-failed ${unit} || true; systemctl start --no-block ${unit}`;
+  if (fault.kind === 'full-disk') return await fillDisk(host, start);
+  const pids = await processesOf(host, unit);
+  if (pids().length === 0) throw cannot(host, `runs no process of \`${unit}\``);
+  if (fault.kind === 'kill') {
+    await must(host, `systemctl kill --signal=KILL ${unit}; systemctl stop ${unit}`);
+    if (!(await soon(() => pids().length === 0))) throw cannot(host, `still runs \`${unit}\``);
+    return async () => (host.machine.isUp ? must(host, start) : undefined);
+  }
+  const signal = (name: 'STOP' | 'CONT'): void => {
+    for (const pid of pids()) signalProcess(pid, `SIG${name}`);
+  };
+  const throttle = fault.kind === 'slow-node' ? new Throttle(signal, fault.share) : undefined;
+  const undo = async (): Promise<void> => (throttle ? throttle.end() : signal('CONT'));
+  const isStopped = (): boolean => {
+    // Again each time, for a child that was just being forked.
+    if (!throttle) signal('STOP');
+    return pids().length > 0 && pids().every((pid) => statusOf(pid)?.state === 'T');
+  };
+  if (await soon(isStopped)) return undo;
+  await undo();
+  throw cannot(host, `did not stop the processes of \`${unit}\``);
+}
+
+async function fillDisk(host: Host, start: string): Promise<Undo> {
+  const { data, start: isStarted } = host.service ?? {};
+  if (data === undefined) throw cannot(host, 'has no `service.data` in the lab file');
+  const enter = `cd ${shellLine([data])}`;
+  await must(
+    host,
+    // Without its own file system, this would fill the disk of the real host.
+    `${enter}; [ "$(df --output=source . | tail -n 1)" = data ] || { echo "$PWD is no longer mounted"; exit 1; }
+    [[ $(cat /dev/zero 2>&1 >>filler | tee /dev/stderr) = *'No space left'* ]]`,
+  );
+  return () => must(host, `${enter}; rm -f filler; ${isStarted ? start : ''}`);
+}
+
+/** The kernel lists the members of a control group by the pids that its reader sees. */
+async function processesOf(host: Host, unit: string): Promise<() => readonly number[]> {
+  const { output: group } = await runOn(host, `systemctl show --value -p ControlGroup ${unit}`);
+  const file = `/proc/${host.machine.leader}/root/sys/fs/cgroup${group}/cgroup.procs`;
+  return () => {
+    try {
+      return group === '' ? [] : readFileSync(file, 'utf8').split('\n').map(Number).filter(Boolean);
+    } catch {
+      // systemd removes the group of a stopped unit.
+      return [];
+    }
+  };
+}
+
+function soon(condition: () => boolean): Promise<boolean> {
+  return waitUntil(condition, { timeoutMs: 10_000, intervalMs: 3 });
+}
+
+async function must(host: Host, script: string): Promise<void> {
+  if (!host.machine.isUp) throw cannot(host, 'is off');
+  const { failed, output } = await runOn(host, script, { timeoutMs: 120_000 });
+  if (failed)
+    throw new LabError('fault-failed', `A command failed on \`${host.name}\``, lastLines(output));
+}
+
+function cannot({ name }: Host, why: string): LabError {
+  return new LabError('fault-failed', `The fault cannot act: \`${name}\` ${why}`);
+}

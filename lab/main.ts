@@ -1,0 +1,16 @@
+// Entry point of `runbook-lab`.
+import { defineProgram } from './cli/program.ts';
+import { runCommandLine } from './system/command-line.ts';
+
+// The files of a machine must not depend on the caller's mask.
+process.umask(0o022);
+const args = process.argv.slice(2);
+const streams = {
+  writeOut: (text: string): void => void process.stdout.write(text),
+  writeErr: (text: string): void => void process.stderr.write(text),
+};
+void runCommandLine(args, streams, (program) => defineProgram(program, args)).then((code) => {
+  // After a bug, the supervisor's machines would keep it alive.
+  if (code === 70) process.exit(code);
+  process.exitCode ??= code;
+});

@@ -1,0 +1,100 @@
+// The labs on this host: a folder for each, which lasts as long as the process that keeps the lab.
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { type GroupOwner, removeGroups } from '../machines/control-groups.ts';
+import { LabError } from '../system/error.ts';
+import { statusOf } from '../system/processes.ts';
+
+export type LabRecord = {
+  readonly name: string;
+  /** Absolute path of the lab file. */
+  readonly file: string;
+  readonly seed: number | null;
+  /** RFC 3339. */
+  readonly endsAt: string;
+  readonly hosts: readonly {
+    readonly name: string;
+    readonly group: string;
+    readonly address: string;
+  }[];
+  /** The start time tells it from a later process with the same pid. */
+  readonly keeper: { readonly pid: number; readonly startTime: string };
+};
+
+function defaultFolder(name: string): string {
+  return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'runbook-lab', name);
+}
+
+export const layersFolder = (): string =>
+  resolve(process.env['RUNBOOK_LAB_CACHE'] || defaultFolder('layers'));
+export const labsFolder = (): string =>
+  resolve(process.env['RUNBOOK_LAB_HOME'] || defaultFolder('labs'));
+
+export function labFiles(name: string) {
+  const folder = join(labsFolder(), name);
+  return {
+    folder,
+    record: join(folder, 'lab.json'),
+    log: join(folder, 'supervisor.log'),
+    /** With the supervisor's socket. Scenarios see it on the operator's host. */
+    control: join(folder, 'control'),
+    shared: join(folder, 'shared'),
+    /** Scripts that run their arguments. */
+    login: (host: string): string => join(folder, `login-${host}`),
+    scenarioShell: join(folder, 'scenario-shell'),
+  };
+}
+
+export function writeRecord(record: LabRecord): void {
+  const path = labFiles(record.name).record;
+  writeFileSync(`${path}.new`, JSON.stringify(record));
+  renameSync(`${path}.new`, path);
+}
+
+export function isRunning({ keeper }: LabRecord): boolean {
+  return statusOf(keeper.pid)?.startTime === keeper.startTime;
+}
+
+export function groupOwner(keeperPid: number): GroupOwner {
+  return { prefix: 'runbook-lab', pid: keeperPid };
+}
+
+export function removeLab(name: string, keeperPid: number): void {
+  removeGroups(groupOwner(keeperPid));
+  rmSync(labFiles(name).folder, { recursive: true, force: true, maxRetries: 5 });
+}
+
+/** Also removes what remains of labs that were killed. */
+export function runningLabs(): readonly LabRecord[] {
+  const names = existsSync(labsFolder()) ? readdirSync(labsFolder()).sort() : [];
+  return names.flatMap((name) => {
+    const record = readRecord(name);
+    if (record?.name !== name) return [];
+    if (isRunning(record)) return record;
+    removeLab(name, record.keeper.pid);
+    return [];
+  });
+}
+
+/** Without a name, the only one. */
+export function selectLab(name: string | undefined): LabRecord {
+  const all = runningLabs();
+  const [found, other] = all.filter((lab) => name === undefined || lab.name === name);
+  if (found && !other) return found;
+  if (all.length === 0)
+    throw new LabError('usage', 'No lab is running: start one with `runbook-lab up FILE`');
+  throw new LabError(
+    'usage',
+    `Choose a running lab with \`--lab\`: ${all.map((lab) => lab.name).join(', ')}`,
+  );
+}
+
+function readRecord(name: string): LabRecord | undefined {
+  try {
+    return JSON.parse(readFileSync(labFiles(name).record, 'utf8')) as LabRecord;
+  } catch {
+    // The lab is being created or removed.
+    return undefined;
+  }
+}

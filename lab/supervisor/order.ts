@@ -1,0 +1,20 @@
+// What `up` and the supervisor tell each other, as lines of JSON.
+import type { LabPlan } from '../file/plan.ts';
+import type { LabRecord } from '../state/labs.ts';
+import type { LabError } from '../system/error.ts';
+
+export type Order = {
+  readonly record: LabRecord;
+  readonly plan: LabPlan;
+  /** By host. */
+  readonly layers: Readonly<Record<string, readonly string[]>>;
+  /** A file that outlives the lab. */
+  readonly notifications: string | undefined;
+  /** For each script, and each wait. */
+  readonly timeoutMs: number;
+};
+
+export type Progress =
+  | { readonly stage: string }
+  | { readonly isUp: true }
+  | { readonly error: Pick<LabError, 'code' | 'message' | 'details'> };

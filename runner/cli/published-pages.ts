@@ -1,0 +1,25 @@
+// Reads the pages that the links of alerts may lead to.
+import { globSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { readSitePage, type SitePage } from '../alerts/generators.ts';
+import { UserError } from '../errors.ts';
+import type { AlertsConfig } from './runbook-config.ts';
+
+export function publishedPages(
+  { folder, generator }: AlertsConfig,
+  root: string,
+): readonly SitePage[] {
+  const cwd = resolve(root, folder);
+  const files = globSync('**/*.{md,mdx,markdown}', {
+    cwd,
+    exclude: (path) => path.endsWith('node_modules'),
+  });
+  if (files.length === 0)
+    throw new UserError(
+      `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,
+    );
+  return files
+    .sort()
+    .map((file) => readSitePage(file, readFileSync(join(cwd, file), 'utf8'), generator))
+    .filter(({ paths }) => paths.length > 0);
+}

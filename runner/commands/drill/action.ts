@@ -1,0 +1,137 @@
+// `runbook drill`: runs the drills, judges them, and keeps their results for the site.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir, totalmem } from 'node:os';
+import { join, relative, resolve } from 'node:path';
+import { loadConfig } from '../../cli/config.ts';
+import { type DrillResult, keepDrills, readDrills } from '../../cli/drill-results.ts';
+import { exitCodes } from '../../cli/exit-code.ts';
+import type { Io } from '../../cli/io.ts';
+import { openPages, type PageOptions } from '../../cli/open-pages.ts';
+import { planPage } from '../../cli/plan-page.ts';
+import { environmentOf, refusePages } from '../../cli/prepare-runs.ts';
+import { planningOptions } from '../../cli/select-runs.ts';
+import { count } from '../../report/format-time.ts';
+import { safeLine } from '../../report/safe-lines.ts';
+import { runConcurrently } from '../../run/ordered-events.ts';
+import { loadChecks } from './checks.ts';
+import { type Expected, expectedOf } from './expected.ts';
+import { judgeDrill, type Observed, spanOf, worstOf } from './judge.ts';
+import { type DrillPlace, runDrill } from './run-drill.ts';
+import { type Drill, selectDrills } from './select.ts';
+import { resultTable } from './table.ts';
+
+export interface DrillCommandOptions extends PageOptions {
+  readonly repeat: number;
+  readonly jobs?: number;
+  readonly seed?: number;
+  readonly json?: boolean;
+}
+
+export async function drillCommand(
+  wanted: readonly string[],
+  options: DrillCommandOptions,
+  io: Io,
+): Promise<number> {
+  const settings = await loadConfig(options.config, io.cwd);
+  const { config, folder: root } = settings;
+  const paths = (config.pages ?? [io.cwd]).map(
+    (path) => relative(io.cwd, resolve(root, path)) || '.',
+  );
+  // Never the config's `defaultTarget`: a scenario breaks its system.
+  const opened = await openPages(paths, { ...options, target: 'local' }, io);
+  if (await refusePages(opened, io)) return exitCodes.usage;
+  const planning = planningOptions(opened, options, { target: undefined, io });
+  const plans = opened.pages.flatMap((page) =>
+    page.scenarios ? planPage(page, planning).scenarios : [],
+  );
+  const drills = longestFirst(selectDrills(plans, wanted, io.cwd), readDrills(root));
+  const check = await loadChecks(settings, io.cwd);
+  const folder = mkdtempSync(join(tmpdir(), 'drill-'));
+  const expect = ({ alert }: { readonly alert: string }) => expectedOf(alert, config.drill);
+  const ran = await runAll(
+    drills,
+    expect,
+    { ...options, folder, env: environmentOf(opened, io) },
+    io,
+  );
+  const judged: DrillResult[] = [];
+  // After all drills, so that a check does not slow one down.
+  for (const drill of ran) {
+    const { report } = drill;
+    const { first } = spanOf(drill, expect(drill), report.scenario?.labels);
+    const result = {
+      ...judgeDrill(drill, expect(drill)),
+      file: relative(root, resolve(io.cwd, report.file)),
+    };
+    const isChecked = first && report.outcome === 'pass' && !io.signal.aborted;
+    judged.push(isChecked ? await check(result, { ...drill, first }) : result);
+  }
+  const bad = judged.filter(({ problems }) => problems.length > 0).length;
+  if (bad === 0 || io.signal.aborted) rmSync(folder, { recursive: true });
+  else await io.stderr.write(`Reports and notifications are in ${folder}\n`);
+  if (io.signal.aborted) return exitCodes.interrupted;
+  const results = worstOf(judged);
+  keepDrills(root, results);
+  await io.stdout.write(
+    `${options.json ? JSON.stringify({ schema: 1, drills: results }, null, 2) : resultTable(results)}\n`,
+  );
+  if (bad === 0) return exitCodes.pass;
+  return bad > ran.filter(({ report }) => report.outcome === 'error').length
+    ? exitCodes.fail
+    : exitCodes.error;
+}
+
+/** A drill without a result counts as long. */
+function longestFirst(drills: readonly Drill[], last: readonly DrillResult[]): readonly Drill[] {
+  const lengthOf = ({ alert }: Drill): number => {
+    const { deliveredMs, resolvedMs } = last.find((result) => result.alert === alert) ?? {};
+    return Math.max(deliveredMs ?? 600_000, resolvedMs ?? 0);
+  };
+  return drills.toSorted((left, right) => lengthOf(right) - lengthOf(left));
+}
+
+async function runAll(
+  drills: readonly Drill[],
+  expect: (drill: Drill) => Expected,
+  options: DrillCommandOptions & Omit<DrillPlace, 'inTurn'>,
+  io: Io,
+) {
+  // A lab with its monitoring mostly waits: it needs a quarter of a CPU, and a gigabyte.
+  const {
+    repeat,
+    env,
+    jobs = Math.min(4 * availableParallelism(), Math.ceil(totalmem() / 1.5e9)),
+  } = options;
+  const total = drills.length * repeat;
+  await io.stderr.write(
+    `${count(total, 'drill')}, ${Math.min(jobs, total)} at a time; each takes minutes\n`,
+  );
+  let turn: Promise<unknown> = Promise.resolve();
+  const inTurn: DrillPlace['inTurn'] = (work) => {
+    turn = turn.then(work, work);
+    return turn;
+  };
+  const ran: (Observed & { readonly folder: string })[] = [];
+  const runOne = async (drill: Drill): Promise<void> => {
+    if (io.signal.aborted) return;
+    const folder = mkdtempSync(join(options.folder, `${drill.alert}-`));
+    const observed = await runDrill(drill, expect(drill), { folder, env, inTurn }, io);
+    ran.push({ ...observed, folder });
+    const problems = safeLine(judgeDrill(observed, expect(drill)).problems.join('; '));
+    await io.stderr.write(
+      `${drill.alert}: ${problems || 'finished'} (${ran.length} of ${total})\n`,
+    );
+  };
+  // Systems that keep starting slow down the others. So rounds do not overlap, unless they can all start at once.
+  const together = Math.max(1, Math.floor(jobs / drills.length));
+  for (let left = repeat; left > 0; left -= together) {
+    const round = Array.from({ length: Math.min(left, together) }, () => drills).flat();
+    for (const isAlone of [true, false])
+      await runConcurrently(
+        round.filter((drill) => expect(drill).isAlone === isAlone),
+        jobs,
+        runOne,
+      );
+  }
+  return ran;
+}

@@ -1,0 +1,102 @@
+// Runs one scenario as a drill: the page begins when the alert has arrived, and the fixture ends when the alert has.
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { describeEnvironment } from '../../cli/environment.ts';
+import type { Io } from '../../cli/io.ts';
+import { chosenReporters } from '../../cli/report-choices.ts';
+import { reportRun } from '../../cli/report-run.ts';
+import { drillVariable } from '../../model/scenario.ts';
+import { formatRoughTime } from '../../report/format-time.ts';
+import type { PhaseHook } from '../../run/context.ts';
+import { runRunbooks } from '../../run/run.ts';
+import type { Expected } from './expected.ts';
+import { type Observed, spanOf } from './judge.ts';
+import { readNotifications } from './notifications.ts';
+import type { Drill } from './select.ts';
+
+export interface DrillPlace {
+  /** An empty folder for the report and the notifications. */
+  readonly folder: string;
+  readonly env: Readonly<Record<string, string>>;
+  /** A system takes every CPU while it starts, so fixtures take turns. */
+  readonly inTurn: (work: () => Promise<unknown>) => Promise<unknown>;
+}
+
+export async function runDrill(
+  drill: Drill,
+  expected: Expected,
+  place: DrillPlace,
+  io: Io,
+): Promise<Observed> {
+  const { alert, plan, scenario } = drill;
+  const { folder, env } = place;
+  const { times, aroundPhase } = followAlert(drill, expected, place, io);
+  const facts = { ...scenario.facts, with: { ...scenario.facts.with, [drillVariable]: folder } };
+  const events = runRunbooks([{ ...plan, scenario: { ...scenario, facts } }], {
+    env,
+    aroundPhase,
+    signal: io.signal,
+    environment: describeEnvironment(io),
+  });
+  const printed: string[] = [];
+  const stdout = {
+    isTerminal: false,
+    columns: io.stderr.columns,
+    write: async (text: string) => void printed.push(text),
+  };
+  const choices = chosenReporters({ report: join(folder, 'report.json') }, io);
+  const [report] = (await reportRun(events, choices, { ...io, stdout })).runbooks;
+  if (report === undefined) throw new Error(`\`${scenario.file}\` has no report`);
+  if (report.outcome !== 'pass' && !io.signal.aborted) await io.stderr.write(printed.join(''));
+  const read = readNotifications(folder);
+  if (typeof read !== 'string') return { alert, report, times, notifications: read };
+  const unjudged =
+    report.outcome === 'error' ? report : { ...report, outcome: 'error' as const, reason: read };
+  return { alert, report: unjudged, times, notifications: [] };
+}
+
+function followAlert(
+  { alert, scenario }: Drill,
+  expected: Expected,
+  { folder, inTurn }: DrillPlace,
+  io: Io,
+) {
+  const times = { causeAt: 0, faultAt: 0, arrivedAt: 0, endAt: 0 };
+  let hasArrived = false;
+  const waitFor = async (part: 'first' | 'over', what: string): Promise<boolean> => {
+    const end = performance.now() + expected.withinMs;
+    for (let round = 0; ; round += 1) {
+      const notifications = readNotifications(folder);
+      if (typeof notifications === 'string') return false;
+      if (spanOf({ alert, notifications, times }, expected)[part]) return true;
+      if (io.signal.aborted || performance.now() > end) return false;
+      if (round === 0)
+        await io.stderr.write(
+          `${alert}: waiting up to ${formatRoughTime(expected.withinMs)} for ${what}\n`,
+        );
+      await pause(200);
+    }
+  };
+  const aroundPhase: PhaseHook = async ({ kind, file }, run) => {
+    if (kind === 'fixture-setup') {
+      await inTurn(run);
+      times.causeAt = Date.now();
+      times.faultAt = times.causeAt;
+      return;
+    }
+    const isCause = kind === 'cause' && file === scenario.file;
+    if (isCause) times.causeAt = Date.now();
+    if (kind === 'steps' && times.arrivedAt === 0) {
+      // Only the fixture can tell that a heartbeat is overdue.
+      hasArrived = expected.isHeartbeat || (await waitFor('first', 'the alert'));
+      times.arrivedAt = Date.now();
+    }
+    const hasPassed = await run();
+    if (isCause) times.faultAt = Date.now();
+    if (kind !== 'outcome') return;
+    const mustEnd = scenario.facts.ends === 'mended' && expected.endsWithinSeconds === undefined;
+    if (hasArrived && hasPassed && mustEnd) await waitFor('over', 'its end');
+    times.endAt = Date.now();
+  };
+  return { times, aroundPhase };
+}

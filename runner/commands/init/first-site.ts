@@ -1,0 +1,105 @@
+// What `init --site` and `init --ci` write.
+import { join } from 'node:path';
+import { packageName } from '../../cli/version.ts';
+import type { Layout } from './first-lab.ts';
+import type { FirstFile } from './first-pages.ts';
+
+/** The versions that the plugin is tested with. */
+export const sitePackages = [
+  'astro@7.5.1',
+  '@astrojs/starlight@0.43.1',
+  '@astrojs/markdown-remark@7.3.10',
+];
+
+const astroConfig = ({ origin, pathname }: URL) => `import starlight from '@astrojs/starlight';
+import { defineConfig } from 'astro/config';
+import { runbooks } from '${packageName}/starlight';
+
+export default defineConfig({
+  site: ${JSON.stringify(origin)},
+  base: ${JSON.stringify(pathname)},
+  integrations: [starlight({ title: 'Runbooks', plugins: [runbooks()] })],
+});
+`;
+
+const collections = `import { defineCollection } from 'astro:content';
+import { docsLoader } from '@astrojs/starlight/loaders';
+import { docsSchema } from '@astrojs/starlight/schema';
+import { runbookSchema } from '${packageName}/starlight/schema';
+
+export const collections = {
+  docs: defineCollection({ loader: docsLoader(), schema: docsSchema({ extend: runbookSchema }) }),
+};
+`;
+
+const home = `---
+title: Runbooks
+description: What to do when an alert fires.
+---
+
+Start from [the alert](/alerts/), or from [the list of runbooks](/operations/). [Status](/status/) shows when each was last tested.
+`;
+
+export function firstSite({ pages, url }: Layout): readonly FirstFile[] {
+  return [
+    { path: join(pages, 'index.md'), text: home },
+    { path: 'astro.config.mjs', text: astroConfig(new URL(url)) },
+    { path: 'src/content.config.ts', text: collections },
+  ];
+}
+
+const publishJob = `
+  publish:
+    needs: test
+    # Also after a failure: operators should see that a page is no longer true.
+    if: \${{ !cancelled() && needs.test.outputs.site && github.event_name != 'pull_request' }}
+    runs-on: ubuntu-24.04
+    permissions: { pages: write, id-token: write }
+    environment: github-pages
+    steps:
+      - uses: actions/deploy-pages@v4
+`;
+
+/** `pages`: quoted for a shell. */
+export function firstWorkflow(pages: string, hasLab: boolean, hasSite: boolean): FirstFile {
+  const runbook = `${hasLab ? 'sudo env "PATH=$PATH" ' : ''}npx --no runbook`;
+  const run = (command: string): string => `      - run: |\n          ${command}\n`;
+  const anyway = `        if: \${{ !cancelled() }}\n`;
+  const parts = [
+    `name: Runbooks
+on:
+  push: { branches: [main] }
+  pull_request:
+  schedule: [{ cron: '17 3 * * *' }]
+permissions: { contents: read }
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+`,
+    hasSite && `    outputs:\n      site: \${{ steps.site.outputs.artifact_id }}\n`,
+    `    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      # Keeps the results of earlier runs and drills.
+      - uses: actions/cache@v4
+        with:
+          path: .runbook
+          key: runbook-\${{ github.run_id }}
+          restore-keys: runbook-
+`,
+    run('npm ci'),
+    run(`npx --no runbook check ${pages}`),
+    hasLab &&
+      run(
+        'sudo apt-get update && sudo apt-get install -y systemd-container mmdebstrap debian-archive-keyring nftables',
+      ),
+    run(`${runbook} run ${pages} --jobs auto --reporter github --report .runbook/report.json`),
+    hasLab && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,
+    hasLab && run('sudo chown -R "$USER" .') + anyway,
+    hasSite && run('npx --no astro build') + anyway,
+    hasSite &&
+      `      - uses: actions/upload-pages-artifact@v4\n${anyway}        id: site\n        with: { path: dist }\n${publishJob}`,
+  ];
+  return { path: '.github/workflows/runbooks.yml', text: parts.filter(Boolean).join('') };
+}

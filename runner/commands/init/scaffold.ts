@@ -1,0 +1,132 @@
+// Decides which files `runbook init` writes, and what to do next. Writes nothing itself.
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, relative } from 'node:path';
+import type { AlertRule } from '../../alerts/rule-file.ts';
+import { readRuleFiles } from '../../cli/alert-rules.ts';
+import { findConfig } from '../../cli/config.ts';
+import type { Io } from '../../cli/io.ts';
+import { UserError } from '../../errors.ts';
+import { quoteForBash } from '../../execute/quote.ts';
+import { drafts } from './drafts.ts';
+import { exampleRules, firstLab, type Layout, labPath } from './first-lab.ts';
+import { firstConfig, firstPages } from './first-pages.ts';
+import { firstSite, firstWorkflow, sitePackages } from './first-site.ts';
+
+export interface ScaffoldOptions {
+  readonly lab?: boolean;
+  readonly site?: boolean;
+  readonly ci?: 'github';
+  readonly alerts?: readonly string[];
+  readonly url: string;
+}
+
+export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }: Io) {
+  const { site: hasSite = false, ci, url } = options;
+  if (hasSite && folder !== 'docs')
+    throw new UserError(
+      'Unexpected folder with `--site`, expected none: Starlight reads `src/content/docs`',
+    );
+  const alerts = (options.alerts ?? []).map((path) =>
+    isAbsolute(path) ? relative(cwd, path) : path,
+  );
+  const hasLab = options.lab === true || alerts.length > 0;
+  const layout = {
+    url,
+    hasSite,
+    pages: hasSite ? 'src/content/docs' : folder,
+    tests: hasSite ? 'src/content' : folder,
+  };
+  const config = findConfig(cwd);
+  const astro = ['mjs', 'js', 'ts', 'mts']
+    .map((end) => `astro.config.${end}`)
+    .find((name) => hasSite && existsSync(join(cwd, name)));
+  const settings = settingsOf(layout, hasLab, alerts);
+  const plain = firstPages.map(({ path, text }) => ({
+    path: join(path.startsWith('_') ? layout.tests : layout.pages, path),
+    text,
+  }));
+  const rules = rulesOf(alerts, cwd);
+  const files = [
+    ...(hasLab ? firstLab(layout, [exampleRules, ...rules.keys()]) : plain),
+    ...drafts([...rules.values()].flat(), layout),
+    ...(hasSite && !astro ? firstSite(layout) : []),
+    ...(ci ? [firstWorkflow(quoted(layout.pages), hasLab, hasSite)] : []),
+    ...(config ? [] : [firstConfig(settings)]),
+  ];
+  const notes = [
+    ...(config && settings ? [`add these keys to \`${relative(cwd, config)}\`:\n${settings}`] : []),
+    ...(astro
+      ? [`add the plugin to \`${astro}\`: \`runbook explain starlight-plugin\` shows how`]
+      : []),
+  ];
+  // With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name.
+  const program = env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
+  const kept = [config ? relative(cwd, config) : [], astro ?? []].flat();
+  return { files, kept, notes, next: nextCommands(program, layout, hasLab) };
+}
+
+/** By file. A pattern may also match files without rules, such as `prometheus.yml`. */
+function rulesOf(
+  patterns: readonly string[],
+  cwd: string,
+): ReadonlyMap<string, readonly AlertRule[]> {
+  const found = readRuleFiles(patterns, cwd, '`--alerts`').flatMap(
+    ({ path, text, rules, problem }) => {
+      if (problem)
+        throw new UserError(
+          `Cannot read the alerts of \`${relative(cwd, path)}\`: ${problem.reason}`,
+        );
+      return rules.length > 0 || /\brecord:/.test(text)
+        ? [[relative(cwd, path), rules.map(({ rule }) => rule)] as const]
+        : [];
+    },
+  );
+  if (patterns.length > 0 && found.every(([, rules]) => rules.length === 0))
+    throw new UserError('The files of `--alerts` define no alert');
+  return new Map(found);
+}
+
+function settingsOf(
+  { pages, url, hasSite }: Layout,
+  hasLab: boolean,
+  alerts: readonly string[],
+): string {
+  const text = (value: string): string =>
+    `'${JSON.stringify(value).slice(1, -1).replaceAll("'", "\\'")}'`;
+  const lab = `  pages: [${text(pages)}],
+  template: ['When to use', 'Steps', 'Escalate'],
+  alerts: {
+    rules: [${[exampleRules, ...alerts].map(text).join(', ')}],
+    folder: ${text(pages)},
+    url: ${text(url)},
+    generator: '${hasSite ? 'starlight' : 'none'}',
+  },
+`;
+  const links = `  // Remove this once every \`runbook_url\` leads to its page. \`runbook check\` prints the addresses.
+  rules: { 'check/alert-link': 'warning' },
+`;
+  const site = `  // \`examples\` publishes what the steps print in tests.\n  site: { folder: ${text(pages)}, examples: true },\n`;
+  return [hasLab && lab, alerts.length > 0 && links, hasSite && site].filter(Boolean).join('');
+}
+
+function nextCommands(program: string, layout: Layout, hasLab: boolean) {
+  const { hasSite } = layout;
+  const pages = quoted(layout.pages);
+  const all = [
+    [hasLab, `${program}-lab prepare ${quoted(labPath(layout))}`, 'builds the machines, as root'],
+    [
+      true,
+      `${program} run ${pages}${hasSite ? ' --report .runbook/report.json' : ''}`,
+      'runs the page on its fixture',
+    ],
+    [!hasLab, `${program} watch ${pages}`, 'runs it again whenever you save it'],
+    [hasLab, `${program} drill`, 'does so with the real alert'],
+    [hasSite, `npm install --save-dev --save-exact ${sitePackages.join(' ')}`, 'for the site'],
+    [hasSite, 'npx --no astro build', 'writes it to dist/'],
+  ] as const;
+  return all.flatMap(([applies, command, what]) => (applies ? { command, what } : []));
+}
+
+function quoted(path: string): string {
+  return /^[\w./-]+$/.test(path) ? path : quoteForBash(path);
+}

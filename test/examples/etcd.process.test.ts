@@ -1,0 +1,21 @@
+// @module-tag full
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { needsMachines } from '../ops/support/machines.ts';
+import { teamFolder } from './team-folder.ts';
+
+test('a copy of the etcd example passes its scenarios and drills, and builds its site', {
+  ...needsMachines,
+  timeout: 1_800_000,
+}, async () => {
+  const { folder, run } = await teamFolder('etcd');
+  const { length } = readdirSync(join(folder, 'src/content/_scenarios'));
+  await run('npm install --save-dev ./*.tgz');
+  expect(await run('npm test')).toContain(`${length} of ${length} ended by the book`);
+  expect((await run('npm run drill')).match(/^Etcd\w+ .* passed$/gm)).toHaveLength(3);
+  await run('npm run build');
+  const built = (path: string) => readFileSync(join(folder, 'dist', path, 'index.html'), 'utf8');
+  expect(built('operations/runbooks/etcd-member-down')).toContain('/etcd/member-down/');
+  expect(built('member-down')).toContain('A debugger left a member frozen');
+});

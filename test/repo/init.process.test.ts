@@ -1,0 +1,61 @@
+// What the options of `runbook init` write is valid. `test/examples/` runs it on machines.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { readLab } from '../../lab/file/read.ts';
+import { sitePackages } from '../../runner/commands/init/first-site.ts';
+import { scratchFolder } from '../support/scratch.ts';
+import { workflowCommands } from './guide-steps.ts';
+
+const root = resolve(import.meta.dirname, '../..');
+const runbook = (cwd: string, ...args: string[]) =>
+  execa(join(root, 'runner/bin/runbook'), args, { cwd, reject: false, all: true });
+
+test.for([
+  [['--site'], 'src/content/docs'],
+  [['--site', '--lab'], 'src/content/docs'],
+  [['--lab', "on call/ops' pages"], "on call/ops' pages"],
+] as const)('`init %s` passes a strict check', async ([args, pages]) => {
+  const cwd = await scratchFolder();
+  await runbook(cwd, 'init', '--ci', 'github', ...args);
+  expect((await runbook(cwd, 'check', '--strict', pages)).all).toMatch(/^no diagnostics/);
+  expect(
+    workflowCommands(readFileSync(join(cwd, '.github/workflows/runbooks.yml'), 'utf8'))[1],
+  ).toContain('runbook check');
+});
+
+test('each alert gets one draft, whose only diagnostic is the link that its rule still lacks', async () => {
+  const rule =
+    '{ alert: DiskFull, expr: up, annotations: { summary: "{{ $labels.path }} `is` full" } }';
+  const cwd = await scratchFolder({
+    'm/rules.yml': `groups: [{ rules: [${rule}, ${rule}] }]`,
+    'm/prometheus.yml': 'global: {}',
+  });
+  await runbook(cwd, 'init', '--alerts', 'm/*.yml');
+  expect(readFileSync(join(cwd, 'docs/disk-full.md'), 'utf8')).toContain('path=$ALERT_PATH');
+  const warning = { code: 'check/alert-link', severity: 'warning' };
+  expect(
+    JSON.parse((await runbook(cwd, 'check', 'docs', '--json')).stdout).diagnostics,
+  ).toMatchObject([warning, warning]);
+  expect(JSON.stringify(readLab(join(cwd, 'docs/_fixtures/lab.yml')))).toContain('DiskFull');
+});
+
+test('a template among the rules is named, and nothing is written', async () => {
+  const cwd = await scratchFolder({ 'r.yml': '{{- if .Values.rules }}\ngroups: []\n{{- end }}' });
+  expect(await runbook(cwd, 'init', '--alerts', 'r.yml')).toMatchObject({
+    exitCode: 2,
+    all: expect.stringContaining('`r.yml`: it is a template'),
+  });
+  expect(readdirSync(cwd)).toEqual(['r.yml']);
+});
+
+test('the site gets the versions that the plugin is tested with', () => {
+  const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  expect(Object.entries(devDependencies).map((entry) => entry.join('@'))).toEqual(
+    expect.arrayContaining(sitePackages),
+  );
+  expect(readFileSync(join(root, 'content/guides/your-own-system.md'), 'utf8')).toContain(
+    sitePackages.join(' '),
+  );
+});

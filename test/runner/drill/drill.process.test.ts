@@ -1,0 +1,65 @@
+// `runbook drill` with a fixture that is no lab: its monitoring is a shell function.
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const program = resolve(import.meta.dirname, '../../../runner/bin/runbook');
+const step = (code: string) =>
+  `\n\`\`\`bash risk=read-only\n${code}; echo ok\n\`\`\`\n\n\`\`\`text expect\nok\n\`\`\`\n`;
+const usual = {
+  setup: ': > "$RUNBOOK_DRILL/notifications.jsonl"',
+  cause: 'notify firing',
+  outcome: 'notify resolved',
+  link: 'full.md?host=b',
+  check: '({ problems: [] })',
+  ends: 'mended',
+  args: [] as string[],
+};
+
+async function drill(changes: Partial<typeof usual> = {}) {
+  const { setup, cause, outcome, link, check, ends, args } = { ...usual, ...changes };
+  const cwd = await scratchFolder({
+    'runbook.config.mjs': `export const config = { template: [], drill: { within: '1s', checks: ['check.mjs'] },
+      alerts: { rules: ['rules.yml'], folder: 'docs', url: 'https://sre.example/', generator: 'none' },
+      defaultTarget: 'live', targets: { live: { shell: 'false' } } }`,
+    'check.mjs': `export const check = ({ first }) => ${check}`,
+    'rules.yml': 'groups: [{ rules: [{ alert: Full, expr: up }] }]',
+    'docs/other.md': '# Other\n',
+    'docs/full.md': `---\ntitle: Full\nrunbook: { risk: low, duration: 1m, prerequisites: [], rollback: None., alerts: [Full],
+  parameters: { HOST: { description: A host., example: a, label: host } } }\n---\n## Steps\n${step('test "$HOST"')}`,
+    'docs/_fixtures/notify.sh': `notify() { printf '{"at":%s,"receiver":"chat","status":"%s","link":"https://sre.example/${link}","labels":{"alertname":"Full"}}\\n' "$(date +%s%3N)" "$1" >> "$RUNBOOK_DRILL/notifications.jsonl"; }`,
+    'docs/_fixtures/own.md': `---\ntitle: Own\nfixture: {}\n---\n## Setup\n${step(setup)}\n## Before each scenario\n${step('. "$RUNBOOK_FIXTURES/notify.sh"')}\n## Teardown\n${step(':')}`,
+    'docs/_scenarios/s.md': `---\ntitle: S\nscenario: { fixture: own, alert: Full, labels: { host: $HIT }, ends: ${ends} }\n---\n## Cause\n${step(`read -r HIT _ <<< 'b a'; ${cause}`)}\n## Outcome\n${step(outcome)}`,
+  });
+  return await execa(program, ['drill', ...args], { cwd, reject: false, all: true });
+}
+
+test('a drill passes on its fixture whatever the default target is, and keeps its result for the site', async () => {
+  const { exitCode, all, stdout, cwd } = await drill({ args: ['--json', '--repeat', '2'] });
+  expect(exitCode, all).toBe(0);
+  const { drills } = JSON.parse(stdout);
+  expect(drills).toMatchObject([
+    { alert: 'Full', file: 'docs/full.md', runs: 2, receiver: 'chat', problems: [] },
+  ]);
+  expect(JSON.parse(readFileSync(join(cwd, '.runbook/drills.json'), 'utf8'))).toEqual(drills);
+});
+
+test.for<[string, number, Partial<typeof usual>]>([
+  ['no notification arrived', 1, { cause: ':' }],
+  ['its end was not reported', 1, { outcome: ':' }],
+  ['the page did not pass', 1, { outcome: 'echo lost' }],
+  ['its link leads to another page', 1, { link: 'other.md?host=b' }],
+  ['its link has the dead anchor', 1, { link: 'full.md?host=b#gone' }],
+  ['the link has host=c, and the scenario host=b', 1, { link: 'full.md?host=c' }],
+  ['only chat', 1, { check: "({ problems: ['only ' + first.receiver] })" }],
+  ['`check.mjs` did not return', 1, { check: 'true' }],
+  ['There is no drill for `Ful`, only for Full', 2, { args: ['Ful'] }],
+  ['its fixture starts no monitoring', 3, { setup: ':', cause: ':', outcome: ':' }],
+  ['There is no scenario to drill', 3, { ends: 'escalated' }],
+])('"%s" is exit code %i', async ([text, code, changes]) => {
+  const { exitCode, all } = await drill(changes);
+  expect(all).toContain(text);
+  expect(exitCode).toBe(code);
+});
