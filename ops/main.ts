@@ -20,6 +20,10 @@ if (verb === 'supervise' && folder !== undefined) {
     await serveAsRelay();
     process.exit(0);
   });
+} else if (verb === 'train') {
+  void import('./commands/train/action.ts').then(async ({ train }) => {
+    process.exitCode = await train(process.argv.slice(3));
+  });
 } else {
   void import('./commands/run.ts').then(async ({ runCli }) => {
     process.exitCode = await runCli(process.argv.slice(2));

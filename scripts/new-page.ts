@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { Command } from 'commander';
 import { execa } from 'execa';
+import { incidents } from '../ops/commands/train/incidents.ts';
 import { config } from '../runbook.config.ts';
 import { readAlertRules } from '../runner/index.ts';
 import { newPageFiles } from './generate/new-page.ts';
-import { incidents } from './scenarios.ts';
 
 const command = new Command('npm run new --')
   .description('Write a runbook and its scenario, which pass as they are.')

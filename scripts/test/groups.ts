@@ -83,7 +83,7 @@ export const groups: readonly Group[] = [
     inputs: [
       ...[...runner, ...programs, ...site, 'test/deployments/**'],
       ...['scripts/{dashboards,drill,generate,monitoring,setup}/**', 'content/operations/**'],
-      ...['scripts/scenarios.ts', 'content/_scenarios/**'],
+      'content/_scenarios/**',
     ],
   },
   {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { incidents } from '../../../ops/commands/train/incidents.ts';
 import { alertSlug } from '../../../runner/index.ts';
-import { incidents } from '../../../scripts/scenarios.ts';
 import { siteOptions } from '../../../src/site-options.ts';
 import { readDrills } from '../../../starlight/index.ts';
 import { shippedRules } from '../../site/support/project.ts';

@@ -1,7 +1,7 @@
 // The files of an exercise: a scenario and its fixture as they are, and a page that only waits for a person.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Incident } from '../scenarios.ts';
+import type { Incident } from './incidents.ts';
 
 /** In the operator's home folder: the page writes the first, and ends when the second is there. */
 export const signals = { alert: '.exercise-alert', over: '.exercise-over' } as const;

@@ -1,7 +1,21 @@
 // The scenarios of this repository, for drills and exercises.
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseRunbook } from '../runner/index.ts';
+import { parse } from 'yaml';
+import * as z from 'zod';
+
+const frontMatter = z.object({
+  title: z.string(),
+  scenario: z
+    .object({
+      alert: z.string(),
+      tags: z.array(z.string()),
+      fixture: z.string(),
+      ends: z.string(),
+      rollback: z.boolean(),
+    })
+    .partial(),
+});
 
 export type Incident = {
   /** Path of the scenario, relative to the project. */
@@ -19,19 +33,17 @@ export function incidents(root: string): readonly Incident[] {
   return globSync('content/_scenarios/**/*.md', { cwd: root })
     .sort()
     .flatMap((file) => {
-      const { runbook } = parseRunbook({ path: file, text: readFileSync(join(root, file)) });
-      const { alert, tags = [], fixture, ends, rollback } = runbook.scenario ?? {};
+      const text = readFileSync(join(root, file), 'utf8');
+      const { title, scenario } = frontMatter.parse(parse(text.split(/^\uFEFF?---$/m)[1] ?? ''));
+      const { alert, tags = [], fixture, ends = 'mended', rollback } = scenario;
       if (alert === undefined) return [];
       return {
         file,
-        title: runbook.title,
+        title,
         alert,
         isDrill: tags.includes('drill'),
         isExercise:
-          fixture === 'cluster' &&
-          ends === 'mended' &&
-          !rollback &&
-          !runbook.sections.some(({ title }) => title === 'By hand'),
+          fixture === 'cluster' && ends === 'mended' && !rollback && !/^## By hand$/m.test(text),
       };
     });
 }
