@@ -5,13 +5,13 @@ import { signalProcess } from '../system/processes.ts';
 import { waitUntil } from '../system/wait.ts';
 
 export async function endLab(record: LabRecord): Promise<void> {
-  const { name, keeper } = record;
-  if (isRunning(record)) signalProcess(keeper.pid, 'SIGTERM');
+  const { name, reaper } = record;
+  if (isRunning(record)) signalProcess(reaper.pid, 'SIGTERM');
   if (!(await waitUntil(() => !isRunning(record), { timeoutMs: 60_000, intervalMs: 20 })))
     throw new LabError(
       'machine-failed',
-      `\`${name}\` (process ${keeper.pid}) did not end within a minute`,
+      `\`${name}\` (process ${reaper.pid}) did not end within a minute`,
     );
-  // A keeper that had only just started has not done so.
-  removeLab(name, keeper.pid);
+  // A reaper that had only just started has not done so.
+  removeLab(name, reaper.pid);
 }

@@ -5,14 +5,14 @@ import { provideDebian } from '../machines/debian.ts';
 import { providePackages } from '../machines/packages.ts';
 import { probeMachines } from '../machines/probe.ts';
 import { labsFolder, layersFolder } from '../state/labs.ts';
-import type { Order } from '../supervisor/order.ts';
+import type { LabSpec } from '../supervisor/protocol.ts';
 import { LabError } from '../system/error.ts';
 
 export function printStage(stage: string): void {
   process.stderr.write(`${(performance.now() / 1_000).toFixed(1).padStart(5)} s  ${stage}\n`);
 }
 
-export async function prepare({ hosts }: LabPlan): Promise<Order['layers']> {
+export async function prepare({ hosts }: LabPlan): Promise<LabSpec['layers']> {
   const image = { cache: layersFolder(), suite: 'bookworm', packages: [] };
   if (process.getuid?.() === 0) mkdirSync(labsFolder(), { recursive: true, mode: 0o700 });
   const why = await probeMachines(labsFolder(), image);

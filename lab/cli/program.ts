@@ -5,7 +5,7 @@ import { serveAsRelay } from '../faults/relay.ts';
 import { operatorHost } from '../file/plan.ts';
 import { type LabRecord, runningLabs, selectLab } from '../state/labs.ts';
 import { askSupervisor } from '../supervisor/control.ts';
-import { keep } from '../supervisor/keeper.ts';
+import { reap } from '../supervisor/reaper.ts';
 import { supervise } from '../supervisor/supervise.ts';
 import { examples, labOption, readDuration } from '../system/command-line.ts';
 import { endLab } from './down.ts';
@@ -27,16 +27,18 @@ export function defineProgram(program: Command, args: readonly string[]): void {
       '\nExit codes: 0 done, 2 a mistake in the arguments or a file, 3 it could not be done.\nManual: runbook explain labs',
     );
   addStarting(program);
-  addRunning(program);
+  addRunning(program, args);
   addFault(program, async (_, lab) => {
     const { code, stdout, stderr } = await askSupervisor(selectLab(lab).name, args);
     process.stdout.write(stdout);
     process.stderr.write(stderr);
     process.exitCode = code;
   });
-  program.command('keep <name>', { hidden: true }).action(keep);
+  program.command('reap <name>', { hidden: true }).action(reap);
   program.command('supervise', { hidden: true }).action(supervise);
-  program.command('relay', { hidden: true }).action(() => serveAsRelay().then(() => process.exit()));
+  program
+    .command('relay', { hidden: true })
+    .action(() => serveAsRelay().then(() => process.exit()));
 }
 
 function addStarting(program: Command): void {
@@ -65,6 +67,7 @@ function addStarting(program: Command): void {
     .option('--monitoring', 'also start Prometheus and Alertmanager, as a drill does')
     .addOption(time('--ttl <time>', 'end the lab after this time', '2h'))
     .addOption(time('--timeout <time>', 'limit for each `setup`, service start and wait', '2m'))
+    .option('--keep', 'leave the machines running if their set-up fails')
     .option('--json', 'print JSON, for a fixture')
     .addHelpText('after', examples('up lab.yml', 'up lab.yml --seed 7 --count db=5'))
     .action(async (file: string, options: UpOptions & Shared) => {
@@ -73,7 +76,7 @@ function addStarting(program: Command): void {
     });
 }
 
-function addRunning(program: Command): void {
+function addRunning(program: Command, args: readonly string[]): void {
   program
     .command('down')
     .description('end a lab, and remove its machines')
@@ -106,7 +109,11 @@ function addRunning(program: Command): void {
     .addOption(labOption())
     .addHelpText('after', examples('shell', 'shell db-1 -- sudo journalctl -n 20'))
     .action(async (host: string, command: string[], { lab }: Shared) => {
-      process.exitCode = await shell(selectLab(lab), host, command);
+      // Commander does not say on which side of `--` an operand stood.
+      const after = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
+      process.exitCode = await (after.length > command.length
+        ? shell(selectLab(lab), operatorHost, after)
+        : shell(selectLab(lab), host, command));
     });
 }
 

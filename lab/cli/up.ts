@@ -1,4 +1,4 @@
-// `runbook-lab up`: starts the keeper of a new lab, and follows the supervisor until the lab works.
+// `runbook-lab up`: starts the reaper of a new lab, and follows the supervisor until the lab works.
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream';
 import { type LabPlan, monitoringHost, operatorHost } from '../file/plan.ts';
 import { labProgram } from '../location.ts';
 import { type LabRecord, labFiles, runningLabs, writeRecord } from '../state/labs.ts';
-import type { Order, Progress } from '../supervisor/order.ts';
+import type { LabSpec, Progress, StartFailure } from '../supervisor/protocol.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { statusOf } from '../system/processes.ts';
 import { shellLine } from '../system/quote.ts';
@@ -19,6 +19,7 @@ export type UpOptions = {
   readonly seed?: number;
   readonly count?: ReadonlyMap<string, number>;
   readonly monitoring?: boolean;
+  readonly keep?: boolean;
   readonly ttl: number;
   readonly timeout: number;
 };
@@ -34,13 +35,13 @@ export async function up(file: string, options: UpOptions): Promise<LabRecord> {
   const files = labFiles(name);
   mkdirSync(files.folder, { mode: 0o700 });
   const [node, ...args] = labProgram;
-  const keeper = spawn(node, [...args, 'keep', name], {
+  const reaper = spawn(node, [...args, 'reap', name], {
     detached: true,
     stdio: ['pipe', 'pipe', openSync(files.log, 'a')],
   });
-  // Opened now, because the keeper removes it after a crash.
+  // Opened now, because the reaper removes it after a crash.
   const log = openSync(files.log, 'r');
-  const { pid, stdin, stdout } = keeper;
+  const { pid, stdin, stdout } = reaper;
   if (!(pid && stdin && stdout))
     throw new LabError('machine-failed', `Could not start \`${node}\``);
   const record: LabRecord = {
@@ -53,21 +54,27 @@ export async function up(file: string, options: UpOptions): Promise<LabRecord> {
       group: host.group,
       address: host.address,
     })),
-    keeper: { pid, startTime: statusOf(pid)?.startTime ?? '' },
+    reaper: { pid, startTime: statusOf(pid)?.startTime ?? '' },
   };
   writeRecord(record);
-  const order: Order = { record, plan, layers, notifications, timeoutMs: options.timeout };
-  stdin.on('error', () => undefined).write(`${JSON.stringify(order)}\n`);
+  const spec: LabSpec = {
+    record,
+    plan,
+    layers,
+    notifications,
+    timeoutMs: options.timeout,
+    keepsFailed: options.keep === true,
+  };
+  stdin.on('error', () => undefined).write(`${JSON.stringify(spec)}\n`);
   try {
-    await follow(stdout, log);
-    return record;
-  } catch (error) {
-    await endLab(record);
-    throw error;
+    const failed = await follow(stdout, log);
+    if (failed === undefined) return record;
+    if (!failed.isKept) await endLab(record);
+    throw new LabError(failed.code, failed.message, failed.details);
   } finally {
     stdin.destroy();
     stdout.destroy();
-    keeper.unref();
+    reaper.unref();
   }
 }
 
@@ -87,25 +94,32 @@ async function planOf(
   );
 }
 
-async function follow(input: Readable, log: number): Promise<void> {
+async function follow(input: Readable, log: number): Promise<StartFailure | undefined> {
   for await (const line of createInterface({ input })) {
     const progress = JSON.parse(line) as Progress;
-    if ('isUp' in progress) return;
+    if ('isUp' in progress) return undefined;
     if ('stage' in progress) printStage(progress.stage);
-    else throw new LabError(progress.error.code, progress.error.message, progress.error.details);
+    else return progress.error;
   }
-  throw new LabError(
-    'machine-failed',
-    'The lab ended while it was starting',
-    lastLines(readFileSync(log, 'utf8')),
-  );
+  const details = lastLines(readFileSync(log, 'utf8'));
+  return {
+    code: 'machine-failed',
+    message: 'The lab ended while it was starting',
+    details,
+    isKept: false,
+  };
 }
 
 /** What `--json` prints. */
 export function describeLab({ name, file, seed, endsAt, hosts }: LabRecord) {
   const { login, scenarioShell } = labFiles(name);
   return {
-    ...{ lab: name, file, seed, endsAt, isolation: 'machine', hosts },
+    lab: name,
+    file,
+    seed,
+    endsAt,
+    isolation: 'machine',
+    hosts,
     shell: shellLine([login(operatorHost)]),
     scenarioShell: shellLine([scenarioShell]),
   };

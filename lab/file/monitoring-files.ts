@@ -108,8 +108,10 @@ function ruleFiles(
   const hint = 'list your rule files in `monitoring.rules` of the lab file';
   if (patterns.length === 0) throw source.mistake(at, `There are no rules: ${hint}`);
   const paths = patterns.flatMap((pattern, index) => {
-    const found = globSync(pattern, { cwd: source.beside('.') });
-    if (found.length > 0) return found.sort();
+    const found = (at[0] === 'rule_files' ? localForms(pattern) : [pattern])
+      .map((each) => globSync(each, { cwd: source.beside('.') }))
+      .find(({ length }) => length > 0);
+    if (found) return found.sort();
     throw source.mistake([...at, index], `No file matches \`${pattern}\`: ${hint}`);
   });
   return [...new Set(paths)].map((path, index) =>
@@ -118,6 +120,11 @@ function ruleFiles(
       openBeside(source, at, path).parse(rulesSchema),
     ),
   );
+}
+
+/** On its server, the configuration is in /etc/prometheus, so such a path names a file beside it. */
+function localForms(pattern: string): readonly string[] {
+  return [pattern.replace(/^\/etc\/prometheus\//, ''), pattern];
 }
 
 function openBeside(source: YamlFile, at: KeyPath, path: string): YamlFile {

@@ -19,7 +19,7 @@ export type LabRecord = {
     readonly address: string;
   }[];
   /** The start time tells it from a later process with the same pid. */
-  readonly keeper: { readonly pid: number; readonly startTime: string };
+  readonly reaper: { readonly pid: number; readonly startTime: string };
 };
 
 function defaultFolder(name: string): string {
@@ -52,16 +52,16 @@ export function writeRecord(record: LabRecord): void {
   renameSync(`${path}.new`, path);
 }
 
-export function isRunning({ keeper }: LabRecord): boolean {
-  return statusOf(keeper.pid)?.startTime === keeper.startTime;
+export function isRunning({ reaper }: LabRecord): boolean {
+  return statusOf(reaper.pid)?.startTime === reaper.startTime;
 }
 
-export function groupOwner(keeperPid: number): GroupOwner {
-  return { prefix: 'runbook-lab', pid: keeperPid };
+export function groupOwner(reaperPid: number): GroupOwner {
+  return { prefix: 'runbook-lab', pid: reaperPid };
 }
 
-export function removeLab(name: string, keeperPid: number): void {
-  removeGroups(groupOwner(keeperPid));
+export function removeLab(name: string, reaperPid: number): void {
+  removeGroups(groupOwner(reaperPid));
   rmSync(labFiles(name).folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
@@ -72,7 +72,7 @@ export function runningLabs(): readonly LabRecord[] {
     const record = readRecord(name);
     if (record?.name !== name) return [];
     if (isRunning(record)) return record;
-    removeLab(name, record.keeper.pid);
+    removeLab(name, record.reaper.pid);
     return [];
   });
 }

@@ -13,10 +13,10 @@ import { groupOwner, labFiles } from '../state/labs.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { attempt } from '../system/run.ts';
 import { controlMount, user, writeLogins } from './logins.ts';
-import type { Order } from './order.ts';
+import type { LabSpec } from './protocol.ts';
 
-export async function bootHosts(order: Order): Promise<readonly Host[]> {
-  const { record, plan, layers } = order;
+export async function bootHosts(spec: LabSpec): Promise<readonly Host[]> {
+  const { record, plan, layers } = spec;
   const { folder, shared, control } = labFiles(record.name);
   for (const path of [shared, control]) mkdirSync(path);
   chmodSync(shared, 0o1777);
@@ -27,12 +27,12 @@ export async function bootHosts(order: Order): Promise<readonly Host[]> {
       ...host,
       slot,
       folder: join(folder, slot),
-      group: groupOf(groupOwner(record.keeper.pid), slot),
+      group: groupOf(groupOwner(record.reaper.pid), slot),
       shared: [
         `${shared}:${sharedFolder}`,
         ...(host.name === operatorHost ? [`${control}:${controlMount}`] : []),
       ],
-      onUp: (booted) => writeLogins(booted, order),
+      onUp: (booted) => writeLogins(booted, spec),
     });
     return { ...host, machine };
   });

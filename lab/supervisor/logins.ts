@@ -5,7 +5,7 @@ import { operatorHost } from '../file/plan.ts';
 import type { Machine } from '../machines/machine.ts';
 import { labFiles } from '../state/labs.ts';
 import { shellLine } from '../system/quote.ts';
-import type { Order } from './order.ts';
+import type { LabSpec } from './protocol.ts';
 
 export const user = 'debian';
 
@@ -20,7 +20,7 @@ export const asUser = [
 
 const after = (command: string): readonly string[] => ['sh', '-c', `${command} && exec "$@"`, 'sh'];
 
-export function writeLogins(machine: Machine, { record, plan }: Order): void {
+export function writeLogins(machine: Machine, { record, plan }: LabSpec): void {
   const files = labFiles(record.name);
   const sandbox = [
     'nsenter',

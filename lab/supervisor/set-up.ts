@@ -7,9 +7,13 @@ import { LabError, lastLines } from '../system/error.ts';
 import { waitUntil } from '../system/wait.ts';
 import { firstBootFile } from './boot.ts';
 import { asUser } from './logins.ts';
-import type { Order } from './order.ts';
+import type { LabSpec } from './protocol.ts';
 
 const showFailure = `trap 'echo "line $LINENO failed: $BASH_COMMAND"' ERR; `;
+
+/** A unit that lacks its settings has crashed since the boot, and systemd would refuse to start it again so soon. */
+const forgetFailures =
+  'systemctl() { case " $* " in *"start "* | *" --now "*) command systemctl reset-failed;; esac; command systemctl "$@"; }; ';
 
 const startMonitoring = `ln -sf /usr/lib/monitoring/* /usr/bin
 promtool check config /etc/prometheus/prometheus.yml
@@ -24,7 +28,7 @@ echo "$down"; [ -z "$down" ]`;
 
 export async function setUpHosts(
   hosts: readonly Host[],
-  { plan, timeoutMs, notifications }: Order,
+  { plan, timeoutMs, notifications }: LabSpec,
   onStage: (stage: string) => void,
 ): Promise<void> {
   for (const [group, members] of Map.groupBy(hosts, (host) => host.group)) {
@@ -45,7 +49,7 @@ export async function setUpHosts(
     await runOrFail(host, startMonitoring, 'Starting Prometheus and Alertmanager', timeoutMs);
     const output = await poll(host, allScraped, timeoutMs);
     if (output !== undefined)
-      throw await failure('Prometheus cannot scrape every target', output, []);
+      throw await failure('Prometheus cannot scrape every target', output, hosts);
   }
 }
 
@@ -59,7 +63,7 @@ async function runSetup(host: Host, timeoutMs: number): Promise<void> {
     'The boot',
     timeoutMs,
   );
-  if (setup) await runOrFail(host, showFailure + setup, '`setup`', timeoutMs);
+  if (setup) await runOrFail(host, showFailure + forgetFailures + setup, '`setup`', timeoutMs);
 }
 
 async function startService(host: Host, timeoutMs: number): Promise<void> {
@@ -105,19 +109,20 @@ async function poll(
   return (await waitUntil(succeeds, { timeoutMs, intervalMs: 250 })) ? undefined : last;
 }
 
-/** The machines end with the failure, so it carries their journals. */
+/** The machines end with the failure, so it carries the journals of their services and failed units. */
 async function failure(message: string, output: string, hosts: readonly Host[]): Promise<LabError> {
   const details = [...lastLines(output)];
   for (const host of hosts) {
-    if (!host.service?.start) continue;
+    const own = host.service?.start ? unitOf(host.service) : '';
     const journal = await runOn(
       host,
-      `journalctl -q -o cat -n 12 -u ${unitOf(host.service)} | grep -v first-boot.conf`,
+      `for unit in $({ echo ${own}; systemctl --state=failed,auto-restart --plain --no-legend; } | cut -d' ' -f1 | sort -u); do
+        journalctl -q -o cat -n 12 -u "$unit"; done | grep -v first-boot.conf`,
     );
     if (!journal.failed)
       details.push(
         `journal of ${host.name}:`,
-        ...lastLines(journal.output).map((line) => `  ${line}`),
+        ...journal.output.split('\n').map((line) => `  ${line}`),
       );
   }
   return new LabError('machine-failed', message, details.filter(Boolean));

@@ -1,11 +1,11 @@
-// Runs inside the namespaces of a lab: reads its order from stdin, brings it up, and serves it until its time is over.
+// Runs inside the namespaces of a lab: reads its spec from stdin, brings it up, and serves it until its time is over.
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { Faults } from '../faults/faults.ts';
 import { LabError } from '../system/error.ts';
 import { bootHosts } from './boot.ts';
 import { serveControl } from './control.ts';
-import type { Order, Progress } from './order.ts';
+import type { LabSpec, Progress } from './protocol.ts';
 import { setUpHosts } from './set-up.ts';
 
 export async function supervise(): Promise<void> {
@@ -16,17 +16,28 @@ export async function supervise(): Promise<void> {
   const end = (): never => process.exit();
   lines.on('close', end);
   const [line] = (await once(lines, 'line')) as [string];
-  const order = JSON.parse(line) as Order;
+  const spec = JSON.parse(line) as LabSpec;
+  const detach = (): void => {
+    lines.off('close', end);
+    setTimeout(end, Date.parse(spec.record.endsAt) - Date.now());
+  };
+  let hasBooted = false;
   try {
-    say({ stage: `booting ${order.plan.hosts.length} machines` });
-    const hosts = await bootHosts(order);
-    await setUpHosts(hosts, order, (stage) => say({ stage }));
-    await serveControl(order.record.name, new Faults(hosts));
+    say({ stage: `booting ${spec.plan.hosts.length} machines` });
+    const hosts = await bootHosts(spec);
+    hasBooted = true;
+    await serveControl(spec.record.name, new Faults(hosts));
+    await setUpHosts(hosts, spec, (stage) => say({ stage }));
+    detach();
+    say({ isUp: true });
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    return say({ error: { code: error.code, message: error.message, details: error.details } });
+    const isKept = hasBooted && spec.keepsFailed;
+    if (isKept) detach();
+    const hint = isKept
+      ? `${spec.record.name} is still running: look with \`runbook-lab shell HOST\`, then \`runbook-lab down\``
+      : 'to inspect the machines, repeat `up` with `--keep`';
+    const details = hasBooted ? [...error.details, hint] : error.details;
+    say({ error: { code: error.code, message: error.message, details, isKept } });
   }
-  lines.off('close', end);
-  setTimeout(end, Date.parse(order.record.endsAt) - Date.now());
-  say({ isUp: true });
 }

@@ -3,7 +3,7 @@ import { existsSync, globSync, readdirSync, readFileSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { childrenOf, statusOf } from '../../lab/system/processes.ts';
 import { needsMachines } from '../ops/support/machines.ts';
 import { lab, labEnv, program } from './lab.ts';
@@ -128,15 +128,15 @@ describe('nothing is left', needsMachines, () => {
 
   test.for(['down', 'SIGKILL'])('after %s', async (how) => {
     await lab('up', bare('true'));
-    const { keeper } = JSON.parse(
+    const { reaper } = JSON.parse(
       readFileSync(join(labEnv.RUNBOOK_LAB_HOME, `${labs()[0]}/lab.json`), 'utf8'),
     );
-    const groups = () => globSync(`/sys/fs/cgroup/{,*/}runbook-lab-${keeper.pid}-*`);
-    const pids = family(keeper.pid);
+    const groups = () => globSync(`/sys/fs/cgroup/{,*/}runbook-lab-${reaper.pid}-*`);
+    const pids = family(reaper.pid);
     expect(pids.length).toBeGreaterThan(10);
     expect(groups()).not.toEqual([]);
     if (how === 'down') await lab('down');
-    else process.kill(keeper.pid, 'SIGKILL');
+    else process.kill(reaper.pid, 'SIGKILL');
     await expect.poll(() => pids.filter((pid) => statusOf(pid))).toEqual([]);
     expect((await lab('list')).stdout).toBe('no lab is running');
     expect([...labs(), ...groups()]).toEqual([]);
@@ -148,6 +148,18 @@ describe('nothing is left', needsMachines, () => {
       /`setup` failed on `one-1`\n.*No such file.*\n {2}line 1 failed: cat \/absent/,
     );
     expect([exitCode, labs()]).toEqual([3, []]);
+  });
+
+  test('but `--keep` lets a person inspect a failed set-up, in which a crashed unit could be started again', async () => {
+    onTestFinished(async () => void (await lab('down', '--all')));
+    const setup =
+      'printf "%s\\n" [Service] Restart=on-failure "ExecStart=cat /late" > /etc/systemd/system/odd.service; systemctl start odd; until systemctl -q is-failed odd; do true; done; touch /late; systemctl restart odd; systemd-run -u gone --wait cat /absent || { journalctl --sync; false; }';
+    const { exitCode, stderr } = await lab('up', bare(setup), '--keep');
+    expect(exitCode).toBe(3);
+    expect(stderr).toMatch(/journal of one-1:.*gone.service: Failed/s);
+    expect((await lab('shell', '--', 'ssh', 'one-1', 'ls', '/late')).stdout).toBe('/late');
+    await lab('down');
+    expect(labs()).toEqual([]);
   });
 
   test('after Ctrl-C', async () => {

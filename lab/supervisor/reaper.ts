@@ -6,7 +6,7 @@ import { labFiles, removeLab } from '../state/labs.ts';
 import { childrenOf, signalProcess } from '../system/processes.ts';
 import { loadExeca } from '../system/run.ts';
 
-export async function keep(name: string): Promise<void> {
+export async function reap(name: string): Promise<void> {
   const { folder } = labFiles(name);
   writeFileSync(join(folder, 'hosts'), '127.0.0.1 localhost\n');
   const execa = await loadExeca();

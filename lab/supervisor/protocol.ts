@@ -3,7 +3,7 @@ import type { LabPlan } from '../file/plan.ts';
 import type { LabRecord } from '../state/labs.ts';
 import type { LabError } from '../system/error.ts';
 
-export type Order = {
+export type LabSpec = {
   readonly record: LabRecord;
   readonly plan: LabPlan;
   /** By host. */
@@ -12,9 +12,12 @@ export type Order = {
   readonly notifications: string | undefined;
   /** For each script, and each wait. */
   readonly timeoutMs: number;
+  readonly keepsFailed: boolean;
+};
+
+export type StartFailure = Pick<LabError, 'code' | 'message' | 'details'> & {
+  readonly isKept: boolean;
 };
 
 export type Progress =
-  | { readonly stage: string }
-  | { readonly isUp: true }
-  | { readonly error: Pick<LabError, 'code' | 'message' | 'details'> };
+  { readonly stage: string } | { readonly isUp: true } | { readonly error: StartFailure };
