@@ -3,7 +3,7 @@
 import type { FailedCommand, MissingProgram, Observation } from '../model/observation.ts';
 
 /**
- * Bash code for the page's shell, which prints a marker `N KIND CODE LINE DEPTH` for each such command.
+ * Bash code for the page's shell, which prints a marker `N KIND CODE LINE DEPTH STEP` for each such command.
  *
  * It uses the ERR trap, which bash does not call for commands in conditions, such as `if jq --version` or
  * `jq … || true`. `set -E` extends it to functions and subshells. A page that sets an ERR trap of its own replaces it.
@@ -23,11 +23,16 @@ export function failureTraps(mark: string): string {
     `*) ! ${isInPage} || __rb_n other "$1" "$2";;`,
   ];
   return [
-    `__rb_n() { { builtin printf '${mark} N %s %s %s %s\\n' "$@" "${depth}" >&21; } 2>/dev/null || :; }`,
+    `__rb_n() { { builtin printf '${mark} N %s %s %s %s %s\\n' "$@" "${depth}" "\${__rb_step:-0}" >&21; } 2>/dev/null || :; }`,
     `__rb_t() { case $1:$3 in ${kinds.join(' ')} esac; }`,
     `command_not_found_handle() { ! ${isInPage} || __rb_n not-found 127 "\${BASH_LINENO[0]}"; builtin printf '%s: line %s: %s: command not found\\n' "\${BASH_SOURCE[1]:-$0}" "\${BASH_LINENO[0]}" "$1" >&2; builtin exit 127; }`,
     `set -E; trap '__rb_t "$?" "$LINENO" "$BASH_COMMAND"' ERR`,
   ].join('; ');
+}
+
+/** Bash code for the end of a step. A job started with `&` keeps the old number, so a later step is not blamed for it. */
+export function countStep(mark: string): string {
+  return `__rb_step=$((\${__rb_step:-0} + 1)); builtin printf '${mark} N next 0 0 0 %s\\n' "$__rb_step" >&21`;
 }
 
 export type Failures = Pick<Observation, 'missing' | 'failed'>;
@@ -37,14 +42,17 @@ const keptMax = 40;
 
 /** Collects the markers of `failureTraps`. */
 export class FailureLog {
+  #step = 0;
   #missing: MissingProgram | undefined;
   #failed: FailedCommand[] = [];
 
   /** False if the rest of a marker's line says something else. */
   read(rest: string): boolean {
-    const [, kind, ...numbers] = /^ N (\S+) (\d+) (\d+) (\d+)$/.exec(rest) ?? [];
-    const [exitCode = 0, line = 0, depth = 0] = numbers.map(Number);
-    if (kind === 'missing') this.#missing ??= { exitCode, line };
+    const [, kind, ...numbers] = /^ N (\S+) (\d+) (\d+) (\d+) (\d+)$/.exec(rest) ?? [];
+    const [exitCode = 0, line = 0, depth = 0, step = 0] = numbers.map(Number);
+    if (kind === 'next') this.#step = step;
+    else if (kind !== undefined && step < this.#step) return true;
+    else if (kind === 'missing') this.#missing ??= { exitCode, line };
     else if (kind === 'context' || kind === 'not-found' || kind === 'other') {
       if (this.#failed.length === keptMax) this.#failed.splice(keptMax / 2, 1);
       this.#failed.push({ kind, exitCode, line, depth });

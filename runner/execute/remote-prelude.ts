@@ -9,7 +9,7 @@
 // Descriptors of the page's shell, as locally: 20 gate, 21 and 22 the steps' output and error, 26 lifeline.
 // Descriptors of the agent: 24 and 25 those two pipes, 28 the gate, 29 the lifeline.
 
-import { failureTraps } from './failed-commands.ts';
+import { countStep, failureTraps } from './failed-commands.ts';
 import { duringGrace, endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
 import { markByte } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
@@ -107,7 +107,7 @@ function pageShellPrelude(mark: string, runId: string, isLive: boolean): string 
     'shopt -s expand_aliases; set -o pipefail',
     '__rb_r=0',
     '__rb_p() { [[ $- == *e* ]] || return $__rb_r; }',
-    `__rb_m() { __rb_r=$1; builtin printf '${mark} D\\n' >&22; builtin printf '${mark} D %s\\n' "$1" >&21; }`,
+    `__rb_m() { __rb_r=$1; ${countStep(mark)}; builtin printf '${mark} D\\n' >&22; builtin printf '${mark} D %s\\n' "$1" >&21; }`,
     '__rb_g() { builtin read -r -n1 -u20 __rb_x || builtin exit; }',
     failureTraps(mark),
     `builtin printf '${mark} R\\n' >&22; builtin printf '${mark} R %s\\n' "$BASH_VERSION" >&21`,
