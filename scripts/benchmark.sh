@@ -13,7 +13,7 @@ Usage: benchmark.sh --mode single-node [--target-ops RATE] [--duration SECONDS]
 Each number of nodes gets a cluster of its own, which is taken down afterwards. Passes if 99 of 100 operations of the
 rate were acknowledged and the 99th percentile stayed below 50 ms on one node, below 100 ms on several. Scaling asks
 for RATE per node of the smallest cluster and shows what each size reaches; it judges nothing, because nodes of one
-machine share its processors.
+machine share its CPUs.
 
 Example:
   benchmark.sh --mode single-node --duration 10 --target-ops 2000

@@ -100,7 +100,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           resources:
-            # An example: see content/operations/capacity-planning/sizing-and-triggers.md. No limit of the processor,
+            # An example: see content/operations/capacity-planning/sizing-and-triggers.md. No CPU limit,
             # because a node that is held back looks like one that fails.
             requests:
               cpu: "1"

@@ -46,7 +46,7 @@ export function judgeLoad(load: Measurement, plan: RunPlan): Findings {
     atMost('p50', latency.p50, 20, 'ms'),
     atMost('p90', latency.p90, 50, 'ms'),
     atMost('p99.9', latency.p999, 200, 'ms'),
-    atMost('Processors of the busiest host', peakOf(resources, 'host_cpu_pct')?.value, 80, '%'),
+    atMost('CPU of the busiest host', peakOf(resources, 'host_cpu_pct')?.value, 80, '%'),
     atMost('Memory of the fullest host', peakOf(resources, 'host_memory_pct')?.value, 80, '%'),
     none(
       'Nodes that restarted',

@@ -21,19 +21,24 @@ export function capacityAnswer(input: PlanInput): CapacityAnswer {
   const { processor, memory, disk } = usage;
   return {
     nodesNeeded: plan.nodesNeeded,
-    headline: `${plan.nodesNeeded} nodes needed for ${growth} times the load, decided by ${plan.decidedBy}. No resource is then above ${utilisationTarget} %.`,
+    headline: `${plan.nodesNeeded} nodes needed for ${growth} times the load, decided by ${inProse(plan.decidedBy)}. No resource is then above ${utilisationTarget} %.`,
     rows: resources.map((resource) => [
-      resource,
+      inProse(resource),
       percent(usage[resource]),
       String(plan.neededFor[resource]),
       percent(then.used[resource]),
       then.usedAfterLoss === null ? '–' : percent(then.usedAfterLoss[resource]),
     ]),
-    cautions: cautions(then),
+    cautions: cautions(then).map(inProse),
     command: `engram-ops capacity plan --nodes ${nodes} --cpu ${processor} --memory ${memory} --disk ${disk} --growth ${growth} --replicas ${copies}`,
   };
 }
 
 function percent(value: number): string {
   return `${value.toFixed(1)} %`;
+}
+
+/** The command's output keeps `processor`, because programs read it. */
+function inProse(text: string): string {
+  return text.replace('processor', 'CPU');
 }

@@ -1,7 +1,7 @@
 // The fields for a page's values: those at its top, and those that a step adds for what it still needs.
 import { all, element, withCode } from './dom.ts';
 import type { Need } from './step-data.ts';
-import { flaw, type PageValues, type Parameter, type Values } from './values.ts';
+import { flaw, normalized, type PageValues, type Parameter, type Values } from './values.ts';
 
 export function parametersOf(root: ParentNode): readonly Parameter[] {
   return all(root, '[data-parameter]').map(({ dataset }) => JSON.parse(dataset['parameter'] ?? ''));
@@ -85,10 +85,9 @@ function bindField(
   input.value = shown ?? '';
   refuse(shown === parameter.default ? linkRefusal : '');
   input.addEventListener('input', () => {
-    const value = input.value.trim();
+    const value = normalized(input.value.trim(), parameter);
     const reason = value === '' ? undefined : flaw(value, parameter);
-    const instead =
-      parameter.default === undefined ? '' : ` The commands use \`${parameter.default}\`.`;
+    const instead = parameter.default ? ` The commands use \`${parameter.default}\`.` : '';
     shown = (reason === undefined && value) || parameter.default;
     refuse(reason === undefined ? '' : `Not used: ${reason}.${instead}`);
     page.set({ [name]: reason === undefined ? value : '' });

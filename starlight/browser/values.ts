@@ -26,7 +26,7 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
   for (const parameter of parameters) {
     const { name, label = name } = parameter;
     const key = given.has(name) ? name : label;
-    const [value, ...more] = new Set(given.getAll(key));
+    const [value, ...more] = new Set(given.getAll(key).map((each) => normalized(each, parameter)));
     if (value === undefined) continue;
     const reason = more.length > 0 ? 'the link has several values for it' : flaw(value, parameter);
     if (reason === undefined) {
@@ -36,6 +36,13 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
   }
   others.sort();
   return { values, refusals, otherLabels: others.toString() };
+}
+
+/** Host names ignore case, so `DB-7` is `db-7` where the parameter takes no capitals. A path keeps its case. */
+export function normalized(value: string, parameter: Parameter): string {
+  const isName = /^[a-z\d .-]{1,253}$/i.test(value) && parameter.type !== 'secret';
+  const lower = value.toLowerCase();
+  return isName && flaw(value, parameter) && !flaw(lower, parameter) ? lower : value;
 }
 
 /** Why the runner would refuse the value. A line break would also begin a command of its own. */

@@ -26,7 +26,6 @@ test.each([
     '?node=db-7.prod',
     'The link’s node “db-7.prod” was not filled in: it must be a match of `[a-z0-9-]+`.',
   ],
-  ['?node=DB-7', 'it must be in lower case'],
   ['?node=', 'it is empty'],
   ['?node=a%0Ab', 'it has a line break'],
   ['?node=a&node=b', 'several values'],
@@ -82,4 +81,12 @@ test('the guide gets the values that are known', () => {
   expect(guideCommand('content/a page.md', { FAILED: 'node-2', OTHER: '' })).toBe(
     "runbook guide 'a page' --param FAILED=node-2",
   );
+});
+
+test('capitals in a host name are accepted, and lowered only if the parameter asks for that', () => {
+  const read = (value: string, pattern: string) =>
+    readLink(`?V=${value}`, [{ name: 'V', pattern }]);
+  expect(read('DB-7.Prod', '[a-z0-9.-]+').values).toEqual({ V: 'db-7.prod' });
+  expect(read('DB-7', '.+').values).toEqual({ V: 'DB-7' });
+  expect(read('/Data', '[a-z/]+').refusals).toEqual({ V: expect.stringContaining('lower case') });
 });

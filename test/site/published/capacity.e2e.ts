@@ -20,7 +20,7 @@ test('the form and the command compute the same', async ({ page }) => {
     const { stdout } = await execa(join(project, 'ops/bin/engram-ops'), [...words, '--json']);
     const { nodes_needed: nodes, decided_by: decider } = JSON.parse(stdout);
     await expect(page.locator('[data-capacity="headline"]')).toContainText(
-      `${nodes} nodes needed for ${situation.growth} times the load, decided by ${decider}`,
+      `${nodes} nodes needed for ${situation.growth} times the load, decided by ${decider === 'processor' ? 'CPU' : decider}`,
     );
   }
 });
