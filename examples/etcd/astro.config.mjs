@@ -5,5 +5,7 @@ import { runbooks } from 'engram-runbooks/starlight';
 export default defineConfig({
   site: 'https://sre.example',
   base: '/etcd',
-  integrations: [starlight({ title: 'etcd runbooks', plugins: [runbooks()] })],
+  integrations: [
+    starlight({ title: 'etcd runbooks', disable404Route: true, plugins: [runbooks()] }),
+  ],
 });

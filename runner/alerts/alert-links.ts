@@ -80,13 +80,19 @@ export class AlertLinks {
     }
   }
 
-  /** For a link that has arrived. `file`: relative to the site's folder. */
-  whyNotTo(url: string | undefined, file: string): string | undefined {
+  /** For a link that has arrived. `file`: relative to the site's folder. `given`: the labels that the page's run had. */
+  whyNotTo(url: string | undefined, file: string, given: readonly string[]): string | undefined {
     const link = url ? this.#follow(url) : 'is missing';
     if (typeof link === 'string') return link;
     const { page, anchor, keys } = link;
     if (page.runbook.file !== file) return `leads to another page, ${quoted(page)}`;
     if (anchor !== '' && !page.hasAnchor(anchor)) return `has the dead anchor \`#${anchor}\``;
+    const lacking = page.runbook.runbook?.parameters.find(
+      ({ label = '', name }) =>
+        given.includes(label) && !keys.includes(label) && !keys.includes(name),
+    );
+    if (lacking)
+      return `does not fill in \`${lacking.name}\`: add \`${lacking.label}={{ $labels.${lacking.label} }}\` to its query`;
     const labels = (page.runbook.runbook?.parameters ?? []).flatMap(({ label, name }) =>
       label ? [label, name] : [],
     );
@@ -121,10 +127,13 @@ export class AlertLinks {
     return this.#alerts.has(nameKey(title)) ? `leads to the section for \`${title}\`` : undefined;
   }
 
-  #addressOf({ page: { paths }, anchor }: Destination, name: string): string {
+  #addressOf({ page: { paths, runbook }, anchor }: Destination, name: string): string {
     // The route of an alert survives when its page is renamed.
     const path = paths.find((each) => each === runbookUrlPath(alertSlug(name))) ?? paths[0];
-    return this.#base + encodeURI(`${path}${anchor && `#${anchor}`}`);
+    const query = (runbook.runbook?.parameters ?? [])
+      .flatMap(({ label }) => (label ? `${label}={{ $labels.${label} }}` : []))
+      .join('&');
+    return `${this.#base}${encodeURI(`${path}`)}${query && `?${query}`}${anchor && `#${encodeURI(anchor)}`}`;
   }
 }
 

@@ -11,6 +11,8 @@ const drillSchema = z.object({
   alert: z.string(),
   /** Of the page, relative to the project. */
   file: z.string(),
+  /** The file of the scenario that caused the alert. */
+  scenario: z.string().optional(),
   /** RFC 3339. */
   startedAt: z.string(),
   /** How often it ran. The times are the worst of these runs. */

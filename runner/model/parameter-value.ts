@@ -18,10 +18,11 @@ export function refuseValue(parameter: Parameter, value: string): string | undef
 
 /** Completes *expected …*; undefined if the value is valid. */
 export function wantedInstead(
-  parameter: Pick<Parameter, 'type' | 'choices' | 'pattern'>,
+  parameter: Pick<Parameter, 'type' | 'choices' | 'pattern' | 'default'>,
   value: string,
 ): string | undefined {
   const { type, choices, pattern } = parameter;
+  if (value === '' && parameter.default === '') return undefined;
   if (value.includes('\0')) return 'text without NUL characters';
   if (type === 'secret' && value.length < shortestSecret)
     return `at least ${shortestSecret} characters: shorter secrets cannot be masked`;

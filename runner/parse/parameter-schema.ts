@@ -98,7 +98,7 @@ function* valueProblems(
   const wantedDefault =
     type === 'secret'
       ? 'no default: a page must not contain secrets'
-      : wantedInstead(whole, declared.default);
+      : wantedInstead({ ...whole, default: declared.default }, declared.default);
   if (wantedDefault !== undefined) yield [['default'], `expected ${wantedDefault}`];
 }
 

@@ -83,7 +83,9 @@ function formatLedger(report: RunReport, paint: Paint): string {
     totals.skipped > 0 ? yellow(`${totals.skipped} skipped`) : '',
     totals.passed > 0 ? green(`${totals.passed} passed`) : '',
   ].filter((text) => text !== '');
-  const scope = `${count(totals.runbooks, 'runbook')}, ${count(totals.steps, 'step')}, ${count(totals.assertions, 'assertion')}`;
+  const kind =
+    runbooks.length > 0 && runbooks.every(({ scenario }) => scenario) ? 'scenario' : 'runbook';
+  const scope = `${count(totals.runbooks, kind)}, ${count(totals.steps, 'step')}, ${count(totals.assertions, 'assertion')}`;
   const text = counts.length === 0 ? 'nothing ran' : counts.join(', ');
   const sign = onlyWaits(report) ? yellow(waitMark) : mark(outcome, paint);
   return `${sign} ${bold(text)}  ${dim(`${scope}, ${formatTime(durationMs)}`)}`;

@@ -16,7 +16,7 @@ import { runConcurrently } from '../../run/ordered-events.ts';
 import { loadChecks } from './checks.ts';
 import { type Expected, expectedOf } from './expected.ts';
 import { judgeDrill, type Observed, spanOf, worstOf } from './judge.ts';
-import { type DrillPlace, runDrill } from './run-drill.ts';
+import { type DrillContext, runDrill } from './run-drill.ts';
 import { type Drill, selectDrills } from './select.ts';
 import { resultTable } from './table.ts';
 
@@ -93,7 +93,7 @@ function longestFirst(drills: readonly Drill[], last: readonly DrillResult[]): r
 async function runAll(
   drills: readonly Drill[],
   expect: (drill: Drill) => Expected,
-  options: DrillCommandOptions & Omit<DrillPlace, 'inTurn'>,
+  options: DrillCommandOptions & Omit<DrillContext, 'inTurn'>,
   io: Io,
 ) {
   // A lab with its monitoring mostly waits: it needs a quarter of a CPU, and a gigabyte.
@@ -107,7 +107,7 @@ async function runAll(
     `${count(total, 'drill')}, ${Math.min(jobs, total)} at a time; each takes minutes\n`,
   );
   let turn: Promise<unknown> = Promise.resolve();
-  const inTurn: DrillPlace['inTurn'] = (work) => {
+  const inTurn: DrillContext['inTurn'] = (work) => {
     turn = turn.then(work, work);
     return turn;
   };

@@ -61,6 +61,7 @@ function linkCheck({ config: { alerts }, folder }: LoadedConfig, cwd: string): D
     const why = links.whyNotTo(
       first.link,
       relative(resolve(folder, alerts.folder), resolve(cwd, report.file)),
+      Object.keys(report.scenario?.labels ?? {}),
     );
     return { problems: why === undefined ? [] : [`its link ${why}`] };
   };

@@ -69,6 +69,7 @@ export function judgeDrill(drill: Observed, expected: Expected): DrillResult {
   return {
     alert,
     file: report.file,
+    scenario: report.scenario?.file,
     startedAt: report.startedAt,
     runs: 1,
     deliveredMs: since(first),

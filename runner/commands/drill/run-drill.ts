@@ -14,7 +14,7 @@ import { type Observed, spanOf } from './judge.ts';
 import { readNotifications } from './notifications.ts';
 import type { Drill } from './select.ts';
 
-export interface DrillPlace {
+export interface DrillContext {
   /** An empty folder for the report and the notifications. */
   readonly folder: string;
   readonly env: Readonly<Record<string, string>>;
@@ -25,12 +25,12 @@ export interface DrillPlace {
 export async function runDrill(
   drill: Drill,
   expected: Expected,
-  place: DrillPlace,
+  context: DrillContext,
   io: Io,
 ): Promise<Observed> {
   const { alert, plan, scenario } = drill;
-  const { folder, env } = place;
-  const { times, aroundPhase } = followAlert(drill, expected, place, io);
+  const { folder, env } = context;
+  const { times, aroundPhase } = followAlert(drill, expected, context, io);
   const facts = { ...scenario.facts, with: { ...scenario.facts.with, [drillVariable]: folder } };
   const events = runRunbooks([{ ...plan, scenario: { ...scenario, facts } }], {
     env,
@@ -58,7 +58,7 @@ export async function runDrill(
 function followAlert(
   { alert, scenario }: Drill,
   expected: Expected,
-  { folder, inTurn }: DrillPlace,
+  { folder, inTurn }: DrillContext,
   io: Io,
 ) {
   const times = { causeAt: 0, faultAt: 0, arrivedAt: 0, endAt: 0 };

@@ -1,18 +1,31 @@
 /** The result of all drills as a table for people. */
+import { basename } from 'node:path';
 import type { DrillResult } from '../../cli/drill-results.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 
 export function resultTable(results: readonly DrillResult[]): string {
+  // Only a check in the config can measure it.
+  const isProbed = results.some(({ servedMs }) => typeof servedMs === 'number');
+  const ifProbed = (cell: string) => (isProbed ? [cell] : []);
   const rows = [
-    ['ALERT', 'RECEIVER', 'AFTER', 'SERVED AFTER', 'RESOLVED AFTER', 'RESULT'],
+    [
+      'ALERT',
+      'RECEIVER',
+      'AFTER',
+      ...ifProbed('SERVED AFTER'),
+      'RESOLVED AFTER',
+      'SCENARIO',
+      'RESULT',
+    ],
     ...results.map((result) => [
       result.alert,
       result.receiver ?? '-',
       seconds(result.deliveredMs) + (result.isBackfilled ? ' (backfilled)' : ''),
-      result.servedMs === 0 ? 'no outage' : seconds(result.servedMs ?? null),
+      ...ifProbed(result.servedMs === 0 ? 'no outage' : seconds(result.servedMs ?? null)),
       result.endsWithinSeconds === undefined
         ? seconds(result.resolvedMs)
         : `fix + ${result.endsWithinSeconds / 60} min (computed)`,
+      basename(result.scenario ?? '-', '.md'),
       result.problems.length === 0 ? 'passed' : result.problems.join('; '),
     ]),
   ];

@@ -18,16 +18,17 @@ import { runbooks } from '${packageName}/starlight';
 export default defineConfig({
   site: ${JSON.stringify(origin)},
   base: ${JSON.stringify(pathname)},
-  integrations: [starlight({ title: 'Runbooks', plugins: [runbooks()] })],
+  integrations: [starlight({ title: 'Runbooks', disable404Route: true, plugins: [runbooks()] })],
 });
 `;
 
 const collections = `import { defineCollection } from 'astro:content';
-import { docsLoader } from '@astrojs/starlight/loaders';
-import { docsSchema } from '@astrojs/starlight/schema';
+import { docsLoader, i18nLoader } from '@astrojs/starlight/loaders';
+import { docsSchema, i18nSchema } from '@astrojs/starlight/schema';
 import { runbookSchema } from '${packageName}/starlight/schema';
 
 export const collections = {
+  i18n: defineCollection({ loader: i18nLoader(), schema: i18nSchema() }),
   docs: defineCollection({ loader: docsLoader(), schema: docsSchema({ extend: runbookSchema }) }),
 };
 `;
@@ -40,9 +41,30 @@ description: What to do when an alert fires.
 Start from [the alert](/alerts/), or from [the list of runbooks](/operations/). [Status](/status/) shows when each was last tested.
 `;
 
+const notFound = `---
+title: Page not found
+sidebar: { hidden: true }
+pagefind: false
+---
+
+If an alert's link brought you here, look for its name in [the list of alerts](/alerts/).
+`;
+
+const favicon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><title>Runbooks</title><path d="m3 4 4 4-4 4m6 0h5" fill="none" stroke="#47c" stroke-width="2"/></svg>
+`;
+
+export const gitignore: FirstFile = {
+  path: '.gitignore',
+  text: 'node_modules/\ndist/\n.astro/\n.runbook/\n',
+};
+
 export function firstSite({ pages, url }: Layout): readonly FirstFile[] {
   return [
     { path: join(pages, 'index.md'), text: home },
+    { path: join(pages, '404.md'), text: notFound },
+    { path: 'public/favicon.svg', text: favicon },
+    // Starlight warns at every build without it.
+    { path: 'src/content/i18n/en.json', text: '{}\n' },
     { path: 'astro.config.mjs', text: astroConfig(new URL(url)) },
     { path: 'src/content.config.ts', text: collections },
   ];

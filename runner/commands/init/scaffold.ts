@@ -10,7 +10,7 @@ import { quoteForBash } from '../../execute/quote.ts';
 import { drafts } from './drafts.ts';
 import { exampleRules, firstLab, type Layout, labPath } from './first-lab.ts';
 import { firstConfig, firstPages } from './first-pages.ts';
-import { firstSite, firstWorkflow, sitePackages } from './first-site.ts';
+import { firstSite, firstWorkflow, gitignore, sitePackages } from './first-site.ts';
 
 export interface ScaffoldOptions {
   readonly lab?: boolean;
@@ -52,6 +52,7 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
     ...(hasSite && !astro ? firstSite(layout) : []),
     ...(ci ? [firstWorkflow(quoted(layout.pages), hasLab, hasSite)] : []),
     ...(config ? [] : [firstConfig(settings)]),
+    ...(hasSite && !existsSync(join(cwd, gitignore.path)) ? [gitignore] : []),
   ];
   const notes = [
     ...(config && settings ? [`add these keys to \`${relative(cwd, config)}\`:\n${settings}`] : []),
@@ -113,7 +114,8 @@ function nextCommands(program: string, layout: Layout, hasLab: boolean) {
   const { hasSite } = layout;
   const pages = quoted(layout.pages);
   const all = [
-    [hasLab, `${program}-lab prepare ${quoted(labPath(layout))}`, 'builds the machines, as root'],
+    [hasLab, `${program}-lab up ${quoted(labPath(layout))}`, 'starts the machines, as root'],
+    [hasLab, `${program}-lab down`, 'ends them'],
     [
       true,
       `${program} run ${pages}${hasSite ? ' --report .runbook/report.json' : ''}`,

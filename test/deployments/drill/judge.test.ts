@@ -62,7 +62,15 @@ test('the time counts from the fault to the first receiver, and to the message t
     arrived(85, 'channel', { status: 'resolved' }),
   ];
   expect(judgeDrill('EngramNodeDown', report, notifications)).toEqual({
-    ...{ alert: 'EngramNodeDown', file: 'page.md', receiver: 'channel', link, startedAt, runs: 1 },
+    ...{
+      alert: 'EngramNodeDown',
+      file: 'page.md',
+      scenario: 's.md',
+      receiver: 'channel',
+      link,
+      startedAt,
+      runs: 1,
+    },
     ...{ deliveredMs: 45_000, resolvedMs: 80_000, problems: [] },
   });
 });

@@ -9,6 +9,8 @@ test('no duration is measured by the clock on the wall', () => {
   // The age of a file, of a journal, and of a request that another process answers, is measured by the clock that stamped it.
   const others = new Set([
     'cli/page-cache.ts',
+    // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
+    'commands/drill/run-drill.ts',
     'commands/guide/journal-file.ts',
     'commands/mcp/approvals.ts',
     'reuse/store.ts',
