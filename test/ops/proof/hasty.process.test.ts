@@ -6,7 +6,8 @@ import { type Outcome, printOutcome, Story } from './story.ts';
 
 /** The primary's messages reach its copies late, and then it is gone: what only it had is lost. */
 async function killWithLateCopies(extra: Readonly<Record<string, string>>): Promise<Outcome> {
-  const story = await Story.begin(['--nodes', '3'], extra);
+  // With the fast timings, the delay alone makes the copies replace the primary, before it is killed.
+  const story = await Story.begin(['--nodes', '3', '--profile', 'default'], extra);
   try {
     const happen = async (): Promise<void> => {
       const primary = await story.waitForPrimary('space-0');
@@ -22,8 +23,9 @@ async function killWithLateCopies(extra: Readonly<Record<string, string>>): Prom
         '--by',
         '300ms',
       );
-      // Something that can be lost, whatever the time that killing takes.
-      await story.waitForWrites('space-0', 5);
+      // Long enough that the result does not depend on how soon the kill follows the delay.
+      await story.waitForWrites('space-0', 100);
+      expect(await story.primaryOf('space-0')).toBe(primary);
       await story.do('fault', 'inject', 'kill', '--node', primary);
       await story.waitForAnotherPrimary('space-0', primary);
     };
