@@ -10,7 +10,7 @@ import { withoutSecrets } from './collect/read-service.ts';
 import { confirmed } from './confirm.ts';
 import { diagnose } from './diagnose.ts';
 import type { Facts } from './facts.ts';
-import { firstLookMs, lookUntilSure } from './look.ts';
+import { lookBriefly, lookUntilSure } from './look.ts';
 import { reportOf, reportText } from './report.ts';
 
 export type DoctorOptions = ConnectOptions & {
@@ -51,9 +51,10 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     const only = options.node === undefined ? undefined : idOf(options.node, facts);
     return { facts, findings, report: reportOf(facts, findings, only) };
   };
+  const say = (line: string) => void process.stderr.write(`${line}\n`);
   const { facts, findings, report } = await (options.first
-    ? lookUntilSure(look, (line) => process.stderr.write(`${line}\n`))
-    : look(firstLookMs));
+    ? lookUntilSure(look, say)
+    : lookBriefly(look, options.json ? () => undefined : say));
   const shown = options.first ? { ...report, findings: report.findings.slice(0, 1) } : report;
   if (options.json) printJson(shown);
   else print(reportText(shown, report.findings.length));

@@ -4,11 +4,23 @@ import { passingCodes } from './codes.ts';
 import { type Facts, tooLate } from './facts.ts';
 import type { DoctorReport } from './report.ts';
 
-export const firstLookMs = 9_000;
+const firstLookMs = 9_000;
 const longLookMs = 30_000;
 const passingMs = 30_000;
+const slowHost = `A host is slow to answer; looking again for up to ${longLookMs / 1_000} s`;
 
 type Seen = { readonly facts: Facts; readonly report: DoctorReport };
+
+/** Looks once, unless that finds nothing while a slow host has cut checks off. */
+export async function lookBriefly<Own extends Seen>(
+  look: (deadlineMs: number) => Promise<Own>,
+  say: (line: string) => void,
+): Promise<Own> {
+  const seen = await look(firstLookMs);
+  if (!seen.report.ok || !isCutShort(seen.facts)) return seen;
+  say(slowHost);
+  return await look(longLookMs);
+}
 
 /** Looks longer if a slow host has cut checks off, and again while the likeliest finding often passes by itself. */
 export async function lookUntilSure<Own extends Seen>(
@@ -20,7 +32,7 @@ export async function lookUntilSure<Own extends Seen>(
     const seen = await look(deadlineMs);
     if (deadlineMs === longLookMs || !isCutShort(seen.facts)) return seen;
     deadlineMs = longLookMs;
-    say(`A host is slow to answer; looking again for up to ${longLookMs / 1_000} s`);
+    say(slowHost);
     return await look(deadlineMs);
   };
   let seen = await lookWhole();

@@ -14,7 +14,7 @@ import { configurationCauses } from './causes/configuration.ts';
 import { dataCauses } from './causes/data.ts';
 import { networkCauses } from './causes/network.ts';
 import { serviceCauses } from './causes/service.ts';
-import { type Desk, expectHealthy, openDesk, prove } from './desk.ts';
+import { type Desk, expectHealthy, openDesk, patience, prove } from './desk.ts';
 
 const options = { ...needsMachines, tags: 'full', timeout: 240_000 };
 
@@ -47,7 +47,7 @@ describe('three machines with keys and TLS', options, () => {
   test('healthy: no finding, and all is checked but the monitoring', async () => {
     await expectHealthy(desk);
     await expect
-      .poll(printed)
+      .poll(printed, patience)
       .toBe(
         'Not checked: scrapes and probes (PROMETHEUS_URL is not set)\nNo problem found on node-1, node-2, node-3\n',
       );
@@ -93,7 +93,9 @@ describe('five machines with monitoring, of which the operator names one', optio
 
   test('healthy: it finds and checks all five', async () => {
     await expectHealthy(desk);
-    await expect.poll(printed).toBe('No problem found on node-1, node-2, node-3, node-4, node-5\n');
+    await expect
+      .poll(printed, patience)
+      .toBe('No problem found on node-1, node-2, node-3, node-4, node-5\n');
   });
 
   proveAll('moves', moveCauses);

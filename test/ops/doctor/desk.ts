@@ -37,7 +37,7 @@ issue() (
 
 /** They follow from any node that is away for a moment. */
 const effects = ['copies-missing', 'replication-lag', 'rebalance-in-progress'];
-const patience = { timeout: 75_000, interval: 100 };
+export const patience = { timeout: 75_000, interval: 100 };
 
 export type Desk = Awaited<ReturnType<typeof openDesk>>;
 

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
-import { lookUntilSure } from '../../../ops/commands/doctor/look.ts';
+import { lookBriefly, lookUntilSure } from '../../../ops/commands/doctor/look.ts';
 import { reportOf } from '../../../ops/commands/doctor/report.ts';
 import { healthy } from './facts.ts';
 
 type Facts = ReturnType<typeof healthy>;
+type Change = (facts: Facts) => void;
 
 /** A healthy cluster, changed as each look finds it; the last change stays. */
-async function examine(...changes: readonly ((facts: Facts) => void)[]) {
+async function examineBy(way: typeof lookUntilSure, ...changes: readonly Change[]) {
   const deadlines: number[] = [];
   const look = async (deadlineMs: number) => {
     const facts = healthy(['a', 'b', 'c']);
@@ -15,10 +16,11 @@ async function examine(...changes: readonly ((facts: Facts) => void)[]) {
     deadlines.push(deadlineMs);
     return { facts, report: reportOf(facts, diagnose(facts)) };
   };
-  const { report } = await lookUntilSure(look, () => undefined);
+  const { report } = await way(look, () => undefined);
   return { deadlines, first: report.findings[0]?.code, gaps: report.not_checked.length };
 }
 
+const examine = (...changes: readonly Change[]) => examineBy(lookUntilSure, ...changes);
 const whole = () => undefined;
 const cutOff = (facts: Facts) =>
   void facts.unchecked.push({ node: 'b', what: 'the configuration', why: 'no answer in time' });
@@ -55,4 +57,19 @@ test('a link that is blocked during two looks is named without a third', async (
 
 test('a link that is blocked during one look only is no finding', async () => {
   expect(await examine(blocked, whole)).toEqual({ deadlines: [9_000, 9_000], gaps: 0 });
+});
+
+test('without --first, a look that was cut short gives no all-clear', async () => {
+  expect(await examineBy(lookBriefly, cutOff, blocked)).toMatchObject({
+    deadlines: [9_000, 30_000],
+    first: 'tcp-blocked',
+  });
+});
+
+test('without --first, a finding does not wait for a slow host', async () => {
+  const both = (facts: Facts) => {
+    cutOff(facts);
+    blocked(facts);
+  };
+  expect(await examineBy(lookBriefly, both)).toMatchObject({ deadlines: [9_000], gaps: 1 });
 });
