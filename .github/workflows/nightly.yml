@@ -21,7 +21,7 @@ jobs:
         timeout-minutes: 15
       # On the step, because a job that reaches its limit counts as cancelled, not as failed.
       - run: npm run test:full
-        timeout-minutes: 150
+        timeout-minutes: 300
   report:
     needs: test-full
     if: failure()

@@ -18,7 +18,8 @@ import { mutantsOf } from './mutants/generate.ts';
 import { type Fate, fateOf } from './mutants/judge.ts';
 import { record } from './mutants/record.ts';
 
-const deadlineMs = 90 * 60_000;
+/** Only against a runner that hangs: every step and every page has a time limit of its own. */
+const deadlineMs = 180 * 60_000;
 const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
 const mutantsMin = 300;
 /** All scenarios but those that need a whole Debian. */
@@ -66,7 +67,7 @@ test('every runbook passes on the best hosts that this system has, and fails for
   const { report, tried } = await record(root, env, {
     ...elsewhere(isolation),
     signal: AbortSignal.timeout(deadlineMs),
-    // The test takes most of an hour, so a failure is shown when it happens.
+    // The test takes an hour or more, so a failure is shown when it happens.
     onFinished: (run) => {
       if (run.outcome !== 'pass') process.stdout.write(`${describeRunbook(run)}\n`);
     },
