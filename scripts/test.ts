@@ -1,5 +1,6 @@
 // `npm test`, `npm run check` and `npm run test:full`: checks, then tests, then browser tests, with a one-line result.
 import { parseArgs } from 'node:util';
+import { batchesOf } from './test/batches.ts';
 import { checks, runChecks } from './test/checks.ts';
 import type { Count } from './test/count.ts';
 import { groups } from './test/groups.ts';
@@ -14,6 +15,7 @@ Runs the checks and tests whose inputs have changed since they passed here.
   --fresh     run all of them
   --no-tests  run only the checks: format, types, boundaries, dead code, pages
   --full      run all of them, the exhaustive tests, coverage and mutation testing: npm run test:full
+  --resume    with --full: continue the last full run, if nothing but test files has changed since
   FILTER      run the test files whose path contains it, changed or not; no checks, no browser
 
 Example: npm test -- runner/parse
@@ -22,8 +24,11 @@ Example: npm test -- runner/parse
 function readArguments() {
   const flag = { type: 'boolean', default: false } as const;
   try {
-    const options = { full: flag, fresh: flag, 'no-tests': flag, help: flag };
+    const options = { full: flag, resume: flag, fresh: flag, 'no-tests': flag, help: flag };
     const parsed = parseArgs({ allowPositionals: true, options });
+    const { resume, full, fresh } = parsed.values;
+    if (resume && (!full || fresh || parsed.positionals.length > 0))
+      throw new Error('--resume continues a whole full run: npm run test:full -- --resume');
     if (!parsed.values.help) return parsed;
     process.stdout.write(usage);
     return process.exit(0);
@@ -42,14 +47,16 @@ interface Outcome {
 }
 
 async function runWhatChanged(): Promise<Outcome> {
-  const keys = await readKeys();
+  const keys = await readKeys(chosen.full);
   if (keys === undefined) console.log('This is not a git checkout, so everything runs.');
   const ids = [...(keys?.keys() ?? [])].filter((id) => !(chosen['no-tests'] && isTestFile(id)));
-  const known = chosen.full || chosen.fresh ? {} : readPassed();
+  if (chosen.full && !chosen.resume) writePassed({}, true);
+  const known = chosen.fresh ? {} : readPassed(chosen.full);
   const unchanged = Object.fromEntries(
     Object.entries(known).filter(([id, { key }]) => ids.includes(id) && keys?.get(id) === key),
   );
   const due = ids.filter((id) => unchanged[id] === undefined);
+  if (chosen.resume) console.log(`${due.length} of ${ids.length} test files and checks are left.`);
   const counts: Count[] = [];
   const stage = async (some: readonly string[], run: () => Promise<Count>): Promise<void> => {
     if (keys !== undefined && some.length === 0) return;
@@ -64,7 +71,8 @@ async function runWhatChanged(): Promise<Outcome> {
   );
   if (chosen['no-tests']) return { counts, unchanged };
   const files = due.filter((id) => id.endsWith('.test.ts'));
-  await stage(files, () => runVitest(files, chosen.full));
+  for (const batch of chosen.full && files.length > 0 ? batchesOf(files) : [files])
+    await stage(batch, () => runVitest(batch, chosen.full));
   const inBrowser = due.filter((id) => id.endsWith('.e2e.ts'));
   const isEvery = !Object.keys(unchanged).some((id) => id.endsWith('.e2e.ts'));
   await stage(inBrowser, () => runBrowser(isEvery ? [] : inBrowser, chosen.full));
@@ -78,8 +86,8 @@ async function remember(
   { passedFiles }: Count,
   before: ReadonlyMap<string, string>,
 ): Promise<void> {
-  const now = await readKeys();
-  const passed = readPassed();
+  const now = await readKeys(chosen.full);
+  const passed = readPassed(chosen.full);
   for (const id of tried) {
     // Playwright does not list a file whose tests all belong to the full run.
     const isEmpty = id.endsWith('.e2e.ts') && passedFiles !== undefined;
@@ -88,7 +96,7 @@ async function remember(
       passed[id] = { key, tests };
     else delete passed[id];
   }
-  writePassed(passed);
+  writePassed(passed, chosen.full);
 }
 
 function describeUnchanged(unchanged: Passed): string {
@@ -99,7 +107,8 @@ function describeUnchanged(unchanged: Passed): string {
   const parts = [...byGroup].map(
     ([name, all]) => `${name} ${all.reduce((sum, [, { tests }]) => sum + tests, 0)}`,
   );
-  return `Not run, because their inputs have not changed since they passed here: ${parts.join(', ')}.\n\`npm test -- --fresh\` runs them.`;
+  const command = chosen.full ? 'npm run test:full' : 'npm test -- --fresh';
+  return `Not run, because their inputs have not changed since they passed here: ${parts.join(', ')}.\n\`${command}\` runs them.`;
 }
 
 const { counts, unchanged }: Outcome =

@@ -6,9 +6,10 @@ import { execa } from 'execa';
 import { z } from 'zod';
 import { checks } from './checks.ts';
 import { groups, readByNoOther } from './groups.ts';
-import { keyOf, matchesAny, type Tree, testKeys } from './keys.ts';
+import { fullTestKeys, keyOf, matchesAny, type Tree, testKeys } from './keys.ts';
 
-const store = '.cache/passed-tests.json';
+/** Apart, because a file that has passed in `npm test` has not run its exhaustive tests. */
+const storeOf = (isFull: boolean) => `.cache/passed-${isFull ? 'full' : 'tests'}.json`;
 
 /** By test file, or by the name of a check. */
 const passedSchema = z.record(z.string(), z.object({ key: z.string(), tests: z.number() }));
@@ -18,21 +19,22 @@ export type Passed = z.infer<typeof passedSchema>;
 const variables = /^(?:SEEDS?|SCHEDULES|RUNS|UPDATE|CHROMIUM_PATH|ENGRAM_.*|RUNBOOK_.*)$/;
 
 /** Empty if the store is missing or damaged. */
-export function readPassed(): Passed {
+export function readPassed(isFull: boolean): Passed {
   try {
-    return passedSchema.parse(JSON.parse(readFileSync(store, 'utf8')));
+    return passedSchema.parse(JSON.parse(readFileSync(storeOf(isFull), 'utf8')));
   } catch {
     return {};
   }
 }
 
-export function writePassed(passed: Passed): void {
+export function writePassed(passed: Passed, isFull: boolean): void {
+  const store = storeOf(isFull);
   mkdirSync(dirname(store), { recursive: true });
   writeFileSync(store, JSON.stringify(passed));
 }
 
 /** Of all test files and checks, as the files are now. Undefined outside a git checkout. */
-export async function readKeys(): Promise<ReadonlyMap<string, string> | undefined> {
+export async function readKeys(isFull: boolean): Promise<ReadonlyMap<string, string> | undefined> {
   const tree = await readTree();
   if (tree === undefined) return undefined;
   const env = Object.entries(process.env).filter(([name]) => variables.test(name));
@@ -41,7 +43,10 @@ export async function readKeys(): Promise<ReadonlyMap<string, string> | undefine
     const paths = [...tree.keys()].filter((path) => !matchesAny(path, ignores));
     return [name, keyOf(paths, tree, also)];
   });
-  return new Map([...ofChecks, ...testKeys(tree, { groups, readByNoOther }, also)]);
+  const ofTests = isFull
+    ? fullTestKeys(tree, groups, also)
+    : testKeys(tree, { groups, readByNoOther }, also);
+  return new Map([...ofChecks, ...ofTests]);
 }
 
 async function readTree(): Promise<Tree | undefined> {

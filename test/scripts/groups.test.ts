@@ -3,8 +3,16 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
+import { batchesOf } from '../../scripts/test/batches.ts';
 import { groups, readByNoOther } from '../../scripts/test/groups.ts';
-import { groupOf, inputsByGroup, isTestFile, testKeys } from '../../scripts/test/keys.ts';
+import {
+  fullTestKeys,
+  groupOf,
+  inputsByGroup,
+  isTestFile,
+  type Tree,
+  testKeys,
+} from '../../scripts/test/keys.ts';
 import { countVitest } from '../../scripts/test/vitest.ts';
 
 const table = { groups, readByNoOther };
@@ -17,10 +25,13 @@ const some = {
   repository: 'test/repo/a.test.ts',
 };
 
-function dueAfterEditOf(path: string): string[] {
+function dueAfterEditOf(
+  path: string,
+  keysOf = (tree: Tree) => testKeys(tree, table, []),
+): string[] {
   const tree = new Map(Object.values(some).map((file) => [file, 'old']));
-  const before = testKeys(tree, table, []);
-  const after = testKeys(new Map([...tree, [path, 'new']]), table, []);
+  const before = keysOf(tree);
+  const after = keysOf(new Map([...tree, [path, 'new']]));
   return Object.entries(some).flatMap(([name, file]) =>
     before.get(file) === after.get(file) ? [] : name,
   );
@@ -38,6 +49,25 @@ test.each([
   ['cluster/.hidden', Object.keys(some)],
 ])('an edit of %s runs %j', (path, due) => {
   expect(dueAfterEditOf(path)).toEqual(due);
+});
+
+test.each([
+  [some.runner, ['runner', 'repository']],
+  ['cluster/wal/log.ts', Object.keys(some)],
+  ['content/_scenarios/new.md', Object.keys(some)],
+  ['examples/etcd/lab.yaml', Object.keys(some)],
+])('after an edit of %s, a resumed full run repeats %j', (path, due) => {
+  expect(dueAfterEditOf(path, (tree) => fullTestKeys(tree, groups, []))).toEqual(due);
+});
+
+test('the full run has each file in one batch, in the order of the projects', () => {
+  const [pages, lab] = ['test/content/runbooks.process.test.ts', 'test/lab/a.process.test.ts'];
+  expect(batchesOf([lab, some.runner, some.otherOfRunner, pages, some.cluster])).toEqual([
+    [some.runner, some.cluster],
+    [pages],
+    [some.otherOfRunner],
+    [lab],
+  ]);
 });
 
 test('everything that a test imports, however indirectly, is an input of its group', () => {
