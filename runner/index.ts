@@ -51,6 +51,7 @@ export { type CheckDocument, checkDocumentSchema } from './report/check-schema.t
 export { formatDiagnostic } from './report/code-frame.ts';
 export { runReportSchema } from './report/report-schema.ts';
 export { type VacuityDocument, vacuityDocumentSchema } from './report/vacuity-schema.ts';
+export { mergeReports } from './run/merge-reports.ts';
 export { type RunOptions, runRunbooks } from './run/run.ts';
 
 /** All diagnostics with their descriptions. The reference pages are generated from them. */

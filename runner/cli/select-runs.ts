@@ -21,6 +21,7 @@ import {
   refuseUndeclared,
   withoutScenario,
 } from './refuse-runs.ts';
+import { meetRequirements } from './requirements.ts';
 import {
   type Filter,
   type Shard,
@@ -91,7 +92,11 @@ export async function selectRuns(
     ];
   });
   if (candidates.length === 0) throw withoutScenario(runbooks);
-  const left = select(candidates, await filtersOf(options, candidates, io), 'run');
+  const chosen = select(candidates, await filtersOf(options, candidates, io), 'run');
+  const { met: left, note } = meetRequirements(chosen, {
+    ...io.env,
+    ...opened.settings.config.env,
+  });
   // Only for the remaining runs: pages that do not run need no parameters.
   const ready = left.filter(({ problems }) => problems.length === 0);
   if (options.keepsOthers !== true || ready.length === 0)
@@ -101,7 +106,7 @@ export async function selectRuns(
     options.step === undefined || plans.length === 0
       ? plans
       : [limitToOneStep(plans, options.step)];
-  const notes = leftOutNotes(limited) + alertNotes(limited, planning);
+  const notes = note + leftOutNotes(limited) + alertNotes(limited, planning);
   if (notes !== '') await io.stderr.write(notes);
   return { plans: limited, lacking: lackingPages(left) };
 }

@@ -20,7 +20,7 @@ export type StepLanguage = 'shell' | 'python' | 'node' | 'text';
 export interface Step {
   /** Unique in the file: the `name=` attribute, or `step-N` in document order, from 1. */
   readonly id: string;
-  /** Text of the nearest heading above, for display. */
+  /** Text of the nearest heading above that is not a tab's, for display. */
   readonly title: string;
   readonly language: StepLanguage;
   /** The exact commands, as a reader would copy them, without a final newline. */
@@ -140,6 +140,8 @@ export interface FixtureFacts {
   readonly exports?: readonly string[];
   /** Commands and names that only a test has, and that `check` therefore refuses in a page. Absent: none. */
   readonly private?: readonly string[];
+  /** Environment variables without which its runs are left out, each with what to do about it. Absent: none. */
+  readonly requires?: Readonly<Record<string, string>>;
 }
 
 /** The `scenario:` key of the front matter. Values may refer to variables of the Cause as `$NAME`. */

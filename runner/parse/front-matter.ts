@@ -86,6 +86,12 @@ export const fixtureFactsSchema = z
     scenarioShell: variable('TEST_SHELL').exactOptional(),
     /** The captures that a page gets in a scenario. Default: none. */
     exports: list(variable('DATABASE_URL'), 'expected a list of variables').exactOptional(),
+    /** Environment variables without which its runs are left out, each with what to do about it. Default: none. */
+    requires: z
+      .record(variable('KUBE_CONTEXT'), sentence('expected a sentence'), {
+        error: 'expected names of variables, each with a sentence',
+      })
+      .exactOptional(),
     /** Commands and names that only a test has. Default: none. */
     private: list(
       sentence('expected a command or a name'),
@@ -107,4 +113,10 @@ export const runbookKeys: readonly string[] = [
   'parameters',
   'timeout',
 ];
-export const fixtureKeys: readonly string[] = ['shell', 'scenarioShell', 'exports', 'private'];
+export const fixtureKeys: readonly string[] = [
+  'shell',
+  'scenarioShell',
+  'exports',
+  'private',
+  'requires',
+];

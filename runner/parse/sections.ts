@@ -40,9 +40,10 @@ export function readSections(
   let current = top;
   let unmarkedBlocks = 0;
   let title = options.pageTitle;
+  const titles = stepTitles(blocks);
   for (const block of blocks) {
     if (block.kind === 'heading') {
-      title = block.title;
+      title = titles.get(block) ?? block.title;
       if (block.depth !== 2) continue;
       const role = options.runs ? readRole(block, report) : 'body';
       current = openSection(block.title, block.span.line, role);
@@ -76,6 +77,19 @@ export function readSections(
     })),
     ...(unmarkedBlocks > 0 && { unmarkedBlocks }),
   };
+}
+
+/** For the headings of tabs, which name a platform and not what the steps do: the title of the heading above them. */
+function stepTitles(blocks: readonly PageBlock[]): ReadonlyMap<Heading, string | undefined> {
+  const tabLines = new Set(blocks.map((block) => block.kind === 'tab' && block.headingLine));
+  const headings = blocks.filter((block) => block.kind === 'heading');
+  const parentOf = ({ depth, span }: Heading) =>
+    headings.findLast((other) => other.span.line < span.line && other.depth < depth);
+  return new Map(
+    headings
+      .filter(({ span }) => tabLines.has(span.line))
+      .map((tab) => [tab, parentOf(tab)?.title]),
+  );
 }
 
 function openSection(title: string, line: number, role: SectionRole): OpenSection {

@@ -3,6 +3,7 @@ import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '
 import { inRunOrder, isDrill } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
 import { branchesOf, pathThrough } from './branches.ts';
+import { withChosenTabs } from './chosen-tabs.ts';
 import type { Library } from './library.ts';
 import { type Course, liveCourse } from './live-steps.ts';
 import { type PlanProblem, settleParameters } from './parameters.ts';
@@ -20,6 +21,8 @@ export interface PlanOptions {
   readonly target?: PlannedTarget;
   /** Whether the drill runs. Default: not on a named target, where the failure is real. Without it the run is live. */
   readonly drill?: boolean;
+  /** A person or an assistant takes the steps one at a time. Default: no. */
+  readonly isGuided?: boolean;
   /** A live run executes the page's Rollback instead of its other steps. Default: it leaves Rollback out. */
   readonly rollback?: boolean;
   /** Additional variables whose values are masked, from config and target. Default: none. */
@@ -63,11 +66,12 @@ export function planRuns(
  * facts, and `fixture` must have `fixture` facts.
  */
 export function planRun(
-  page: Runbook,
+  whole: Runbook,
   fixture: Runbook | undefined,
   options: PlanOptions = {},
   branch?: string,
 ): Plan {
+  const page = forOperator(whole, fixture, options);
   if (page.runbook === undefined)
     throw new Error(`Cannot plan \`${page.file}\` without a \`runbook\` key`);
   const runbook = withDrill(page, options);
@@ -112,6 +116,13 @@ export function planRun(
     ...(options.target && { target: options.target }),
   };
   return withSeed(plan, stepsOf(around, ['setup']), options.seed);
+}
+
+/** A test keeps all tabs: its scenario chooses one at run time, and its report lists the others as not proved. */
+function forOperator(page: Runbook, fixture: Runbook | undefined, options: PlanOptions): Runbook {
+  if (usedFixture(fixture, options) || (options.target === undefined && !options.isGuided))
+    return page;
+  return withChosenTabs(page, settleParameters(page, undefined, options).values);
 }
 
 /** The caller may give values that only the pages behind a decision need. */

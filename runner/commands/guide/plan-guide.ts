@@ -50,6 +50,7 @@ export async function planGuide(
     ...base,
     // On a target the incident is real, so the drill only runs with a fixture.
     drill: around !== undefined,
+    isGuided: true,
     given: stated,
     library,
   };

@@ -91,7 +91,11 @@ function hiddenIn(page: Runbook, steps: readonly Step[]): readonly Lines[] {
     const heading = isAside ? findHeading(page, link.anchor ?? '') : undefined;
     return heading && !steps.some((step) => isBelow(heading, step)) ? [heading] : [];
   });
-  return [...tables, ...sections];
+  const tabs = allSteps(page)
+    .flatMap(({ each = [] }) => each.filter(({ only }) => only !== undefined))
+    .flatMap(({ scope }) => findHeading(page, scope.slice(1)) ?? [])
+    .filter((heading) => !steps.some((step) => isBelow(heading, step)));
+  return [...tables, ...sections, ...tabs];
 }
 
 function has(

@@ -64,6 +64,7 @@ export class PageSessions {
       library: page.library,
       // The incident is real, and a drill would cause another one.
       drill: false,
+      isGuided: true,
       rollback,
     };
     refuseProblems(settleParameters(withDrill(runbook, known), undefined, known).problems);

@@ -46,7 +46,7 @@ export async function suits(
 }
 
 export function varyingReason({ each = [] }: Step): string {
-  const element = each.at(-1)?.element;
+  const element = each.findLast(({ only }) => only === undefined)?.element;
   const example = element === undefined ? '<word>' : `<$${element}>`;
   return `The step ran several times and printed different output, so no sample was written: put a placeholder such as \`${example}\` where it differs`;
 }
