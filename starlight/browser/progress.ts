@@ -51,10 +51,15 @@ function copyOnClick(button: HTMLElement | null, text: () => string): void {
 
 function makeTicks(root: ParentNode) {
   let heading = '';
-  return all(root, '.sl-markdown-content :is(h2, h3, h4, .step-head)').flatMap((head) => {
+  const titles: string[] = [];
+  return all(root, '.sl-markdown-content :is(h2, h3, h4, h5, .step-head)').flatMap((head) => {
     const name = head.querySelector('.step-link')?.textContent;
     if (!name) {
-      heading = head.textContent?.trim() ?? '';
+      // The heading of a tab names a platform, and not what its steps do.
+      const isTab = head.closest('[data-tab] > :first-child') !== null;
+      const depth = Number(head.tagName[1]);
+      heading = (isTab ? titles[depth - 1] : head.textContent?.trim()) ?? '';
+      titles[depth] = heading;
       return [];
     }
     const box = element('input', {

@@ -8,6 +8,7 @@ import type { startPaste } from './paste.ts';
 import { startProgress } from './progress.ts';
 import type { StepData } from './step-data.ts';
 import { type Handover, handOver, read, takeHandover, write } from './storage.ts';
+import { startTabs } from './tabs.ts';
 import {
   type Link,
   type PageValues,
@@ -49,14 +50,13 @@ export function startRunbookPage(root: HTMLElement, name: string, paste?: typeof
     const command = startCommand(step, data, page);
     paste?.(step, data, page, command);
   }
-  if (root.querySelector('[data-choice]'))
-    void import('./tabs.ts').then(({ startTabs }) => startTabs(root, page, link.values));
   startProgress(
     root,
     page,
     () => incident,
     (done) => change({ done }),
   );
+  startTabs(root, page, link.values);
   fillInValues(root, page, link.values);
   if (handover.alert) showOnlyAlert(root, handover.alert);
   // As in a run, a page that a decision leads to gets its parameters by name.

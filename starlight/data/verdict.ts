@@ -65,7 +65,7 @@ export function pageVerdict(
     startedAt: runs.map(({ startedAt }) => startedAt).toSorted()[0] ?? first.startedAt,
     ...(reused > 0 && { reused: reused === runs.length ? 'all' : 'some' }),
     ...(notRun.length > 0 && { notRun: notRun.length }),
-    ...hostsOf(first, report),
+    ...hostsOf(runs, report),
     durationMs: runs.reduce((sum, run) => sum + run.durationMs, 0),
     steps: {
       total: own.length,
@@ -79,15 +79,44 @@ const hostKinds: Readonly<Record<string, string>> = {
   machine: 'on Debian machines',
   namespace: 'on simulated hosts',
   loopback: 'on one host',
+  kubernetes: 'on Kubernetes',
 };
 
 /** The kind of hosts that the page's fixture captured, which shows how realistic the test was. */
-function hostsOf(run: RunbookReport, report: RunReport | undefined): { readonly hosts?: string } {
+function hostsOf(
+  runs: readonly RunbookReport[],
+  report: RunReport | undefined,
+): { readonly hosts?: string } {
   // Older reports name one kind for all pages.
   const isOlder = report?.runbooks.every(({ facts }) => facts === undefined);
-  const kind = isOlder ? report?.environment['fixture.ISOLATION'] : run.facts?.['ISOLATION'];
-  const hosts = hostKinds[kind ?? ''];
-  return hosts === undefined ? {} : { hosts };
+  const kinds = runs.map((run) =>
+    isOlder ? report?.environment['fixture.ISOLATION'] : run.facts?.['ISOLATION'],
+  );
+  const hosts = [...new Set(kinds.flatMap((kind) => hostKinds[kind ?? ''] ?? []))]
+    .sort()
+    .join(' and ');
+  return hosts === '' ? {} : { hosts };
+}
+
+/** One sentence on where these steps of the page have passed. Only runs that passed with this very text count. */
+export function tabProof(
+  report: RunReport | undefined,
+  page: { readonly file: string; readonly sha256: string },
+  ids: readonly string[],
+): string {
+  const file = normalize(page.file);
+  const passedIn = ({ steps }: RunbookReport) =>
+    steps.filter(
+      (step) => step.outcome === 'pass' && normalize(step.file) === file && ids.includes(step.id),
+    );
+  const runs = (report?.runbooks ?? [])
+    .filter(
+      (run) => (normalize(run.file) === file ? run.sha256 : run.linked?.[file]) === page.sha256,
+    )
+    .filter((run) => run.outcome === 'pass' && passedIn(run).length > 0);
+  if (runs.length === 0) return 'No test has proved the steps of this tab.';
+  const passed = new Set(runs.flatMap(passedIn).map(({ id }) => id)).size;
+  return `Steps of this tab that passed ${hostsOf(runs, report).hosts ?? 'in a test'}: ${passed} of ${ids.length}.`;
 }
 
 /** The worst verdict of each of the page's own steps, by id. Empty without a run, or if the page has changed. */

@@ -46,8 +46,8 @@ function facts(step: Step): readonly Fact[] {
     list.push({ name: 'branch', text: `branch ${branch.name}${place}` });
   }
   if (step.isByHand) list.push({ name: 'hand', text: 'by hand' });
-  for (const { element, list: of } of step.each ?? [])
-    list.push({ name: 'each', text: `for each ${element} in ${of}` });
+  for (const { element, list: of, only } of step.each ?? [])
+    if (only === undefined) list.push({ name: 'each', text: `for each ${element} in ${of}` });
   if (risk !== 'read-only') list.push({ name: 'risk', value: risk, text: risk });
   if (background !== undefined) {
     const time = durationFromMs(background.readyWithinMs);

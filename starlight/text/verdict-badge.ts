@@ -19,6 +19,19 @@ export function fillVerdictSlots(html: string, verdicts: ReadonlyMap<string, Ste
   });
 }
 
+/** The steps that have a placeholder in this HTML. */
+export function slotIds(html: string): readonly string[] {
+  return [...html.matchAll(slots)].map(([, id = '']) => id);
+}
+
+/** Writes the sentence below each tab. */
+export function fillProofSlots(html: string, proofOf: (ids: readonly string[]) => string): string {
+  return html.replaceAll(
+    /<div data-proof-of="([^"]+)"><\/div>/g,
+    (_, ids: string) => `<p class="tab-proof" data-pagefind-ignore>${proofOf(ids.split(' '))}</p>`,
+  );
+}
+
 function verdictBadge(verdict: StepVerdict): string {
   const { word, reason, durationMs, attempts } = verdict;
   const time =

@@ -4,7 +4,7 @@ import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import type { HookParameters } from 'astro';
 import { checkRunbook, formatDiagnostic, pagePath, parseRunbook } from '../../runner/index.ts';
 import { drillsPath } from '../data/drills.ts';
-import { reportPath } from '../data/last-report.ts';
+import { reportPath, reportPattern } from '../data/last-report.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
 import { settingsModule } from './virtual-modules.ts';
@@ -54,6 +54,7 @@ export function reloadOnChanges(
   server.watcher.on('all', (_, file) => {
     const isData =
       results.includes(file) ||
+      matchesGlob(file, resolve(root, reportPattern)) ||
       alerts.some((pattern) => matchesGlob(file, resolve(configFolder, pattern)));
     if (isData) {
       // The module that reads the data imports the settings, so it is evaluated again.

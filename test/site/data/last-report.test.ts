@@ -58,3 +58,11 @@ test('a file that was half written is an error that names the file', () => {
     'Unexpected content in `.runbook/report.json`, expected the JSON report of a run: SyntaxError',
   );
 });
+
+test('the report of a separate run is added to the usual one', async () => {
+  const root = await scratchFolder({
+    '.runbook/report.json': JSON.stringify({ ...report, outcome: 'pass', durationMs: 2 }),
+    '.runbook/report.pods.json': JSON.stringify({ ...report, outcome: 'fail', durationMs: 3 }),
+  });
+  expect(readLastReport(root, undefined)).toMatchObject({ outcome: 'fail', durationMs: 5 });
+});

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Outcome, RunbookReport, RunReport, StepReport } from '../../../runner/index.ts';
-import { pageVerdict, shortVerdict, stepVerdicts } from '../../../starlight/data/verdict.ts';
+import {
+  pageVerdict,
+  shortVerdict,
+  stepVerdicts,
+  tabProof,
+} from '../../../starlight/data/verdict.ts';
 
 const file = 'content/operations/care/restart.md';
 const page = { file, sha256: 'now' };
@@ -210,4 +215,17 @@ test('steps that the site does not show are not counted, but decide the verdict'
     word: 'failed',
     steps: { total: 1, passed: 1 },
   });
+});
+
+test('a tab is proved where its own steps have passed, and only for this text', () => {
+  const ran = report({
+    facts: { ISOLATION: 'kubernetes' },
+    steps: [step('pods', 'pass'), step('claim', 'skip')],
+  });
+  const unproved = 'No test has proved the steps of this tab.';
+  expect(tabProof(ran, page, ['pods', 'claim'])).toBe(
+    'Steps of this tab that passed on Kubernetes: 1 of 2.',
+  );
+  expect(tabProof(ran, page, ['unit'])).toBe(unproved);
+  expect(tabProof(ran, { file, sha256: 'edited' }, ['pods'])).toBe(unproved);
 });

@@ -54,7 +54,7 @@ test('a link whose label is refused says why, and shows nothing of the incident 
   await reader.goto(`${page}?node=node-2`);
   await reader.getByLabel('diagnose is done').check();
   await reader.goto(`${page}?node=db_7`);
-  const refusal = reader.locator('.facts .value-refused');
+  const refusal = reader.locator('.facts .value:has([name=FAILED]) .value-refused');
   await expect(refusal).toContainText('“db_7” was not filled in: it must be');
   await expect(reader.locator('.facts').getByLabel('FAILED')).toHaveValue('');
   await expect(reader.locator('.value-line')).toHaveCount(0);
