@@ -23,7 +23,8 @@ Environment variables, which override the file
   ENGRAM_DATA_DIR, ENGRAM_HTTP_BIND, ENGRAM_SWIM_BIND, ENGRAM_CLUSTER_ADVERTISE_ADDR,
   ENGRAM_HOSTS (a hosts file that is searched before the system's resolver),
   ENGRAM_AUTH_MODE (none or api_key), ENGRAM_API_KEY_PATH, ENGRAM_CLUSTER_SECRET_FILE
-  ENGRAM_TLS_CERT_FILE, ENGRAM_TLS_KEY_FILE, ENGRAM_TLS_CA_FILE
+  ENGRAM_TLS_CERT_FILE, ENGRAM_TLS_KEY_FILE, ENGRAM_TLS_CA_FILE,
+  ENGRAM_TLS_SERVER_NAME (the name in the certificates of all nodes, if their addresses change)
 
 Output
   One line on standard output when the node accepts requests:

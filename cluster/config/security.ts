@@ -19,6 +19,8 @@ export type TlsConfig = {
   readonly certFile: string;
   readonly keyFile: string;
   readonly caFile: string | null;
+  /** What the certificates of other nodes are checked for. Absent: their addresses. */
+  readonly serverName?: string;
 };
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -62,7 +64,9 @@ export function composeTls(
   const certFile = env['ENGRAM_TLS_CERT_FILE'] ?? table?.cert_file;
   const keyFile = env['ENGRAM_TLS_KEY_FILE'] ?? table?.key_file;
   const caFile = env['ENGRAM_TLS_CA_FILE'] ?? table?.ca_file ?? null;
-  if (certFile !== undefined && keyFile !== undefined) return { certFile, keyFile, caFile };
+  const serverName = env['ENGRAM_TLS_SERVER_NAME'];
+  if (certFile !== undefined && keyFile !== undefined)
+    return { certFile, keyFile, caFile, ...(serverName && { serverName }) };
   if (certFile === undefined && keyFile === undefined) return null;
   const missing = certFile === undefined ? 'ENGRAM_TLS_CERT_FILE' : 'ENGRAM_TLS_KEY_FILE';
   throw new StartError(`Expected \`${missing}\`: a certificate and its key must be set together.`);

@@ -18,10 +18,11 @@ export async function readPrivateBytes(path: string): Promise<Buffer> {
   return await readFile(path);
 }
 
-/** Others than the owner may read the file. */
+/** Others than the owner may read the file. The group does not count if this process has no other way in, as in a pod. */
 export async function isReadByOthers(path: string): Promise<boolean> {
-  const { mode } = await stat(path);
-  return (mode & 0o044) !== 0;
+  const { mode, uid, gid } = await stat(path);
+  const needsGroup = uid !== process.getuid?.() && gid === process.getgid?.();
+  return (mode & (needsGroup ? 0o004 : 0o044)) !== 0;
 }
 
 /** Writes beside the file, syncs, and puts it in its place: a reader sees the old text or the new one. */

@@ -174,6 +174,7 @@ function composeClient(needs: ComposeNeeds): PeerCalls {
     localAddress: addresses.source,
     signer: security.signer,
     ca: security.tls?.ca ?? null,
+    serverName: config.tls?.serverName,
     wrong: faults,
   });
 }

@@ -61,6 +61,8 @@ export type PeerClientOptions = {
   readonly signer: PeerSigner | null;
   /** CA certificates for peers with HTTPS, PEM; null for those of the system. */
   readonly ca: string | null;
+  /** The name that the certificates of peers must have, in place of their addresses. */
+  readonly serverName?: string | undefined;
   /** Injected link faults of a test node; null on every other. */
   readonly wrong: { readonly links: LinkFaults; readonly clock: Clock } | null;
 };
@@ -179,7 +181,8 @@ export class PeerClient {
     if (!secure)
       return new PeerConnection(connect({ ...to, ...from }), 'connect', `${hostname}:${to.port}`);
     // A certificate may name an address; a server name in the handshake may not be one.
-    const named = isIP(host) === 0 ? { servername: host } : {};
+    const servername = this.#options.serverName ?? host;
+    const named = isIP(servername) === 0 ? { servername } : {};
     this.#secureContext ??= tls().createSecureContext(ca === null ? {} : { ca });
     const socket = tls().connect({ ...to, ...from, ...named, secureContext: this.#secureContext });
     return new PeerConnection(socket, 'secureConnect', `${hostname}:${to.port}`);

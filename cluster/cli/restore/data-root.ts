@@ -40,7 +40,7 @@ export async function requireStopped(disk: Disk, path: string): Promise<void> {
   const pid = await runningPid(disk, path);
   if (pid === null) return;
   throw new StartError(`A running node uses \`${path}\`: process ${pid}.`, {
-    hint: 'stop the service on all nodes, so that it does not restart: `systemctl stop engram`',
+    hint: 'stop the service on all nodes, so that it does not restart: `systemctl stop engram`; on Kubernetes, restore into new volumes',
   });
 }
 
