@@ -33,7 +33,7 @@ export type Shard = { readonly index: number; readonly count: number };
 export function planOf(given: PlanOptions): RunPlan {
   const options = { ...loadDefaults, ...fromFile(given), ...given };
   return {
-    workload: workloadOf(options),
+    workload: workloadOf(options, given.workload !== undefined),
     rate: readNumber(options.rate, '--rate', 0.1, 1_000_000),
     duration: parseDuration(options.for, '--for'),
     warmUp: parseDuration(options.warmUp, '--warm-up'),
@@ -55,7 +55,7 @@ function fromFile({ workload: file, rate }: PlanOptions): PlanOptions {
   return parseWorkload(readTextFile(file, 'the workload'), file, pace);
 }
 
-function workloadOf(options: PlanOptions & typeof loadDefaults): Workload {
+function workloadOf(options: PlanOptions & typeof loadDefaults, isYcsb: boolean): Workload {
   const { distribution } = options;
   if (!['uniform', 'zipfian', 'latest'].includes(distribution))
     throw new Failure(
@@ -76,6 +76,7 @@ function workloadOf(options: PlanOptions & typeof loadDefaults): Workload {
     keys: readNumber(options.keys, '--keys', 1, 10_000_000, true),
     skew: distribution === 'uniform' ? 0 : readNumber(options.skew, '--skew', 0, 0.999),
     favorsLatest: distribution === 'latest',
+    ...(isYcsb && distribution === 'zipfian' && { isScrambled: true }),
     spaces: Array.from({ length: spaces }, (_, index) => `load-${index}`),
     valueBytes: readNumber(options.valueBytes, '--value-bytes', 1, 10_000, true),
     ...(options.history === undefined

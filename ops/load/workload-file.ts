@@ -10,6 +10,8 @@ export type WorkloadOptions = Partial<
 const unsupported = ['scanproportion', 'readmodifywriteproportion'];
 /** A memory has one text, and an open loop has no threads. */
 const withoutEffect = ['workload', 'readallfields', 'writeallfields', 'threadcount', 'insertorder'];
+/** Known, so that a workload with scans is refused for those. */
+const ofScans = ['minscanlength', 'maxscanlength', 'scanlengthdistribution'];
 const supported = [
   ...['recordcount', 'readproportion', 'updateproportion', 'insertproportion'],
   ...['requestdistribution', 'fieldcount', 'fieldlength'],
@@ -53,7 +55,7 @@ function readProperties(text: string, file: string): ReadonlyMap<string, string>
     if (/^\s*(?:[#!]|$)/.test(line)) continue;
     const [, word = '', value = ''] = /^(\w+)\s*[=:\s]\s*(.*)$/.exec(line.trim()) ?? [];
     const name = word.toLowerCase();
-    if (![...supported, ...unsupported, ...withoutEffect].includes(name))
+    if (![...supported, ...unsupported, ...withoutEffect, ...ofScans].includes(name))
       throw new Failure(
         'usage',
         `${file}:${index + 1}: Unexpected ${JSON.stringify(line.slice(0, 60))}, expected \`property=value\``,

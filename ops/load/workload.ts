@@ -1,5 +1,5 @@
 // Generates the operations of a load: share of reads, key, and space.
-import { createZipf, type Random } from './zipf.ts';
+import { createScrambledZipf, createZipf, type Random } from './zipf.ts';
 
 export type Workload = {
   /** Share of reads, 0 to 1. */
@@ -8,6 +8,8 @@ export type Workload = {
   readonly inserts?: number;
   /** YCSB's distribution `latest`: the newest memory is the most popular one. */
   readonly favorsLatest?: boolean;
+  /** YCSB's distribution `zipfian`. */
+  readonly isScrambled?: boolean;
   /** Number of different memories. Each is in one space, and they are spread over all spaces. */
   readonly keys: number;
   /** See `createZipf`. */
@@ -41,7 +43,7 @@ export function createOperations(
   generator = 'new',
 ): (index: number) => LoadOperation {
   const { reads, inserts = 0, keys, skew, spaces, valueBytes, uniqueIds, favorsLatest } = workload;
-  const draw = createZipf(keys, skew, random);
+  const draw = (workload.isScrambled ? createScrambledZipf : createZipf)(keys, skew, random);
   let newest = keys - 1;
   return (index) => {
     const choice = random();

@@ -24,9 +24,19 @@ export function createZipf(count: number, skew: number, random: Random): () => n
 }
 
 function zeta(count: number, skew: number): number {
+  const summed = count === ycsbRanks ? 10_000 : count;
   let sum = 0;
-  for (let rank = 1; rank <= count; rank += 1) sum += 1 / rank ** skew;
-  return sum;
+  for (let rank = 1; rank <= summed; rank += 1) sum += 1 / rank ** skew;
+  // The rest as an integral, by the midpoint rule.
+  return sum + ((count + 0.5) ** (1 - skew) - (summed + 0.5) ** (1 - skew)) / (1 - skew);
+}
+
+const ycsbRanks = 1e10;
+
+/** YCSB's `zipfian`: ten billion ranks, hashed onto the keys. The hottest key gets about 3.8 %, however many there are. */
+export function createScrambledZipf(count: number, skew: number, random: Random): () => number {
+  const draw = createZipf(ycsbRanks, skew, random);
+  return () => Math.floor(createRandom(draw())() * count);
 }
 
 /** Returns the same sequence for the same seed (mulberry32), so that a run can be repeated. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createOperations, fillingOf, type Workload } from '../../../ops/load/workload.ts';
-import { createRandom, createZipf } from '../../../ops/load/zipf.ts';
+import { createRandom, createScrambledZipf, createZipf } from '../../../ops/load/zipf.ts';
 
 const workload: Workload = {
   reads: 0.7,
@@ -83,3 +83,16 @@ describe('the operations of a load', () => {
     expect(new Set(texts).size).toBe(texts.length);
   });
 });
+
+test.for([1_000, 10_000_000])(
+  'with YCSB’s zipfian, the hottest of %i keys gets about 3.8 percent',
+  (keys) => {
+    const drawn = Array.from({ length: 100_000 }, createScrambledZipf(keys, 0.99, createRandom(1)));
+    const hottest = [...Map.groupBy(drawn, (key) => key).values()].reduce(
+      (most, { length }) => Math.max(most, length),
+      0,
+    );
+    expect(hottest / drawn.length).toBeCloseTo(0.038, 2);
+    expect(drawn.filter((key) => !(key >= 0 && key < keys))).toEqual([]);
+  },
+);
