@@ -1,4 +1,7 @@
 // The only entry point of the lab: machines, faults that act from outside, and monitoring, for any system.
+export { startKubernetes } from './containers/kubernetes.ts';
+export { whyNoContainers } from './containers/programs.ts';
+export { type Sandbox, startSandbox } from './containers/sandbox.ts';
 export { crossings, type Direction, type LinkEffect } from './faults/link.ts';
 export { PacketFilter } from './faults/packet-filter.ts';
 export { serveAsRelay } from './faults/relay.ts';
@@ -29,6 +32,7 @@ export { type AlertingRule, type Labels, selector } from './monitoring/history.t
 export { drillMark, type Notification } from './monitoring/notification.ts';
 export { monitoringPorts, startMonitoringPrograms } from './monitoring/programs.ts';
 export { type AlertmanagerFile, redirectReceivers } from './monitoring/receivers.ts';
+export { layersFolder } from './state/labs.ts';
 export { LabError, type LabErrorCode } from './system/error.ts';
 export { childrenOf, visiblePid } from './system/processes.ts';
 export { run } from './system/run.ts';

@@ -1,8 +1,8 @@
 // Where the lab's shell scripts are. The path leads through the package's root, so that it also holds in a bundle.
 import { fileURLToPath } from 'node:url';
 
-export function scriptPath(name: string): string {
-  return fileURLToPath(new URL(`../lab/machines/${name}`, import.meta.url));
+export function scriptPath(name: string, folder: 'machines' | 'containers' = 'machines'): string {
+  return fileURLToPath(new URL(`../lab/${folder}/${name}`, import.meta.url));
 }
 
 /** Starts the running `runbook-lab` again. */
