@@ -11,6 +11,8 @@ export const settings = {
   ENGRAM_API_KEY: 'API key for all requests',
   ENGRAM_API_KEY_FILE: 'file with the API key, instead of the key itself',
   ENGRAM_CA_FILE: 'CA certificates to verify the nodes, PEM; default: those of the system',
+  ENGRAM_TLS_SERVER_NAME: 'the name in the certificates of all nodes, if they lack their addresses',
+  ENGRAM_OPS_POD: 'on Kubernetes: run commands there, with kubectl; usually deployment/engram-ops',
   PROMETHEUS_URL: 'the Prometheus that watches the cluster, for `doctor`',
   ALERTMANAGER_URL: 'the Alertmanager that gets its alerts, for `alert`',
 } as const;
@@ -53,7 +55,10 @@ function hasKey(found: ReadonlyMap<SettingName, Setting>): boolean {
 /** Copies the settings into the environment. Ignored for test clusters, which have their own addresses and keys. */
 export function applySettings(environment: NodeJS.ProcessEnv): void {
   if (environment['ENGRAM_CLUSTER'] !== undefined) return;
-  for (const [name, { value }] of readSettings(environment)) environment[name] = value;
+  // Nodes that the environment names also take precedence over a saved pod.
+  const namesNodes = Boolean(environment['CLUSTER_NODES']);
+  for (const [name, { value }] of readSettings(environment))
+    if (name !== 'ENGRAM_OPS_POD' || !namesNodes) environment[name] = value;
 }
 
 /** Updates the user's file and returns its path. `undefined` removes a setting. */

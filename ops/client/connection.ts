@@ -1,6 +1,7 @@
 // What a command knows of the cluster that it works on, whether that is a real one or a test cluster.
 
 import { Failure } from '../cli/failure.ts';
+import type { StatefulSet } from './kubernetes/stateful-set.ts';
 import type { Reach, Target } from './targets.ts';
 
 export type ConnectOptions = {
@@ -49,6 +50,8 @@ export type Connection = {
   readonly requireNode: (id: string) => string;
   /** Variables with which `ssh` reaches the hosts. */
   readonly environment: NodeJS.ProcessEnv;
+  /** If the nodes are pods, which have no ssh. */
+  readonly statefulSet?: StatefulSet;
   readonly testCluster?: TestCluster;
 };
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Agent } from 'node:https';
 import { decodeUtf8 } from '../../cluster/contract/functions.ts';
 import { Failure } from '../cli/failure.ts';
+import { ports } from './ports.ts';
 
 /** What a client needs to talk to the nodes: its headers, and the certificates that it trusts. */
 export type Access = { readonly headers: Readonly<Record<string, string>>; readonly ca?: string };
@@ -40,6 +41,13 @@ export function secureAgent(): Agent {
   // Created once: parsing the certificates takes longer than a request.
   agent = new SecureAgent({ keepAlive: true, secureContext: createSecureContext(trusted()) });
   return agent;
+}
+
+/** Options of a TLS connection with which the certificate is checked for ENGRAM_TLS_SERVER_NAME, and not for the host. */
+export function serverName(port: number): { readonly servername?: string } {
+  const servername = process.env['ENGRAM_TLS_SERVER_NAME'];
+  // A server on another port, such as Prometheus, has a name of its own.
+  return servername && port === ports.http ? { servername } : {};
 }
 
 /** ENGRAM_CA_FILE: PEM file to verify the nodes' certificates against. Default: the system's certificates. */

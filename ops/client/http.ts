@@ -1,7 +1,7 @@
 // HTTP client with a deadline, over TCP or a unix socket. `fetch` would double the startup time of every command.
 
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
-import { credentials, secureAgent } from './credentials.ts';
+import { credentials, secureAgent, serverName } from './credentials.ts';
 
 export type Answer = {
   readonly status: number;
@@ -57,7 +57,9 @@ export function call(options: Call): Promise<Answer> {
   const outgoing = request(options.url, {
     method: options.method ?? 'GET',
     // The agent determines whether TLS is used.
-    agent: options.url.startsWith('https:') ? secureAgent() : agent,
+    ...(options.url.startsWith('https:')
+      ? { agent: secureAgent(), ...serverName(Number(new URL(options.url).port)) }
+      : { agent }),
     ...(options.socketPath === undefined ? {} : { socketPath: options.socketPath }),
     headers: {
       ...(body === undefined ? {} : { 'content-type': 'application/json' }),

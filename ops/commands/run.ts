@@ -1,5 +1,5 @@
 // Parses the arguments, runs the command and determines the exit code.
-import { CommanderError } from 'commander';
+import { type Command, CommanderError } from 'commander';
 import {
   bugExitCode,
   Delegated,
@@ -19,6 +19,7 @@ export async function runCli(args: readonly string[]): Promise<number> {
     // `config` shows where each setting comes from, so the files must not be copied into the environment first.
     if (args[0] !== 'config') applySettings(process.env);
     const program = createProgram((chosen) => (code = chosen), args[0]);
+    program.hook('preAction', (_, command) => delegateToPod(command, args));
     await program.parseAsync(args, { from: 'user' });
     noteForeignAnswers(undefined);
     return code;
@@ -27,6 +28,14 @@ export async function runCli(args: readonly string[]): Promise<number> {
     noteForeignAnswers(error);
     return failed;
   }
+}
+
+/** Only commands that contact the nodes of a real cluster. */
+async function delegateToPod(command: Command, args: readonly string[]): Promise<void> {
+  const pod = process.env['ENGRAM_OPS_POD'];
+  if (!pod || command.getOptionValue('cluster')) return;
+  if (!command.options.some(({ envVar }) => envVar === 'CLUSTER_NODES')) return;
+  throw new Delegated(await (await import('../connect/operator-pod.ts')).runInPod(pod, args));
 }
 
 /** A command may go on without a node's answer. If that answer was foreign, it explains the command's result. */

@@ -17,8 +17,22 @@ import {
 
 /** The test machinery is loaded only if the options name no real cluster. */
 export async function connect(options: ConnectOptions): Promise<Connection> {
-  if (namesRealCluster(options)) return connectToNodes(options.nodes);
-  return await (await import('./test-cluster.ts')).connectToTestCluster(options);
+  if (!namesRealCluster(options))
+    return await (await import('./test-cluster.ts')).connectToTestCluster(options);
+  const name = process.env['ENGRAM_STATEFULSET'];
+  return name ? await connectToPods(name, options.nodes) : connectToNodes(options.nodes);
+}
+
+/** A pod's address changes with every restart, so it is looked up each time. */
+async function connectToPods(name: string, nodes: string): Promise<Connection> {
+  const statefulSet = new (await import('../client/kubernetes/stateful-set.ts')).StatefulSet(name);
+  const pods = await statefulSet.targets();
+  if (nodes === process.env['CLUSTER_NODES'] && pods.length > 0) {
+    const locate = async () => await wholeCluster(await statefulSet.targets());
+    return { ...connectionOf(pods, locate), statefulSet };
+  }
+  const named = namedTargets(nodes).map((one) => pods.find(({ node }) => node === one.node) ?? one);
+  return { ...connectionOf(named, () => Promise.resolve(named)), statefulSet };
 }
 
 /** The members are read from the cluster, so naming one node is enough. */
@@ -31,12 +45,17 @@ function connectToNodes(nodes: string): Connection {
     located ??= wholeCluster(named);
     return await located;
   };
+  return connectionOf(named, locate);
+}
+
+function connectionOf(named: readonly Target[], locate: Connection['locate']): Connection {
   return {
     locate,
     targets: async (reach) => {
       if (reach === 'named') return named;
-      await refuseForeign(await locate());
-      return await locate();
+      const located = await locate();
+      await refuseForeign(located);
+      return located;
     },
     serving: async () => {
       const members = await membersOf(await locate());

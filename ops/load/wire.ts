@@ -1,7 +1,7 @@
 // Minimal HTTP/1.1 client on a keep-alive connection: one request at a time, responses with a content length. Node's
 // client needs five times the processor time per request, which would distort the measurement.
 import { connect, isIP, type Socket } from 'node:net';
-import { credentials, secureAgent } from '../client/credentials.ts';
+import { credentials, secureAgent, serverName } from '../client/credentials.ts';
 
 export type WireAnswer = { readonly status: number; readonly body: string };
 
@@ -107,6 +107,7 @@ export class Wire {
     return process.getBuiltinModule('node:tls').connect({
       ...address,
       ...(isIP(this.#host) === 0 ? { servername: this.#host } : {}),
+      ...serverName(this.#port),
       secureContext: secureAgent().options.secureContext,
     });
   }

@@ -71,6 +71,7 @@ test('the documented commands exist', () => {
     'engram-ops backup verify',
     'engram-ops backup check-restore',
     'engram-ops backup run',
+    'engram-ops backup archive',
     'engram-ops preflight',
     'engram-ops health',
     'engram-ops doctor',

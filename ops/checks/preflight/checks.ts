@@ -63,13 +63,7 @@ export function checkBeforehand(
             faults(({ systemctl }) => (systemctl ? undefined : 'no systemctl')),
             'systemctl everywhere',
           ),
-          versionCheck(known),
-          verdictOf(
-            'disk space',
-            faults((facts) => diskFault(facts, limits.minFree)),
-            `at least ${gibibytes(Math.min(...known.map(({ facts }) => facts.freeBytes ?? 0)))} free`,
-          ),
-          clockCheck(known, limits.maxSkew),
+          ...checkInstallations(known, limits),
           limits.running
             ? verdictOf(
                 'nodes reach each other',
@@ -82,6 +76,23 @@ export function checkBeforehand(
                 `TCP ${limits.ports.http}, UDP ${limits.ports.swim}`,
               ),
         ]),
+  ];
+}
+
+/** What hosts and pods have in common. At least one of them. */
+export function checkInstallations(
+  known: readonly Known[],
+  { minFree, maxSkew }: Pick<Limits, 'minFree' | 'maxSkew'>,
+): readonly CheckResult[] {
+  const short = known.flatMap(({ node, facts }) => {
+    const fault = diskFault(facts, minFree);
+    return fault === undefined ? [] : [`${node}: ${fault}`];
+  });
+  const least = Math.min(...known.map(({ facts }) => facts.freeBytes ?? 0));
+  return [
+    versionCheck(known),
+    verdictOf('disk space', short, `at least ${gibibytes(least)} free`),
+    clockCheck(known, maxSkew),
   ];
 }
 

@@ -56,7 +56,7 @@ export async function callApi(
 
 /** The node's address according to the cluster. Falls back to its name if the cluster does not know it. */
 async function named(id: string, targets: readonly Target[]): Promise<Target> {
-  const known = targets.find(({ url }) => new URL(url).hostname === id);
+  const known = targets.find(({ node, url }) => node === id || new URL(url).hostname === id);
   if (known !== undefined) return known;
   const members = await membersOf(targets).catch(() => []);
   const member = members.find((candidate) => candidate.id === id);

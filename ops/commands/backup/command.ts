@@ -42,6 +42,15 @@ export function backupCommands(exit: SetExitCode): OpsCommand {
     .examples('backup list', 'backup list --json')
     .action(async (options) => exit(await (await commands()).backupList(options)));
   addBackupRun(group, exit);
+  group
+    .command('archive')
+    .description(
+      'Copy the log of every node to `wal` below the destination, and prune what no export there needs. Exit code 1 if a node failed.',
+    )
+    .requiredOption('--destination <url>', 'location of all exports, as for `backup run`')
+    .clusterOptions()
+    .examples('backup archive --destination s3://backups/engram')
+    .action(async (options) => exit(await (await scheduled()).backupArchive(options)));
   return group;
 }
 
@@ -92,7 +101,7 @@ function addBackupRun(group: OpsCommand, exit: SetExitCode): void {
       `
 The command logs in to every node by ssh and runs \`engram backup export\` there with \`sudo\`. In the destination, each
 snapshot of each node gets its own folder. One of the nodes verifies and prunes. For a bucket, each node reads the AWS_…
-variables from its /etc/engram/backup.env.
+variables from its /etc/engram/backup.env. On Kubernetes, the export runs in each pod, with the pod's variables.
 ${examples([
   'backup run --destination s3://backups/engram --keep-last 7 --older-than 30d',
   'backup run --destination file:///mnt/backups --nodes node-1,node-2,node-3',

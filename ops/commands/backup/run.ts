@@ -1,13 +1,15 @@
-// `backup run`: a complete backup, from the snapshot to pruning. Meant to be run daily by a timer.
+// What a timer runs: `backup run`, from the snapshot to pruning, and `backup archive` for the logs in between.
 import type { ResponseOf } from '../../../cluster/contract.ts';
+import { report, verdictOf } from '../../cli/check-list.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import { type ProcessResult, runProgram } from '../../cli/run-program.ts';
 import { quoteWord } from '../../cli/shell-quote.ts';
 import { waitFor } from '../../client/cluster-client.ts';
-import type { ConnectOptions } from '../../client/connection.ts';
+import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { getPath, send } from '../../client/node-api.ts';
+import { loginTo } from '../../client/ssh.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
 
@@ -37,17 +39,16 @@ export async function backupRun(options: BackupRunOptions): Promise<number> {
   };
   const connection = await connect(options);
   const targets = await connection.targets();
-  const { environment } = connection;
   const { snapshot_id: snapshot, groups, absent } = await takeSnapshot(targets, options, within);
   // A node without copies has nothing to export.
   const nodes = [...new Set(groups.flatMap((row) => row.nodes))].sort();
   const away =
     absent.length === 0 ? '' : `; ${absent.join(', ')} was not available and has no part`;
   say(`${snapshot} is complete on ${nodes.join(', ')}${away}`);
-  for (const node of nodes) say(await exportOn(node, snapshot, { options, environment }));
+  for (const node of nodes) say(await exportOn(node, snapshot, { options, connection }));
   // Runs on a node: the files in a destination folder belong to root there, and this host may not see the folder.
   const [reader = ''] = nodes;
-  const engram = (words: readonly string[]) => readOn(reader, words, environment);
+  const engram = (words: readonly string[]) => readOn(reader, words, connection);
   await engram(['verify', '--source', options.destination, '--snapshot', snapshot]);
   say(`verified in ${options.destination}`);
   const pruned = await prune(options, engram);
@@ -58,6 +59,21 @@ export async function backupRun(options: BackupRunOptions): Promise<number> {
     print(`The backup ${snapshot} is whole`);
   }
   return 0;
+}
+
+/** Tries every node, because the logs of a majority are enough for a restore. */
+export async function backupArchive(
+  options: ConnectOptions & { readonly destination: string },
+): Promise<number> {
+  const connection = await connect(options);
+  const destination = options.destination.replace(/\/$/, '');
+  const command = `engram wal-backup --to ${quoteWord(`${destination}/wal`)} --prune-for ${quoteWord(destination)}`;
+  const checks = (await connection.all()).map(async ({ id }) => {
+    const { code, out, err } = await runOn(id, command, connection);
+    const said = `${out}${err}`.trim().split('\n');
+    return verdictOf(id, code === 0 ? [] : said, said.join('; '));
+  });
+  return report(await Promise.all(checks), options, 'All logs are archived');
 }
 
 /** Takes a snapshot and waits until it is complete. */
@@ -95,12 +111,12 @@ async function exportOn(
   snapshot: string,
   {
     options: { destination },
-    environment,
-  }: { readonly options: BackupRunOptions; readonly environment: NodeJS.ProcessEnv },
+    connection,
+  }: { readonly options: BackupRunOptions; readonly connection: Connection },
 ): Promise<string> {
   const folder = `${destination.replace(/\/$/, '')}/${snapshot}/${node}`;
   const command = `engram backup export --snapshot ${snapshot} --destination ${quoteWord(folder)}`;
-  const { code, out, err } = await runOn(node, command, environment);
+  const { code, out, err } = await runOn(node, command, connection);
   if (code === 0) return out.trimEnd();
   throw failed(
     `${node} did not export ${snapshot}; nothing was pruned`,
@@ -123,10 +139,10 @@ async function prune(
 async function readOn(
   node: string,
   words: readonly string[],
-  environment: NodeJS.ProcessEnv,
+  connection: Connection,
 ): Promise<string> {
   const command = ['engram', 'backup', ...words].map(quoteWord).join(' ');
-  const { code, out, err } = await runOn(node, command, environment);
+  const { code, out, err } = await runOn(node, command, connection);
   if (code === 0) return out;
   const what = `\`${command}\` failed on ${node}`;
   throw failed(
@@ -136,14 +152,11 @@ async function readOn(
   );
 }
 
-function runOn(
-  node: string,
-  command: string,
-  environment: NodeJS.ProcessEnv,
-): Promise<ProcessResult> {
-  const login = ['ssh', '-o', 'BatchMode=yes', '-o', 'ConnectTimeout=5', node];
+function runOn(node: string, command: string, connection: Connection): Promise<ProcessResult> {
+  const { statefulSet, environment } = connection;
+  if (statefulSet) return statefulSet.exec(node, ['sh', '-c', command], carryMs);
   // Only `engram` runs as root, so that the user of a scheduled job needs no other sudo rights.
-  return runProgram([...login, `sudo -n ${command}`], environment, carryMs);
+  return runProgram([...loginTo(node), `sudo -n ${command}`], environment, carryMs);
 }
 
 function failed(message: string, hint: string, output = ''): Failure {

@@ -35,12 +35,11 @@ export async function doctor(options: DoctorOptions): Promise<number> {
   const targets = await connection.targets('named');
   const examine = async (timeoutMs: number) => {
     const prometheus = prometheusOf(options, connection);
-    const facts = await collect({
-      targets,
-      environment: connection.environment,
-      prometheus,
-      timeoutMs,
-    });
+    const { environment, statefulSet } = connection;
+    const wanted = { targets, environment, prometheus, timeoutMs };
+    const facts = await (statefulSet
+      ? (await import('./collect/pods.ts')).collectPods(statefulSet, wanted)
+      : collect(wanted));
     return { facts, findings: diagnose(facts) };
   };
   const look = async (timeoutMs: number) => {

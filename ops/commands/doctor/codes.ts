@@ -3,6 +3,16 @@ import { docsUrl } from '../../cli/docs.ts';
 
 /** In the order in which they are printed: causes before their effects. */
 export const findingCodes = [
+  'pod-absent',
+  'pod-host-lost',
+  'pod-unschedulable',
+  'pod-image-unavailable',
+  'pod-volume-unavailable',
+  'pod-evicted',
+  'pod-volume-full',
+  'pod-oom-killed',
+  'pod-crashing',
+  'pod-policy-blocks',
   'host-unreachable',
   'service-missing',
   'service-masked',
@@ -40,6 +50,7 @@ export const findingCodes = [
   'listens-on-loopback',
   'route-missing',
   'packet-filter',
+  'pod-gossip-dropped',
   'udp-blocked',
   'tcp-blocked',
   'service-crashing',
@@ -47,6 +58,7 @@ export const findingCodes = [
   'node-starting',
   'foreign-answer',
   'node-not-answering',
+  'pod-silent',
   'api-keys-differ',
   'operator-key-refused',
   'cluster-not-initialized',
@@ -98,5 +110,7 @@ export const passingCodes: readonly Code[] = [
   ...(['majority-lost', 'space-without-quorum', 'copies-missing', 'replication-lag'] as const),
   ...(['probe-failing', 'scrape-failing'] as const),
   // A node that ends during the examination has answered the operator, and not its peers.
-  ...(['udp-blocked', 'tcp-blocked'] as const),
+  ...(['udp-blocked', 'tcp-blocked', 'pod-gossip-dropped'] as const),
+  // Kubernetes takes up to a minute to notice that a host is lost.
+  'pod-silent',
 ];

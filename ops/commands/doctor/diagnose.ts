@@ -10,6 +10,7 @@ import { configurationFindings } from './findings/configuration.ts';
 import { dataFindings } from './findings/data.ts';
 import { type Finding, finding } from './findings/finding.ts';
 import { monitoringFindings } from './findings/monitoring.ts';
+import { podFindings } from './findings/pods.ts';
 import { releaseFindings } from './findings/releases.ts';
 import { serviceFindings } from './findings/service.ts';
 import { currentFailure, isInMaintenance, isRemoved, isStarting } from './findings/situation.ts';
@@ -35,6 +36,7 @@ export function diagnose(all: Facts): readonly Finding[] {
   const isMisleading = ({ code, node }: Finding) =>
     code === 'certificate-wrong-name' && nodesOf(addresses).has(node ?? '');
   const local = [
+    ...podFindings(facts),
     ...releaseFindings(facts),
     ...dataFindings(facts),
     ...configurationFindings(facts),
@@ -86,7 +88,7 @@ function isPlannedStop({ code, node: id }: Finding, facts: Facts): boolean {
 /** Drained, and between its stop and its start. One that hangs is not. */
 function isAway(node: NodeFacts, facts: Facts): boolean {
   const isClosed = /^connection (refused|reset)$/.test(node.api.failure?.text ?? '');
-  return isInMaintenance(node, facts) && (isClosed || isStarting(node));
+  return isInMaintenance(node, facts) && (isClosed || isStarting(node) || node.pod !== undefined);
 }
 
 /** A crash whose cause is known is no finding of its own; its error becomes evidence for the cause. */

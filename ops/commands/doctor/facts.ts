@@ -1,5 +1,6 @@
 // What `doctor` knows about a cluster: plain data without secrets, and without the terms of a service manager, so that
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
+import type { PodFacts } from './pod-facts.ts';
 
 export type Facts = {
   readonly at: number;
@@ -31,6 +32,7 @@ export type NodeFacts = {
   readonly login: string;
   readonly api: ApiFacts;
   readonly host: HostFacts | null;
+  readonly pod?: PodFacts;
   /** Why there are no facts of the host. */
   readonly loginFailure: LoginFailure | null;
 };

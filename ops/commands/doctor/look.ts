@@ -56,7 +56,9 @@ function isPassing({ report: { findings } }: Seen): boolean {
 /** A port seems blocked if its node ends during a look. That does not outlast the look. */
 function isBlockedAgain(before: Seen, now: Seen): boolean {
   const [[first], [second]] = [before.report.findings, now.report.findings];
-  const isBlocked = second?.code === 'udp-blocked' || second?.code === 'tcp-blocked';
+  const isBlocked =
+    second !== undefined &&
+    ['udp-blocked', 'tcp-blocked', 'pod-gossip-dropped'].includes(second.code);
   return isBlocked && first?.code === second.code && first.node === second.node;
 }
 

@@ -30,8 +30,17 @@ export async function preflight(options: PreflightOptions): Promise<number> {
   const maxSkew = parseDuration(options.maxSkew, '--max-skew');
   const running = options.cluster !== false;
   const cluster = options.cluster === false ? process.env['ENGRAM_CLUSTER'] : options.cluster;
-  const { locate, environment, testCluster } = await connect({ nodes: options.nodes, cluster });
+  const { locate, environment, testCluster, statefulSet } = await connect({
+    nodes: options.nodes,
+    cluster,
+  });
   const targets = running ? await locate() : [];
+  const conclude = async (checks: readonly CheckResult[]) =>
+    report([...checks, ...(running ? [await healthCheck(targets)] : [])], options, 'Ready');
+  if (statefulSet) {
+    const { checkPods } = await import('../../checks/preflight/pods.ts');
+    return await conclude(await checkPods(statefulSet, { minFree, maxSkew }));
+  }
   const hosts = hostsOf(
     options.nodes ?? (running ? targets.map(({ node }) => node).join() : undefined),
     testCluster?.hosts ?? [],
@@ -46,8 +55,7 @@ export async function preflight(options: PreflightOptions): Promise<number> {
       }),
     ),
   ]);
-  const checks = checkBeforehand(operator, reports, { minFree, maxSkew, running, ports });
-  return report([...checks, ...(running ? [await healthCheck(targets)] : [])], options, 'Ready');
+  return await conclude(checkBeforehand(operator, reports, { minFree, maxSkew, running, ports }));
 }
 
 /** The health check as one line. `engram-ops health` shows each check. */

@@ -50,11 +50,11 @@ function addRun(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('run')
     .description(
-      'Upgrade all nodes, one after the other: drain, replace over ssh, wait, undrain. Stops at the first error; run the command again to continue.',
+      'Upgrade all nodes, one after the other: drain, replace over ssh or delete the pod, wait, undrain. Stops at the first error; run the command again to continue.',
     )
     .requiredOption(
       '--to <version>',
-      'the new release; it must be in releases/VERSION on each host',
+      'the new release; it must be in releases/VERSION on each host, or the image of the StatefulSet',
     )
     .option('--within <duration>', 'maximum time for each wait', '2m')
     .option(

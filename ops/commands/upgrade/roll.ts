@@ -1,5 +1,6 @@
 // Control flow of a rolling upgrade. Access to the cluster is injected.
 import { Failure } from '../../cli/failure.ts';
+import { logCommand } from '../../client/log-command.ts';
 import { nextTask, type UpgradingNode, type WayBack, whyNotNow } from './next-task.ts';
 
 export type UpgradeActions = {
@@ -52,7 +53,7 @@ export async function runUpgrade(
     if (task?.kind === 'start' || task?.kind === 'await') {
       if (brought.has(task.node))
         throw new Failure('check-failed', `${task.node} came back, but is missing again`, {
-          hint: `see \`ssh ${task.node} sudo journalctl -u engram -n 50\`; fix the cause and run the same command again, or roll back`,
+          hint: `see \`${logCommand(task.node, 50)}\`; fix the cause and run the same command again, or roll back`,
         });
       brought.add(task.node);
       if (task.kind === 'start') started.push(task.node);

@@ -7,6 +7,7 @@ import type { ConnectOptions } from '../../client/connection.ts';
 import { get, post } from '../../client/node-api.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
+import { PodUpgradeActions } from './pods.ts';
 import { runUpgrade, type UpgradeEvent } from './roll.ts';
 import { LiveUpgradeActions } from './steps.ts';
 
@@ -29,13 +30,18 @@ export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
   };
   const connection = await connect(options);
   const targets = await connection.targets();
-  const { environment } = connection;
+  const { environment, statefulSet } = connection;
+  // Pods come back at other addresses.
+  const current = async () => (await statefulSet?.targets()) ?? targets;
   await requireCompatible(targets, target);
-  const steps = new LiveUpgradeActions({ targets, environment, target, within });
+  const needs = { targets: current, environment, target, within };
+  const steps = statefulSet
+    ? new PodUpgradeActions(needs, statefulSet)
+    : new LiveUpgradeActions(needs);
   const { replaced, started } = await runUpgrade(steps, target, onEvent).catch((error: unknown) => {
     throw error instanceof Failure ? withWayOn(error) : error;
   });
-  const finalized = options.finalize === true && (await finalize(targets));
+  const finalized = options.finalize === true && (await finalize(await current()));
   if (options.json) printJson({ target, started, replaced, finalized });
   else print(conclusion(replaced, target, finalized));
   return 0;

@@ -4,6 +4,7 @@ import { Failure } from '../../cli/failure.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import { isLastingForeign } from '../../client/answers/foreign.ts';
 import { waitFor } from '../../client/cluster-client.ts';
+import { logCommand } from '../../client/log-command.ts';
 import { getPath, send } from '../../client/node-api.ts';
 import { retryConflicts } from '../../client/retry-conflicts.ts';
 import { type Remote, remoteOn } from '../../client/ssh.ts';
@@ -22,7 +23,7 @@ type Voter = ResponseOf<'getUpgradeStatus'>['nodes'][number];
 type Members = ResponseOf<'getMembers'>['members'];
 
 export type UpgradeNeeds = {
-  readonly targets: readonly Target[];
+  readonly targets: () => Promise<readonly Target[]>;
   readonly environment: NodeJS.ProcessEnv;
   readonly target: string;
   /** Timeout of each wait: in milliseconds, and as the operator wrote it. */
@@ -60,8 +61,7 @@ sudo systemctl start engram`;
   async awaitAlive(node: string): Promise<void> {
     await this.#wait(
       async () => (await this.#memberOf(node))?.state === 'alive',
-      () =>
-        `The other nodes did not see ${node} alive (see \`ssh ${node} sudo journalctl -u engram -n 50\`)`,
+      () => `The other nodes did not see ${node} alive (see \`${logCommand(node, 50)}\`)`,
     );
   }
 
@@ -96,7 +96,7 @@ sudo systemctl start engram`;
   async replace(node: string): Promise<void> {
     const { target } = this.#needs;
     const before = await this.#memberOf(node);
-    await this.#swap(node);
+    await this.swap(node);
     await this.#wait(
       async () => {
         const now = await this.#memberOf(node);
@@ -140,12 +140,12 @@ sudo systemctl start engram`;
   /** The node is down, so whether it was draining is read from the member list. */
   async #askAway({ id, version, state }: Voter, members: Members): Promise<UpgradingNode> {
     const draining = members.find((member) => member.id === id)?.draining ?? false;
-    const host = await this.#hostOf(id);
+    const host = await this.hostOf(id);
     return { id, version, state, draining, coordinator: false, primaries: 0, host };
   }
 
   /** Null if the login fails. */
-  async #hostOf(node: string): Promise<AwayHost | null> {
+  protected async hostOf(node: string): Promise<AwayHost | null> {
     const script = `systemctl is-active engram || true
 readlink ${home}/current || true`;
     const { code, out } = await this.#on(node).run(script);
@@ -165,7 +165,8 @@ readlink ${home}/current || true`;
 
   /** URL of a node other than `avoid`: the node being upgraded must not be queried about itself. */
   async #servingUrl(avoid?: string): Promise<string> {
-    return (await answering(this.#needs.targets.filter(({ node }) => node !== avoid))).url;
+    return (await answering((await this.#needs.targets()).filter(({ node }) => node !== avoid)))
+      .url;
   }
 
   async #get<Name extends EndpointName>(path: string, avoid?: string): Promise<ResponseOf<Name>> {
@@ -184,7 +185,7 @@ readlink ${home}/current || true`;
   }
 
   /** Verifies the release on the host against its published checksum before stopping the node. */
-  async #swap(node: string): Promise<void> {
+  protected async swap(node: string): Promise<void> {
     const { target } = this.#needs;
     const script = `set -e
 cd ${home}

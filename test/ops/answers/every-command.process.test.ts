@@ -54,6 +54,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'backup wait': 'snap_20260105_100000 --within 1s',
   'backup verify': '--snapshot snap_20260105_100000',
   'backup check-restore': '--target-time 1767607200',
+  'backup archive': '--destination file:///mnt/backups',
   'backup run': '--destination file:///mnt/backups',
   'alert wait': 'EngramNodeDown',
   api: 'GET /cluster/balance',

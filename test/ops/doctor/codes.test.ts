@@ -21,13 +21,13 @@ test('the reference has one section for each code', () => {
   expect([...page.matchAll(/^### (.+)$/gm)].map(([, code]) => code).sort()).toEqual(codes);
 });
 
-test('each code is reported for a cause on machines', () => {
+test('each code for hosts is reported for a cause on machines', () => {
   const causes = [
     ...[serviceCauses, dataCauses, configurationCauses, networkCauses],
     ...[clusterCauses, largeClusterCauses, moveCauses, plannedWorkCauses, removalCauses],
   ].flat();
   const reported = causes.flatMap(({ reports }) => reports.map((line) => line.split(' ')[0]));
-  expect([...new Set(reported)].sort()).toEqual(codes);
+  expect([...new Set(reported)].sort()).toEqual(codes.filter((code) => !code.startsWith('pod-')));
 });
 
 test('no code is part of another, so that a page can decide by searching the output', () => {

@@ -1,7 +1,7 @@
 // Certificates: from a file's text, and as a node presents them.
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
-import { currentAccess } from '../../../client/credentials.ts';
+import { currentAccess, serverName } from '../../../client/credentials.ts';
 import type { ApiFacts, Certificate } from '../facts.ts';
 
 /** The first one in the text; null if there is none. */
@@ -31,6 +31,7 @@ export function askCertificate(url: string, timeoutMs: number): Promise<ApiFacts
     host,
     port: Number(port || 443),
     ...(isIP(host) ? {} : { servername: host }),
+    ...serverName(Number(port)),
     ...(ca === undefined ? {} : { ca }),
     rejectUnauthorized: false,
   });

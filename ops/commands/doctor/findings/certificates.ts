@@ -36,7 +36,10 @@ function judge(node: NodeFacts, certificate: Certificate, now: number, subject: 
   const parsed = new X509Certificate(certificate.pem);
   // Other nodes use its address; the operator may use a name.
   const address = ownLink(node)?.address ?? '';
-  const used = [new URL(node.url).hostname.replace(/^\[|\]$/g, ''), isIP(address) ? address : ''];
+  const used = [
+    node.pod?.serverName ?? new URL(node.url).hostname.replace(/^\[|\]$/g, ''),
+    isIP(address) ? address : '',
+  ];
   const lacking = used.filter(
     (name) => name !== '' && !(isIP(name) ? parsed.checkIP(name) : parsed.checkHost(name)),
   );

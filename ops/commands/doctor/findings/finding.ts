@@ -42,10 +42,12 @@ export function on(node: NodeFacts, ...words: readonly (string | number)[]): str
 }
 
 export function showLog(node: NodeFacts): string {
+  if (node.pod) return `kubectl logs ${node.id} --tail 20`;
   return on(node, 'sudo', 'journalctl', '-u', 'engram', '-n', 20, '--no-pager');
 }
 
-export function showHealth({ url }: NodeFacts): string {
+export function showHealth({ id, url, pod }: NodeFacts): string {
+  if (pod) return `engram-ops api GET /health --node ${id}`;
   return `curl -ksS --max-time 5 ${quoteWord(`${url}/health`)}`;
 }
 

@@ -6,6 +6,7 @@ import { print, printJson } from '../../../cli/output.ts';
 import type { ConnectOptions } from '../../../client/connection.ts';
 import { listedAddress } from '../../../client/hosts-file.ts';
 import { connect } from '../../../connect/connect.ts';
+import { PodAdditionActions } from './pods.ts';
 import { type Addition, type AdditionEvent, runAddition } from './run.ts';
 import { LiveAdditionActions } from './steps.ts';
 
@@ -23,14 +24,20 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   };
   const connection = await connect(options);
   const targets = await connection.targets();
-  const { environment } = connection;
+  const { environment, statefulSet } = connection;
   // On a test host that shares its network with others, only sockets bound to its own address count as in use.
   const hosts = connection.testCluster?.hosts;
   const address = hosts ? hosts.find(({ id }) => id === node)?.address : listedAddress(node);
-  const steps = new LiveAdditionActions({ node, address, targets, environment, within, limits });
+  const needs = { node, address, targets, environment, within, limits };
+  const steps = statefulSet
+    ? new PodAdditionActions(needs, statefulSet)
+    : new LiveAdditionActions(needs);
   const added = await runAddition(steps, onEvent);
   if (options.json) printJson({ node, ...added });
-  else print(conclusion(node, added));
+  else
+    print(
+      conclusion(node, added, statefulSet && 'Set the new number of replicas in your manifests'),
+    );
   return 0;
 }
 
@@ -47,11 +54,15 @@ function sentenceOf(event: AdditionEvent, node: string): string {
   }
 }
 
-function conclusion(node: string, { joined, share, seedsChanged }: Addition): string {
+function conclusion(
+  node: string,
+  { joined, share, seedsChanged }: Addition,
+  next?: string,
+): string {
   const { copies, primaries } = share;
   const seeds =
     seedsChanged.length === 0
       ? 'It is in every seed list'
       : `${seedsChanged.join(', ')} will use it as a seed from their next start on`;
-  return `${node} ${joined ? 'added' : 'was already a member'}: ${copies} copies, primary of ${primaries}. ${seeds}`;
+  return `${node} ${joined ? 'added' : 'was already a member'}: ${copies} copies, primary of ${primaries}. ${next ?? seeds}`;
 }

@@ -8,6 +8,7 @@ import type { CheckResult } from '../../../cli/check-list.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { waitUntil } from '../../../cli/wait.ts';
 import { waitFor } from '../../../client/cluster-client.ts';
+import { logCommand } from '../../../client/log-command.ts';
 import { getPath, send } from '../../../client/node-api.ts';
 import { ports } from '../../../client/ports.ts';
 import { type Remote, remoteOn } from '../../../client/ssh.ts';
@@ -55,7 +56,7 @@ export class LiveAdditionActions implements AdditionActions {
 
   async check(): Promise<void> {
     const { node } = this.#needs;
-    const wrong = [...(await this.#sicknesses()), ...(await this.#unfitness())];
+    const wrong = [...(await this.#sicknesses()), ...(await this.unfitness())];
     if (wrong.length === 0) return;
     throw new Failure('check-failed', `${node} cannot be added now`, { details: wrong });
   }
@@ -84,7 +85,7 @@ export class LiveAdditionActions implements AdditionActions {
         return blind.length === 0 && alive.some(({ id }) => id === node);
       },
       () =>
-        `${node} is running (log: \`ssh ${node} sudo journalctl -u engram -n 20\`), but ${blind.join(', ') || 'the cluster'} did not see it as an alive voter`,
+        `${node} is running (log: \`${logCommand(node, 20)}\`), but ${blind.join(', ') || 'the cluster'} did not see it as an alive voter`,
     );
   }
 
@@ -127,7 +128,7 @@ export class LiveAdditionActions implements AdditionActions {
   }
 
   /** Failed checks of the new host: what is missing, and what should not be there. */
-  async #unfitness(): Promise<readonly string[]> {
+  protected async unfitness(): Promise<readonly string[]> {
     const { node, address, environment, limits } = this.#needs;
     const host = address === undefined ? { node } : { node, address };
     const [operator, report] = await Promise.all([

@@ -1,0 +1,89 @@
+// The StatefulSet whose pods are the nodes. A node's id is the name of its pod.
+import { ports } from '../ports.ts';
+import type { Target } from '../targets.ts';
+import { execIn, read, request } from './api.ts';
+import * as objects from './objects.ts';
+
+export class StatefulSet {
+  readonly name: string;
+  readonly exec = execIn;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  async definition() {
+    return await read('apis/apps/v1', `statefulsets/${this.name}`, objects.statefulSet);
+  }
+
+  async pods(): Promise<readonly objects.Pod[]> {
+    const path = 'pods?labelSelector=statefulset.kubernetes.io/pod-name';
+    const { items } = await read('api/v1', path, objects.listOf(objects.pod));
+    return items.filter(({ metadata }) => metadata.name.replace(/-\d+$/, '') === this.name);
+  }
+
+  async targets(): Promise<readonly Target[]> {
+    return (await this.pods()).map((pod) => podTarget(pod.metadata.name, pod));
+  }
+
+  async claims(): Promise<readonly string[]> {
+    const { items } = await read('api/v1', 'persistentvolumeclaims', objects.listOf(objects.claim));
+    return items.map(({ metadata }) => metadata.name);
+  }
+
+  async warnings(): Promise<readonly objects.KubernetesEvent[]> {
+    return (
+      await read('api/v1', 'events?fieldSelector=type=Warning', objects.listOf(objects.event))
+    ).items;
+  }
+
+  async policies(): Promise<readonly objects.NetworkPolicy[]> {
+    return (
+      await read(
+        'apis/networking.k8s.io/v1',
+        'networkpolicies',
+        objects.listOf(objects.networkPolicy),
+      )
+    ).items;
+  }
+
+  async log(pod: string, lines: number): Promise<string> {
+    return await request('GET', 'api/v1', `pods/${pod}/log?container=engram&tailLines=${lines}`);
+  }
+
+  async scale(replicas: number): Promise<void> {
+    await request('PATCH', 'apis/apps/v1', `statefulsets/${this.name}/scale`, {
+      spec: { replicas },
+    });
+  }
+
+  async deletePod(pod: string): Promise<void> {
+    await request('DELETE', 'api/v1', `pods/${encodeURIComponent(pod)}`);
+  }
+
+  /** The peers that do not answer this pod over UDP; or why that is not known. */
+  async unreachedFrom(
+    pod: string,
+    peers: readonly Target[],
+    timeoutMs: number,
+  ): Promise<readonly string[] | string> {
+    if (peers.length === 0) return [];
+    const sockets = peers.map(({ url }) => `${new URL(url).hostname}:${ports.swim}`);
+    const { out, err } = await execIn(pod, ['engram', 'ping', ...sockets], timeoutMs);
+    const lines = out.split('\n').filter((line) => /answered in|No answer from/.test(line));
+    if (lines.length !== peers.length)
+      return err.trim().split('\n')[0] || '`engram ping` printed nothing';
+    return peers.filter((_, at) => !lines[at]?.includes('answered in')).map(({ node }) => node);
+  }
+}
+
+/** By address: for half a minute after a restart, a pod's name may still resolve to the old one. */
+export function podTarget(node: string, pod: objects.Pod | undefined): Target {
+  const address = pod?.status.podIP;
+  if (!address) return { node, url: `http://${node}.invalid` };
+  const scheme = process.env['ENGRAM_TLS_SERVER_NAME'] ? 'https' : 'http';
+  return {
+    node,
+    url: `${scheme}://${address.includes(':') ? `[${address}]` : address}:${ports.http}`,
+  };
+}

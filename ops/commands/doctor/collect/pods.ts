@@ -1,0 +1,83 @@
+// Collects the facts of a cluster on Kubernetes: from its API, and from the nodes that run.
+import { describeReason } from '../../../cli/failure.ts';
+import { podTarget, type StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
+import type { Facts, NodeFacts, Unchecked } from '../facts.ts';
+import { askCluster, askNode, askSyncTime, unknownCluster } from './api.ts';
+import type { CollectOptions } from './collect.ts';
+import type { Gap } from './host.ts';
+import { closedPorts } from './network-policy.ts';
+import { askPrometheus } from './prometheus.ts';
+import { readPod } from './read-pod.ts';
+import { withoutSecrets } from './read-service.ts';
+
+export async function collectPods(
+  set: StatefulSet,
+  { prometheus, timeoutMs }: Pick<CollectOptions, 'prometheus' | 'timeoutMs'>,
+): Promise<Facts> {
+  const [{ spec }, pods, events, policies] = await Promise.all([
+    set.definition(),
+    set.pods(),
+    set.warnings(),
+    set.policies(),
+  ]);
+  const end = performance.now() + timeoutMs;
+  const left = () => Math.max(1, Math.round(end - performance.now()));
+  const unchecked: Unchecked[] = [];
+  const missOn = (node: string | null) => (gap: Gap) => void unchecked.push({ node, ...gap });
+  const monitoring = prometheus === undefined ? null : askPrometheus(prometheus, timeoutMs / 2);
+  if (monitoring === null)
+    missOn(null)({ what: 'scrapes and probes', why: 'PROMETHEUS_URL is not set' });
+  const visit = async (node: string) => {
+    const pod = pods.find(({ metadata }) => metadata.name === node);
+    const asking = { ...podTarget(node, pod), left, miss: missOn(node) };
+    return { ...asking, pod, api: await askNode(asking) };
+  };
+  const wanted = Array.from({ length: Math.max(spec.replicas, 1) }, (_, at) => `${set.name}-${at}`);
+  const visits = await Promise.all(wanted.map(visit));
+  // The cluster may count on pods that the StatefulSet no longer wants.
+  const voters = new Set(
+    visits.flatMap(({ api }) => api.partition?.voters ?? []).map(({ id }) => id),
+  );
+  visits.push(...(await Promise.all([...voters].filter((id) => !wanted.includes(id)).map(visit))));
+  const answering = visits.filter(({ api }) => api.health !== null);
+  const finish = async (own: (typeof visits)[number]): Promise<NodeFacts> => {
+    const { node, url, pod, api, miss } = own;
+    const facts = readPod(node, pod, {
+      set: set.name,
+      replicas: spec.replicas,
+      events,
+      now: Date.now(),
+    });
+    const peers = api.health === null ? [] : answering.filter((other) => other !== own);
+    const hasLog = facts.state === 'running' || facts.state === 'ended';
+    const [unreached, log] = await Promise.all([
+      set.unreachedFrom(node, peers, left()),
+      hasLog
+        ? set.log(node, 150).catch((error) => miss({ what: 'the log', why: describeReason(error) }))
+        : '',
+    ]);
+    if (typeof unreached === 'string') miss({ what: 'the UDP connections', why: unreached });
+    return {
+      ...{ id: node, url, login: `kubectl exec ${node} --`, host: null, loginFailure: null },
+      api: { ...api, syncMs: await askSyncTime(own, api) },
+      pod: {
+        ...facts,
+        // Without the lines of the configuration that a syntax error quotes.
+        log: withoutSecrets(log ?? '')
+          .split('\n')
+          .filter((line) => !/^\s*(\d+: |$)/.test(line)),
+        unreached: typeof unreached === 'string' ? [] : unreached,
+        closed: pod === undefined ? [] : closedPorts(policies, pod.metadata.labels),
+        serverName: process.env['ENGRAM_TLS_SERVER_NAME'] || null,
+      },
+    };
+  };
+  const able = answering.find(({ api }) => api.partition?.majority && api.health?.initialized);
+  if (able === undefined)
+    missOn(null)({ what: 'copies and moves', why: 'no node of a majority answers' });
+  const [cluster, nodes] = await Promise.all([
+    able === undefined ? unknownCluster : askCluster({ ...able, miss: missOn(null) }),
+    Promise.all(visits.map(finish)),
+  ]);
+  return { at: Date.now(), nodes, cluster, monitoring: await monitoring, unchecked };
+}
