@@ -1,29 +1,31 @@
 # A cluster of three on one machine, with everything that watches it. In the project's folder:
 #   docker compose --file deployments/compose.yaml up
-# Grafana: http://localhost:3000. A node: http://localhost:7432. Nothing is reachable from other machines.
+# Grafana: http://localhost:3000. Runbooks: http://localhost:4321. A node: http://localhost:7432.
+# Nothing is reachable from other machines.
 name: engram
 
 x-engram: &engram
-  build:
-    context: ..
-    dockerfile: deployments/compose/Containerfile
   image: engram
+  pull_policy: never
 
 x-node: &node
   <<: *engram
   init: true
-  # The log goes to a file, which `log-shipper` reads.
+  # A node that returns at a new address is refused until the others have given up the old one.
+  restart: on-failure
+  # The log also goes to a file, which `log-shipper` reads.
   entrypoint:
-    - sh
+    - bash
     - -c
-    - ENGRAM_DATA_DIR=/var/lib/engram/$$HOSTNAME exec engram start --config /etc/engram/engram.toml 2>> /var/lib/engram/$$HOSTNAME.log
+    - ENGRAM_DATA_DIR=/var/lib/engram/$$HOSTNAME exec engram start --config /etc/engram/engram.toml 2> >(tee -a /var/lib/engram/$$HOSTNAME.log >&2)
   healthcheck:
+    # Without spaces, at which Podman 4.3 splits an argument.
     test:
       [
         CMD,
         node,
         -e,
-        "fetch('http://localhost:7432/health/alive').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))",
+        "fetch('http://127.0.0.1:7432/health/alive').then(({ok})=>process.exit(+!ok))",
       ]
     interval: 5s
     timeout: 5s
@@ -39,6 +41,10 @@ x-host: &host
 services:
   node-1:
     <<: *node
+    # Only here: services that build the same tag at once can fail with `already exists`.
+    build:
+      context: ..
+      dockerfile: deployments/compose/Containerfile
     hostname: node-1
     ports: ["127.0.0.1:7432:7432"]
   node-2:
@@ -58,6 +64,23 @@ services:
       node-3: { condition: service_healthy }
     volumes:
       - ./compose/initialize.ts:/initialize.ts:ro
+
+  site:
+    build:
+      context: ..
+      dockerfile: deployments/compose/Containerfile
+      target: site
+    init: true
+    ports: ["127.0.0.1:4321:4321"]
+
+  local-links:
+    <<: *engram
+    user: root
+    entrypoint: [sh, /deployments/compose/local-links.sh]
+    volumes:
+      - ./:/deployments:ro
+      - rules:/rules
+      - dashboards:/dashboards
 
   host-1:
     <<: *host
@@ -85,9 +108,11 @@ services:
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=40d
       - --web.external-url=http://localhost:9090
+    depends_on:
+      local-links: { condition: service_completed_successfully }
     ports: ["127.0.0.1:9090:9090"]
     volumes:
-      - ./prometheus:/etc/prometheus:ro
+      - rules:/etc/prometheus:ro
       - prometheus:/prometheus
 
   alertmanager:
@@ -123,12 +148,16 @@ services:
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/operational-runbook.json
+    depends_on:
+      local-links: { condition: service_completed_successfully }
     ports: ["127.0.0.1:3000:3000"]
     volumes:
       - ./grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./grafana/dashboards:/etc/grafana/dashboards:ro
+      - dashboards:/etc/grafana/dashboards:ro
 
 volumes:
   nodes:
   prometheus:
   loki:
+  rules:
+  dashboards:

@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { dashboardFiles } from './dashboards/files.ts';
+import { alertmanagerConfig } from './generate/alertmanager-config.ts';
 import { errorPages, errorPagesFolder } from './generate/error-pages.ts';
 import type { GeneratedFile } from './generate/generated-file.ts';
 import { openApiFile } from './generate/http-api/openapi.ts';
@@ -17,6 +18,7 @@ import { monitoringFiles } from './monitoring/files.ts';
 for (const folder of [errorPagesFolder, httpApiFolder])
   rmSync(folder, { recursive: true, force: true });
 for (const file of [
+  alertmanagerConfig(),
   ...dashboardFiles(),
   ...errorPages(),
   ...httpApiPages(),

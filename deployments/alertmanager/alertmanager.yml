@@ -75,7 +75,7 @@ inhibit_rules:
     equal: [cluster]
   # A host that is down takes its exporter along.
   - source_matchers: [alertname="EngramNodeDown"]
-    target_matchers: [alertname="EngramExporterDown", job="node"]
+    target_matchers: [alertname="EngramExporterDown", job=~"node|node-exporter"]
     equal: [cluster]
   # The long windows pass their thresholds minutes after the short ones: the same outage three times.
   - source_matchers: [burn_rate="fast"]

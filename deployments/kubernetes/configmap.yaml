@@ -21,7 +21,7 @@ data:
 
     [cluster.discovery]
     type = "static"
-    # All pods, in every pod: as many as there are replicas.
+    # Further pods find the cluster through these.
     seed_nodes = ["engram-0.engram:7946", "engram-1.engram:7946", "engram-2.engram:7946"]
 
     [cluster.network]

@@ -11,11 +11,9 @@ spec:
   # After a power cut no pod may wait for another one: each needs the others to have a majority.
   podManagementPolicy: Parallel
   updateStrategy:
-    type: RollingUpdate
-    rollingUpdate:
-      # As high as `replicas`: a change of the template restarts nothing until an operator lowers it, pod by pod.
-      # A pod that is ready may still lack writes, and the next one must not go before it has them.
-      partition: 3
+    # A changed template reaches a pod when an operator deletes it. Kubernetes would go on as soon as a pod is ready, but
+    # a ready pod may still lack writes.
+    type: OnDelete
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -66,9 +64,14 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            # The address and not the name: at the start of a pod its name need not be known yet.
+            # The address and not the name: at the start of a pod its name need not be known yet. IPv6 needs the brackets.
             - name: ENGRAM_CLUSTER_ADVERTISE_ADDR
-              value: $(POD_IP):7946
+              value: "[$(POD_IP)]:7946"
+          envFrom:
+            # The AWS_… variables for the bucket with the backups.
+            - secretRef:
+                name: engram-backup
+                optional: true
           ports:
             - name: http
               containerPort: 7432

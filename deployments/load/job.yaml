@@ -4,7 +4,7 @@ metadata:
   name: engram-load
 spec:
   completionMode: Indexed
-  # Both numbers, and the one in --shard, must be equal.
+  # Both numbers, and the one in --shard, must be equal. Each pod needs a host without a node or another generator.
   completions: 4
   parallelism: 4
   # A share that is repeated later would not be part of the same load.

@@ -145,3 +145,19 @@ tests:
                 This alert always fires. If it stops arriving, alerts are not being evaluated or delivered.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-watchdog
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
+
+  - name: the jobs of kube-prometheus-stack count too
+    interval: 10s
+    input_series:
+      - series: prometheus_notifications_alertmanagers_discovered{job="kube-prometheus-stack-prometheus"}
+        values: 0x30
+      - series: alertmanager_notifications_failed_total{job="kube-prometheus-stack-alertmanager", integration="slack"}
+        values: 0+1x30
+      - series: up{job="node-exporter"}
+        values: 0x30
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname=~"EngramAlertsUndelivered|EngramExporterDown"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="EngramAlertsUndelivered"}', value: 2 }
+          - { labels: '{alertname="EngramExporterDown"}', value: 1 }

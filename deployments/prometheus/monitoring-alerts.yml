@@ -31,7 +31,7 @@ groups:
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramExporterDown
-        expr: max by (cluster, job) (up{job=~"engram-probe|node"}) == 0
+        expr: max by (cluster, job) (up{job=~"engram-probe|node|node-exporter"}) == 0
         for: 2m
         labels:
           severity: warning
@@ -45,12 +45,13 @@ groups:
 
       - alert: EngramAlertsUndelivered
         # The first two concern the way to Alertmanager, the third the way from there to people.
+        # kube-prometheus-stack puts the name of its release before these jobs.
         expr: |
-          prometheus_notifications_alertmanagers_discovered{job="prometheus"} == 0
+          prometheus_notifications_alertmanagers_discovered{job=~"(.+-)?prometheus"} == 0
           or
-          rate(prometheus_notifications_errors_total{job="prometheus"}[5m]) > 0
+          rate(prometheus_notifications_errors_total{job=~"(.+-)?prometheus"}[5m]) > 0
           or
-          sum by (cluster, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[5m])) > 0
+          sum by (cluster, integration) (rate(alertmanager_notifications_failed_total{job=~"(.+-)?alertmanager"}[5m])) > 0
         for: 30s
         labels:
           severity: critical

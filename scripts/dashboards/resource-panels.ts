@@ -4,8 +4,14 @@ import * as units from '@grafana/grafana-foundation-sdk/units';
 import { graph, stacked, withLimits, withNodeLink } from './panels.ts';
 import { byNode, chosen, here, nodes } from './promql.ts';
 
-const host = `${here}, ${chosen}`;
 const sizing = '/operations/capacity-planning/sizing-and-triggers/';
+
+/** The exporter of a host has the name of its node; in kube-prometheus-stack, the address of the pod's host. */
+function onChosenHosts(series: (selector: string) => string): string {
+  const ofPods =
+    'label_replace(kube_pod_info{pod=~"$node"}, "instance", "$1:9100", "host_ip", "(.+)")';
+  return `(${series(`${here}, ${chosen}`)} or (${series(here)} and on (instance) ${ofPods}))`;
+}
 
 /**
  * Share of the processors' time in a mode. Divided by all time and not by seconds: where the samples of a host end, rates
@@ -13,7 +19,7 @@ const sizing = '/operations/capacity-planning/sizing-and-triggers/';
  */
 function timeShare(mode: string): string {
   const rate = (more: string): string =>
-    `sum by (instance) (rate(node_cpu_seconds_total{${more}${host}}[$__rate_interval]))`;
+    `sum by (instance) ${onChosenHosts((host) => `rate(node_cpu_seconds_total{${more}${host}}[$__rate_interval])`)}`;
   return `${rate(`mode="${mode}", `)} / ${rate('')}`;
 }
 
@@ -48,7 +54,10 @@ function memory() {
     [
       {
         expr: byNode(
-          `1 - node_memory_MemAvailable_bytes{${host}} / node_memory_MemTotal_bytes{${host}}`,
+          onChosenHosts(
+            (host) =>
+              `1 - node_memory_MemAvailable_bytes{${host}} / node_memory_MemTotal_bytes{${host}}`,
+          ),
         ),
         legend: '{{node}}',
       },
@@ -83,7 +92,7 @@ function disk() {
 
 function network() {
   const rate = (direction: string): string =>
-    `sum(rate(node_network_${direction}_bytes_total{device!~"lo|(veth|docker|br-|cni|cali).*", ${host}}[$__rate_interval]))`;
+    `sum${onChosenHosts((host) => `rate(node_network_${direction}_bytes_total{device!~"lo|(veth|docker|br-|cni|cali).*", ${host}}[$__rate_interval])`)}`;
   const color = (fixedColor: string) => [
     { id: 'color', value: { mode: FieldColorModeId.Fixed, fixedColor } },
   ];

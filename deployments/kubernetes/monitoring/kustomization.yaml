@@ -8,6 +8,9 @@ resources:
   - servicemonitor.yaml
   - probes.yaml
   - prometheusrule.yaml
+  - alertmanagerconfig.yaml
+configurations:
+  - namespace-label.yaml
 labels:
   - pairs:
       release: kube-prometheus-stack

@@ -19,6 +19,7 @@ spec:
           for: 5m
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: The latest Engram snapshot is too old
             description: No snapshot has completed for {{ $value | humanizeDuration }}; one is due every night. If all copies fail, writes since then are lost. Clients and older backups are not affected.
@@ -34,6 +35,7 @@ spec:
           for: 5m
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: Engram has no snapshot at all
             description: The cluster has held spaces for more than 26 hours, and no node had a complete snapshot in that time. If all copies fail, the data is lost. Clients are not affected.
@@ -62,10 +64,11 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: Engram node {{ $labels.instance }} is down
             description: Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary was there have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}&PLATFORM=kubernetes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramMajorityLost
           expr: |
@@ -80,10 +83,11 @@ spec:
           keep_firing_for: 90s
           labels:
             severity: critical
+            namespace: engram
           annotations:
             summary: No Engram node has a majority
             description: "No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf \"count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)\" $labels.cluster) | sortByLabel \"instance\" }}. {{ .Labels.instance }} cannot reach {{ range $i, $missed := query (printf \"engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0\" $labels.cluster .Labels.instance) | sortByLabel \"member\" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}"
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost?PLATFORM=kubernetes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSpaceWithoutQuorum
           expr: min by (cluster) (engram_cluster_spaces_without_quorum{job="engram"}) > 0
@@ -91,6 +95,7 @@ spec:
           keep_firing_for: 1m
           labels:
             severity: critical
+            namespace: engram
           annotations:
             summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
             description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf \"min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0\" $labels.cluster) }}. Nodes that no other node can reach: {{ range $i, $node := sortByLabel \"member\" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}"
@@ -105,10 +110,11 @@ spec:
           keep_firing_for: 90s
           labels:
             severity: critical
+            namespace: engram
           annotations:
             summary: Engram nodes are up but cannot reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }} {{ $node.Labels.member }}{{ end }}
             description: Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is read-only until the partition heals{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} cannot reach {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned?PLATFORM=kubernetes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_copies
       interval: 10s
@@ -118,6 +124,7 @@ spec:
           for: 5m
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: "{{ $value }} spaces have too few copies"
             description: "{{ $value }} spaces have fewer copies than configured. Losing another node can stop their writes."
@@ -137,6 +144,7 @@ spec:
             severity: warning
             slo: replication-lag
             node: "{{ $labels.replica }}"
+            namespace: engram
           annotations:
             summary: The copies on {{ $labels.replica }} are lagging
             description: P99 replication lag in the node's worst space is {{ $value | humanizeDuration }}; the objective is 1s. Acknowledged writes are safe on a majority; only the spare copy is behind.
@@ -147,6 +155,7 @@ spec:
           for: 2m
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: "{{ $value }} copies differ from the newest copy of their space"
             description: "{{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have synchronized them within a minute."
@@ -168,10 +177,11 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: The disk on {{ $labels.instance }} is filling up
             description: The volume of the data directory on {{ $labels.instance }} has less than 20% free, or will be full within a day. A node with a full disk stops accepting writes.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}&PLATFORM=kubernetes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramNodeCrashLoop
           expr: changes(process_start_time_seconds{job="engram"}[15m]) >= 3
@@ -179,10 +189,11 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: Engram on {{ $labels.instance }} keeps restarting
             description: The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up, so losing a second node can stop writes.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}&PLATFORM=kubernetes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramClockSkew
           expr: abs(engram_clock_timestamp_seconds{job="engram"} - timestamp(engram_clock_timestamp_seconds{job="engram"})) > 5
@@ -190,6 +201,7 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: The clock on {{ $labels.instance }} is wrong
             description: The clock on {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the Prometheus clock. Writes are safe, but timestamps in logs, snapshots and memories are wrong.
@@ -201,6 +213,7 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: The certificate of {{ $labels.instance }} expires soon
             description: The TLS certificate of {{ $labels.instance }} is valid for another {{ $value | humanizeDuration }}. After that, neither clients nor other nodes can connect to it.
@@ -215,6 +228,7 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: "{{ $labels.instance }} has been drained for two hours"
             description: "{{ $labels.instance }} is up but takes no primaries, as during maintenance. The other nodes are carrying its load."
@@ -225,16 +239,18 @@ spec:
           for: 2h
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: Engram nodes are running {{ $value }} versions
             description: For two hours, the nodes of one cluster have run {{ $value }} different versions. New features stay off until the upgrade is complete.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch?PLATFORM=kubernetes
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramRebalanceStuck
           expr: max by (cluster) (engram_cluster_rebalance_stuck{job="engram"}) > 0
           for: 5m
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: An Engram rebalance is stuck
             description: No copy has made progress for minutes. Clients are not affected, but a node that is being decommissioned must stay on.
@@ -245,6 +261,7 @@ spec:
           for: 1h
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: "{{ $value }} patterns have conflicting versions"
             description: "{{ $value }} patterns diverged during a network partition, and nobody has decided which version to keep. Both versions are kept until then."
@@ -269,16 +286,18 @@ spec:
           for: 30s
           labels:
             severity: critical
+            namespace: engram
           annotations:
             summary: Engram availability is not being measured
             description: Prometheus has no samples from {{ $labels.missing }}. The SLOs are not being monitored, so their alerts cannot fire.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-no-data
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramExporterDown
-          expr: max by (cluster, job) (up{job=~"engram-probe|node"}) == 0
+          expr: max by (cluster, job) (up{job=~"engram-probe|node|node-exporter"}) == 0
           for: 2m
           labels:
             severity: warning
+            namespace: engram
           annotations:
             summary: No exporter in job {{ $labels.job }} is responding
             description: Prometheus cannot reach any target in job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter; job `node` is the exporters on the hosts.
@@ -286,14 +305,15 @@ spec:
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramAlertsUndelivered
           expr: |
-            prometheus_notifications_alertmanagers_discovered{job="prometheus"} == 0
+            prometheus_notifications_alertmanagers_discovered{job=~"(.+-)?prometheus"} == 0
             or
-            rate(prometheus_notifications_errors_total{job="prometheus"}[5m]) > 0
+            rate(prometheus_notifications_errors_total{job=~"(.+-)?prometheus"}[5m]) > 0
             or
-            sum by (cluster, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[5m])) > 0
+            sum by (cluster, integration) (rate(alertmanager_notifications_failed_total{job=~"(.+-)?alertmanager"}[5m])) > 0
           for: 30s
           labels:
             severity: critical
+            namespace: engram
           annotations:
             summary: Alerts are not being delivered
             description: Prometheus cannot send alerts to Alertmanager, or Alertmanager cannot deliver them{{ with $labels.integration }} via {{ . }}{{ end }}. If you received this, another route still works.
@@ -303,6 +323,7 @@ spec:
           expr: vector(1)
           labels:
             severity: info
+            namespace: engram
           annotations:
             summary: The alerting pipeline is working
             description: This alert always fires. If it stops arriving, alerts are not being evaluated or delivered.
@@ -339,6 +360,7 @@ spec:
           labels:
             severity: warning
             slo: latency
+            namespace: engram
           annotations:
             summary: Engram latency is high for {{ $labels.operation }}
             description: P99 latency of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The objective is 100 ms for recall, 50 ms for store and delete.
@@ -358,6 +380,7 @@ spec:
             severity: warning
             slo: consolidation
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: Consolidation on {{ $labels.instance }} is stale
             description: The last successful consolidation on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago; one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
@@ -376,6 +399,7 @@ spec:
           labels:
             severity: warning
             node: '{{ reReplaceAll ":[0-9]+$" "" $labels.instance }}'
+            namespace: engram
           annotations:
             summary: Requests through {{ $labels.instance }} are failing
             description: For five minutes, the read or write probe through {{ $labels.instance }} has been failing, although the node is up. Clients connected to it are not being served.
@@ -418,6 +442,7 @@ spec:
           labels:
             severity: critical
             burn_rate: fast
+            namespace: engram
           annotations:
             summary: Engram is burning its availability budget fast
             description: For {{ $value | humanizePercentage }} of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 2 days.
@@ -456,6 +481,7 @@ spec:
           labels:
             severity: critical
             burn_rate: fast
+            namespace: engram
           annotations:
             summary: Engram is burning its error budget fast
             description: "{{ $value | humanizePercentage }} of operations in the last hour failed with server-side errors. At this rate the 30-day budget will be gone in 2 days."
@@ -485,6 +511,7 @@ spec:
           labels:
             severity: warning
             burn_rate: medium
+            namespace: engram
           annotations:
             summary: Engram is burning its availability budget
             description: For {{ $value | humanizePercentage }} of the last six hours, no node served reads, or none served writes. At this rate the 30-day budget will be gone in 5 days.
@@ -511,6 +538,7 @@ spec:
           labels:
             severity: warning
             burn_rate: medium
+            namespace: engram
           annotations:
             summary: Engram is burning its error budget
             description: "{{ $value | humanizePercentage }} of operations in the last six hours failed with server-side errors. At this rate the 30-day budget will be gone in 5 days."
@@ -534,6 +562,7 @@ spec:
           labels:
             severity: info
             burn_rate: slow
+            namespace: engram
           annotations:
             summary: Engram is burning its availability budget slowly
             description: "For {{ $value | humanizePercentage }} of the last three days, no node served reads, or none served writes. At this rate the objective will be missed: 99.9 % of the time, clients can read and write."
@@ -554,6 +583,7 @@ spec:
           labels:
             severity: info
             burn_rate: slow
+            namespace: engram
           annotations:
             summary: Engram is burning its error budget slowly
             description: "{{ $value | humanizePercentage }} of operations in the last three days failed with server-side errors. At this rate the objective will be missed: 99.9 % of operations succeed."
@@ -578,6 +608,7 @@ spec:
           labels:
             severity: info
             burn_rate: slow
+            namespace: engram
           annotations:
             summary: Engram is burning its read latency budget slowly
             description: "{{ $value | humanizePercentage }} of recalls in the last three days took longer than 100 ms. At this rate the objective will be missed: 99 % of recalls take at most 100 ms."
@@ -602,6 +633,7 @@ spec:
           labels:
             severity: info
             burn_rate: slow
+            namespace: engram
           annotations:
             summary: Engram is burning its write latency budget slowly
             description: "{{ $value | humanizePercentage }} of stores in the last three days took longer than 50 ms. At this rate the objective will be missed: 99 % of stores take at most 50 ms."
@@ -626,6 +658,7 @@ spec:
           labels:
             severity: info
             burn_rate: slow
+            namespace: engram
           annotations:
             summary: Engram is burning its consolidation budget slowly
             description: "Consolidation was stale for {{ $value | humanizePercentage }} of the last three days. At this rate the objective will be missed: the last successful run is at most 450 s old."
@@ -650,6 +683,7 @@ spec:
           labels:
             severity: info
             burn_rate: slow
+            namespace: engram
           annotations:
             summary: Engram is burning its replication lag budget slowly
             description: "In {{ $value | humanizePercentage }} of samples in the last three days, a copy was more than 1 s behind. At this rate the objective will be missed: 99 % of the samples are at most 1 s."

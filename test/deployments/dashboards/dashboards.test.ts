@@ -103,6 +103,8 @@ const known = new Set([
   ...recordedMetrics(),
   // Prometheus
   ...['up', 'ALERTS', 'ALERTS_FOR_STATE'],
+  // kube-state-metrics
+  'kube_pod_info',
   // node_exporter
   ...['node_cpu_seconds_total', 'node_memory_MemAvailable_bytes', 'node_memory_MemTotal_bytes'],
   ...['node_network_receive_bytes_total', 'node_network_transmit_bytes_total'],

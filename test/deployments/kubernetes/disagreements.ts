@@ -133,18 +133,11 @@ function ofProbes({ statefulSet }: Manifests): string[] {
 }
 
 function ofNumbers({ statefulSet, budget }: Manifests): string[] {
-  const { replicas, updateStrategy } = statefulSet.spec;
+  const { replicas } = statefulSet.spec;
   const spare = replicas - majorityOf(replicas);
-  return [
-    ...(budget.spec.maxUnavailable >= 1 && budget.spec.maxUnavailable <= spare
-      ? []
-      : [`the budget lets ${budget.spec.maxUnavailable} of ${replicas} go`]),
-    ...differ(
-      'partition of the update',
-      String(updateStrategy.rollingUpdate.partition),
-      String(replicas),
-    ),
-  ];
+  return budget.spec.maxUnavailable >= 1 && budget.spec.maxUnavailable <= spare
+    ? []
+    : [`the budget lets ${budget.spec.maxUnavailable} of ${replicas} go`];
 }
 
 /** The file as a pod would read it. */

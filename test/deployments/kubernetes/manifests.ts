@@ -67,6 +67,9 @@ const container = z.strictObject({
         .optional(),
     }),
   ),
+  envFrom: z.array(
+    z.strictObject({ secretRef: z.strictObject({ name: z.string(), optional: z.literal(true) }) }),
+  ),
   ports: z.array(z.strictObject({ name: z.string(), containerPort: z.int(), protocol })),
   startupProbe: probe,
   livenessProbe: probe,
@@ -126,8 +129,7 @@ const statefulSet = z.strictObject({
     serviceName: z.string(),
     podManagementPolicy: z.literal('Parallel'),
     updateStrategy: z.strictObject({
-      type: z.literal('RollingUpdate'),
-      rollingUpdate: z.strictObject({ partition: z.int() }),
+      type: z.literal('OnDelete'),
     }),
     persistentVolumeClaimRetentionPolicy: z.strictObject({
       whenDeleted: z.literal('Retain'),

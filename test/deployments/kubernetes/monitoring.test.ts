@@ -5,21 +5,31 @@ import { join } from 'node:path';
 import { Probe } from '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/Probe';
 import { PrometheusRule } from '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/PrometheusRule';
 import { ServiceMonitor } from '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/ServiceMonitor';
+import { AlertmanagerConfig } from '@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1alpha1/AlertmanagerConfig';
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { alertmanagerConfig } from '../../../scripts/generate/alertmanager-config.ts';
 import { prometheusRule } from '../../../scripts/generate/prometheus-rule.ts';
 import { shippedRules } from '../../site/support/project.ts';
 import { readManifests } from './manifests.ts';
 
 const project = join(import.meta.dirname, '../../..');
 const folder = join(project, 'deployments/kubernetes/monitoring');
-const kinds = { Probe, PrometheusRule, ServiceMonitor };
+const kinds = { AlertmanagerConfig, Probe, PrometheusRule, ServiceMonitor };
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
-test('the rules are what `npm run reference` writes', () => {
-  const { path, text } = prometheusRule();
-  expect(readFileSync(path, 'utf8')).toBe(text);
+test('the rules and routes are what `npm run reference` writes', () => {
+  for (const { path, text } of [prometheusRule(), alertmanagerConfig()])
+    expect(readFileSync(path, 'utf8')).toBe(text);
+});
+
+test('an alert has the label by which the operator routes it, and opens the Kubernetes tab', () => {
+  const rule = parse(read('prometheusrule.yaml'))
+    .spec.groups.flatMap(({ rules }: { rules: object[] }) => rules)
+    .find(({ alert }: { alert?: string }) => alert === 'EngramMajorityLost');
+  expect(rule.labels.namespace).toBe(parse(read('alertmanagerconfig.yaml')).metadata.namespace);
+  expect(rule.annotations.runbook_url).toMatch(/\?PLATFORM=kubernetes$/);
 });
 
 test('the operator gets every alert', () => {
