@@ -4,6 +4,8 @@ import { defineConfig } from 'vitest/config';
 // `npm run test:full` only, each with a counterpart that every change must pass.
 /** Clusters under load and faults: beside others they would prove that the machine is too small. */
 const proofs = 'test/ops/proof/*.process.test.ts';
+/** Kubernetes and Compose, which also need the machine to themselves. */
+const containers = 'test/containers/*.process.test.ts';
 /**
  * They keep a dozen nodes busy for minutes. Linux shares the processors between sessions, and each machine has some, so
  * a test beside them that only computes gets a tenth of a core.
@@ -54,7 +56,7 @@ export default defineConfig({
           ...ofProcesses,
           name: 'process',
           include: ['test/**/*.process.test.ts'],
-          exclude: [...onMachines, proofs, runbooks],
+          exclude: [...onMachines, proofs, containers, runbooks],
           sequence: { groupOrder: 2 },
           // Most of them wait most of the time.
           maxWorkers: 4,
@@ -75,7 +77,7 @@ export default defineConfig({
         test: {
           ...ofProcesses,
           name: 'proof',
-          include: [proofs],
+          include: [proofs, containers],
           sequence: { groupOrder: 4 },
           maxWorkers: 1,
         },

@@ -1,10 +1,10 @@
 // `npm run verify`: runs all scenarios against real clusters, on complete Debian machines if this system supports them.
 // A run that has passed, and has not changed since, is reused. `--verbose` prints every step; other arguments, such as
-// `--fresh`, are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster.
+// `--fresh`, are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster. `--kubernetes` runs the scenarios on
+// Kubernetes instead.
 import { execa } from 'execa';
+import { verifyOnKubernetes } from './containers/verify.ts';
 import { runPages } from './run-pages.ts';
-
-const report = '.runbook/report.json';
 
 async function chooseHosts(): Promise<string> {
   const prepare = execa({ reject: false, stderr: 'inherit' });
@@ -31,24 +31,39 @@ function choosesOutput(args: readonly string[]): boolean {
   );
 }
 
-const given = process.argv.slice(2);
-const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await chooseHosts());
-if (hosts !== 'machines')
-  process.stderr.write('verify: most incidents need machines, and are left out\n');
-const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
-// Machines bring their own.
-const isUnwatched =
-  hosts !== 'machines' && (await execa({ reject: false })('which', monitoring)).failed;
-if (isUnwatched)
+async function verifyOnHosts(args: readonly string[]): Promise<number> {
   process.stderr.write(
-    'verify: no Prometheus here, so the runbook for the monitoring is left out\n',
+    'verify: the scenarios on Kubernetes are left out; `--kubernetes` runs them\n',
   );
-const code = await runPages(hosts, [
-  'content',
-  ...(hosts === 'machines' ? [] : ['--skip-tag', 'machines']),
-  ...(isUnwatched ? ['--skip-tag', 'prometheus'] : []),
+  const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await chooseHosts());
+  if (hosts !== 'machines')
+    process.stderr.write('verify: most incidents need machines, and are left out\n');
+  const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
+  // Machines bring their own.
+  const isUnwatched =
+    hosts !== 'machines' && (await execa({ reject: false })('which', monitoring)).failed;
+  if (isUnwatched)
+    process.stderr.write(
+      'verify: no Prometheus here, so the runbook for the monitoring is left out\n',
+    );
+  return await runPages(hosts, [
+    ...['content', '--skip-tag', 'kubernetes'],
+    ...(hosts === 'machines' ? [] : ['--skip-tag', 'machines']),
+    ...(isUnwatched ? ['--skip-tag', 'prometheus'] : []),
+    ...args,
+  ]);
+}
+
+const given = process.argv.slice(2);
+const isKubernetes = given.includes('--kubernetes');
+const report = isKubernetes ? '.runbook/report.kubernetes.json' : '.runbook/report.json';
+const code = await (isKubernetes ? verifyOnKubernetes : verifyOnHosts)([
   ...(choosesOutput(given) ? [] : ['--reporter', 'brief']),
-  ...['--report', report, ...given.filter((word) => word !== '--verbose')],
+  ...[
+    '--report',
+    report,
+    ...given.filter((word) => word !== '--verbose' && word !== '--kubernetes'),
+  ],
 ]);
 const hasReport = code <= 1 && !given.some((word) => /^(--report(=|$)|--help$|-h$)/.test(word));
 if (hasReport)

@@ -54,7 +54,9 @@ export function sidebar(root: string) {
       folded('HTTP API', take(/^reference\/http-api/)),
     ]),
     folded('For writers', [
-      ...take(/^(?!.*\/(?:test-cluster|faults|conformance|benchmarks|hard-cases)$)/),
+      ...take(
+        /^(?!.*\/(?:test-cluster|test-on-kubernetes|faults|conformance|benchmarks|hard-cases)$)/,
+      ),
       { label: 'Status of the runbooks', link: '/status/' },
     ]),
     folded('For developers', left),

@@ -23,7 +23,7 @@ const deadlineMs = 180 * 60_000;
 const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
 const mutantsMin = 300;
 /** All scenarios but those that need a whole Debian. */
-const anywhere = ['content', '--skip-tag', 'machines'];
+const anywhere = ['content', '--skip-tag', 'machines', '--skip-tag', 'kubernetes'];
 /** `verify` always draws the same clusters. These runs draw others each day, and a failure names its seed. */
 const seedOfDay = Math.floor(Date.now() / 86_400_000);
 
@@ -79,7 +79,7 @@ test('every runbook passes on the best hosts that this system has, and fails for
 
 /** Scenarios that need machines are left out where there are none. */
 function elsewhere(isolation: Mode | 'machine'): { readonly skipTag?: readonly string[] } {
-  return isolation === 'machine' ? {} : { skipTag: ['machines'] };
+  return { skipTag: isolation === 'machine' ? ['kubernetes'] : ['kubernetes', 'machines'] };
 }
 
 /** Idle machines would live as long as this process, so they are ended. */

@@ -3,9 +3,9 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import S3rver from '@20minutes/s3rver';
 
-const [folder, bucket, locked] = process.argv.slice(2);
+const [folder, bucket, locked, address = '127.0.0.1'] = process.argv.slice(2);
 const server = new S3rver({
-  address: '127.0.0.1',
+  address,
   port: 0,
   silent: true,
   directory: folder,

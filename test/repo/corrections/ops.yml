@@ -23,10 +23,10 @@
   how: The manifests exist, in the folder that the page names, and a test compares them with each other and with the program.
 - id: 1i
   where: content/operations/distributed-deployment/kubernetes.md
-  how: rollout status of the StatefulSet, in its namespace and with a deadline, waits for the pods that there will be.
+  how: The page waits, with a deadline, until the StatefulSet counts three ready pods.
 - id: 1j
   where: content/operations/distributed-deployment/kubernetes.md
-  how: A forwarded port and the operator's own curl; nothing is expected of the image.
+  how: engram-ops sends the requests from the operator's pod; the image needs no curl.
 - id: 1k
   where: content/operations/distributed-deployment/scale-to-n-nodes.md
   step: gate-health

@@ -1,0 +1,49 @@
+// Builds the shipped Containerfile without a network: on a base of Debian and this Node, and from npm's cache.
+import { existsSync, mkdirSync, realpathSync, renameSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { hashOf, layersFolder, type Sandbox, startSandbox } from '../../lab/index.ts';
+
+const root = resolve(import.meta.dirname, '../..');
+const store = join(layersFolder(), `images-${hashOf(root + process.version)}`);
+
+/** Where `build-images.sh pods` puts its archive. */
+export const podImages = join(store, 'pods');
+
+/** Returns a sandbox whose Podman has the images. The checkout is at `/source`. */
+export async function buildImages(
+  use: 'pods' | 'compose',
+  onStage: (stage: string) => void,
+): Promise<Sandbox> {
+  mkdirSync(podImages, { recursive: true });
+  const debian = join(store, 'debian.tar');
+  if (!existsSync(debian)) {
+    onStage('building the base image');
+    const without = ['doc', 'man', 'locale'].map(
+      (name) => `--dpkgopt=path-exclude=/usr/share/${name}/*`,
+    );
+    const draft = join(store, `${process.pid}.tar`);
+    await execa({ stdin: 'ignore' })`mmdebstrap --variant=apt ${without} bookworm ${draft}`;
+    renameSync(draft, debian);
+  }
+  const setting = async (name: string) => (await execa`npm config get ${name}`).stdout;
+  const npm = realpathSync((await execa`which npm`).stdout);
+  const registry = await setting('registry');
+  const sandbox = await startSandbox(
+    [
+      ['rw', '/store', store],
+      ['ro', '/source', root],
+      ['ro', '/opt/node', dirname(process.execPath)],
+      ['ro', '/opt/npm', resolve(npm, '../..')],
+      ['ro', '/opt/npm-cache', await setting('cache')],
+    ],
+    onStage,
+  );
+  onStage('building the images');
+  const build = ['bash', '/source/scripts/containers/build-images.sh', use, registry];
+  await sandbox.run(['flock', '/store', ...build]).catch(async (error: unknown) => {
+    await sandbox.stop();
+    throw error;
+  });
+  return sandbox;
+}
