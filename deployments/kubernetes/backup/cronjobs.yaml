@@ -27,7 +27,7 @@ spec:
                 - configMapRef: { name: engram-ops }
                 - configMapRef: { name: engram-backup }
               resources:
-                requests: { cpu: 10m, memory: 128Mi }
+                requests: { cpu: 100m, memory: 128Mi }
                 limits: { memory: 1Gi }
               securityContext:
                 allowPrivilegeEscalation: false
@@ -70,7 +70,7 @@ spec:
                 - configMapRef: { name: engram-ops }
                 - configMapRef: { name: engram-backup }
               resources:
-                requests: { cpu: 10m, memory: 128Mi }
+                requests: { cpu: 100m, memory: 128Mi }
                 limits: { memory: 1Gi }
               securityContext:
                 allowPrivilegeEscalation: false

@@ -51,7 +51,8 @@ spec:
           envFrom:
             - configMapRef: { name: engram-ops }
           resources:
-            requests: { cpu: 10m, memory: 128Mi }
+            # With less, commands starve on a busy host.
+            requests: { cpu: 100m, memory: 128Mi }
             limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
