@@ -37,7 +37,9 @@ export async function provideDebian(
   mkdirSync(image.cache, { recursive: true, mode: 0o700 });
   onStage();
   const packages = [...basePackages, ...image.packages].join();
+  // In its own mount namespace, so that an interrupted build leaves no mount on the host.
   const args = [
+    ...['--mount', 'flock'],
     `${target}.lock`,
     'sh',
     scriptPath('build-debian.sh'),
@@ -46,7 +48,7 @@ export async function provideDebian(
     packages,
   ];
   const execa = await loadExeca();
-  const build = execa('flock', args, { stdin: 'ignore', stdout: 'ignore', reject: false });
+  const build = execa('unshare', args, { stdin: 'ignore', stdout: 'ignore', reject: false });
   for await (const line of build.iterable({ from: 'stderr' })) {
     // mmdebstrap announces each of its stages like this.
     const stage = /^I: (\w+ing .+)\.\.\.$/.exec(line)?.[1];

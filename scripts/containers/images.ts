@@ -23,7 +23,11 @@ export async function buildImages(
       (name) => `--dpkgopt=path-exclude=/usr/share/${name}/*`,
     );
     const draft = join(store, `${process.pid}.tar`);
-    await execa({ stdin: 'ignore' })`mmdebstrap --variant=apt ${without} bookworm ${draft}`;
+    // In its own namespaces and in memory, so that an interrupted build leaves no mount and no tree on the host.
+    const isolated = ['--mount', '--pid', '--kill-child', '--mount-proc', 'sh', '-c'];
+    const script = 'mount -t tmpfs tmpfs "$TMPDIR" && exec mmdebstrap --variant=apt "$@"';
+    const options = { stdin: 'ignore', killSignal: 'SIGKILL', env: { TMPDIR: podImages } } as const;
+    await execa(options)`unshare ${isolated} ${script} sh ${without} bookworm ${draft}`;
     renameSync(draft, debian);
   }
   const setting = async (name: string) => (await execa`npm config get ${name}`).stdout;
