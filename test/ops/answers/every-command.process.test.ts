@@ -123,7 +123,7 @@ const login: Behavior = () => [200, htmlPage('Sign in')];
 const otherJson: Behavior = () => [200, { status: 'ok', members: 3, spaces: [{}] }];
 const entrance = ['getMembers', 'getPartitionStatus'];
 /** They need nothing but the operations of the entrance. */
-const satisfied = ['node list', 'partition status', 'swim ping'];
+const satisfied = ['backup archive', 'node list', 'partition status', 'swim ping'];
 
 describe('other servers', { tags: 'full' }, () => {
   test.each(commands)('%s says that it got the error page of a proxy', async (name) => {
