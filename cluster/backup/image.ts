@@ -21,6 +21,7 @@ export type GroupImage = {
     readonly epoch: number;
     readonly votedFor: NodeId | null;
     readonly filling?: true;
+    readonly dropped?: Position;
   } | null;
   /** Where `state` stands. */
   readonly position: Position;

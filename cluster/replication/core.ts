@@ -13,7 +13,7 @@ import type { Head } from './message.ts';
 import { EffectQueue } from './outbox.ts';
 import type { Progress } from './progress.ts';
 import { isQuorum, type Tally } from './quorum.ts';
-import type { HardState, PersistentState } from './state.ts';
+import { type HardState, isBehindDropped, type PersistentState } from './state.ts';
 import { paceMargin, type ReplicationLimits, type ReplicationTiming } from './timing.ts';
 
 export type GroupOptions = {
@@ -131,7 +131,9 @@ export class GroupCore {
   }
 
   get mayCampaign(): boolean {
-    return this.isVoter && this.fillingToken === null;
+    return (
+      this.isVoter && this.fillingToken === null && !isBehindDropped(this.hardState, this.log.last)
+    );
   }
 
   get role(): Role {
@@ -179,7 +181,9 @@ export class GroupCore {
     this.becomeReplica(null);
   }
 
-  promise(hardState: HardState): void {
+  promise(vote: Pick<HardState, 'epoch' | 'votedFor'>): void {
+    const { dropped } = this.hardState;
+    const hardState = dropped === undefined ? vote : { ...vote, dropped };
     this.hardState = this.fillingToken === null ? hardState : { ...hardState, filling: true };
     this.out.persistPromise(this.hardState);
   }

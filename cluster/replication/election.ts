@@ -24,6 +24,7 @@ import type {
   VoteRequest,
 } from './message.ts';
 import { becomePrimary, transferPrimary } from './primary.ts';
+import { isBehindDropped } from './state.ts';
 
 /** Starts or repeats a PreVote when it is due. To be called on every tick and when SWIM reports a change. */
 export function considerElection(core: GroupCore): void {
@@ -204,6 +205,7 @@ function isPrimaryLost(core: GroupCore): boolean {
 
 /** A filling copy cannot campaign, so its log must not keep another copy from it; the filled voters compare theirs. */
 function isBehind(core: GroupCore, candidate: Position): boolean {
+  if (isBehindDropped(core.hardState, candidate)) return true;
   return core.fillingToken === null && comparePositions(candidate, core.log.last) < 0;
 }
 

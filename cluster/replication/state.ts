@@ -1,5 +1,12 @@
 /** What of a group survives a restart: Raft's persistent state, and the state machine's at the start of the log. */
-import { type Entry, type Hlc, type Json, type Position, startPosition } from '../model/entry.ts';
+import {
+  comparePositions,
+  type Entry,
+  type Hlc,
+  type Json,
+  type Position,
+  startPosition,
+} from '../model/entry.ts';
 import type { NodeId } from '../model/ids.ts';
 import { noCopies, type ReplicaSet } from '../model/space.ts';
 
@@ -11,6 +18,8 @@ export type HardState = {
   readonly votedFor: NodeId | null;
   /** The copy may have had a log and votes that are lost, and has not been filled since: see `refill.ts`. */
   readonly filling?: true;
+  /** The end of a log that this node gave up when its copy was removed. In elections it still counts. */
+  readonly dropped?: Position;
 };
 
 /** A state of the state machine that stands for all entries up to `position`. */
@@ -56,3 +65,15 @@ export type Retained = {
   /** Behind `position`; some of them may not be durable yet. */
   readonly entries: readonly Entry[];
 };
+
+/** Whether a log that ends at `position` is behind one that this node has given up. */
+export function isBehindDropped({ dropped }: HardState, position: Position): boolean {
+  return dropped !== undefined && comparePositions(position, dropped) < 0;
+}
+
+/** What stays of a removed copy. With less, it could elect a former member that has missed its own removal. */
+export function tombstoneOf({ hardState, position, entries }: Retained): HardState {
+  const { epoch, sequence } = entries.at(-1) ?? position;
+  const dropped = { epoch, sequence };
+  return isBehindDropped(hardState, dropped) ? hardState : { ...hardState, dropped };
+}

@@ -10,7 +10,7 @@ import { replicationAckMode, replicationBatchSize } from '../../placement/settin
 import { createGroup } from '../../replication/group.ts';
 import type { MemberView } from '../../replication/input.ts';
 import type { GroupMessage } from '../../replication/message.ts';
-import { newState, type PersistentState } from '../../replication/state.ts';
+import { newState, type PersistentState, tombstoneOf } from '../../replication/state.ts';
 import {
   defaultLimits,
   type ReplicationLimits,
@@ -135,15 +135,15 @@ export class Groups {
   }
 
   /**
-   * Removes a copy that the space no longer counts on, with its content. The vote stays: it binds this node as a voter,
-   * should the space be placed here again.
+   * Removes a copy that the space no longer counts on, with its content. The vote and the end of the log stay: they
+   * bind this node as a voter, should the group be opened here again.
    */
   async drop(id: SpaceId): Promise<void> {
     const host = this.spaces.get(id);
     if (host === undefined) return;
     host.stop();
     this.spaces.delete(id);
-    await this.#dormant.keepVote(id, host.group.retained().hardState);
+    await this.#dormant.keepVote(id, tombstoneOf(host.group.retained()));
   }
 
   stop(): void {

@@ -43,6 +43,10 @@ describe('a cluster in a storm', () => {
     expect((await simulate(863567178)).faults['restart']).toBeGreaterThan(0);
   });
 
+  it('does not let two removed copies elect a primary of their own', async () => {
+    expect((await simulate(1134593738)).orders['decommission']).toBeGreaterThan(0);
+  });
+
   it('tells the same story for the same seed, down to every message', async () => {
     expect(await runSchedule(firstSeed)).toEqual(await runSchedule(firstSeed));
   });

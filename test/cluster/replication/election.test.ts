@@ -231,3 +231,36 @@ describe('a hand-over', () => {
     expect(trio.outcome(2)).toMatchObject({ kind: 'committed' });
   });
 });
+
+describe('a node that has given up its copy', () => {
+  it.each([
+    ['is behind', ['node-3'], 'candidate'],
+    ['has all of', [], 'primary'],
+  ])('leaves a copy that %s its old log (cut off: %j) a %s', (_, cutOff, role) => {
+    const trio = trioWithPrimary();
+    trio.propose('node-1', 7);
+    trio.deliver(cutOff);
+    trio.drop('node-2');
+    // The second copy is empty, which must not erase what is known of the first.
+    trio.drop('node-2');
+    trio.now += 10 * primarySilenceMs;
+    trio.tick('node-3');
+    trio.deliver(['node-1']);
+    expect(trio.status('node-3').role).toBe(role);
+  });
+
+  it('does not campaign with less than it had, even after a new epoch and a restart', () => {
+    const trio = trioWithPrimary();
+    trio.drop('node-2', trio.status('node-2').copies);
+    const head = { group: 'orders', from: 'node-3', epoch: 5 };
+    trio.give('node-2', {
+      kind: 'message',
+      message: { ...head, kind: 'vote-answer', granted: false },
+    });
+    trio.restart('node-2');
+    expect(trio.status('node-2').copies.voters).toContain('node-2');
+    trio.now += 10 * primarySilenceMs;
+    trio.tick('node-2');
+    expect(trio.onTheirWay('canvass')).toEqual([]);
+  });
+});

@@ -16,7 +16,7 @@ import { createGroup, type Group } from '../../../cluster/replication/group.ts';
 import type { GroupInput } from '../../../cluster/replication/input.ts';
 import { encodePersist, type GroupRecord } from '../../../cluster/replication/record.ts';
 import { createRecovery } from '../../../cluster/replication/recovery.ts';
-import { newState, type PersistentState } from '../../../cluster/replication/state.ts';
+import { newState, type PersistentState, tombstoneOf } from '../../../cluster/replication/state.ts';
 import type { GroupStatus } from '../../../cluster/replication/status.ts';
 import {
   defaultLimits,
@@ -78,6 +78,12 @@ export class Trio {
     for (const { type, payload } of this.#records.get(id) ?? []) recovery.add(type, payload);
     this.unsynced.set(id, []);
     this.#create(id, recovery.states().get('orders') ?? newState());
+  }
+
+  /** The node gives up its copy, and opens an empty one. */
+  drop(id: NodeId, copies: ReplicaSet = noCopies): void {
+    this.#records.set(id, []);
+    this.#create(id, { ...newState(copies), hardState: tombstoneOf(this.#group(id).retained()) });
   }
 
   give(id: NodeId, input: GroupInput): readonly Effect[] {
