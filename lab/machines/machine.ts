@@ -161,6 +161,14 @@ export class Machine {
     return ['nsenter', '--target', String(this.leader), ...namespaces, '--', ...args];
   }
 
+  /**
+   * Like `enter`, for a command that may be running during a shutdown, which stops all processes for a moment. As its
+   * parent, nsenter would stop for good and keep the machine from ending; a shell just waits.
+   */
+  enterForLogin(args: readonly string[]): readonly string[] {
+    return this.enter(['/bin/sh', '-c', '"$@"; exit', 'sh', ...args]).toSpliced(1, 0, '--no-fork');
+  }
+
   /** Stops the machine abruptly, as in a power failure. */
   end(): void {
     this.#isEnded = true;

@@ -31,7 +31,10 @@ export function writeLogins(machine: Machine, { record, plan }: LabSpec): void {
     '--',
   ];
   const write = (path: string, prefix: readonly string[]): void => {
-    const line = shellLine([...sandbox, ...machine.enter([...cleanEnvironment, ...prefix])]);
+    const line = shellLine([
+      ...sandbox,
+      ...machine.enterForLogin([...cleanEnvironment, ...prefix]),
+    ]);
     // After a crash the pid may belong to another process.
     const guard = `grep -qsF ${record.name} /proc/${process.env['SANDBOX_PID']}/cmdline || { echo '${record.name} has ended' >&2; exit 3; }`;
     writeFileSync(path, `#!/bin/sh\n${guard}\nexec ${line} "$@"\n`, { mode: 0o700 });

@@ -110,6 +110,11 @@ describe('a running lab', needsMachines, () => {
     expect((await run(`${scenarioShell} ${look}`)).stdout).toBe('a b\nno faults');
   });
 
+  test('a shell goes on after it was stopped for a moment, as by a shutdown', async () => {
+    const wake = 'until ps -o state= -p $$ | grep -q T; do :; done; kill -CONT $$';
+    expect((await on('b', `(${wake}) & kill -STOP $$; exit 7`)).exitCode).toBe(7);
+  });
+
   test('a host keeps its data and starts its service after a reboot, which ends a delay', async () => {
     await inject('delay --from a --to b --by 50ms');
     await on('operator', 'ssh b "sudo touch /srv/web/kept /run/old; sudo systemctl reboot"');
