@@ -59,10 +59,13 @@ export function diagnose(all: Facts): readonly Finding[] {
   );
   const effects = clusterFindings(facts, explained);
   const isDown = effects.some(({ code }) => code === 'majority-lost');
+  // A node that the others miss refuses the probes too.
+  const missed = nodesOf(effects.filter(({ code }) => code === 'node-missing'));
+  const unable = isDown ? facts.nodes.map(({ id }) => id) : [...explained, ...missed];
   return [
     ...known,
     ...effects,
-    ...monitoringFindings(facts, isDown ? new Set(facts.nodes.map(({ id }) => id)) : explained),
+    ...monitoringFindings(facts, new Set(unable)),
     ...removed.map(removal),
   ].sort(
     (a, b) =>
