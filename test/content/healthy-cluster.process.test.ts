@@ -141,7 +141,8 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
     async ({ runbook }) => {
       const parameters = (runbook.runbook?.parameters ?? []).flatMap(({ name, example }) => [
         '--param',
-        `${name}=${ofThisCluster[example] ?? example}`,
+        // Only pods use `BUCKET`, and it takes no folder.
+        `${name}=${name === 'BUCKET' ? example : (ofThisCluster[example] ?? example)}`,
       ]);
       const file = join(folder, `${basename(runbook.file)}.json`);
       const { all } = await runOnTarget(runbook, [...parameters, '--report', file]);
