@@ -16,6 +16,9 @@ shipped() {
     --volume /run/npmrc:/root/.npmrc:ro "$@" /source
 }
 
+# The store outlasts the sandbox, and a container left in it would hold on to an old image.
+podman ps --all --quiet | xargs -rn 1 podman rm --force --ignore --depend --time 0
+
 if ! podman image exists node:24-slim; then
   podman import --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' /store/debian.tar debian
   derive pause /usr/bin 'FROM scratch' 'COPY catatonit /' 'ENTRYPOINT ["/catatonit", "-P"]'

@@ -23,7 +23,11 @@ test('one command gives a cluster that survives a restart, and whose alerts open
     compose('exec', '-T', '-e', 'CLUSTER_NODES=node-1', 'node-1', 'engram-ops', 'health');
   // The store outlasts the sandbox.
   const clear = () =>
-    run(['sh', '-c', 'podman rm --all --force --depend --time 0; podman volume prune --force']);
+    run([
+      'sh',
+      '-c',
+      'podman ps --all --quiet | xargs -rn 1 podman rm --force --ignore --depend --time 0 && podman volume prune --force',
+    ]);
   onTestFinished(async () => {
     await clear().finally(stop);
   });
