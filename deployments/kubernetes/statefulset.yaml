@@ -32,6 +32,8 @@ spec:
       automountServiceAccountToken: false
       # On SIGTERM a node transfers its primaries, leaves the cluster, and exits within ten seconds.
       terminationGracePeriodSeconds: 60
+      # As PID 1, a node would ignore a SIGTERM that arrives before it has installed its handler.
+      shareProcessNamespace: true
       affinity:
         podAntiAffinity:
           # Two copies on one host are lost together, so a pod rather waits for a host of its own.

@@ -94,6 +94,7 @@ const spread = { topologyKey: z.string(), labelSelector: selector };
 const pod = z.strictObject({
   automountServiceAccountToken: z.literal(false),
   terminationGracePeriodSeconds: z.int(),
+  shareProcessNamespace: z.literal(true),
   affinity: z.strictObject({
     podAntiAffinity: z.strictObject({
       requiredDuringSchedulingIgnoredDuringExecution: z.array(z.strictObject(spread)),
