@@ -31,7 +31,7 @@ export function reasonToSkip(
     default:
       if (hasFixture && !hasSetUpStarted) return tooEarly;
       if (!isUp) return 'The fixture could not be brought up';
-      if (kind === 'cause' || kind === 'scenario-teardown') return undefined;
+      if (kind === 'scenario-teardown') return undefined;
       if (!isCaused) return 'The scenario could not cause its trouble';
       return kind === 'outcome' && !hasEndedWell()
         ? 'The page has not ended as it should'

@@ -143,6 +143,13 @@ test.each([
   });
 });
 
+test('nothing is broken in a world that the fixture failed to prepare, but Teardown runs', async () => {
+  const source = scenario('up', { more: effect('break') });
+  const { run, folder } = await library({ one: `${source}## Teardown\n\n${effect('clean')}` });
+  await writeFile(`${folder}/_fixtures/world.md`, fixture + fence('bash', 'false'));
+  expect(await run('a.md')).toMatchObject({ exitCode: 3, effects: ['clean'] });
+});
+
 test('Rollback runs only in a scenario that asks for it', async () => {
   const { run } = await library({ one: scenario('up', { keys: '  rollback: true\n' }) });
   expect(await run('a.md')).toMatchObject({ exitCode: 0, effects: ['undo'] });
