@@ -93,6 +93,7 @@ export class Initializer {
         `Unexpected number of alive members \`${alive.length}\`, expected \`${expected}\`.`,
         {
           hint: 'Wait until GET /api/v1/cluster/members lists all of them as alive, then repeat the request.',
+          ...(alive.length < expected && { retryAfterSeconds: 1 }),
         },
       );
     }

@@ -101,7 +101,8 @@ async function askAgain(ask: () => Promise<Answer>, what: string): Promise<Answe
   return answer;
 }
 
-function isRefusedForNow({ status }: Answer): boolean {
+function isRefusedForNow({ status, headers }: Answer): boolean {
+  if (status === 409) return headers?.['retry-after'] !== undefined;
   return status === 503 || status === 408;
 }
 

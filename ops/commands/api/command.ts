@@ -14,7 +14,7 @@ export function apiCommand(exit: SetExitCode): OpsCommand {
     .option('--space <space>', 'the space of the request')
     .option(
       '--retry',
-      'retry for up to a minute while the cluster answers 503 or 408; for requests that are safe to repeat',
+      'retry for up to a minute while the cluster answers 503, 408, or 409 with Retry-After; for requests that are safe to repeat',
     )
     .option(
       '--status',

@@ -42,7 +42,7 @@ function common(): string {
 - **Space.** The header \`X-Memory-Space\` (also \`X-Engram-Memory-Space\`, \`X-Memory-Space-Id\`), else \`?space=\`, else \`memory_space_id\` in the body, else \`default\`. A request that names two different spaces is refused with 400.
 - **Keys.** With \`security.auth_mode = "api_key"\`, send \`Authorization: Bearer engram_key_…\`. *Access* of an operation is the scope that the key needs; \`memory\` stands for any scope of memories, \`key\` for any key, \`open\` for no key. See [Secure a cluster](/guides/secure-a-cluster/).
 - **Request id.** \`X-Request-Id\` of the request, or a generated one, is in the response, the log and the audit lines.
-- **Retry.** Responses with 503 and 429 have \`Retry-After\`, in seconds. After a failed write, \`error.outcome\` is \`not_applied\` if the write certainly did not happen, and \`unknown\` if it may have.
+- **Retry.** Responses with 503 and 429 have \`Retry-After\`, in seconds. So does the 409 of a cluster that has too few members to be initialized. After a failed write, \`error.outcome\` is \`not_applied\` if the write certainly did not happen, and \`unknown\` if it may have.
 
 ### Errors
 
