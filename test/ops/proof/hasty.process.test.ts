@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type Outcome, printOutcome, Story } from './story.ts';
 
-/** The primary's messages reach its copies late, and then it is gone: what only it had is lost. */
+/** The primary's messages reach its copies late, then not at all, and then it is gone: what only it had is lost. */
 async function killWithLateCopies(extra: Readonly<Record<string, string>>): Promise<Outcome> {
   // With the fast timings, the delay alone makes the copies replace the primary, before it is killed.
   const story = await Story.begin(['--nodes', '3', '--profile', 'default'], extra);
@@ -26,6 +26,9 @@ async function killWithLateCopies(extra: Readonly<Record<string, string>>): Prom
       // Long enough that the result does not depend on how soon the kill follows the delay.
       await story.waitForWrites('space-0', 100);
       expect(await story.primaryOf('space-0')).toBe(primary);
+      // Late messages still arrive after their sender's death, and may happen to carry every write.
+      await story.do('fault', 'inject', 'partition', '--sides', `${primary}/${copies}`);
+      await story.waitForWrites('space-0', 20);
       await story.do('fault', 'inject', 'kill', '--node', primary);
       await story.waitForAnotherPrimary('space-0', primary);
     };
@@ -36,7 +39,7 @@ async function killWithLateCopies(extra: Readonly<Record<string, string>>): Prom
   }
 }
 
-describe('a primary is killed while its messages to the copies are late', () => {
+describe('a primary is killed while its messages to the copies are late or lost', () => {
   test('a node that acknowledges before its log and its copies have the write is caught', async () => {
     const outcome = await killWithLateCopies({
       ENGRAM_BIN: join(import.meta.dirname, 'hasty-engram'),
