@@ -192,7 +192,7 @@ export const getReplicationLag = endpoint({
   method: 'GET',
   path: '/api/v1/cluster/replication/lag',
   summary:
-    'Lag of each replica behind its primary, largest first. The lag of a replica that does not answer counts from the oldest write that it lacks.',
+    'Lag of each replica behind its primary, largest first. The lag of a replica that does not answer counts from the oldest write that it lacks, or from the election if it has not answered this primary.',
   request: null,
   response: z.array(
     z.object({

@@ -61,7 +61,7 @@ export function planRepair(needs: RepairNeeds): RepairPlan {
     }
   }
   if (present < copies) return { kind: 'under-replicated', missing: dead };
-  const behind = status.peers.find(isBehind);
+  const behind = status.peers.find((peer) => isBehind(peer) || peer.lastAnswerMsAgo === null);
   if (behind === undefined) return { kind: 'nothing-to-do' };
   return { kind: 'waiting', node: behind.node, lagSequences: behind.lagSequences };
 }

@@ -73,12 +73,15 @@ function peersOf(core: GroupCore, roleState: PrimaryState, now: Now): readonly P
     .map(([node, { matched: acknowledged, doubt, isBack, answeredAt, refill }]) => {
       // A lower answer lowers `matched` only when it comes twice; the status shows it at once.
       const matched = doubt ?? acknowledged;
-      const missing = log.entryAt(Math.max(matched, log.base.sequence) + 1);
+      // Until a voter answers, only the entries of this epoch are known to be missing there.
+      const learner = log.copies.learners.includes(node);
+      const held = answeredAt === null && !learner ? roleState.firstSequence - 1 : matched;
+      const missing = log.entryAt(Math.max(held, log.base.sequence) + 1);
       const lagMs = missing === null ? 0 : Math.max(now.wallMs - missing.hlc.wallMs, 0);
       const silentMs = answeredAt === null ? null : now.monotonicMs - answeredAt;
       return {
         node,
-        learner: log.copies.learners.includes(node),
+        learner,
         matched,
         lagSequences: log.last.sequence - matched,
         lagSeconds: lagMs / 1_000,

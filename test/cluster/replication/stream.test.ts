@@ -60,3 +60,16 @@ describe('a primary whose copy is behind', () => {
     expect(trio.status('node-3')).toMatchObject({ lastSequence: 11 });
   });
 });
+
+it('counts the lag of a copy that has not answered a new primary from the election', () => {
+  const trio = trioWithPrimary();
+  trio.propose('node-1', 1);
+  trio.deliver();
+  trio.now += 360_000;
+  trio.restart('node-1');
+  trio.now += 60_000;
+  trio.tick('node-1');
+  trio.deliver(['node-3']);
+  trio.now += 500;
+  expect(trio.status('node-1').peers[1]).toMatchObject({ answering: false, lagSeconds: 0.5 });
+});
