@@ -13,7 +13,8 @@ export async function confirmed(examine: () => Promise<Examined>): Promise<Exami
   const isMoving =
     first.facts.nodes.some((node) => isSettling(node, first.facts)) ||
     // The copies are counted last. If nothing explains their absence, a node may have been stopped since it answered.
-    problems.every(({ code }) => code === 'copies-missing');
+    (problems.some(({ code }) => code === 'copies-missing') &&
+      problems.every(({ code }) => code === 'copies-missing' || code === 'replication-lag'));
   if (!isMoving || problems.length === 0 || !problems.every(isFleeting)) return first;
   const { facts, findings } = await examine();
   const isNew = (one: Finding): boolean =>

@@ -69,3 +69,19 @@ test('a majority that is lost between the two looks is reported', async () => {
   });
   expect(findings.map(({ code }) => code)).toContain('majority-lost');
 });
+
+test('lag that comes with missing copies gets a second look too: a drain may just have begun', async () => {
+  const codes = async (looksWith: number) => {
+    let looks = 0;
+    const { findings } = await confirmed(async () => {
+      const facts = healthy(['a', 'b', 'c']);
+      if (looks++ < looksWith) {
+        facts.cluster.missingCopies = [{ space: 'notes', node: 'b', reason: 'unreachable' }];
+        facts.cluster.lag = [{ space: 'notes', node: 'b', seconds: 360 }];
+      }
+      return { facts, findings: diagnose(facts) };
+    });
+    return findings.map(({ code }) => code);
+  };
+  expect([await codes(1), await codes(2)]).toEqual([[], ['replication-lag', 'copies-missing']]);
+});
