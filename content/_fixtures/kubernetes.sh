@@ -14,6 +14,9 @@ is_pending() { pod_has "$1" '{.status.conditions[*].reason}' Unschedulable; }
 keeps_crashing() { pod_has "$1" '{.status.containerStatuses[0].restartCount}' '^[2-9]'; }
 is_healthy() { engram-ops health >&2; }
 
+# kubectl's own wait can miss the deletion, and then waits for the new pod of the same name.
+replace_pod() { kubectl delete pod "$1" --ignore-not-found --wait=false && eventually pod_has "$1" '<{.metadata.deletionTimestamp}>' '<>'; }
+
 # follow PAGE OPTION…: runs a published page, as on a live system.
 follow() {
   echo 'export const config = { targets: { own: {} } };' >runbook.config.mjs
@@ -51,7 +54,7 @@ give_own_host() {
   OWN_HOST=$("$RUNBOOK_KUBE_LAB" add-host "owner=$OWN_NAMESPACE:NoSchedule") &&
     "$RUNBOOK_KUBE_LAB" add-volume "$OWN_HOST" "$OWN_NAMESPACE" "data-$1" "$OWN_SIZE" &&
     kubectl patch statefulset engram --patch "spec: {template: {spec: {tolerations: [{key: owner, value: $OWN_NAMESPACE}]}}}" &&
-    kubectl delete "pvc/data-$1" "pod/$1" && kubectl delete pod "$1" --ignore-not-found &&
+    kubectl delete pvc "data-$1" --wait=false && replace_pod "$1" && replace_pod "$1" &&
     eventually pod_has "$1" '{.spec.nodeName} {.status.phase}' "^$OWN_HOST Running" && eventually is_healthy
 }
 

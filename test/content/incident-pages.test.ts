@@ -40,3 +40,10 @@ test('every finding of doctor has a row, but for effects that follow their cause
     'space-without-quorum',
   ]);
 });
+
+// kubectl 1.34 can miss the deletion, and then waits for the new pod of the same name until it times out.
+test('no page lets kubectl wait for the deletion of a pod that the StatefulSet replaces', () => {
+  const deletions = pages.flatMap(({ text }) => text.match(/kubectl delete pod "[^&|\n]*/g) ?? []);
+  expect(deletions).not.toEqual([]);
+  expect(deletions.filter((command) => !command.includes('--wait=false'))).toEqual([]);
+});
