@@ -1,5 +1,6 @@
 // What `doctor` knows about a cluster: plain data without secrets, and without the terms of a service manager, so that
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
+import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
 import type { PodFacts } from './pod-facts.ts';
 
 export type Facts = {
@@ -153,6 +154,8 @@ export type Service = {
 export type Limit = 'openFiles' | 'memory' | 'addressSpace' | 'fileSize' | 'tasks' | 'cpus';
 
 export type Exit = {
+  /** By the host's clock. */
+  readonly at: number;
   readonly agoMs: number;
   /** Such as `status=1/FAILURE`. */
   readonly status: string;
@@ -261,41 +264,4 @@ export type Link = {
   /** `small-only`: a small request is answered, and one that fills its packets is not. */
   readonly tcp: 'answered' | 'connected' | 'untrusted' | 'small-only' | 'blocked' | null;
   readonly udp: boolean | null;
-};
-
-/** As one node of the majority sees it. */
-export type ClusterFacts = {
-  readonly version: string | null;
-  readonly missingCopies: readonly MissingCopy[] | null;
-  readonly lag: readonly {
-    readonly space: string;
-    readonly node: string;
-    readonly seconds: number;
-  }[];
-  /** Spaces whose copies differ although they have applied the same writes. */
-  readonly differing: readonly string[];
-  readonly rebalance: Rebalance | null;
-};
-
-export type MissingCopy = {
-  readonly space: string;
-  readonly node: string | null;
-  readonly reason: string;
-};
-
-export type Rebalance = {
-  readonly finishedAt: number | null;
-  readonly state: string;
-  /** Those that are not done. */
-  readonly moves: readonly { readonly space: string; readonly from: string; readonly to: string }[];
-};
-
-export type MonitoringFacts = {
-  readonly url: string;
-  readonly failure: string | null;
-  readonly scrapes: readonly { readonly instance: string; readonly error: string | null }[];
-  /** Those that fail. `status` is 0 without an HTTP answer. */
-  readonly probes: readonly { readonly instance: string; readonly status: number }[];
-  /** By node, for those whose host could not be asked: what its name resolves to. A target may be an address. */
-  readonly addresses?: Readonly<Record<string, readonly string[]>>;
 };

@@ -73,6 +73,16 @@ ssh node-1 sudo sha256sum /etc/engram/cluster-secret | cut -c 1-8; cat engram-se
     expect(await desk.does('stat -c %a bundle.json')).toBe('600\n');
   });
 
+  test('--first names no crash if the cause has ended between two starts', async () => {
+    const { out } = await desk.tries(`on node-2 <<'END'
+chmod 400 /var/lib/engram/data/wal/*; restart
+until [ "$(systemctl show engram -p SubState --value)" = auto-restart ]; do :; done
+chmod 600 /var/lib/engram/data/wal/*
+END
+engram-ops doctor --first`);
+    expect(out).toContain('No problem found on node-1, node-2, node-3');
+  });
+
   proveAll('the service', serviceCauses);
   proveAll('the data', dataCauses);
   proveAll('the configuration', configurationCauses);

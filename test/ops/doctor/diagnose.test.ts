@@ -29,7 +29,13 @@ function cluster(ids: readonly string[] = ['db-a', 'db-b', 'db-c', 'db-d', 'db-e
   return { facts, node, host, links, miss, stop, reports };
 }
 
-const failed = { agoMs: 1_000, status: 'status=1/FAILURE', crashed: false, outOfMemory: false };
+const failed = {
+  at: 0,
+  agoMs: 1_000,
+  status: 'status=1/FAILURE',
+  crashed: false,
+  outOfMemory: false,
+};
 
 test.each([[['solo']], [['a', 'b']], [['fra-kv01', 'fra-kv02', 'mem3.prod.example', 'x']]])(
   'a healthy cluster of %j has no finding',
@@ -59,6 +65,18 @@ test('a cause comes before its effects and before risks, and takes the last erro
     'service-disabled db-a',
   ]);
   expect(diagnose(facts)[0]?.evidence).toContain('Last error: EACCES: permission denied');
+});
+
+test('a node whose file was corrected after its last failed start needs a restart', () => {
+  const { host, stop, reports } = cluster();
+  stop('db-d', 'failing');
+  const { service, configuration } = host('db-d');
+  service.exits = [{ ...failed, error: 'Unexpected key `router.request_timeout`' }];
+  expect(reports()).toEqual(['service-crashing db-d']);
+  configuration.changed = [configuration.path];
+  expect(reports()).toEqual(['restart-needed db-d', 'service-crashing db-d']);
+  configuration.refusal = 'Unexpected key `router.timeout`';
+  expect(reports()).toEqual(['config-invalid db-d']);
 });
 
 test('a packet filter on two of five hosts is blamed on these two', () => {

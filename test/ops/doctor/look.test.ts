@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
+import type { Exit } from '../../../ops/commands/doctor/facts.ts';
 import { lookBriefly, lookUntilSure } from '../../../ops/commands/doctor/look.ts';
 import { reportOf } from '../../../ops/commands/doctor/report.ts';
 import { healthy } from './facts.ts';
@@ -57,6 +58,37 @@ test('a link that is blocked during two looks is named without a third', async (
 
 test('a link that is blocked during one look only is no finding', async () => {
   expect(await examine(blocked, whole)).toEqual({ deadlines: [9_000, 9_000], gaps: 0 });
+});
+
+/** Node b has failed, and nothing on its host says why. */
+const ended = (how: Partial<Exit>) => (facts: Facts) => {
+  const node = facts.nodes[1];
+  if (!node?.host) throw new Error('No node');
+  node.api = { ...node.api, health: null, failure: { kind: 'silent', text: 'refused' } };
+  for (const link of node.host.network?.links ?? []) if (link.to === 'b') link.tcp = 'blocked';
+  const exit = { at: 0, agoMs: 0, status: 'status=1/FAILURE', crashed: false, error: null, ...how };
+  Object.assign(node.host.service, { state: 'failing', pid: null, upMs: null, exits: [exit] });
+};
+
+test('a failed start whose cause is gone at the next start is no finding', async () => {
+  expect(await examine(ended({}), ended({ agoMs: 3_000 }), whole)).toEqual({
+    deadlines: [9_000, 9_000, 9_000],
+    gaps: 0,
+  });
+});
+
+test('a start that fails again is named at once', async () => {
+  expect(await examine(ended({}), ended({ at: 6_000 }))).toMatchObject({
+    deadlines: [9_000, 9_000],
+    first: 'service-crashing',
+  });
+});
+
+test.each([
+  ['nothing has tried again for a minute', ended({ agoMs: 60_000 })],
+  ['was killed', ended({ crashed: true })],
+])('a node that %s is named after one look', async (_, change) => {
+  expect(await examine(change)).toMatchObject({ deadlines: [9_000], first: 'service-crashing' });
 });
 
 test('without --first, a look that was cut short gives no all-clear', async () => {

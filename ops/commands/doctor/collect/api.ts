@@ -1,7 +1,8 @@
 // Collects what nodes say over HTTP: each about itself, and one about the whole cluster.
 import type * as z from 'zod';
 import type { Answer } from '../../../client/http.ts';
-import type { ApiFacts, ApiFailure, ClusterFacts } from '../facts.ts';
+import type { ClusterFacts } from '../cluster-facts.ts';
+import type { ApiFacts, ApiFailure } from '../facts.ts';
 import * as answers from './answers.ts';
 import { askCertificate } from './certificate.ts';
 import { accept, get, said } from './get.ts';

@@ -1,14 +1,10 @@
 // Collects the facts of a cluster on hosts with ssh and systemd: all nodes side by side, within one deadline.
+
 import { randomBytes } from 'node:crypto';
 import { waitUntil } from '../../../cli/wait.ts';
 import type { Target } from '../../../client/targets.ts';
-import {
-  type ClusterFacts,
-  type Facts,
-  type NodeFacts,
-  tooLate,
-  type Unchecked,
-} from '../facts.ts';
+import type { ClusterFacts } from '../cluster-facts.ts';
+import { type Facts, type NodeFacts, tooLate, type Unchecked } from '../facts.ts';
 import { askCluster, askSyncTime, unknownCluster } from './api.ts';
 import { examine } from './host.ts';
 import { askPrometheus, withAddresses } from './prometheus.ts';

@@ -1,7 +1,8 @@
 // Collects what the scrapes and the probes of Prometheus get. The jobs have the names of the shipped configuration.
 import { lookup } from 'node:dns/promises';
 import * as z from 'zod';
-import type { MonitoringFacts, NodeFacts } from '../facts.ts';
+import type { MonitoringFacts } from '../cluster-facts.ts';
+import type { NodeFacts } from '../facts.ts';
 import { accept, get } from './get.ts';
 
 const labels = z.object({ job: z.string().optional(), instance: z.string().default('') });

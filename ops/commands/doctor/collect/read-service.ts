@@ -93,6 +93,7 @@ function readExits(sections: Sections, now: number): readonly Exit[] {
     const error = errors.at(-1) ?? null;
     return [
       {
+        at,
         agoMs: now - at,
         status: status ?? result,
         crashed:

@@ -17,7 +17,11 @@ const shared =
 
 export function configurationFindings(facts: Facts): readonly Finding[] {
   return [
-    ...facts.nodes.flatMap((node) => [...refusal(node), ...notInEffect(node, facts)]),
+    ...facts.nodes.flatMap((node) => [
+      ...refusal(node),
+      ...notTried(node),
+      ...notInEffect(node, facts),
+    ]),
     ...differences(facts),
     ...secrets(facts),
   ];
@@ -37,6 +41,22 @@ function codeOf(refusal: string): Finding['code'] {
   return /^(Cannot read the (API|cluster|cert|key|CA)|Unexpected cluster secret)/.test(refusal)
     ? 'secret-file-unusable'
     : 'config-invalid';
+}
+
+/** Someone has corrected a file of a node that failed, and no start has read it yet. */
+function notTried(node: NodeFacts): readonly Finding[] {
+  const { refusal: text, changed = [] } = node.host?.configuration ?? {};
+  if (node.host?.service.state !== 'failing' || text || changed.length === 0) return [];
+  return [
+    finding('restart-needed', untilRestart(node), node, {
+      evidence: changed.map((file) => `${file} has changed since the last start failed`),
+      command: showChanges(node, changed),
+    }),
+  ];
+}
+
+function showChanges(node: NodeFacts, files: readonly string[]): string {
+  return on(node, 'sudo', 'ls', '-lc', '--full-time', ...files);
 }
 
 /** The process does not accept what its host's file has now. */
@@ -63,7 +83,7 @@ function notInEffect(node: NodeFacts, facts: Facts): readonly Finding[] {
       evidence: files.map(
         (file) => `The process still uses what ${file} had before its last change`,
       ),
-      command: on(node, 'sudo', 'ls', '-lc', '--full-time', ...files),
+      command: showChanges(node, files),
     }),
   ];
 }

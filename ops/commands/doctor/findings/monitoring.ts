@@ -1,6 +1,7 @@
 // Findings from what the scrapes and the probes of Prometheus really get.
 import { quoteWord } from '../../../cli/shell-quote.ts';
-import type { Facts, MonitoringFacts, NodeFacts } from '../facts.ts';
+import type { MonitoringFacts } from '../cluster-facts.ts';
+import type { Facts, NodeFacts } from '../facts.ts';
 import { type Finding, finding } from './finding.ts';
 import { isInMaintenance, isSettling, ownLink } from './situation.ts';
 

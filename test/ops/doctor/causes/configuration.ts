@@ -16,6 +16,13 @@ export const configurationCauses: readonly Cause[] = [
     /Unexpected key `router.request_timeout`/,
     `printf '[router]\\nrequest_timeout = 5\\n' >>/etc/engram/engram.toml; restart`,
   ),
+  onHost(
+    'a key was corrected after systemd had given up',
+    ['restart-needed', 'service-crashing'],
+    /engram.toml has changed since the last start failed/,
+    `printf '[router]\\nrequest_timeout = 5\\n' >>/etc/engram/engram.toml; drop_in Restart=no
+until systemctl -q is-failed engram; do :; done; edit '/^request_timeout =/d'`,
+  ),
   inPassing(
     'a syntax error that waits for the next start',
     'config-invalid',
