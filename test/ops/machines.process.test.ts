@@ -1,6 +1,7 @@
 // A cluster on whole Debian machines: what an operator meets there, and that the stand-ins of other hosts behave the same.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { needsMachines } from './support/machines.ts';
@@ -8,6 +9,12 @@ import { createOps, type Ops } from './support/ops.ts';
 
 const three = ['--nodes', '3', '--profile', 'fast', '--keys', '--tls'];
 const onMachines = { ENGRAM_TEST_HOSTS: 'machines' };
+
+test('`npm run ops` can make machines', { ...needsMachines, tags: 'full' }, async () => {
+  const inCheckout = execa({ cwd: join(import.meta.dirname, '../..') });
+  const { stdout } = await inCheckout('npm', ['run', '-s', 'ops', '--', 'cluster', 'prepare']);
+  expect(stdout).toContain('Machines are ready');
+});
 
 describe('on machines', { ...needsMachines, tags: 'full' }, () => {
   let ops: Ops;
