@@ -1,9 +1,10 @@
 // `npm run verify`: runs all scenarios against real clusters, on complete Debian machines if this system supports them.
 // A run that has passed, and has not changed since, is reused. `--verbose` prints every step; other arguments, such as
 // `--fresh`, are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster. `--kubernetes` runs the scenarios on
-// Kubernetes instead.
+// Kubernetes instead, and then Compose.
 import { execa } from 'execa';
 import { verifyOnKubernetes } from './containers/verify.ts';
+import { verifyCompose } from './containers/verify-compose.ts';
 import { runPages } from './run-pages.ts';
 
 async function chooseHosts(): Promise<string> {
@@ -70,4 +71,4 @@ if (hasReport)
   process.stderr.write(
     `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${report}.\n`,
   );
-process.exitCode = code;
+process.exitCode = isKubernetes && code === 0 ? await verifyCompose(given.length > 1) : code;
