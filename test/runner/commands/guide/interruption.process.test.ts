@@ -11,8 +11,8 @@ import { readIfThere } from '../../cli/run-cli.ts';
 import { diskFiles, journalPath, openGuide, readEntries, slowPage, storyOf } from './guide-page.ts';
 
 const prompt = 'q quit ›';
-/** Its second step runs until someone writes `go`. */
-const files = { ...diskFiles, 'slow.md': slowPage('until [ -e go ]; do :; done') };
+/** Its second step writes `begun`, then runs until someone writes `go`. */
+const files = { ...diskFiles, 'slow.md': slowPage(': >begun; until [ -e go ]; do :; done') };
 
 interface Opened {
   readonly folder: string;
@@ -32,9 +32,12 @@ async function openInStep(...args: readonly string[]): Promise<Opened> {
   await screen.waitFor(prompt);
   screen.answer('');
   await screen.glimpse('running');
-  const stepRuns = (): boolean => findByEnvironment('GUIDE_TEST', folder).length > 1;
-  await waitUntil(stepRuns, 60_000, 'the shell of the step');
-  return { folder, screen, alive: () => findByEnvironment('GUIDE_TEST', folder).length };
+  // The screen says so as soon as the step is sent, which may be before the shell has it.
+  const stepRuns = (): boolean => readIfThere(join(folder, 'begun')) !== undefined;
+  await waitUntil(stepRuns, 60_000, 'the start of the step');
+  const alive = (): number => findByEnvironment('GUIDE_TEST', folder).length;
+  expect(alive()).toBeGreaterThan(1);
+  return { folder, screen, alive };
 }
 
 const resumed = '1 step of this run is done. The shell is new';
