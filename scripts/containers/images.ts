@@ -43,11 +43,21 @@ export async function buildImages(
     ],
     onStage,
   );
-  onStage('building the images');
-  const build = ['bash', '/source/scripts/containers/build-images.sh', use, registry];
-  await sandbox.run(['flock', '/store', ...build]).catch(async (error: unknown) => {
+  try {
+    await lockStore(sandbox, onStage);
+    onStage('building the images');
+    await sandbox.run(['bash', '/source/scripts/containers/build-images.sh', use, registry]);
+    return sandbox;
+  } catch (error) {
     await sandbox.stop();
     throw error;
-  });
-  return sandbox;
+  }
+}
+
+/** A build removes every container in the store, so the lock lasts as long as the sandbox that may use them. */
+async function lockStore({ run }: Sandbox, onStage: (stage: string) => void): Promise<void> {
+  const isTaken = (await run(['sh', '-c', 'flock --nonblock /store true || echo taken'])) !== '';
+  if (isTaken) onStage('waiting for another run that uses the images of this checkout');
+  // The paused process inherits the lock.
+  await run(['flock', '/store', 'sh', '-c', 'setsid --fork sleep infinity >/dev/null 2>&1']);
 }
