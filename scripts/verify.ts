@@ -71,4 +71,4 @@ if (hasReport)
   process.stderr.write(
     `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${report}.\n`,
   );
-process.exitCode = isKubernetes && code === 0 ? await verifyCompose(given.length > 1) : code;
+process.exitCode = isKubernetes && code === 0 ? await verifyCompose(given) : code;

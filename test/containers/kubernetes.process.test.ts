@@ -31,7 +31,7 @@ test('a scenario does not fall back on the current context', async () => {
   expect(failed).toBe(true);
 });
 
-test('every scenario passes, doctor names each problem of a pod, and nothing is left', {
+test('every scenario and Compose pass, doctor names each problem of a pod, and nothing is left', {
   ...needsHosts((await whyNoContainers()) === undefined),
   tags: 'full',
   timeout: 90 * 60_000,
@@ -45,9 +45,10 @@ test('every scenario passes, doctor names each problem of a pod, and nothing is 
     ),
   ];
   const before = host();
-  const { exitCode, all } = await verify({ RUNBOOK_LAB_HOME: labs }, '--report', file);
+  const { exitCode, all, stderr } = await verify({ RUNBOOK_LAB_HOME: labs }, '--report', file);
   process.stdout.write(`${all}\n`);
   expect(exitCode).toBe(0);
+  expect(stderr).toMatch(/starting Compose.*Tests .*1 passed.*Compose passed/s);
   const { runbooks } = runReportSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
   expect(runbooks).toHaveLength(readdirSync(join(root, 'content/_scenarios/kubernetes')).length);
   const printed = runbooks
