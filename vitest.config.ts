@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
 // Statements about functions, then statements about real processes. Tests with the tag `full` are exhaustive: they run in
@@ -12,11 +13,14 @@ const containers = 'test/containers/*.process.test.ts';
  */
 const onMachines = [
   'test/{examples,lab}/*.process.test.ts',
+  'test/package/engram.process.test.ts',
   'test/ops/doctor/causes.process.test.ts',
   'test/content/{healthy-cluster,machines}.process.test.ts',
 ];
 /** The runner uses the whole machine for them, so nothing runs beside. They come early: they find the most. */
-const runbooks = 'test/content/runbooks.process.test.ts';
+const runbooks = 'test/content/{runbooks,one-scenario}.process.test.ts';
+/** One test for each scenario that `npm run test:full` hands them. */
+const scenarios = 'test/scenarios/*.process.test.ts';
 
 /** Tests with processes of their own. Deadlines, not expectations: a busy machine may be ten times slower than a quiet one. */
 const ofProcesses = {
@@ -29,6 +33,7 @@ const ofProcesses = {
 
 export default defineConfig({
   test: {
+    setupFiles: ['test/support/seeded-properties.ts'],
     tags: [
       { name: 'full', description: 'exhaustive, so in `npm run test:full` only' },
       {
@@ -56,7 +61,7 @@ export default defineConfig({
           ...ofProcesses,
           name: 'process',
           include: ['test/**/*.process.test.ts'],
-          exclude: [...onMachines, proofs, containers, runbooks],
+          exclude: [...onMachines, proofs, containers, runbooks, scenarios],
           sequence: { groupOrder: 2 },
           // Most of them wait most of the time.
           maxWorkers: 4,
@@ -88,6 +93,21 @@ export default defineConfig({
           name: 'runbooks',
           include: [runbooks],
           sequence: { groupOrder: 1 },
+          maxWorkers: 1,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'scenarios',
+          include: [scenarios],
+          sequence: { groupOrder: 5 },
+          // Only against a runner that hangs: every step and every page has a time limit of its own.
+          testTimeout: 90 * 60_000,
+          hookTimeout: 90 * 60_000,
+          // Namespaces and loopback clusters mostly wait.
+          maxConcurrency:
+            availableParallelism() * (process.env['TEST_PART'] === 'scenarios' ? 1 : 3),
         },
       },
     ],

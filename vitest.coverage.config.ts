@@ -7,6 +7,7 @@ const cluster = '{model,swim,placement,replication,wal,store,gossip,backup,secur
 export default defineConfig({
   test: {
     tags: [{ name: 'full', skip: true }, { name: 'stress' }],
+    setupFiles: ['test/support/seeded-properties.ts'],
     include: [
       `test/runner/${runner}/**/*.test.ts`,
       'test/runner/samples.test.ts',

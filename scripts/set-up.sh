@@ -1,9 +1,9 @@
 #!/bin/sh
 # Brings a fresh clone to where a command can run: npm packages and, on Debian, the system's.
-#   sh scripts/set-up.sh start   what test clusters on loopback addresses need
+#   sh scripts/set-up.sh start   what test clusters on loopback addresses need: enough for `npm start` and `npm test`
 #   sh scripts/set-up.sh run     that, and the tools for clusters in namespaces
 #   sh scripts/set-up.sh verify  that, and what whole machines need as test hosts, where this system could run them
-#   sh scripts/set-up.sh test    all of that, and what the browser and rule tests need
+#   sh scripts/set-up.sh test    all of that, and what `npm run check` needs
 # Never enables or starts a service. README.md lists the packages.
 # Does nothing, and says nothing, where everything is there. Speaks on stderr: a command's stdout may be JSON.
 # Runs before anything is installed, hence plain sh.
@@ -23,7 +23,7 @@ fi
 
 # The launchers start the sources, which takes twice as long, while a bundle is older than they are.
 sources='cluster lab ops runner scripts/bundle scripts/bundle-programs.ts package.json package-lock.json'
-for bundle in build/engram.cjs build/engram-ops.cjs build/runner/bin/runbook.cjs; do
+for bundle in build/engram.cjs build/engram-ops.cjs build/runner/bin/runbook.cjs build/licenses/LICENSE; do
   if [ ! -f "$bundle" ] || [ -n "$(find $sources -newer "$bundle" -print -quit)" ]; then
     "$node" scripts/bundle-programs.ts
     break
@@ -74,7 +74,10 @@ if [ "$1" = test ]; then
   need python3 python3
   need zsh zsh
   need tmux tmux
-  if [ -z "${CHROMIUM_PATH:-}" ] && ! command -v chromium >/dev/null 2>&1; then
+  need shellcheck shellcheck
+  need git git
+  need openssl openssl
+  if [ -z "${CHROMIUM_PATH:-}" ] && ! command -v chromium >/dev/null 2>&1 && ! command -v google-chrome >/dev/null 2>&1; then
     if grep -qs '^ID=ubuntu' /etc/os-release; then
       echo "set-up: Ubuntu has Chromium as a snap only. Name a browser of that kind: export CHROMIUM_PATH=/usr/bin/google-chrome" >&2
       exit 2

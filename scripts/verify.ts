@@ -1,74 +1,71 @@
-// `npm run verify`: runs all scenarios against real clusters, on complete Debian machines if this system supports them.
-// A run that has passed, and has not changed since, is reused. `--verbose` prints every step; other arguments, such as
-// `--fresh`, are passed to the runner. ENGRAM_TEST_HOSTS=namespaces is faster. `--kubernetes` runs the scenarios on
-// Kubernetes instead, and then Compose.
+// `npm run verify`: runs scenarios on real clusters, and ends by saying how many it could not run.
+import { readFileSync } from 'node:fs';
 import { execa } from 'execa';
-import { verifyOnKubernetes } from './containers/verify.ts';
+import { NothingToDo } from '../runner/errors.ts';
+import { runReportSchema, UserError } from '../runner/index.ts';
 import { verifyCompose } from './containers/verify-compose.ts';
-import { runPages } from './run-pages.ts';
+import { countLeftOut, describeLeftOut, findFlakyOutcomes, sumLeftOut } from './verify/left-out.ts';
+import { chooseHosts, chooseKubernetes } from './verify/places.ts';
+import { parseRequest, type Request, usage } from './verify/request.ts';
+import { listScenarios, type Scenario } from './verify/scenarios.ts';
 
-async function chooseHosts(): Promise<string> {
-  const prepare = execa({ reject: false, stderr: 'inherit' });
-  const { exitCode, stdout } = await prepare('ops/bin/engram-ops', [
-    'cluster',
-    'prepare',
-    '--json',
-  ]);
-  if (exitCode === 0) return 'machines';
-  // Any other exit code: the reason is on standard error, for example that Debian's packages are unreachable.
-  const reason = exitCode === 1 ? JSON.parse(stdout).reason : 'they could not be built';
-  process.stderr.write(`verify: no machines here (${reason}), so hosts are namespaces or less\n`);
-  return 'auto';
-}
+const say = (text: string): void => void process.stderr.write(`${text}\n`);
 
-/** Whether the caller has chosen what standard output gets. */
-function choosesOutput(args: readonly string[]): boolean {
-  const words = args.flatMap((word) => word.split(/(?<=^--reporter)=/));
-  return words.some(
-    (word, index) =>
-      word === '--verbose' ||
-      word === '--json' ||
-      (word === '--reporter' && !words[index + 1]?.includes(':')),
-  );
-}
-
-async function verifyOnHosts(args: readonly string[]): Promise<number> {
-  process.stderr.write(
-    'verify: the scenarios on Kubernetes are left out; `--kubernetes` runs them\n',
-  );
-  const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await chooseHosts());
-  if (hosts !== 'machines')
-    process.stderr.write('verify: most incidents need machines, and are left out\n');
-  const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
-  // Machines bring their own.
-  const isUnwatched =
-    hosts !== 'machines' && (await execa({ reject: false })('which', monitoring)).failed;
-  if (isUnwatched)
-    process.stderr.write(
-      'verify: no Prometheus here, so the runbook for the monitoring is left out\n',
+async function verify(request: Request): Promise<number> {
+  const { options, args, isKubernetes, isStrict } = request;
+  const selected = await selectScenarios(request);
+  const { obstacles, run } = await (isKubernetes ? chooseKubernetes() : chooseHosts());
+  const leftOut = countLeftOut(selected, obstacles);
+  const lacking = leftOut.filter(({ isByDesign }) => !isByDesign);
+  const summary = describeLeftOut(leftOut, selected.length);
+  if (sumLeftOut(leftOut) === selected.length || (isStrict && lacking.length > 0)) {
+    say(isStrict ? `${summary}\nWith --strict that is a failure, so nothing was run.` : summary);
+    return 3;
+  }
+  for (const { count, advice } of lacking) say(`verify: leaving out ${count} ${advice}`);
+  let code = await run([...leftOut.flatMap(({ tag }) => ['--skip-tag', tag]), ...args]);
+  if (![0, 1, 3].includes(code)) return code;
+  if (code === 0 && isStrict && options.retry) code = judgeRetries(options.report);
+  if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
+  if (code <= 1 && options.report.startsWith('.runbook/report.'))
+    say(
+      `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${options.report}.`,
     );
-  return await runPages(hosts, [
-    ...['content', '--skip-tag', 'kubernetes'],
-    ...(hosts === 'machines' ? [] : ['--skip-tag', 'machines']),
-    ...(isUnwatched ? ['--skip-tag', 'prometheus'] : []),
-    ...args,
-  ]);
+  say(options.shard === undefined ? summary : `In all shards together, ${summary}`);
+  return code;
+}
+
+/** Of all shards, because the runner divides only what can run. */
+function selectScenarios({ paths, options, isKubernetes }: Request): Promise<readonly Scenario[]> {
+  const { shard: _, ...whole } = options;
+  const tag = isKubernetes && { tag: ['kubernetes', ...(options.tag ?? [])] };
+  return listScenarios(paths, { ...whole, ...tag, keepsOthers: true });
+}
+
+function judgeRetries(report: string): number {
+  const files = findFlakyOutcomes(runReportSchema.parse(JSON.parse(readFileSync(report, 'utf8'))));
+  for (const file of files)
+    say(`verify: the Outcome of ${file} failed once, so a write may have been lost`);
+  return files.length > 0 ? 1 : 0;
+}
+
+async function verifyInContainer(args: readonly string[]): Promise<number> {
+  // A mistake should not have to wait for an image.
+  await selectScenarios(parseRequest(args));
+  // On a terminal, Ctrl-C reaches the container too, which needs time for its teardown.
+  if (process.stdin.isTTY) process.on('SIGINT', () => undefined);
+  const run = execa({ stdio: 'inherit', reject: false });
+  return (await run`lab/bin/runbook-lab container -- npm run -s verify -- ${args}`).exitCode ?? 3;
 }
 
 const given = process.argv.slice(2);
-const isKubernetes = given.includes('--kubernetes');
-const report = isKubernetes ? '.runbook/report.kubernetes.json' : '.runbook/report.json';
-const code = await (isKubernetes ? verifyOnKubernetes : verifyOnHosts)([
-  ...(choosesOutput(given) ? [] : ['--reporter', 'brief']),
-  ...[
-    '--report',
-    report,
-    ...given.filter((word) => word !== '--verbose' && word !== '--kubernetes'),
-  ],
-]);
-const hasReport = code <= 1 && !given.some((word) => /^(--report(=|$)|--help$|-h$)/.test(word));
-if (hasReport)
-  process.stderr.write(
-    `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${report}.\n`,
-  );
-process.exitCode = isKubernetes && code === 0 ? await verifyCompose(given) : code;
+try {
+  if (given.includes('--help') || given.includes('-h')) process.stdout.write(usage);
+  else if (given.includes('--container'))
+    process.exitCode = await verifyInContainer(given.filter((word) => word !== '--container'));
+  else process.exitCode = await verify(parseRequest(given));
+} catch (error) {
+  if (!(error instanceof UserError)) throw error;
+  say(`error: ${error.message}${error.hint ? `\nhint: ${error.hint}` : ''}`);
+  process.exitCode = error instanceof NothingToDo ? 3 : 2;
+}

@@ -8,10 +8,10 @@ on:
 permissions:
   contents: read
 jobs:
-  test-full:
+  readme:
     runs-on: ubuntu-latest
-    # Test clusters need Debian, and the privileges to make machines.
-    container: { image: "node:24-bookworm", options: --privileged --init }
+    # A plain container: both commands must work without privileges.
+    container: { image: "node:20-trixie" }
     steps:
       - uses: actions/checkout@v6
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
@@ -19,11 +19,57 @@ jobs:
       # First, because it must work without what the tests install.
       - run: npm start
         timeout-minutes: 15
+      - run: sh scripts/set-up.sh test && npm test -- --strict
+        timeout-minutes: 20
+  test-full:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        choice:
+          - --part checks --part unit --part coverage
+          - --part scenarios --shard 1/3
+          - --part scenarios --shard 2/3
+          - --part scenarios --shard 3/3
+          - --part namespaces --part loopback
+          - --part process
+          - --part machines
+          - --part proof
+          - --part kubernetes
+          - --part browser
+          - --part mutants
+    # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
+    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
+    steps:
+      - uses: actions/checkout@v6
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      # For the programs of Kubernetes and Compose.
+      - uses: mamba-org/setup-micromamba@v3
+        if: contains(matrix.choice, 'kubernetes') || contains(matrix.choice, 'proof')
       # On the step, because a job that reaches its limit counts as cancelled, not as failed.
-      - run: npm run test:full
-        timeout-minutes: 300
+      - run: npm run test:full -- --strict --seed new ${{ matrix.choice }}
+        timeout-minutes: 90
+      # Also after a pass, for the evidence of flaky tests.
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() }}
+        with:
+          {
+            name: "results-${{ strategy.job-index }}",
+            path: .cache/full,
+            include-hidden-files: true,
+          }
+  audit:
+    runs-on: ubuntu-latest
+    container: { image: "node:24-bookworm" }
+    steps:
+      - uses: actions/checkout@v6
+      - run: sh scripts/set-up.sh start && npm pack
+      - name: Fail on an advisory for a package inside the bundles
+        run: >
+          npm audit --json | jq --exit-status --slurpfile bom build/sbom.cdx.json
+          '[.vulnerabilities[] | select(.name | IN($bom[0].components[].name))] | ., length == 0'
   report:
-    needs: test-full
+    needs: [readme, test-full, audit]
     if: failure()
     runs-on: ubuntu-latest
     permissions:
@@ -31,5 +77,5 @@ jobs:
     steps:
       - env: { GH_TOKEN: "${{ github.token }}" }
         run: >
-          gh issue create --repo "$GITHUB_REPOSITORY" --title "npm run test:full fails on $(date --iso-8601)"
-          --body "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID ends with the names of the failed tests."
+          gh issue create --repo "$GITHUB_REPOSITORY" --title "The nightly run fails on $(date --iso-8601)"
+          --body "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID names each failure, with the command and seed that repeat it."

@@ -23,7 +23,7 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - uses: actions/download-artifact@v7
         with: { name: site, path: dist }
       - name: Refuse a site that was built for another path
@@ -34,7 +34,7 @@ jobs:
           grep -qF "href=\"$BASE_PATH/alerts/\"" dist/index.html && exit
           echo "::error::Run: npm pkg set homepage=$BASE_URL && npm run reference"
           exit 1
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with: { path: dist }
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -9,15 +9,14 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Test clusters need Debian, and the privileges to make machines.
-    container: { image: "node:24-bookworm", options: --privileged --init }
+    # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
+    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
       - uses: actions/checkout@v6
       # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npm run check -- --no-tests
-        timeout-minutes: 15
-      - run: npm test
-        timeout-minutes: 30
+      # It includes the tests of `npm test`.
+      - run: npm run check -- --strict
+        timeout-minutes: 45
   verify:
     uses: ./.github/workflows/verify.yml

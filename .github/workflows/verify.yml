@@ -14,8 +14,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix: { shard: [1, 2, 3, 4] }
-    # Test clusters need Debian, and the privileges to make machines.
-    container: { image: "node:24-bookworm", options: --privileged --init }
+    # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
+    container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     env:
       SHARD: ${{ matrix.shard }}
       SHARDS: ${{ strategy.job-total }}
@@ -27,8 +27,8 @@ jobs:
           key: verdicts-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: verdicts-
       - run: mkdir -p parts/verdicts .runbook/verdicts && touch parts/.started
-      - run: npm run verify -- --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
-        timeout-minutes: 30
+      - run: npm run verify -- --strict --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
+        timeout-minutes: 45
       - name: Collect the verdicts that this run has used or made
         if: ${{ !cancelled() }}
         run: find .runbook/verdicts -name '*.json' -newer parts/.started -exec cp -t parts/verdicts {} +

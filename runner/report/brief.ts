@@ -35,7 +35,7 @@ export async function* brief(
       yield print(event.report, event.report.flaky === undefined ? '' : paint.yellow('  flaky'));
     if (event.kind !== 'run-finished') continue;
     lines.gap = hasPrinted;
-    yield lines.print(formatSummary(event.report, paint, lines.room(0), { namesLongest: false }));
+    yield lines.print(formatSummary(event.report, paint, lines.room(0), { isBrief: true }));
   }
 }
 

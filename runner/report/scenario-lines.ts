@@ -48,14 +48,17 @@ export function scenarioLines({ runbooks }: RunReport): readonly string[] {
   return all.length === 0 ? [] : [`${passed.length} of ${all.length} ended by the book${ofThem}`];
 }
 
-/** One line for each page. A single run reaches little, so then there is one for all. */
-export function unprovedLines({ unproved = [], runbooks }: RunReport): readonly string[] {
+/** One line for each page. A single run reaches little, so it has one line for all, as a brief report does. */
+export function unprovedLines(
+  { unproved = [], runbooks }: RunReport,
+  isBrief = false,
+): readonly string[] {
   const size = (open: typeof unproved): string => {
     const rows = open.filter(({ row }) => row !== undefined).length;
     return `${count(open.length - rows, 'step')} and ${count(rows, 'row')}`;
   };
   if (unproved.length === 0) return [];
-  if (runbooks.length === 1) return [`${size(unproved)} that this run did not reach`];
+  if (isBrief || runbooks.length === 1) return [`${size(unproved)} that this run did not reach`];
   return [...new Set(unproved.map(({ file }) => file))].map((file) => {
     const open = unproved.filter((each) => each.file === file);
     const lines = open

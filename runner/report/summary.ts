@@ -41,23 +41,25 @@ export function formatSummary(
   report: RunReport,
   paint: Paint,
   width = Number.POSITIVE_INFINITY,
-  { namesLongest = true } = {},
+  { isBrief = false } = {},
 ): string {
   const { dim } = paint;
-  const facts = Object.entries(report.environment).map(([name, value]) => `${name} ${value}`);
+  const facts = Object.entries(report.environment)
+    .filter(([name]) => !(isBrief && name.startsWith('fixture.')))
+    .map(([name, value]) => `${name} ${value}`);
   if (report.target !== undefined) facts.unshift(`target ${report.target}`);
   if (report.shard !== undefined) facts.unshift(`part ${report.shard.index} of ${report.shard.of}`);
   return [
     formatLedger(report, paint),
     ...list('scenarios', scenarioLines(report)),
-    ...list('unproved', unprovedLines(report)),
+    ...list('unproved', unprovedLines(report, isBrief)),
     ...list('reused', reusedLines(report)),
     ...list('flaky', formatFlaky(report, paint)),
     ...list('skipped', formatSkipped(report)),
     ...list('left out', leftOutLines(report)),
     ...list('warning', warningLines(report)),
     ...list('estimate', formatEstimates(report, paint)),
-    ...(namesLongest ? formatLongest(report, paint) : []),
+    ...(isBrief ? [] : formatLongest(report, paint)),
     ...(facts.length === 0 ? [] : [dim(`  ${safeLine(facts.join(', '))}`)]),
     ...formatRecap(report, paint, width),
     ...list('repeat', repeatCommands(report)),

@@ -13,8 +13,10 @@ export function whyNoCompose(args: readonly string[], context?: string): string 
 }
 
 /** Returns the exit code. */
-export async function verifyCompose(args: readonly string[]): Promise<number> {
-  const reason = whyNoCompose(args, process.env['RUNBOOK_KUBE_CONTEXT']);
+export async function verifyCompose(args: readonly string[], namesPaths: boolean): Promise<number> {
+  const reason = namesPaths
+    ? 'a path was given'
+    : whyNoCompose(args, process.env['RUNBOOK_KUBE_CONTEXT']);
   if (reason !== undefined) {
     say(`Compose is left out, because ${reason}; \`npm run test:full -- compose\` starts it`);
     return 0;

@@ -8,6 +8,7 @@ done
 names=
 for package; do
   case $tool:$package in
+    dnf:shellcheck) package=ShellCheck ;;
     dnf:iproute2) package=iproute ;;
     dnf:openssh-client) package=openssh-clients ;;
     dnf:procps | apk:procps) package=procps-ng ;;

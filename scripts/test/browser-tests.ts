@@ -41,6 +41,26 @@ export function countBrowserTests(
   };
 }
 
+/** `file`: its path from the root. */
+export function countBrowserFile(report: PlaywrightReport, file: string): Count {
+  const failures = findSuites(report, file).flatMap(failuresIn);
+  const tests = listSpecs(report, file).flatMap((spec) => spec.tests);
+  const passed = tests.filter(({ status }) => status === 'expected').length;
+  return { passed, failed: failures.length, failures };
+}
+
+export function listSpecs(report: PlaywrightReport, file: string): PlaywrightSuite['specs'] {
+  const collect = ({ specs, suites = [] }: PlaywrightSuite): PlaywrightSuite['specs'] => [
+    ...specs,
+    ...suites.flatMap(collect),
+  ];
+  return findSuites(report, file).flatMap(collect);
+}
+
+function findSuites({ suites }: PlaywrightReport, file: string): PlaywrightSuite[] {
+  return suites.filter((suite) => `test/site/${suite.file}` === file);
+}
+
 function sizeOfFile(suite: PlaywrightSuite): [file: string, tests: number] {
   const below = (suite.suites ?? []).reduce((sum, each) => sum + sizeOfFile(each)[1], 0);
   return [`test/site/${suite.file}`, suite.specs.length + below];

@@ -1,7 +1,10 @@
-// The checks that `npm test` begins with: format, types, boundaries, dead code and pages.
+// The checks that `npm run check` begins with: format, types, boundaries, dead code, shell scripts and pages.
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { execa } from 'execa';
-import pc from 'picocolors';
-import { type Count, summary } from './count.ts';
+import { findProgram } from '../processes/find-program.ts';
+import { addCounts, type Count, countFailure } from './count.ts';
+import type { SuiteRun } from './suites.ts';
 
 interface Check {
   readonly name: string;
@@ -10,6 +13,8 @@ interface Check {
   readonly fix: string;
   /** Needs nothing from the checks before it, so it runs beside them. */
   readonly isIndependent?: true;
+  /** A program that npm does not install. */
+  readonly needs?: string;
   /** Patterns of the files that cannot change its result. */
   readonly ignores: readonly string[];
 }
@@ -69,6 +74,14 @@ export const checks: readonly Check[] = [
   },
   { name: 'dead code', command: ['knip'], fix: 'delete it, or use it', ignores: prose },
   {
+    name: 'shell scripts',
+    command: ['node', 'scripts/check-shell.ts'],
+    needs: 'shellcheck',
+    fix: 'each message above names its line',
+    ignores: prose,
+    isIndependent: true,
+  },
+  {
     name: 'runbooks',
     command: [
       'node',
@@ -86,38 +99,39 @@ export const checks: readonly Check[] = [
 ];
 
 /** Two at a time: those that need the ones before them, and the others. */
-export async function runChecks(wanted: readonly Check[]): Promise<Count> {
-  const passedFiles = new Map<string, number>();
-  const failures: string[] = [];
+export async function runChecks(
+  names: readonly string[],
+  { log, onResult }: SuiteRun,
+): Promise<Count> {
+  mkdirSync(dirname(log), { recursive: true });
+  writeFileSync(log, '');
+  const counts: Count[] = [];
+  const wanted = checks.filter(({ name }) => names.includes(name));
   const lanes = Map.groupBy(wanted, ({ isIndependent }) => isIndependent).values();
   await Promise.all(
     [...lanes].map(async (lane) => {
       for (const check of lane) {
-        const trouble = await run(check);
-        if (trouble === undefined) passedFiles.set(check.name, 1);
-        else failures.push(summary(check.name, `${trouble}\n${check.fix}`));
+        const count = await runCheck(check, log);
+        onResult(check.name, count);
+        counts.push(count);
       }
     }),
   );
-  return { passed: passedFiles.size, failed: failures.length, failures, passedFiles };
+  return addCounts(counts);
 }
 
-/** Returns the output if the check fails. */
-async function run(check: Check): Promise<string | undefined> {
-  const [file, ...args] = check.command;
-  const begin = performance.now();
-  const result = await execa({
+async function runCheck({ name, command, needs, fix }: Check, log: string): Promise<Count> {
+  const none = { passed: 0, failed: 0, failures: [] };
+  if (needs !== undefined && findProgram(needs) === undefined)
+    return { ...none, leftOut: [{ file: 'checks', test: name, lacks: needs }] };
+  const [file, ...args] = command;
+  // Tools that prompt for input must not wait for an answer.
+  const { failed, all, durationMs } = await execa(file, args, {
     reject: false,
     all: true,
-    // Tools that prompt for input must not wait for an answer.
     stdin: 'ignore',
-    env: { FORCE_COLOR: pc.isColorSupported ? '1' : '0' },
-  })(file, args);
-  const time = `${((performance.now() - begin) / 1000).toFixed(1)} s`;
-  if (result.exitCode === 0) {
-    console.log(`${pc.green('ok  ')} ${check.name} ${pc.dim(time)}`);
-    return undefined;
-  }
-  console.log(`${pc.red('FAIL')} ${check.name} ${pc.dim(time)}\n${result.all}\n`);
-  return result.all;
+  });
+  appendFileSync(log, `${name}, ${Math.round(durationMs / 1000)} s\n${all}\n\n`);
+  if (failed) return countFailure(name, `${all}\n${fix}`);
+  return { ...none, passed: 1, passedFiles: new Map([[name, 1]]) };
 }

@@ -4,24 +4,81 @@ import { stripVTControlCharacters } from 'node:util';
 export interface Count {
   passed: number;
   failed: number;
-  /** Tests that this system has no machines or namespaces for. */
-  leftOut?: number;
+  leftOut?: LeftOut[];
   /** The failures with a few lines each, for the end of a long log. */
   failures: string[];
   /** The files, or checks, in which everything passed, with the number of their tests. Absent: none is known to. */
   passedFiles?: ReadonlyMap<string, number>;
 }
 
-/** What vitest reports of a test about why it did not run. */
-export interface Marks {
-  tags?: readonly string[];
-  meta?: { lacksHosts?: boolean };
+/** A test that needs what this system lacks. */
+export interface LeftOut {
+  file: string;
+  test: string;
+  lacks: string;
 }
 
-/** How many tests of this run were left out for lack of hosts. Those of the full run are not part of any other. */
-export function countLeftOut(tests: readonly Marks[], isFull: boolean): number {
-  return tests.filter(({ meta, tags }) => meta?.lacksHosts && (isFull || !tags?.includes('full')))
-    .length;
+/** Gets the result of one file, check or scenario as soon as it is known. */
+export type OnResult = (id: string, count: Count) => void;
+
+/** Of a whole command. */
+export interface Outcome {
+  readonly counts: readonly Count[];
+  /** Paragraphs to print above the last line. */
+  readonly notes: readonly string[];
+  /** Whether earlier passes stand for tests that did not run. */
+  readonly hasReused: boolean;
+}
+
+/** What vitest reports of a test about why it did not run. */
+export interface Marks {
+  fullName: string;
+  tags?: readonly string[];
+  meta?: { lacks?: string; scenario?: string };
+}
+
+/** Tests of the full run are not part of any other. */
+export function listLeftOut(file: string, tests: readonly Marks[], isFull: boolean): LeftOut[] {
+  return tests.flatMap(({ meta, tags, fullName }) =>
+    meta?.lacks && (isFull || !tags?.includes('full'))
+      ? { file, test: fullName, lacks: meta.lacks }
+      : [],
+  );
+}
+
+export function countFailure(name: string, message?: string): Count {
+  return { passed: 0, failed: 1, failures: [summary(name, message).trimEnd()] };
+}
+
+export function addCounts(counts: readonly Count[]): Required<Count> {
+  return {
+    passed: counts.reduce((sum, { passed }) => sum + passed, 0),
+    failed: counts.reduce((sum, { failed }) => sum + failed, 0),
+    failures: counts.flatMap(({ failures }) => failures),
+    leftOut: counts.flatMap(({ leftOut = [] }) => leftOut),
+    passedFiles: new Map(counts.flatMap(({ passedFiles = [] }) => [...passedFiles])),
+  };
+}
+
+export function isGreen({ failed, leftOut = [] }: Count, isStrict: boolean): boolean {
+  return failed === 0 && !(isStrict && leftOut.length > 0);
+}
+
+/** The end of a command's output. */
+export function describeCount(count: Count, notes: readonly string[], isStrict: boolean): string {
+  const { passed, failed, failures, leftOut = [] } = count;
+  const byFile = Map.groupBy(leftOut, ({ lacks, file }) => `  ${lacks}: ${file}`);
+  const named = [...byFile].map(([start, tests]) =>
+    tests.length === 1 ? `${start} > ${tests[0]?.test}` : `${start}, ${tests.length} tests`,
+  );
+  const strictly = isStrict && leftOut.length > 0 ? ', which --strict does not allow' : '';
+  const paragraphs = [
+    ...(failures.length > 0 ? [`Failed:\n${failures.join('\n')}`] : []),
+    ...(named.length > 0 ? [`Left out, because this system lacks:\n${named.join('\n')}`] : []),
+    ...notes,
+    `${passed} passed, ${failed} failed, ${leftOut.length} left out${strictly}`,
+  ];
+  return `\n${paragraphs.join('\n\n')}`;
 }
 
 /** Lines shown of a failure's message: a failed step prints its position first and its output last. */

@@ -1,4 +1,4 @@
-// What each group of tests, and each check, depends on. `npm test` does not run a test file again if it passed here, and
+// What each group of tests, and each check, depends on. `npm run check` does not run a test file again if it passed here, and
 // neither it nor an input of its group has changed. A file that is named nowhere in this table is an input of everything.
 
 export interface Group {
@@ -34,6 +34,8 @@ const fewPages = [
 export const groups: readonly Group[] = [
   // It looks for tests of other groups by name.
   { name: 'repository', tests: ['test/runner/hard-cases/table.test.ts'], inputs: 'all' },
+  // It reads every page.
+  { name: 'repository', tests: ['test/scripts/verify.process.test.ts'], inputs: 'all' },
   // It copies the repository.
   { name: 'repository', tests: ['test/repo/first-runbook.process.test.ts'], inputs: 'all' },
   {
@@ -88,10 +90,11 @@ export const groups: readonly Group[] = [
   },
   {
     name: 'package',
-    tests: ['test/{repo,scripts}/*.process.test.ts'],
+    tests: ['test/{package,repo,scripts}/*.process.test.ts'],
     inputs: [
       ...[...runner, ...programs, ...manual, 'scripts/{generate,setup}/**', 'README.md'],
       ...['test/repo/*.ts', 'test/site/support/**', 'starlight/**'],
+      ...['test/package/**', 'test/lab/**'],
     ],
   },
   {

@@ -69,15 +69,3 @@ export function testKeys(
     }),
   );
 }
-
-/** For the full run, which trusts no list of inputs: a test depends on every file but other tests. */
-export function fullTestKeys(
-  tree: Tree,
-  groups: readonly Group[],
-  also: unknown,
-): ReadonlyMap<string, string> {
-  const unlisted = groups.map((group) =>
-    group.inputs === 'all' ? group : { ...group, inputs: [] },
-  );
-  return testKeys(tree, { groups: unlisted, readByNoOther: [] }, also);
-}

@@ -1,93 +1,137 @@
-// Starts vitest and Playwright for some or all of their files, and the tools that measure the tests.
-import { mkdir, readFile, rm } from 'node:fs/promises';
+// Starts vitest, Playwright and the tools that measure the tests. Their output goes into a log.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
 import { execa } from 'execa';
 import { docsUrl } from '../../ops/cli/docs.ts';
-import { countBrowserTests, type PlaywrightReport } from './browser-tests.ts';
-import type { Count } from './count.ts';
-import { mutationAreas } from './mutation-areas.ts';
-import { countVitest, type VitestReport } from './vitest.ts';
+import { chromiumPath } from '../processes/chromium-path.ts';
+import {
+  countBrowserFile,
+  countBrowserTests,
+  listSpecs,
+  type PlaywrightReport,
+} from './browser-tests.ts';
+import { addCounts, type Count, countFailure, type OnResult } from './count.ts';
+import { countResult, countVitest, type VitestMessage } from './vitest.ts';
 
-const results = '.cache/test';
-/** Browser tests expect the site at the root of a host, whatever `homepage` says. One builds its own below a path. */
-const SITE_URL = new URL(docsUrl).origin;
+export interface SuiteRun {
+  readonly isFull: boolean;
+  readonly seed: number;
+  readonly log: string;
+  readonly onResult: OnResult;
+  readonly env?: Readonly<Record<string, string>>;
+}
 
-function starter(isFull: boolean) {
+/** Empties the log, and returns an `execa` that writes to it. */
+function createStarter({ isFull, seed, log, env }: SuiteRun) {
+  mkdirSync(dirname(log), { recursive: true });
+  writeFileSync(log, '');
+  const output = { file: log, append: true };
   return execa({
-    stdio: 'inherit',
+    stdio: ['ignore', output, output],
+    all: true,
     reject: false,
-    env: { TEST_SCOPE: isFull ? 'full' : 'change', ASTRO_TELEMETRY_DISABLED: '1' },
+    env: {
+      TEST_SCOPE: isFull ? 'full' : 'change',
+      TEST_SEED: `${seed}`,
+      ASTRO_TELEMETRY_DISABLED: '1',
+      ...env,
+    },
   });
 }
 
-/** `filters`: parts of paths. None: all files. */
-export async function runVitest(filters: readonly string[], isFull: boolean): Promise<Count> {
-  const run = starter(isFull);
-  const file = await freeReport('vitest.json');
-  // Otherwise the test that packs the project would replace `build/` while others run its programs.
-  if (isFull) await run('sh', ['scripts/setup/prepare.sh']);
-  // The first machines of a system take longer to build than a fixture may. A system that cannot have any says so here.
-  await run('ops/bin/engram-ops', ['cluster', 'prepare']);
-  const { exitCode } = await run('vitest', [
-    ...['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`],
-    ...(isFull ? [] : ['--tags-filter=!full']),
-    ...filters,
-  ]);
-  const report = await readJson<VitestReport>(file);
-  if (report === undefined) return broken('vitest wrote no report');
-  return countVitest(report, exitCode, isFull);
+/** Builds what takes longer than a test may. */
+export async function prepareHosts(): Promise<void> {
+  // Otherwise a test that packs the project would replace `build/` while others run its programs.
+  await execa('sh', ['scripts/setup/prepare.sh'], { stdio: 'inherit' });
+  // A system that cannot have machines says why.
+  await execa('ops/bin/engram-ops', ['cluster', 'prepare'], { stdio: 'inherit', reject: false });
 }
 
-/** `files`: paths from the root. None: all files. Builds only the sites that they open. */
-export async function runBrowser(files: readonly string[], isFull: boolean): Promise<Count> {
-  const run = starter(isFull);
-  const sites = ['published', 'sample'].filter(
-    (site) => files.length === 0 || files.some((file) => file.startsWith(`test/site/${site}/`)),
-  );
-  if (sites.includes('published')) {
-    const built = await run({ env: { SITE_URL } })('astro', ['build', '--force', '--silent']);
-    if (built.exitCode !== 0) return broken('astro build failed');
-  }
-  const file = await freeReport('playwright.json');
-  const env = { SITE_URL, PLAYWRIGHT_JSON_OUTPUT_NAME: file, SITES: sites.join(' ') };
-  const { exitCode } = await run({ env })('playwright', [
-    'test',
-    '--reporter=list,json',
-    '--pass-with-no-tests',
+export async function runVitest(files: readonly string[], suite: SuiteRun): Promise<Count> {
+  const { isFull, onResult } = suite;
+  const vitest = createStarter(suite)({ ipc: true })('vitest', [
+    ...['run', '--reporter=default', `--reporter=${import.meta.dirname}/reporter.ts`],
+    ...(isFull ? [] : ['--tags-filter=!full']),
     ...files,
   ]);
-  const report = await readJson<PlaywrightReport>(file);
-  if (report === undefined) return broken('playwright wrote no report');
-  return countBrowserTests(report, exitCode, files.length > 0);
-}
-
-/** Measures the unit tests: their coverage, and the mutants that they notice. Each tool has its own threshold. */
-export async function measureTests(): Promise<Count> {
-  const run = starter(false);
-  const failures: string[] = [];
-  const covered = await run('vitest', ['run', '--config', 'vitest.coverage.config.ts']);
-  if (covered.exitCode !== 0) failures.push('coverage: see above, and .cache/coverage/index.html');
-  const areas = Object.keys(mutationAreas);
-  for (const area of areas) {
-    const mutated = await run({ env: { MUTATION_AREA: area } })('stryker', ['run']);
-    if (mutated.exitCode !== 0) failures.push(`mutants: MUTATION_AREA=${area} npx stryker run`);
+  const messages: VitestMessage[] = [];
+  for await (const message of vitest.getEachMessage() as AsyncIterable<VitestMessage>) {
+    messages.push(message);
+    if (typeof message === 'string') continue;
+    message.name = relative('.', message.name);
+    onResult(message.name, countResult(message, isFull));
   }
-  return { passed: 1 + areas.length - failures.length, failed: failures.length, failures };
+  const { exitCode, all } = await vitest;
+  return countVitest(messages, exitCode, isFull, all);
 }
 
-async function freeReport(name: string): Promise<string> {
-  await mkdir(results, { recursive: true });
-  await rm(`${results}/${name}`, { force: true });
-  return `${results}/${name}`;
-}
-
-function broken(why: string): Count {
-  return { passed: 0, failed: 1, failures: [why] };
-}
-
-async function readJson<T>(file: string): Promise<T | undefined> {
-  try {
-    return JSON.parse(await readFile(file, 'utf8')) as T;
-  } catch {
-    return undefined;
+/** Builds only the sites that the files open. */
+export async function runBrowser(files: readonly string[], suite: SuiteRun): Promise<Count> {
+  const sites = ['published', 'sample'].filter((site) =>
+    files.some((file) => file.startsWith(`test/site/${site}/`)),
+  );
+  const path = `${suite.log}.json`;
+  // The tests expect the site at the root of a host, whatever `homepage` says. One builds its own below a path.
+  const env = {
+    SITE_URL: new URL(docsUrl).origin,
+    PLAYWRIGHT_JSON_OUTPUT_NAME: path,
+    SITES: sites.join(' '),
+  };
+  const run = createStarter({ ...suite, env });
+  const hasBrowser = existsSync(chromiumPath);
+  if (hasBrowser && sites.includes('published')) {
+    const { failed, all } = await run('astro', ['build', '--force']);
+    if (failed) return countFailure('astro build failed', all);
   }
+  rmSync(path, { force: true });
+  const { exitCode, all } = await run('playwright', [
+    ...['test', '--reporter=list,json', '--pass-with-no-tests', ...files],
+    ...(hasBrowser ? [] : ['--list']),
+  ]);
+  if (!existsSync(path)) return countFailure('playwright wrote no report', all);
+  const report = JSON.parse(readFileSync(path, 'utf8')) as PlaywrightReport;
+  const leaveOut = (file: string): Count => {
+    const titles = listSpecs(report, file).map(({ title }) => title);
+    // Without a built site, some files cannot even list their tests.
+    const tests = report.errors.length > 0 ? ['all its tests'] : titles;
+    const leftOut = tests.map((test) => ({ file, test, lacks: 'chromium (or CHROMIUM_PATH)' }));
+    return { passed: 0, failed: 0, failures: [], leftOut };
+  };
+  if (!hasBrowser) return await runEach(files, suite, async (file) => leaveOut(file));
+  if (report.errors.length === 0)
+    for (const file of files) suite.onResult(file, countBrowserFile(report, file));
+  return countBrowserTests(report, exitCode, true);
+}
+
+/** Of the unit tests. The configuration has the thresholds. */
+export function measureCoverage(names: readonly string[], suite: SuiteRun): Promise<Count> {
+  const run = createStarter({ ...suite, isFull: false });
+  return runEach(names, suite, async (name) =>
+    countTool(name, await run('vitest', ['run', '--config', 'vitest.coverage.config.ts'])),
+  );
+}
+
+export function runMutants(areas: readonly string[], suite: SuiteRun): Promise<Count> {
+  const run = createStarter({ ...suite, isFull: false });
+  return runEach(areas, suite, async (area) =>
+    countTool(area, await run({ env: { MUTATION_AREA: area } })('stryker', ['run'])),
+  );
+}
+
+function countTool(name: string, { failed, all }: { failed: boolean; all: unknown }): Count {
+  return failed ? countFailure(name, String(all)) : { passed: 1, failed: 0, failures: [] };
+}
+
+async function runEach(
+  ids: readonly string[],
+  { onResult }: SuiteRun,
+  run: (id: string) => Promise<Count>,
+): Promise<Count> {
+  const counts: Count[] = [];
+  for (const id of ids) {
+    const count = await run(id);
+    onResult(id, count);
+    counts.push(count);
+  }
+  return addCounts(counts);
 }

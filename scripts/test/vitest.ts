@@ -1,49 +1,50 @@
-// Summarizes the JSON report of vitest.
-import path from 'node:path';
-import { type Count, countLeftOut, type Marks, summary } from './count.ts';
+// Counts the results that `reporter.ts` sends from vitest.
+import { addCounts, type Count, countFailure, listLeftOut, type Marks, summary } from './count.ts';
 
-export interface VitestReport {
-  numPassedTests: number;
-  numFailedTests: number;
-  testResults: {
-    name: string;
-    status: string;
-    message: string;
-    assertionResults: ({ fullName: string; status: string; failureMessages: string[] } & Marks)[];
-  }[];
+export interface VitestTest extends Marks {
+  status: string;
+  failureMessages: string[];
 }
 
-/** `exitCode`: undefined if the run was ended by a signal. */
+/** Of a test file, or of one scenario. */
+export interface VitestResult {
+  name: string;
+  /** What went wrong while it was loaded, or in a hook. */
+  message: string;
+  assertionResults: VitestTest[];
+}
+
+/** A string is an error that belongs to no file. */
+export type VitestMessage = VitestResult | string;
+
+export function countResult(result: VitestResult, isFull: boolean): Count {
+  const { name, message, assertionResults: tests } = result;
+  const failures = tests
+    .filter(({ status }) => status === 'failed' || status === 'pending')
+    .map((test) =>
+      summary(`${name} > ${test.fullName}`, test.failureMessages.join('\n') || 'did not finish'),
+    );
+  if (message !== '') failures.push(summary(name, message));
+  const passed = tests.filter(({ status }) => status === 'passed').length;
+  const leftOut = listLeftOut(name, tests, isFull);
+  // One that lacks something is asked again each time, because that may have come since.
+  const passedFiles = new Map(failures.length + leftOut.length === 0 ? [[name, passed]] : []);
+  return { passed, failed: failures.length, failures, leftOut, passedFiles };
+}
+
+/** `exitCode`: undefined after a signal. `output`: all that vitest has printed. */
 export function countVitest(
-  report: VitestReport,
+  messages: readonly VitestMessage[],
   exitCode: number | undefined,
   isFull: boolean,
+  output = '',
 ): Count {
-  const passedFiles = new Map<string, number>();
-  const failures = report.testResults.flatMap(({ assertionResults: tests, ...result }) => {
-    const name = path.relative(process.cwd(), result.name);
-    const failed = tests.filter((test) => test.status === 'failed');
-    // A file that cannot be loaded has no test results.
-    if (failed.length === 0 && result.status === 'failed') return [summary(name, result.message)];
-    // One that lacks its hosts is asked again each time, because they may have come since.
-    const isWhole = countLeftOut(tests, isFull) === 0 && !tests.some((t) => t.status === 'pending');
-    if (failed.length === 0 && isWhole)
-      passedFiles.set(name, tests.filter((test) => test.status === 'passed').length);
-    return failed.map((test) => summary(`${name} > ${test.fullName}`, test.failureMessages[0]));
-  });
-  // Errors outside of tests only show in the exit code, and may belong to any file.
-  if (exitCode !== 0 && failures.length === 0) {
-    failures.push('vitest ended with an error');
-    passedFiles.clear();
-  }
-  return {
-    passed: report.numPassedTests,
-    failed: Math.max(report.numFailedTests, failures.length),
-    leftOut: countLeftOut(
-      report.testResults.flatMap((result) => result.assertionResults),
-      isFull,
-    ),
-    failures,
-    passedFiles,
-  };
+  const results = messages.filter((message) => typeof message !== 'string');
+  const total = addCounts(results.map((result) => countResult(result, isFull)));
+  const errors = messages.filter((message) => typeof message === 'string');
+  if (exitCode !== 0 && total.failed + errors.length === 0) errors.push(output);
+  if (errors.length === 0) return total;
+  // Such an error may belong to any file.
+  const failure = countFailure('vitest ended with an error', errors.join('\n'));
+  return { ...addCounts([total, failure]), passedFiles: new Map() };
 }

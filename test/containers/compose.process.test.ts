@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNoContainers } from '../../lab/index.ts';
 import { buildImages } from '../../scripts/containers/images.ts';
-import { needsHosts } from '../ops/support/ops.ts';
+import { needs } from '../support/needs.ts';
 
 const lacking = ['grafana', 'loki', 'log-shipper'];
 const patience = { timeout: 240_000, interval: 2_000 };
@@ -11,7 +11,7 @@ const serve = `podman system service --time 0 unix:///run/docker.sock &
 while sleep 2; do podman ps --quiet --filter health=starting | xargs -rn 1 podman healthcheck run; done`;
 
 test('one command gives a cluster that survives a restart, and whose alerts open a running site', {
-  ...needsHosts((await whyNoContainers()) === undefined),
+  ...needs('containers', (await whyNoContainers()) === undefined),
   tags: 'full',
   timeout: 45 * 60_000,
 }, async () => {

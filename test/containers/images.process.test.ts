@@ -2,10 +2,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNoContainers } from '../../lab/index.ts';
 import { buildImages } from '../../scripts/containers/images.ts';
-import { needsHosts } from '../ops/support/ops.ts';
+import { needs } from '../support/needs.ts';
 
 test('a build removes the containers of another run only once that run has ended', {
-  ...needsHosts((await whyNoContainers()) === undefined),
+  ...needs('containers', (await whyNoContainers()) === undefined),
   tags: 'full',
   timeout: 45 * 60_000,
 }, async () => {

@@ -1,12 +1,7 @@
-// `npm run verify -- --kubernetes`, on the lab's own cluster.
-import { globSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+// `npm run verify -- --kubernetes` without a cluster. `test/scenarios/` runs it with one.
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { whyNoContainers } from '../../lab/index.ts';
-import { findingCodes } from '../../ops/commands/doctor/codes.ts';
-import { runReportSchema } from '../../runner/index.ts';
-import { needsHosts, root } from '../ops/support/ops.ts';
+import { root } from '../ops/support/ops.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const verify = (env: Record<string, string>, ...args: string[]) =>
@@ -29,35 +24,4 @@ test('a scenario does not fall back on the current context', async () => {
     await run`runner/bin/runbook run content/_scenarios/kubernetes/deployed.md`;
   expect(stderr).toContain('Left out 1 run, because RUNBOOK_KUBE_CONTEXT is not set');
   expect(failed).toBe(true);
-});
-
-test('every scenario and Compose pass, doctor names each problem of a pod, and nothing is left', {
-  ...needsHosts((await whyNoContainers()) === undefined),
-  tags: 'full',
-  timeout: 90 * 60_000,
-}, async () => {
-  const [labs, file] = [await scratchFolder(), join(await scratchFolder(), 'report.json')];
-  const host = () => [
-    globSync('/sys/fs/cgroup/**/sandbox-*'),
-    readdirSync('/sys/class/net'),
-    ['vm/overcommit_memory', 'kernel/panic', 'net/ipv4/ip_forward'].map((name) =>
-      readFileSync(`/proc/sys/${name}`, 'utf8'),
-    ),
-  ];
-  const before = host();
-  const { exitCode, all, stderr } = await verify({ RUNBOOK_LAB_HOME: labs }, '--report', file);
-  process.stdout.write(`${all}\n`);
-  expect(exitCode).toBe(0);
-  expect(stderr).toMatch(/starting Compose.*Tests .*1 passed.*Compose passed/s);
-  const { runbooks } = runReportSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-  expect(runbooks).toHaveLength(readdirSync(join(root, 'content/_scenarios/kubernetes')).length);
-  const printed = runbooks
-    .flatMap(({ steps }) => steps.filter(({ row }) => row))
-    .map(({ stdout, example }) => JSON.stringify([stdout, example]))
-    .join();
-  expect(findingCodes.filter((code) => code.startsWith('pod-') && !printed.includes(code))).toEqual(
-    [],
-  );
-  expect(readdirSync(labs)).toEqual([]);
-  expect(host()).toEqual(before);
 });

@@ -5,11 +5,14 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../scripts/processes/free-port.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { shippedRules } from '../site/support/project.ts';
+import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
+
+beforeEach(() => requirePrograms('promtool', 'amtool', 'prometheus-blackbox-exporter'));
 
 const project = join(import.meta.dirname, '../..');
 const alertmanager = join(project, 'deployments/alertmanager/alertmanager.yml');

@@ -1,9 +1,12 @@
 // A cluster in each of the two kinds of isolation, seen from outside and from the operator's place.
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { createOps, describeInModes, type Ops, root, type Status, type Up } from './support/ops.ts';
+
+beforeEach(() => requirePrograms('pgrep'));
 
 describeInModes('a cluster in %s isolation', (mode) => {
   let ops: Ops;

@@ -2,9 +2,12 @@
 // The verbs on single nodes, by engram-ops and by the stand-ins of ssh, systemctl, journalctl and sudo.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
+import { requirePrograms } from '../support/needs.ts';
 import { createOps, describeInModes, type Ops, type Ran, type Status } from './support/ops.ts';
+
+beforeEach(() => requirePrograms('pgrep'));
 
 describeInModes('nodes in %s isolation', (mode) => {
   let ops: Ops;

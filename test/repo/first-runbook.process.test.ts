@@ -3,10 +3,13 @@
 import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { sidebar } from '../../src/sidebar.ts';
 import { project } from '../site/support/project.ts';
+import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
+
+beforeEach(() => requirePrograms('promtool'));
 
 test('its page passes on a cluster and is in the sidebar, and its alert passes the tests', async () => {
   const copy = await scratchFolder();

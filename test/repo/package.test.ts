@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { scriptPath } from '../../lab/index.ts';
 import { mainProgram } from '../../ops/location.ts';
 import { programs } from '../../ops/testbed/state/layout.ts';
+import { needsCheckout } from '../support/needs.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const facts = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -51,10 +52,14 @@ test('the package has the files that its programs look for, and no sources', asy
   expect(files.filter((file) => /^(test|src|scripts)\/|(?<!\.d)\.ts$/.test(file))).toEqual([]);
 });
 
-test('npm packs no links, so there are none among the files of the programs', async () => {
-  const { stdout } = await execa('git', ['ls-files', '--stage', 'ops', 'runner'], { cwd: root });
-  expect(stdout.split('\n').filter((line) => line.startsWith('120000'))).toEqual([]);
-});
+test(
+  'npm packs no links, so there are none among the files of the programs',
+  needsCheckout,
+  async () => {
+    const { stdout } = await execa('git', ['ls-files', '--stage', 'ops', 'runner'], { cwd: root });
+    expect(stdout.split('\n').filter((line) => line.startsWith('120000'))).toEqual([]);
+  },
+);
 
 test('all pages that ask for a Node ask for the same one', () => {
   const oldest = facts.engines.node.replace('>=', '');

@@ -1,9 +1,12 @@
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { noTemplate, page, runCli } from '../runner/cli/run-cli.ts';
+import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
+
+beforeEach(() => requirePrograms('git'));
 
 const says = (word: string) =>
   page(`## Steps\n\n\`\`\`bash\necho ${word}\n\`\`\`\n\n\`\`\`text expect\nyes\n\`\`\`\n`);

@@ -4,9 +4,10 @@ import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { docsUrl } from '../../ops/cli/docs.ts';
 import { alertSlug, runbookUrlPath } from '../../runner/index.ts';
+import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { project, publishedRunbooks, shippedRules } from './support/project.ts';
 
@@ -16,11 +17,7 @@ const ruleFiles = files.filter((file) => file.endsWith('-alerts.yml'));
 const testFiles = files.filter((file) => file.endsWith('.test.yml'));
 const promtool = execa({ cwd: folder, reject: false, all: true });
 
-beforeAll(async () => {
-  const version = await execa({ reject: false })('promtool', ['--version']);
-  if (version.failed)
-    throw new Error('`promtool` is missing: install the Debian package prometheus');
-});
+beforeEach(() => requirePrograms('promtool'));
 
 describe('promtool', () => {
   test.each(ruleFiles)('accepts %s', async (file) => {

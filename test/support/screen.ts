@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { quoteForBash } from '../../runner/execute/quote.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
+import { requirePrograms } from './needs.ts';
 
 export interface Screen {
   /** Keys as tmux names them: `Enter`, `C-c`, `C-d`; anything else is typed as it is. */
@@ -43,6 +44,7 @@ let screens = 0;
 
 /** Ends with the test, if it has not before. */
 export function openScreen(argv: readonly string[], options: ScreenOptions): Screen {
+  requirePrograms('tmux');
   const { cwd, env, columns = 80, rows = 24 } = options;
   screens += 1;
   const server = `screen-${process.pid}-${screens}`;

@@ -3,9 +3,8 @@ import { isFull } from './scope.ts';
 
 const { SEED: chosenSeed, SCHEDULES: chosenCount } = process.env;
 
-/** The full run goes where no run was before, and says from where. */
-const firstSeed = chosenSeed !== undefined ? Number(chosenSeed) : isFull ? Date.now() % 2 ** 31 : 1;
-if (isFull && chosenSeed === undefined) process.stdout.write(`schedules from SEED=${firstSeed}\n`);
+/** `--seed` of the test commands, which print it. */
+export const firstSeed = Number(chosenSeed ?? process.env['TEST_SEED'] ?? 1);
 
 /** True if one schedule is replayed: then nothing is said about what many of them come to. */
 export const isReplay = chosenSeed !== undefined;

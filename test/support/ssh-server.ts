@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../scripts/processes/free-port.ts';
+import { requirePrograms } from './needs.ts';
 
 export interface SshServer {
   /** Words that enter a shell on it: `ssh …options host`. */
@@ -14,6 +15,7 @@ export interface SshServer {
 }
 
 export async function startSshServer(): Promise<SshServer> {
+  requirePrograms('ssh', '/usr/sbin/sshd');
   const folder = mkdtempSync(join(tmpdir(), 'sshd-test-'));
   const path = (name: string): string => join(folder, name);
   for (const name of ['host', 'user'])

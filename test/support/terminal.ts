@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { onTestFinished } from 'vitest';
 import { quoteForBash } from '../../runner/execute/quote.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
+import { requirePrograms } from './needs.ts';
 
 export interface Terminal {
   /** As typed on the keyboard: `\r` is Enter, `\u0003` Ctrl-C, `\u0004` Ctrl-D, `\t` Tab. */
@@ -27,6 +28,7 @@ export interface TerminalOptions {
 
 /** Ends with the test, if it has not before. */
 export function openTerminal(argv: readonly string[], options: TerminalOptions): Terminal {
+  requirePrograms('script');
   const { cwd, env, columns = 200 } = options;
   const command = `stty cols ${columns}; exec ${argv.map(quoteForBash).join(' ')}`;
   const wrapped = `exec bash -c ${quoteForPosix(command)}`;

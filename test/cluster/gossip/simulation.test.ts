@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { Pattern } from '../../../cluster/gossip/pattern.ts';
 import { mergePattern } from '../../../cluster/gossip/siblings.ts';
 import { randomInteger } from '../../../cluster/io/random.ts';
+import { firstSeed } from '../../support/seeds.ts';
 import { GossipNetwork } from './network.ts';
 
 /** `GOSSIP_SEED=17` runs one schedule again. */
 const only = process.env['GOSSIP_SEED'];
-const first = randomInteger({ fraction: Math.random }, 1_000_000);
 const seeds =
-  only === undefined ? Array.from({ length: 15 }, (_, index) => first + index) : [Number(only)];
+  only === undefined ? Array.from({ length: 15 }, (_, index) => firstSeed + index) : [Number(only)];
 
 function pick(network: GossipNetwork): readonly [number, number] {
   const from = randomInteger(network.random, network.sets.length);

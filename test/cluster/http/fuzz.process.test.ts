@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type EndpointName, endpoints, errorEnvelope } from '../../../cluster/contract.ts';
 import { peerProtocol, writeFrame } from '../../../cluster/rpc/frame.ts';
 import * as internal from '../../../cluster/rpc/messages.ts';
+import { firstSeed } from '../../support/seeds.ts';
 import { type LiveCluster, makeCluster } from '../node/live-cluster.ts';
 import { requireDeclared } from './declared-errors.ts';
 import { sendFrom } from './send-from.ts';
@@ -17,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.destroy());
 
-const runs = { numRuns: 150, seed: Number(process.env['SEED'] ?? Date.now()) };
+const runs = { numRuns: 150, seed: firstSeed };
 
 const paths = fc.oneof(
   fc.constantFrom(...Object.values(endpoints).map(({ path }) => path)),

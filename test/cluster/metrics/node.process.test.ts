@@ -3,11 +3,14 @@ import { get } from 'node:https';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
+import { requirePrograms } from '../../support/needs.ts';
 import { type LiveCluster, type LiveNode, makeCluster } from '../node/live-cluster.ts';
 import { createSpaces } from '../node/moving.ts';
 import { seriesOf } from './series.ts';
+
+beforeEach(() => requirePrograms('promtool', 'openssl'));
 
 let cluster: LiveCluster;
 beforeAll(async () => {

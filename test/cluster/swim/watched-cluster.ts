@@ -1,6 +1,7 @@
 /** What the simulations share: which seeds, a cluster under watch, and how to pick victims. */
 import { randomInteger } from '../../../cluster/io/random.ts';
 import { isFull } from '../../support/scope.ts';
+import { firstSeed } from '../../support/seeds.ts';
 import {
   type Change,
   type Checker,
@@ -17,7 +18,7 @@ export const simulationTimeoutMs = 120_000 * Math.max(1, Number(runs));
 /** `SEED=17` repeats one run of a test; `RUNS=20` makes twenty times as many runs as a test says. */
 export function seeds(count: number): number[] {
   if (chosenSeed !== undefined) return [Number(chosenSeed)];
-  return Array.from({ length: Math.ceil(count * Number(runs)) }, (_, index) => index + 1);
+  return Array.from({ length: Math.ceil(count * Number(runs)) }, (_, index) => firstSeed + index);
 }
 
 /** A cluster that is watched from its first step; what the checkers find ends up in `faults`. */

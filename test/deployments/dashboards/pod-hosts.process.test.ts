@@ -1,8 +1,11 @@
 // In kube-prometheus-stack, the exporter of a host is named by its address, and a node by its pod.
 import { execa } from 'execa';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { dashboards, panelsOf } from '../../../scripts/dashboards/shipped.ts';
+import { requirePrograms } from '../../support/needs.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+
+beforeEach(() => requirePrograms('promtool'));
 
 test('choosing a pod shows the memory of its host, and of no other', async () => {
   const panel = dashboards.flatMap(panelsOf).find(({ title }) => title === 'Memory usage per node');

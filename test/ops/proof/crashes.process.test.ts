@@ -2,11 +2,12 @@
 // Processes that end or stand still at bad moments, and disks that fail: nothing acknowledged is lost.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
+import { firstSeed } from '../../support/seeds.ts';
 import { expectNothingLost, healLimit, type Outcome, printOutcome, Story } from './story.ts';
 
 /** Per space; there are three. */
 const rate = 10;
-const seed = Number(process.env['ENGRAM_PROOF_SEED'] ?? Math.floor(Math.random() * 2 ** 31));
+const seed = Number(process.env['ENGRAM_PROOF_SEED'] ?? firstSeed);
 
 describe(`five nodes, seed ${seed}`, () => {
   const random = mulberry32(seed);

@@ -1,7 +1,7 @@
 // Whole Debian machines as test hosts: where this system can run them.
 import { tmpdir } from 'node:os';
 import { whyNoMachines } from '../../../ops/testbed/hosts/machine/base.ts';
-import { needsHosts } from './ops.ts';
+import { needs } from '../../support/needs.ts';
 
 export const hasMachines = (await whyNoMachines(tmpdir())) === undefined;
-export const needsMachines = needsHosts(hasMachines);
+export const needsMachines = needs('machines', hasMachines);

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect } from 'vitest';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
+import { needs } from '../../support/needs.ts';
 import { isFull } from '../../support/scope.ts';
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -16,17 +17,7 @@ const program = join(root, 'ops/bin/engram-ops');
 const trial = spawnSync('unshare', ['--user', '--map-root-user', '--net', 'true']);
 export const hasNamespaces = trial.status === 0;
 
-/** Options of a test that is left out without certain hosts. The last line of `npm test` counts such tests. */
-export function needsHosts(areHere: boolean) {
-  return areHere ? {} : { skip: true, meta: { lacksHosts: true } };
-}
-export const needsNamespaces = needsHosts(hasNamespaces);
-
-declare module 'vitest' {
-  interface TaskMeta {
-    lacksHosts?: boolean;
-  }
-}
+export const needsNamespaces = needs('namespaces', hasNamespaces);
 
 export type Mode = 'namespace' | 'loopback';
 

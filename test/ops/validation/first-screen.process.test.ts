@@ -6,12 +6,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { reportPage } from '../../../ops/validation/html/page.ts';
 import { reportSchema } from '../../../ops/validation/report.ts';
 import { chromiumPath } from '../../../scripts/processes/chromium-path.ts';
+import { requirePrograms } from '../../support/needs.ts';
 import { mostlyWaived } from '../support/reports.ts';
 
 test('the kind of cluster, the limits and the signature are on the first screen', async () => {
   const real = reportSchema.parse(
     JSON.parse(readFileSync('public/validation-report.json', 'utf8')),
   );
+  requirePrograms(chromiumPath);
   const browser = await chromium.launch({ executablePath: chromiumPath });
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });

@@ -2,10 +2,13 @@
 // Completion, asked as the scripts ask, and at the Tab key of a real bash and a real zsh.
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { requirePrograms } from '../../support/needs.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { openTerminal, type Terminal } from '../../support/terminal.ts';
 import { cliEnvironment, main, node, page, runCli } from './run-cli.ts';
+
+beforeEach(() => requirePrograms('zsh'));
 
 const body =
   '## Steps\n\n```bash name=look\ndate\n```\n\n```bash name=mend\ndate\n```\n\n## Teardown\n\n```bash name=clean\ndate\n```\n';

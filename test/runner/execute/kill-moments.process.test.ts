@@ -14,6 +14,7 @@ import { removeStaleRuns } from '../../../runner/execute/run-folder.ts';
 import { freePort } from '../../../scripts/processes/free-port.ts';
 import { isRunning } from '../../support/processes.ts';
 import { isFull } from '../../support/scope.ts';
+import { firstSeed } from '../../support/seeds.ts';
 import { main } from '../cli/run-cli.ts';
 
 const rounds = isFull ? 200 : 12;
@@ -217,7 +218,7 @@ function createRandom(seed: number): () => number {
 }
 
 test(`${rounds} random moments leave nothing behind`, { timeout: 900_000 }, async () => {
-  const seed = Number(process.env['SEED'] ?? Date.now() % 2 ** 31);
+  const seed = firstSeed;
   process.stdout.write(`SEED=${seed}\n`);
   const random = createRandom(seed);
   const moments = Array.from({ length: rounds }, (_, round): Moment => {

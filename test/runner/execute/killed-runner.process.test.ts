@@ -15,6 +15,7 @@ import {
   removeStaleRuns,
 } from '../../../runner/execute/run-folder.ts';
 import { isFull } from '../../support/scope.ts';
+import { firstSeed } from '../../support/seeds.ts';
 
 const rounds = isFull ? 30 : 8;
 const driver = fileURLToPath(new URL('../../support/kill-me.ts', import.meta.url));
@@ -63,7 +64,7 @@ function createRandom(seed: number): () => number {
 }
 
 test('a runner killed at any moment leaves no process and no folder that the next start does not clean', async () => {
-  const seed = Number(process.env['SEED'] ?? Date.now() % 2 ** 31);
+  const seed = firstSeed;
   process.stdout.write(`SEED=${seed}\n`);
   const random = createRandom(seed);
   for (let round = 0; round < rounds; round += 1) {

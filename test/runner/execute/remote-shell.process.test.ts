@@ -1,12 +1,15 @@
 // Shells on targets that can be had without a server. A real sshd: ssh-shell.process.test.ts.
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { pollUntil } from '../../../runner/execute/poll.ts';
 import { testShell } from '../../conformance/shell.ts';
+import { requirePrograms } from '../../support/needs.ts';
 import { expectGone, readPid } from '../../support/processes.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { remoteShell } from '../../support/shell.ts';
+
+beforeEach(() => requirePrograms('ps'));
 
 const path = `PATH=${process.env['PATH']}`;
 

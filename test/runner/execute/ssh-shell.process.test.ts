@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { pollUntil } from '../../../runner/execute/poll.ts';
 import { RemoteSession } from '../../../runner/execute/remote-session.ts';
 import { testShell } from '../../conformance/shell.ts';
@@ -10,12 +10,12 @@ import { type SshServer, startSshServer } from '../../support/ssh-server.ts';
 
 let server: SshServer;
 
-beforeAll(async () => {
-  server = await startSshServer();
+beforeEach(async () => {
+  server ??= await startSshServer();
 });
 
 afterAll(() => {
-  server.stop();
+  server?.stop();
 });
 
 const bench = createBench((options) => new RemoteSession({ ...options, prefix: server.prefix }));

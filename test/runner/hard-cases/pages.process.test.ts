@@ -1,8 +1,11 @@
 // Page in, verdict and message out. `UPDATE=1` writes the expected files anew.
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { requirePrograms } from '../../support/needs.ts';
 import { pageNames, pagesFolder, runPages } from './run-pages.ts';
+
+beforeEach(() => requirePrograms('pgrep'));
 
 describe('a page about a hard case', () => {
   let results: ReadonlyMap<string, string> = new Map();

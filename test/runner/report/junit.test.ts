@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { describe, expect, test } from 'vitest';
 import { junit } from '../../../runner/report/junit.ts';
+import { needsPrograms } from '../../support/needs.ts';
 import { failed, failedWith, finished, mainPath, print, stepReport } from './sample-report.ts';
 
 interface Case {
@@ -97,7 +98,7 @@ describe('the JUnit reporter', () => {
     expect(shown.endsWith('ýþÿ\n')).toBe(true);
   });
 
-  test('is read by expat, whatever a step prints', async () => {
+  test('is read by expat, whatever a step prints', needsPrograms('python3'), async () => {
     const texts = [
       Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)).join(''),
       ']]> <![CDATA[ -- --> &amp; &#0; </system-out>',

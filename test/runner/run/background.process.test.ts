@@ -3,10 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { pretty } from '../../../runner/report/pretty.ts';
+import { requirePrograms } from '../../support/needs.ts';
 import { exitCode, literalText, type StepSketch } from '../../support/plan-literals.ts';
 import { expectGone, isRunning, readPid } from '../../support/processes.ts';
 import { captureLine, runSketch, runSketches, stepLines } from '../../support/run-plan.ts';
 import { print } from '../report/sample-report.ts';
+
+beforeEach(() => requirePrograms('ps'));
 
 let folder = '';
 

@@ -1,7 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { requirePrograms } from '../../support/needs.ts';
 import { exitCode, literalText, type StepSketch } from '../../support/plan-literals.ts';
 import { captureLine, runSketch, stepLines } from '../../support/run-plan.ts';
+
+beforeEach(() => requirePrograms('python3'));
 
 const python = (code: string, output: string): StepSketch => ({
   language: 'python',

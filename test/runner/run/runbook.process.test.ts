@@ -2,9 +2,12 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { requirePrograms } from '../../support/needs.ts';
 import { exitCode, lineSpan, literalText } from '../../support/plan-literals.ts';
 import { expectGone, readPid } from '../../support/processes.ts';
 import { captureLine, runSketch, runSketches, stepLines } from '../../support/run-plan.ts';
+
+beforeEach(() => requirePrograms('pgrep'));
 
 let folder = '';
 

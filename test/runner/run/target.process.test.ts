@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, test } from 'vitest';
 import { exitCode, literalText, type PlanSketch, sketchPlan } from '../../support/plan-literals.ts';
 import { expectGone, readPid } from '../../support/processes.ts';
 import { captureLine, runPlans, stepLines } from '../../support/run-plan.ts';
@@ -12,13 +12,13 @@ import { type SshServer, startSshServer } from '../../support/ssh-server.ts';
 let server: SshServer;
 let folder = '';
 
-beforeAll(async () => {
-  server = await startSshServer();
+beforeEach(async () => {
+  server ??= await startSshServer();
   folder = mkdtempSync(join(tmpdir(), 'target-test-'));
 });
 
 afterAll(() => {
-  server.stop();
+  server?.stop();
   rmSync(folder, { recursive: true, force: true });
 });
 

@@ -5,6 +5,9 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runConfigCheck } from '../../../../cluster/cli/config/check.ts';
+import { requirePrograms } from '../../../support/needs.ts';
+
+beforeEach(() => requirePrograms('openssl'));
 
 const program = resolve(import.meta.dirname, '../../../../ops/bin/engram');
 const run = promisify(execFile);

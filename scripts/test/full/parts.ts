@@ -1,0 +1,65 @@
+// The parts of the full run, each of which can run alone.
+import { checks, runChecks } from '../checks.ts';
+import type { Count } from '../count.ts';
+import { findProject, listTestFiles } from '../files.ts';
+import { mutationAreas } from '../mutation-areas.ts';
+import { measureCoverage, runBrowser, runMutants, runVitest, type SuiteRun } from '../suites.ts';
+
+export interface Part {
+  readonly name: string;
+  /** What gets a result of its own: test files, scenarios, or names. */
+  readonly list: () => readonly string[] | Promise<readonly string[]>;
+  readonly run: (ids: readonly string[], suite: SuiteRun) => Promise<Count>;
+  readonly usesHosts?: boolean;
+  /** Its results are not of files, so a filter selects one only if the part is named. */
+  readonly isByName?: true;
+}
+
+function defineFiles(name: string, projects = [name]): Part {
+  return {
+    name,
+    list: () => listTestFiles().filter((file) => projects.includes(findProject(file))),
+    run: name === 'browser' ? runBrowser : runVitest,
+    usesHosts: name !== 'browser' && name !== 'unit',
+  };
+}
+
+/** `file` has one test for each scenario in TEST_SCENARIOS. */
+function defineScenarios(
+  name: string,
+  file: string,
+  takes: (tags: readonly string[]) => boolean,
+): Part {
+  return {
+    name,
+    list: async () => {
+      const { listAllScenarios } = await import('../../verify/scenarios.ts');
+      return (await listAllScenarios()).filter(({ tags }) => takes(tags)).map((one) => one.file);
+    },
+    run: (ids, suite) =>
+      runVitest([`test/scenarios/${file}.process.test.ts`], {
+        ...suite,
+        env: { TEST_SCENARIOS: ids.join('\n'), TEST_PART: name },
+      }),
+    usesHosts: true,
+  };
+}
+
+const runsAnywhere = (tags: readonly string[]): boolean =>
+  !tags.includes('machines') && !tags.includes('kubernetes');
+
+/** The scenarios come early: they find the most. */
+export const parts: readonly Part[] = [
+  { name: 'checks', list: () => checks.map(({ name }) => name), run: runChecks, isByName: true },
+  defineFiles('unit'),
+  defineScenarios('scenarios', 'best-hosts', (tags) => !tags.includes('kubernetes')),
+  defineScenarios('namespaces', 'other-hosts', runsAnywhere),
+  defineScenarios('loopback', 'other-hosts', runsAnywhere),
+  defineFiles('process', ['runbooks', 'process']),
+  defineFiles('machines'),
+  defineFiles('proof'),
+  defineScenarios('kubernetes', 'kubernetes', (tags) => tags.includes('kubernetes')),
+  defineFiles('browser'),
+  { name: 'coverage', list: () => ['coverage'], run: measureCoverage, isByName: true },
+  { name: 'mutants', list: () => Object.keys(mutationAreas), run: runMutants, isByName: true },
+];

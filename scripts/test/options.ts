@@ -1,0 +1,98 @@
+// The command line of the three test commands.
+import { randomInt } from 'node:crypto';
+import { parseArgs } from 'node:util';
+import type { Shard } from '../../runner/cli/select.ts';
+import { parts } from './full/parts.ts';
+
+export interface Options {
+  readonly size: 'quick' | 'check' | 'full';
+  readonly filters: readonly string[];
+  readonly isFresh: boolean;
+  readonly isStrict: boolean;
+  readonly onlyChecks: boolean;
+  readonly seed: number;
+  readonly resumes: boolean;
+  readonly parts: readonly string[];
+  readonly shard: Shard;
+}
+
+const names = parts.map(({ name }) => name);
+const usage = `Usage: npm test | npm run check | npm run test:full  [-- OPTION… FILTER…]
+
+  npm test           a few minutes: every part, one scenario, and the site in a browser
+  npm run check      before a merge: linters, types and tests, unless they have passed and not changed since
+  npm run test:full  before a release: also the exhaustive tests, every scenario, coverage and mutants
+
+  FILTER       only the files whose path contains it
+  --strict     fail if a test is left out because this system lacks something
+  --fresh      forget what has passed before
+  --no-tests   only the checks: format, types, boundaries, dead code, scripts, pages
+  --seed N     for random inputs and clusters: a number, or \`new\` (default: 1)
+
+For test:full:
+  --resume     only what has failed or not run yet, each with the seed that it had
+  --shard I/N  only every Nth file or scenario of each part
+  --part NAME  only this part; may be repeated:
+               ${names.join(', ')}
+
+Examples:
+  npm test -- runner/parse
+  npm run test:full -- --part scenarios node-down
+  npm run test:full -- --resume
+`;
+
+/** Ends the process after help or a mistake. */
+export function readOptions(args: readonly string[]): Options {
+  if (args.includes('--help') || args.includes('-h')) {
+    process.stdout.write(usage);
+    process.exit(0);
+  }
+  try {
+    return parseOptions(args);
+  } catch (error) {
+    process.stderr.write(`error: ${(error as Error).message}\n\n${usage}`);
+    return process.exit(2);
+  }
+}
+
+export function parseOptions(args: readonly string[]): Options {
+  const [flag, text] = [{ type: 'boolean', default: false }, { type: 'string' }] as const;
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      ...{ check: flag, full: flag, resume: flag, fresh: flag, strict: flag, 'no-tests': flag },
+      ...{ seed: text, shard: text, part: { ...text, multiple: true } },
+    },
+  });
+  const { full, resume, fresh, part, shard, seed, 'no-tests': onlyChecks } = values;
+  if (!full && (resume || part || shard))
+    throw new Error('--resume, --part and --shard belong to `npm run test:full`');
+  if (resume && (fresh || seed))
+    throw new Error('--resume continues a run as it was, so it takes neither --fresh nor --seed');
+  const unknown = part?.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`There is no part \`${unknown}\``);
+  return {
+    size: full ? 'full' : values.check || onlyChecks ? 'check' : 'quick',
+    filters: positionals,
+    isFresh: fresh,
+    isStrict: values.strict,
+    onlyChecks,
+    seed: parseSeed(seed),
+    resumes: resume,
+    parts: onlyChecks ? ['checks'] : (part ?? names),
+    shard: parseShard(shard),
+  };
+}
+
+function parseSeed(text = '1'): number {
+  if (text === 'new') return randomInt(2, 1e8);
+  if (/^[1-9]\d{0,7}$/.test(text)) return Number(text);
+  throw new Error(`Unexpected seed \`${text}\`, expected \`new\` or a number from 1 to 99999999`);
+}
+
+function parseShard(text = '1/1'): Shard {
+  const [, index = 0, of = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= of) return { index, of };
+  throw new Error(`Unexpected shard \`${text}\`, expected one such as 2/4`);
+}

@@ -1,0 +1,28 @@
+// What `npm test` runs. It needs no more than `npm start` does; a test that wants another program says so with
+// `test/support/needs.ts`. Process and browser tests join by name, so that the time does not grow by itself.
+import { findProject } from './files.ts';
+import { matchesAny } from './keys.ts';
+
+export const slowUnitTests = [
+  'test/cluster/node/simulation.test.ts',
+  'test/cluster/swim/simulation-{anything,faults}.test.ts',
+  'test/repo/{rooms,needs}.test.ts',
+  'test/runner/commands/update/properties.test.ts',
+  'test/runner/parse/any-input.test.ts',
+];
+
+export const quickTests = [
+  'test/content/one-scenario.process.test.ts',
+  'test/runner/cli/{decisions,false-green,live-policy,run-command}.process.test.ts',
+  'test/runner/commands/{guide/guide-transcript,mcp/decisions}.process.test.ts',
+  'test/runner/run/secrets.process.test.ts',
+  'test/cluster/node/failover.process.test.ts',
+  'test/ops/cli.process.test.ts',
+  'test/site/published/incident.e2e.ts',
+];
+
+/** `id`: a test file, or the name of a check. */
+export function isQuick(id: string): boolean {
+  if (id === 'runbooks') return true;
+  return findProject(id) === 'unit' ? !matchesAny(id, slowUnitTests) : matchesAny(id, quickTests);
+}

@@ -1,0 +1,57 @@
+// @module-tag full
+// Every scenario with TLS, on the best hosts that this system has; and that its pages would not pass if they lied.
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { listAllScenarios } from '../../scripts/verify/scenarios.ts';
+import { expectGreen, expectNoClusterIn } from '../content/expect-scenarios.ts';
+import { createLiar } from '../content/mutants/liar.ts';
+import { record } from '../content/mutants/record.ts';
+import { hasMachines, needsMachines } from '../ops/support/machines.ts';
+import { needsNamespaces } from '../ops/support/ops.ts';
+import { currentEnvironment } from '../support/current-environment.ts';
+import { firstSeed } from '../support/seeds.ts';
+import { testEachScenario } from './chosen.ts';
+
+/** For all scenarios together. */
+const mutantsMin = 300;
+const all = (await listAllScenarios()).filter(({ tags }) => !tags.includes('kubernetes'));
+const liar = createLiar();
+let [clusters, proved] = ['', 0];
+
+beforeAll(async () => {
+  clusters = await mkdtemp(join(tmpdir(), 'clusters-'));
+});
+
+function findNeeds(file: string) {
+  const onMachines =
+    hasMachines || all.some((one) => one.file === file && one.tags.includes('machines'));
+  return onMachines ? needsMachines : needsNamespaces;
+}
+
+testEachScenario(
+  'passes, and fails for every lie about what comes out',
+  findNeeds,
+  async (file) => {
+    const { report, tried } = await record(file, firstSeed, {
+      ...currentEnvironment(),
+      ENGRAM_OPS_HOME: clusters,
+      ENGRAM_TEST_HOSTS: hasMachines ? 'machines' : 'namespaces',
+      ENGRAM_TEST_REUSE_WHILE: String(process.pid),
+      // The other runs prove these pages without TLS.
+      ENGRAM_TEST_TLS: 'yes',
+    });
+    expectGreen(report, hasMachines ? 'machine' : 'namespace');
+    expect(await liar.findSurvivors(tried)).toEqual([]);
+    proved += 1;
+  },
+);
+
+afterAll(async () => {
+  await expectNoClusterIn(clusters);
+  await rm(clusters, { recursive: true });
+  const { failed, refused, survived } = liar.fates;
+  process.stdout.write(`lies: ${failed} failed, ${refused} refused, ${survived} survived\n`);
+  expect(failed + refused + survived).toBeGreaterThanOrEqual((mutantsMin * proved) / all.length);
+});
