@@ -1,7 +1,7 @@
 // `npm run bundle`: writes the runner's npm package to dist/runner, or to the given folder.
 import { copyFile, cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { thirdPartyNotices } from './bundle/notices.ts';
+import { writeNotices } from './bundle/notices.ts';
 import { type PackageInfo, readPackageInfo } from './bundle/package-info.ts';
 import { bundleRunner } from './bundle/runner.ts';
 import { writeTypes } from './bundle/types.ts';
@@ -39,7 +39,7 @@ const metafiles = await bundleRunner({
 });
 await Promise.all([
   writeFile(join(target, 'package.json'), packageFile(await readPackageInfo(root))),
-  writeFile(join(target, 'THIRD-PARTY-NOTICES.md'), await thirdPartyNotices(root, metafiles)),
+  writeNotices(root, target, metafiles, packageName),
   copyFile(join(root, 'runner/README.md'), join(target, 'README.md')),
   copyFile(join(root, 'LICENSE'), join(target, 'LICENSE')),
   cp(join(root, 'public/schemas'), join(target, 'schemas'), { recursive: true }),

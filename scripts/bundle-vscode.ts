@@ -4,6 +4,7 @@ import { copyFile, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
+import { writeNotices } from './bundle/notices.ts';
 
 const root = join(import.meta.dirname, '..');
 const source = join(root, 'deployments/vscode');
@@ -12,7 +13,9 @@ const result = join(root, 'build/runbook.vsix');
 
 await rm(folder, { recursive: true, force: true });
 await mkdir(folder, { recursive: true });
-await build({
+const { metafile } = await build({
+  absWorkingDir: root,
+  metafile: true,
   entryPoints: [join(source, 'extension.ts')],
   outfile: join(folder, 'extension.js'),
   bundle: true,
@@ -26,6 +29,7 @@ for (const file of ['package.json', 'README.md']) {
   await copyFile(join(source, file), join(folder, file));
 }
 await copyFile(join(root, 'LICENSE'), join(folder, 'LICENSE'));
+await writeNotices(root, folder, [metafile]);
 // Fetched when it is needed: it is larger than all that it packs.
 await execa({ cwd: folder, stdout: 'inherit', stderr: 'inherit' })('npm', [
   'exec',

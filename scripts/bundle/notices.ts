@@ -1,34 +1,48 @@
-// Collects the licences of bundled packages, which must be distributed with the bundle.
-import { readdir, readFile } from 'node:fs/promises';
+// Writes what must be distributed with a bundle: the licences of the software inside, and its list in CycloneDX.
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
+import { type Component, findComponents } from './components.ts';
+import { type PackageInfo, readPackageInfo } from './package-info.ts';
 
-export async function thirdPartyNotices(
+/** `name`: of the package that has the bundles. Default: this project's. */
+export async function writeNotices(
   root: string,
+  target: string,
   metafiles: readonly Metafile[],
-): Promise<string> {
-  const texts = packagesIn(metafiles).map(async ([name, path]) => {
-    const folder = join(root, path);
-    const { license } = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as {
-      readonly license: string;
-    };
-    // The Apache licence also requires the NOTICE file.
-    const files = (await readdir(folder)).filter((entry) =>
-      /^(licen[cs]e|notice)(\.md|\.txt)?$/i.test(entry),
-    );
-    const parts = await Promise.all(files.map((file) => readFile(join(folder, file), 'utf8')));
-    const text = parts.map((part) => `\n${part.trim()}\n`).join('');
-    return `## ${name} (${license})\n${text}`;
-  });
-  return `# Software in this package\n\n${(await Promise.all(texts)).join('\n')}`;
+  name?: string,
+): Promise<void> {
+  const components = findComponents(root, metafiles);
+  const info = { ...(await readPackageInfo(root)), ...(name && { name }) };
+  await mkdir(target, { recursive: true });
+  await writeFile(join(target, 'sbom.cdx.json'), formatCycloneDx(info, components));
+  await writeFile(join(target, 'THIRD-PARTY-NOTICES.md'), formatNotices(components));
 }
 
-/** Name and folder of each package; only one of several versions. */
-function packagesIn(metafiles: readonly Metafile[]): readonly (readonly [string, string])[] {
-  const found = new Map<string, string>();
-  for (const path of metafiles.flatMap(({ inputs }) => Object.keys(inputs))) {
-    const [, folder, name] = /^(.*node_modules\/((?:@[^/]+\/)?[^/]+))\//.exec(path) ?? [];
-    if (folder !== undefined && name !== undefined) found.set(name, folder);
-  }
-  return [...found].toSorted(([a], [b]) => (a < b ? -1 : 1));
+function formatNotices(components: readonly Component[]): string {
+  const entries = components.map(({ name, version, license, text, inside }) => {
+    const title = `${name}${version ? ` ${version}` : ''} (${license})${inside ? `, inside ${inside}` : ''}`;
+    return `## ${title}\n\n${text.replaceAll('\r', '').replaceAll(/^(?=.)/gm, '    ')}\n`;
+  });
+  return `# Software in this package\n\n${entries.join('\n')}`;
+}
+
+/** Without a time or serial number, so that the same sources give the same file. */
+function formatCycloneDx(own: PackageInfo, components: readonly Component[]): string {
+  const describe = (type: string, { name, version, license }: PackageInfo | Component) => ({
+    ...{ type, name, version },
+    licenses: [{ expression: license }],
+  });
+  const bom = {
+    bomFormat: 'CycloneDX',
+    specVersion: '1.6',
+    version: 1,
+    metadata: { component: describe('application', own) },
+    components: components.map((one) => ({
+      ...describe('library', one),
+      'bom-ref': one.purl,
+      purl: one.purl,
+    })),
+  };
+  return `${JSON.stringify(bom, null, 2)}\n`;
 }

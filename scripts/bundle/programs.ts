@@ -1,6 +1,8 @@
 // The programs in `build/`. A checkout runs the same files as the npm package and the releases on test machines.
+import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
+import { writeNotices } from './notices.ts';
 import { readPackageInfo } from './package-info.ts';
 import { bundleProgram, type Library, type Program, wholePackage } from './program.ts';
 import { bundleRunner } from './runner.ts';
@@ -49,5 +51,9 @@ export async function bundlePrograms(root: string): Promise<readonly Metafile[]>
     bundleRunner({ root, target: join(target, 'runner'), packageName, pages: '../../../content/' }),
     ...programs.map((program) => bundleProgram(root, target, program)),
   ]);
-  return [...runner, ...others.flatMap(({ metafiles }) => metafiles)];
+  const all = [...runner, ...others.flatMap(({ metafiles }) => metafiles)];
+  // For the release that hosts get.
+  await writeNotices(root, join(target, 'licenses'), all);
+  await copyFile(join(root, 'LICENSE'), join(target, 'licenses/LICENSE'));
+  return all;
 }

@@ -1,10 +1,11 @@
-// What a release holds for the operator's desk: `runbook`, the pages, and the settings with which it finds them.
+// What a release holds for the operator's desk: `runbook`, the pages, the settings with which it finds them, and licences.
 
 import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { docsUrl } from '../../../cli/docs.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { programs } from '../../state/layout.ts';
+import { readNodeLicense } from './node-license.ts';
 
 /** `runbook explain` prints the guides and the reference. Fixtures and scenarios are not for operators. */
 const published = ['operations', 'guides', 'reference'];
@@ -31,6 +32,7 @@ export function writeDesk(release: string, bundles: string): void {
   for (const [from, to] of copies(bundles))
     cpSync(from, join(release, 'lib', to), { recursive: true });
   writeFileSync(join(release, 'lib/runbook.config.mjs'), settings);
+  writeFileSync(join(release, 'licenses/NODE-LICENSE'), readNodeLicense());
   writeFileSync(join(release, 'runbook'), launcher, { mode: 0o755 });
 }
 
@@ -51,6 +53,7 @@ function copies(bundles: string): (readonly [from: string, to: string])[] {
     });
   return [
     [runner, 'build/runner/bin'],
+    [join(bundles, 'licenses'), '../licenses'],
     ...published.map((name) => [join(programs.pages, name), `content/${name}`] as const),
   ];
 }
