@@ -7,7 +7,7 @@ import { type LabRecord, runningLabs, selectLab } from '../state/labs.ts';
 import { askSupervisor } from '../supervisor/control.ts';
 import { reap } from '../supervisor/reaper.ts';
 import { supervise } from '../supervisor/supervise.ts';
-import { examples, labOption, readDuration } from '../system/command-line.ts';
+import { examples, labOption, printNote, readDuration } from '../system/command-line.ts';
 import { endLab } from './down.ts';
 import { prepare } from './prepare.ts';
 import { shell } from './shell.ts';
@@ -42,7 +42,8 @@ export function defineProgram(program: Command, args: readonly string[]): void {
 }
 
 function addStarting(program: Command): void {
-  const read = async (file: string) => (await import('../file/read.ts')).readLab(file);
+  const read = async (file: string) =>
+    (await import('../file/read.ts')).readLab(file, { onNote: printNote });
   program
     .command('check <file>')
     .description('find mistakes in a lab file; needs no root')

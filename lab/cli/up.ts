@@ -9,6 +9,7 @@ import { type LabPlan, monitoringHost, operatorHost } from '../file/plan.ts';
 import { labProgram } from '../location.ts';
 import { type LabRecord, labFiles, runningLabs, writeRecord } from '../state/labs.ts';
 import type { LabSpec, Progress, StartFailure } from '../supervisor/protocol.ts';
+import { printNote } from '../system/command-line.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { statusOf } from '../system/processes.ts';
 import { shellLine } from '../system/quote.ts';
@@ -84,7 +85,7 @@ async function planOf(
   isWatched: boolean,
 ): Promise<LabPlan> {
   const { readLab } = await import('../file/read.ts');
-  const plan = readLab(file, { seed, counts: count });
+  const plan = readLab(file, { seed, counts: count, ...(isWatched && { onNote: printNote }) });
   const hosts = plan.hosts.filter(({ name }) => name !== monitoringHost);
   if (!isWatched) return { ...plan, hosts };
   if (hosts.length < plan.hosts.length) return plan;

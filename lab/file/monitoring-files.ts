@@ -6,13 +6,14 @@ import * as z from 'zod';
 import { alertsPath } from '../monitoring/notification.ts';
 import { monitoringPorts } from '../monitoring/programs.ts';
 import { gateway, type PlannedFile } from './plan.ts';
+import { fitSettings, type OnNote } from './prometheus-settings.ts';
 import type { LabFile } from './schema.ts';
 import { type KeyPath, YamlFile } from './yaml-file.ts';
 
 type Monitoring = NonNullable<LabFile['monitoring']>;
 
 const prometheusSchema = z.object({
-  global: z.unknown().optional(),
+  global: z.looseObject({}).nullish(),
   alerting: z.object({ alert_relabel_configs: z.unknown().optional() }).nullish(),
   rule_files: z.array(z.string()).nullish(),
   scrape_configs: z.array(
@@ -24,10 +25,14 @@ const alertmanagerSchema = z.looseObject({
   receivers: z.array(z.looseObject({ name: z.string() })),
 });
 
+const labelled = z.looseObject({ labels: z.looseObject({}).nullish() });
+const groupsSchema = z.object({
+  groups: z.array(labelled.extend({ rules: z.array(labelled).nullish() })),
+});
 const rulesSchema = z.union(
   [
-    z.object({ groups: z.array(z.unknown()) }),
-    z.object({ spec: z.object({ groups: z.array(z.unknown()) }) }).transform(({ spec }) => spec),
+    groupsSchema.transform(({ groups }) => ({ groups, at: ['groups'] })),
+    z.object({ spec: groupsSchema }).transform(({ spec }) => ({ ...spec, at: ['spec', 'groups'] })),
   ],
   { error: 'expected rules with `groups`, or one PrometheusRule' },
 );
@@ -36,6 +41,7 @@ export function monitoringFiles(
   lab: YamlFile,
   monitoring: Monitoring,
   groups: ReadonlyMap<string, readonly string[]>,
+  onNote: OnNote = () => undefined,
 ): readonly PlannedFile[] {
   const source = openBeside(lab, ['monitoring', 'prometheus'], monitoring.prometheus);
   const {
@@ -45,8 +51,8 @@ export function monitoringFiles(
     scrape_configs: jobs,
   } = source.parse(prometheusSchema);
   const rules = monitoring.rules
-    ? ruleFiles(lab, ['monitoring', 'rules'], monitoring.rules)
-    : ruleFiles(source, ['rule_files'], patterns ?? []);
+    ? ruleFiles(lab, ['monitoring', 'rules'], monitoring.rules, onNote)
+    : ruleFiles(source, ['rule_files'], patterns ?? [], onNote);
   const scraped = Object.entries(monitoring.targets).map(([name, wanted]) => {
     const refuse = (what: string, known: Iterable<string>) =>
       lab.mistake(
@@ -66,8 +72,9 @@ export function monitoringFiles(
       return hosts.map((host) => `${host}:${port}`);
     });
     const kept = Object.entries(job).filter(([key]) => !key.endsWith('_sd_configs'));
+    const at = ['scrape_configs', jobs.indexOf(job)];
     return {
-      ...Object.fromEntries(kept),
+      ...fitSettings('job', Object.fromEntries(kept), { source, at, onNote }),
       static_configs: [{ ...job.static_configs?.[0], targets }],
     };
   });
@@ -77,7 +84,7 @@ export function monitoringFiles(
   return [
     ...rules,
     configFile('prometheus.yml', {
-      global,
+      global: global && fitSettings('global', global, { source, at: ['global'], onNote }),
       alerting: { ...alerting, alertmanagers },
       rule_files: rules.map(({ path }) => path),
       scrape_configs: scraped,
@@ -87,7 +94,13 @@ export function monitoringFiles(
 }
 
 function alertmanagerFile(source: YamlFile): PlannedFile {
-  const { global: _, templates: __, receivers, ...rest } = source.parse(alertmanagerSchema);
+  const {
+    global: _,
+    templates: __,
+    tracing: ___,
+    receivers,
+    ...rest
+  } = source.parse(alertmanagerSchema);
   const url = `http://${gateway}:${monitoringPorts.receiver}/${alertsPath}`;
   return configFile('alertmanager.yml', {
     ...rest,
@@ -104,6 +117,7 @@ function ruleFiles(
   source: YamlFile,
   at: KeyPath,
   patterns: readonly string[],
+  onNote: OnNote,
 ): readonly PlannedFile[] {
   const hint = 'list your rule files in `monitoring.rules` of the lab file';
   if (patterns.length === 0) throw source.mistake(at, `There are no rules: ${hint}`);
@@ -117,9 +131,22 @@ function ruleFiles(
   return [...new Set(paths)].map((path, index) =>
     configFile(
       `rules/${index + 1}/${basename(path)}`,
-      openBeside(source, at, path).parse(rulesSchema),
+      readRules(openBeside(source, at, path), onNote),
     ),
   );
+}
+
+/** A group's `labels` go to each of its rules, whose own take precedence, as in Prometheus 3. */
+function readRules(source: YamlFile, onNote: OnNote): object {
+  const { groups, at } = source.parse(rulesSchema);
+  return {
+    groups: groups.map(({ labels, rules, ...group }, index) => ({
+      ...fitSettings('group', group, { source, at: [...at, index], onNote }),
+      rules: rules?.map((rule) =>
+        labels ? { ...rule, labels: { ...labels, ...rule.labels } } : rule,
+      ),
+    })),
+  };
 }
 
 /** On its server, the configuration is in /etc/prometheus, so such a path names a file beside it. */

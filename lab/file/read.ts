@@ -20,6 +20,8 @@ export type ReadOptions = {
   readonly seed?: number | undefined;
   /** By group, instead of the file's. */
   readonly counts?: ReadonlyMap<string, number> | undefined;
+  /** Gets each setting that the lab leaves out. */
+  readonly onNote?: (note: string) => void;
 };
 
 type Groups = ReadonlyMap<string, readonly string[]>;
@@ -64,7 +66,11 @@ export function readLab(path: string, options: ReadOptions = {}): LabPlan {
   add([operatorHost], file.operator);
   for (const [name, group] of Object.entries(file.hosts)) add(['hosts', name], group);
   if (file.monitoring)
-    add([monitoringHost], file.monitoring, monitoringFiles(source, file.monitoring, groups));
+    add(
+      [monitoringHost],
+      file.monitoring,
+      monitoringFiles(source, file.monitoring, groups, options.onNote),
+    );
   const variables = { ...lists('LAB_HOSTS'), ...lists('LAB_SHUFFLED', options.seed) };
   return { hosts, ready: file.ready, variables };
 }

@@ -39,6 +39,11 @@ export class YamlFile {
     return this.#error(this.#frame(this.#offset(at), message));
   }
 
+  /** One line, which begins with the place of the key. */
+  describe(at: KeyPath, message: string): string {
+    return this.#frame(this.#offset(at), message)[0] ?? message;
+  }
+
   /** Resolves a path that is written in this file. */
   beside(path: string): string {
     return isAbsolute(path) ? path : join(dirname(this.#path), path);

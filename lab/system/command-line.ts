@@ -44,3 +44,7 @@ export function readDuration(text: string): number {
   if (ms >= 1 && ms <= 168 * 3_600_000) return ms;
   throw new InvalidArgumentError('Expected a time up to 168h, such as 200ms, 30s or 5m.');
 }
+
+export function printNote(note: string): void {
+  process.stderr.write(`note: ${note}\n`);
+}

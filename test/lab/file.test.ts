@@ -1,7 +1,9 @@
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readLab } from '../../lab/file/read.ts';
+import { needsPrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const written = async (text: string, files = {}) =>
@@ -75,4 +77,45 @@ receivers: [{ name: mail, email_configs: [{ to: real }] }, { name: nobody }]`,
     route: { receiver: 'mail' },
     receivers: [{ name: 'mail', webhook_configs: [expect.anything()] }, { name: 'nobody' }],
   });
+});
+
+const monitored = (job: string) =>
+  written(
+    `${withGroup('count: 1')}monitoring: { prometheus: p.yml, alertmanager: a.yml, targets: { db: ['db:1'] } }`,
+    {
+      'p.yml': `global: { rule_query_offset: 5s, scrape_protocols: [PrometheusProto] }
+rule_files: [r.yml]
+scrape_configs: [{ job_name: db, ${job} }]`,
+      'a.yml': 'receivers: []',
+      'r.yml':
+        'groups: [{ name: g, query_offset: 1m, labels: { team: x, severity: low }, rules: [{ alert: A, expr: up, labels: { severity: page } }] }]',
+    },
+  );
+
+test(
+  'files for Prometheus 3 keep their labels, and a note names each setting that is left out',
+  needsPrograms('promtool'),
+  async () => {
+    const notes: string[] = [];
+    const path = await monitored('fallback_scrape_protocol: PrometheusText0.0.4');
+    const { hosts } = readLab(path, { onNote: (note) => notes.push(note) });
+    const [rules = '', config = ''] =
+      hosts.at(-1)?.files.map((file) => ('text' in file ? file.text : '')) ?? [];
+    const cwd = await scratchFolder({
+      'rules/1/r.yml': rules,
+      'p.yml': config.replace('/etc/prometheus/', ''),
+    });
+    await execa({ cwd })`promtool check config p.yml`;
+    expect(parse(rules).groups[0].rules[0].labels).toEqual({ team: 'x', severity: 'page' });
+    expect(notes).toHaveLength(4);
+    expect(notes[1]).toMatch(/p.yml:3:34 .* no `fallback_scrape_protocol`, and runs without it/);
+  },
+);
+
+test('a setting that Prometheus would refuse after the boot is refused at its line', async () => {
+  const path = await monitored('scrape_intervall: 5s');
+  const details = expect.arrayContaining([
+    expect.stringMatching(/p.yml:3:34 .*`scrape_intervall`/),
+  ]);
+  expect(() => readLab(path)).toThrow(expect.objectContaining({ details }));
 });
