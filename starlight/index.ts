@@ -1,5 +1,6 @@
 // The entry point: a Starlight plugin that publishes runbooks. The schema of their front matter is in schema.ts.
 import type { StarlightPlugin } from '@astrojs/starlight/types';
+import { isShallowClone } from './data/git-history.ts';
 import { runbooksIntegration } from './integration.ts';
 import { addRemarkPlugins } from './markdown/remark-plugins.ts';
 import { parseOptions, type RunbooksOptions } from './options.ts';
@@ -29,6 +30,10 @@ export function runbooks(userOptions: RunbooksOptions = {}): StarlightPlugin {
       'config:setup': async (setup) => {
         const { config, astroConfig, logger } = setup;
         const project = await readProject(astroConfig);
+        if (setup.command === 'build' && isShallowClone(project.root))
+          logger.warn(
+            'This clone is shallow, so pages lose their dates, and renamed pages their old addresses. Run `git fetch --unshallow`, or check out with `fetch-depth: 0`.',
+          );
         await addRemarkPlugins(astroConfig.markdown, project, options.drawings);
         setup.updateConfig(
           starlightConfig(config, project.folder, (message) => logger.warn(message)),

@@ -17,6 +17,12 @@ export function readGitHistory(root: string, folder: string): GitHistory {
   return parseGitLog(isWhole ? git('log', ...options, '--', folder) : '');
 }
 
+export function isShallowClone(root: string): boolean {
+  return (
+    execaSync({ cwd: root, reject: false })`git rev-parse --is-shallow-repository`.stdout === 'true'
+  );
+}
+
 /** The newest commit comes first. */
 function parseGitLog(log: string): GitHistory {
   const [dates, renames] = [new Map<string, Date>(), new Map<string, string>()];

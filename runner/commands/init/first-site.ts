@@ -78,13 +78,27 @@ const publishJob = `
     runs-on: ubuntu-24.04
     permissions: { pages: write, id-token: write }
     environment: github-pages
+    concurrency: pages
+    timeout-minutes: 15
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
 `;
+
+/** An archive, because the cache action runs without root, and an image needs its owners and attributes. */
+const restoreImage = `      - id: week
+        run: date +week=%G-%V >>"$GITHUB_OUTPUT"
+      # The machines' image is built once a week, and when a lab file changes.
+      - uses: actions/cache@v5
+        with:
+          path: ~/lab-layers.tar
+          key: lab-\${{ steps.week.outputs.week }}-\${{ hashFiles('package-lock.json', '**/_fixtures/*.yml') }}
+`;
+const layers = '/var/cache/runbook-lab';
+const tar = `sudo tar --directory ${layers} --numeric-owner --xattrs --xattrs-include='*' --file ~/lab-layers.tar`;
 
 /** `pages`: quoted for a shell. */
 export function firstWorkflow(pages: string, hasLab: boolean, hasSite: boolean): FirstFile {
-  const runbook = `${hasLab ? 'sudo env "PATH=$PATH" ' : ''}npx --no runbook`;
+  const runbook = `${hasLab ? `sudo env "PATH=$PATH" RUNBOOK_LAB_CACHE=${layers} ` : ''}npx --no runbook`;
   const run = (command: string): string => `      - run: |\n          ${command}\n`;
   const anyway = `        if: \${{ !cancelled() }}\n`;
   const parts = [
@@ -97,14 +111,17 @@ permissions: { contents: read }
 jobs:
   test:
     runs-on: ubuntu-24.04
+    timeout-minutes: 90
 `,
     hasSite && `    outputs:\n      site: \${{ steps.site.outputs.artifact_id }}\n`,
     `    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v6
+        # The whole history: a site reads the dates and earlier addresses of its pages from it.
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-node@v6
         with: { node-version: 24 }
       # Keeps the results of earlier runs and drills.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: .runbook
           key: runbook-\${{ github.run_id }}
@@ -116,12 +133,15 @@ jobs:
       run(
         'sudo apt-get update && sudo apt-get install -y systemd-container mmdebstrap debian-archive-keyring nftables',
       ),
+    hasLab && restoreImage,
+    hasLab && run(`sudo mkdir -p ${layers}; [ ! -f ~/lab-layers.tar ] || ${tar} --extract`),
     run(`${runbook} run ${pages} --jobs auto --reporter github --report .runbook/report.json`),
     hasLab && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,
+    hasLab && run(`[ -f ~/lab-layers.tar ] || ${tar} --create .`),
     hasLab && run('sudo chown -R "$USER" .') + anyway,
     hasSite && run('npx --no astro build') + anyway,
     hasSite &&
-      `      - uses: actions/upload-pages-artifact@v4\n${anyway}        id: site\n        with: { path: dist }\n${publishJob}`,
+      `      - uses: actions/upload-pages-artifact@v5\n${anyway}        id: site\n        with: { path: dist }\n${publishJob}`,
   ];
   return { path: '.github/workflows/runbooks.yml', text: parts.filter(Boolean).join('') };
 }

@@ -1,8 +1,11 @@
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import { expect, test } from 'vitest';
-import { readGitHistory } from '../../../starlight/data/git-history.ts';
+import { beforeEach, expect, test } from 'vitest';
+import { isShallowClone, readGitHistory } from '../../../starlight/data/git-history.ts';
+import { requirePrograms } from '../../support/needs.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+
+beforeEach(() => requirePrograms('git'));
 
 const readGitDates = (root: string) => readGitHistory(root, 'content').dates;
 
@@ -25,6 +28,7 @@ test('a full checkout has dates, also for names outside ASCII; a shallow one has
   const shallow = await scratchFolder();
   await execa('git', ['clone', '--quiet', '--depth=1', pathToFileURL(root).href, shallow]);
   expect(readGitDates(shallow).size).toBe(0);
+  expect([root, shallow].map(isShallowClone)).toEqual([false, true]);
 });
 
 test('a page has the date of its newest commit, and all its earlier names', async () => {
