@@ -21,6 +21,8 @@ Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K)
   return groups;
 };
 
+URL.parse ??= (url, base) => (URL.canParse(url, base) ? new URL(url, base) : null);
+
 // execa calls it when it loads.
 (Set.prototype as { union?: unknown }).union ??= function <T>(this: Set<T>, other: Set<T>): Set<T> {
   return new Set([...this, ...other]);

@@ -19,7 +19,7 @@ const onMachines = 'content/_scenarios/disk/no-inodes.md';
 
 test('only the named page runs, and the last lines count what did not', async () => {
   const { exitCode, stdout, stderr } = await verify('--fresh', '--seed', '1', page, onMachines);
-  expect(stdout).toMatch(/^✓ .*Nobody ended the drain.*\n\n✓ \d+ passed {2}1 scenario,/);
+  expect(stdout).toMatch(/^(?:✓ End a forgotten drain › .*\n){2}\n✓ \d+ passed {2}2 scenarios,/);
   expect(stdout).not.toContain('fixture.');
   expect(stderr).toMatch(
     /\n(\d) of \d selected scenarios did not run:\n {2}\1 for lack of machines: .*$/,

@@ -32,8 +32,9 @@ export async function train(args: readonly string[]): Promise<number> {
     .argument('[alert]', 'such as EngramNodeDown, or the file of a scenario; default: any')
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' }).args;
+  if (!existsSync(join(root, 'content/_scenarios')))
+    return say('exercises need a checkout of the repository', 2);
   const suitable = incidents(root).filter(({ isExercise }) => isExercise);
-  if (suitable.length === 0) return say('exercises need a checkout of the repository', 2);
   const choice = suitable.filter(
     ({ alert, file }) =>
       wanted === undefined || wanted === alert || resolve(wanted) === join(root, file),
