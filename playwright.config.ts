@@ -38,7 +38,7 @@ export default defineConfig({
   outputDir: 'test-results',
   workers: 2,
   fullyParallel: true,
-  // As in vitest.config.ts: `npm test` leaves out what is exhaustive.
+  // As in vitest.config.ts: `npm run check` leaves out what is exhaustive.
   ...(isFull ? {} : { grepInvert: /@full/ }),
   forbidOnly: true,
   // Deadlines, not measurements: generous, so that a busy machine does not turn a right page red.
