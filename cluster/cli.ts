@@ -1,11 +1,9 @@
 /** The `engram` command: parses arguments, handles signals and sets exit codes. The node itself is in `start.ts`. */
 import type { StartWork } from './cli/arguments.ts';
-import { secretFileOfHost } from './cli/node-config.ts';
 import type { PingWork } from './cli/ping-arguments.ts';
 import { type CommandLine, parseCommandLine } from './cli/program.ts';
-import { loadConfig, type NodeConfig } from './config.ts';
+import type { NodeConfig } from './config.ts';
 import { StartError, sentenceOf } from './errors.ts';
-import { startHttpServer } from './http/server.ts';
 import { createSystemClock } from './io/clock.ts';
 import { createJsonLogger } from './io/json-logger.ts';
 import type { Logger } from './io/logger.ts';
@@ -14,7 +12,6 @@ import { createSystemDisk } from './io/system-disk.ts';
 import { findRelease, newestRelease, type Release, releases } from './model/release.ts';
 import { explainRefusal } from './node/disk/disk-failure.ts';
 import type { FaultEdges } from './node/fault-edges.ts';
-import { systemIo } from './node/node-io.ts';
 import type { RunningNode } from './start.ts';
 
 /** 0 done, 1 the node could not start or continue, 2 wrong usage, 70 a bug. */
@@ -76,7 +73,8 @@ function finish(text: string, ok: boolean): void {
 
 async function ping(work: PingWork): Promise<void> {
   const { runPing } = await import('./cli/ping.ts');
-  const secretFile = work.secretFile ?? (await secretFileOfHost(process.env));
+  const secretFile =
+    work.secretFile ?? (await (await import('./cli/node-config.ts')).secretFileOfHost(process.env));
   const { text, answered } = await runPing(
     { ...work, secretFile },
     {
@@ -96,6 +94,7 @@ async function start(args: StartWork, release: Release, hooks: CliHooks): Promis
     ...(port === null ? {} : { port }),
     ...(logLevel === null ? {} : { logLevel }),
   };
+  const { loadConfig } = await import('./config.ts');
   const config = await loadConfig({ path: args.config, env: process.env, flags });
   if (args.exitWithParent) endWithParent();
   const node = await startWithSignals(config, release);
@@ -137,6 +136,8 @@ async function startWithSignals(config: NodeConfig, release: Release): Promise<R
     });
   }
   const { startNode } = await import('./start.ts');
+  const { startHttpServer } = await import('./http/server.ts');
+  const { systemIo } = await import('./node/node-io.ts');
   node = await startNode(config, {
     clock,
     disk: faults?.disk ?? createSystemDisk(),

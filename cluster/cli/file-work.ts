@@ -1,25 +1,20 @@
 /** The commands that work on files: `engram backup`, `config`, `data`, `restore`, `wal-backup` and `wal-replay`. */
-import { type BackupEdges, type BackupOutput, runBackup } from './backup/run.ts';
-import { runConfigCheck } from './config/check.ts';
-import { runData } from './data/show.ts';
+import type { BackupEdges, BackupOutput } from './backup/run.ts';
 import type { FileWork } from './program.ts';
-import { runRestore } from './restore/run.ts';
-import { runWalBackup } from './wal/backup.ts';
-import { runWalReplay } from './wal/replay.ts';
 
-export function runFileWork(work: FileWork, edges: BackupEdges): Promise<BackupOutput> {
+export async function runFileWork(work: FileWork, edges: BackupEdges): Promise<BackupOutput> {
   switch (work.kind) {
     case 'check':
-      return runConfigCheck(work, edges);
+      return (await import('./config/check.ts')).runConfigCheck(work, edges);
     case 'data':
-      return runData(work, edges);
+      return (await import('./data/show.ts')).runData(work, edges);
     case 'restore':
-      return runRestore(work, edges);
+      return (await import('./restore/run.ts')).runRestore(work, edges);
     case 'wal-backup':
-      return runWalBackup(work, edges);
+      return (await import('./wal/backup.ts')).runWalBackup(work, edges);
     case 'wal-replay':
-      return runWalReplay(work, edges);
+      return (await import('./wal/replay.ts')).runWalReplay(work, edges);
     default:
-      return runBackup(work, edges);
+      return (await import('./backup/run.ts')).runBackup(work, edges);
   }
 }

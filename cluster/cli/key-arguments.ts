@@ -1,6 +1,6 @@
 /** The command line of `engram key`. */
 import { Argument } from 'commander';
-import { spaceId } from '../contract/endpoint.ts';
+import { spaceIdRule } from '../model/ids.ts';
 import { type Scope, scopes } from '../security/principal.ts';
 import { collect, type Grammar, jsonOption, refuse, toPeriodMs } from './options.ts';
 
@@ -82,8 +82,8 @@ function toOrder({ name = '', scope: wanted = [], space, validFor, rate }: Optio
   if (strange !== undefined)
     refuse(`Unexpected scope \`${strange}\`, expected \`${scopes.join('`, `')}\`.`);
   for (const id of space ?? []) {
-    const issue = spaceId.safeParse(id).error?.issues[0];
-    if (issue !== undefined) refuse(`Unexpected space \`${id}\`, ${issue.message}.`);
+    if (!spaceIdRule.pattern.test(id.trim()))
+      refuse(`Unexpected space \`${id}\`, ${spaceIdRule.error}.`);
   }
   return {
     name,

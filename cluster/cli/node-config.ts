@@ -8,15 +8,8 @@ import {
   statedDataRoot,
 } from '../config.ts';
 import { StartError } from '../errors.ts';
+import { configPath } from './config-path.ts';
 import type { Env } from './options.ts';
-
-/** Where an installed node has it. A login has none of the unit's variables, and `sudo` drops those of the caller. */
-const installed = '/etc/engram/engram.toml';
-
-/** Null: nothing is named and nothing is installed, so a node has its defaults. */
-export function configPath(named: string | undefined, env: Env): string | null {
-  return named ?? env['ENGRAM_CONFIG'] ?? (existsSync(installed) ? installed : null);
-}
 
 /** The secret that the node on this host shares with the others; null without one. */
 export async function secretFileOfHost(env: Env): Promise<string | null> {

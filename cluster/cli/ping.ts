@@ -10,8 +10,7 @@ import { LinkFaults } from '../net/link-faults.ts';
 import { sealTransport } from '../net/sealed-transport.ts';
 import { datagramBytesMax, sealBytes } from '../net/transport.ts';
 import { openUdpTransport } from '../net/udp-transport.ts';
-import { readInitialFaults } from '../node/fault-edges.ts';
-import { readSigner } from '../node/security.ts';
+import { readSigner } from '../node/secret-files.ts';
 import { type CallAnswer, callNode } from '../swim/caller.ts';
 import type { PingWork } from './ping-arguments.ts';
 
@@ -46,6 +45,7 @@ async function pingOne(
   const socket = await openUdpTransport(bind, datagramBytesMax + (signer === null ? 0 : sealBytes));
   const links = new LinkFaults(random);
   if (faultsFile !== null) {
+    const { readInitialFaults } = await import('../node/fault-edges.ts');
     links.replace((await readInitialFaults(faultsFile)).links);
   }
   const wire = faultsFile === null ? socket : new FaultyTransport(socket, links, clock);

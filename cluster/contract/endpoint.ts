@@ -1,6 +1,7 @@
 /** What describes one operation of the HTTP API, and the schemas that several operations share. */
 import * as z from 'zod';
 import type { ErrorCode } from '../errors.ts';
+import { spaceIdRule } from '../model/ids.ts';
 import type { Access } from '../security/principal.ts';
 
 export type Endpoint = {
@@ -74,12 +75,7 @@ export const nodeId = z.string().regex(/^[a-z0-9](?:[a-z0-9.-]{0,61}[a-z0-9])?$/
 });
 
 /** Name of a space. Surrounding blanks are cut. `_catalog` is the cluster's own. */
-export const spaceId = z
-  .string()
-  .trim()
-  .regex(/^(?!_catalog$)[a-z0-9_-]{3,64}$/, {
-    error: 'expected 3 to 64 characters of `a-z`, `0-9`, `_` and `-`, not the reserved `_catalog`',
-  });
+export const spaceId = z.string().trim().regex(spaceIdRule.pattern, { error: spaceIdRule.error });
 
 /** Name of a memory within its space. */
 export const memoryId = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/, {

@@ -6,6 +6,11 @@ export type NodeId = string;
 /** Name of a memory space: 3 to 64 of `a-z`, `0-9`, `_`, `-`. */
 export type SpaceId = string;
 
+export const spaceIdRule = {
+  pattern: /^(?!_catalog$)[a-z0-9_-]{3,64}$/,
+  error: 'expected 3 to 64 characters of `a-z`, `0-9`, `_` and `-`, not the reserved `_catalog`',
+} as const;
+
 /** Name of a replicated log: the id of its space, or `_catalog`. */
 export type GroupId = string;
 

@@ -1,7 +1,7 @@
 /** The command line of `engram backup`. */
 import type { Command } from 'commander';
 import type { PruneRule } from '../../backup/exported.ts';
-import { configPath } from '../node-config.ts';
+import { configPath } from '../config-path.ts';
 import {
   configOption,
   type Grammar,

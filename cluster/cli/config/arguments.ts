@@ -1,5 +1,5 @@
 /** The command line of `engram config`. */
-import { configPath } from '../node-config.ts';
+import { configPath } from '../config-path.ts';
 import { type Grammar, refuse } from '../options.ts';
 
 export type ConfigCheck = {

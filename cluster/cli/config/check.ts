@@ -1,18 +1,15 @@
 /** `engram config check`: everything of a start that can be wrong before it, and nothing that leaves a trace. */
 import { X509Certificate } from 'node:crypto';
-import { createSecureContext } from 'node:tls';
 import { loadConfig, type NodeConfig } from '../../config.ts';
 import { StartError, sentenceOf } from '../../errors.ts';
 import { createSystemClock } from '../../io/clock.ts';
 import { createSilentLogger } from '../../io/logger.ts';
 import { findRelease, newestRelease } from '../../model/release.ts';
 import { formatAddress } from '../../net/address.ts';
-import { readInitialFaults } from '../../node/fault-edges.ts';
-import { openSecurity, type TlsFiles } from '../../node/security.ts';
+import type { TlsFiles } from '../../node/secret-files.ts';
+import { openSecurity } from '../../node/security.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import type { ConfigCheck } from './arguments.ts';
-import { checkData } from './data.ts';
-import { checkPorts } from './ports.ts';
 import { becomeUser, unitOf } from './unit.ts';
 
 /** Rejects with a `StartError` for what a start would reject, and for a certificate that no client would trust. */
@@ -21,30 +18,21 @@ export async function runConfigCheck(
   { env, wallMs }: BackupEdges,
 ): Promise<BackupOutput> {
   const unit = isWanted ? await unitOf(path) : null;
-  const host = isWanted && (unit === null || becomeUser(unit));
+  // Before the change of user, who may not be allowed to read the program's files.
+  const checks = isWanted ? await import('./host.ts') : null;
+  const host = checks !== null && (unit === null || becomeUser(unit));
   const config = await loadConfig({ path, env: { ...env, ...unit?.env }, flags: {} });
   const edges = { clock: createSystemClock(), logger: createSilentLogger() };
   const { tls } = await openSecurity(config, edges);
-  if (tls !== null && config.tls !== null) checkCertificate(tls, config.tls.certFile, wallMs);
-  if (host) {
-    await readInitialFaults(config.testFaults?.file ?? null);
-    const release = findRelease(env['ENGRAM_RELEASE'] ?? '') ?? newestRelease;
-    const checked = checkData(config, release, unit).then((pid) => checkPorts(config, pid));
-    await (unit === null ? checked.catch(mentionNoHost) : checked);
-  }
+  if (tls !== null && config.tls !== null) await checkCertificate(tls, config.tls.certFile, wallMs);
+  const release = findRelease(env['ENGRAM_RELEASE'] ?? newestRelease.version);
+  if (host) await checks.checkHost(config, release ?? newestRelease, unit);
   const unread = (unit?.unread ?? []).map(
     (file) => `the variables in ${file}, which this user cannot read`,
   );
   const skipped = `ports, address and data${isWanted ? '; run the command with sudo' : ''}`;
   const outcome = { path, config, host, unchecked: host ? unread : [skipped] };
-  return { ok: true, text: json ? toJson(outcome) : describe(outcome) };
-}
-
-/** No unit here uses the file, so it may be meant for another host. */
-function mentionNoHost(error: unknown): never {
-  if (!(error instanceof StartError)) throw error;
-  const hints = [error.hint ?? [], 'if the file is meant for another host, add `--no-host`'].flat();
-  throw new StartError(error.message, { cause: error.cause, hint: hints.join('; ') });
+  return { ok: true, text: json ? toJson(outcome, release?.version ?? null) : describe(outcome) };
 }
 
 type Outcome = {
@@ -54,7 +42,12 @@ type Outcome = {
   readonly unchecked: readonly string[];
 };
 
-function checkCertificate({ cert, key, ca }: TlsFiles, path: string, wallMs: number): void {
+async function checkCertificate(
+  { cert, key, ca }: TlsFiles,
+  path: string,
+  wallMs: number,
+): Promise<void> {
+  const { createSecureContext } = await import('node:tls');
   try {
     createSecureContext({ cert, key, ...(ca === null ? {} : { ca }) });
   } catch (cause) {
@@ -104,10 +97,11 @@ function shown(value: string | number | boolean | null | readonly string[]): str
   return String(value);
 }
 
-function toJson({ path, config, unchecked }: Outcome): string {
+function toJson({ path, config, unchecked }: Outcome, version: string | null): string {
   const { withoutEffect } = config;
   const outcome = {
     ok: true,
+    version,
     file: path,
     ...factsOf(config),
     without_effect: withoutEffect,

@@ -1,6 +1,6 @@
 /** The command line of `engram data`. */
 import { existsSync } from 'node:fs';
-import { configPath } from '../node-config.ts';
+import { configPath } from '../config-path.ts';
 import { type Grammar, jsonOption, refuse } from '../options.ts';
 
 export type DataWork = {

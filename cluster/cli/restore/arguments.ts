@@ -1,7 +1,7 @@
 /** The command line of `engram restore`. */
 import { type PlaceAddress, toPlace } from '../backup/place.ts';
+import { configPath } from '../config-path.ts';
 import { toMomentMs } from '../moment.ts';
-import { configPath } from '../node-config.ts';
 import {
   collect,
   configOption,

@@ -1,8 +1,8 @@
 /** The command lines of `engram wal-backup` and `engram wal-replay`. */
 import { resolve } from 'node:path';
 import { type PlaceAddress, toPlace } from '../backup/place.ts';
+import { configPath } from '../config-path.ts';
 import { momentForms, toMomentMs } from '../moment.ts';
-import { configPath } from '../node-config.ts';
 import { collect, configOption, type Grammar, jsonOption, refuse } from '../options.ts';
 
 export type WalBackupWork = {

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readSigner } from '../../../cluster/node/security.ts';
+import { readSigner } from '../../../cluster/node/secret-files.ts';
 import { PeerSigner } from '../../../cluster/security/peer-signature.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -61,6 +61,7 @@ test('a configuration that is fine is shown as the node would understand it, and
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   expect(JSON.parse(stdout)).toEqual({
     ok: true,
+    version: '0.3.0',
     file: join(folder, 'engram.toml'),
     node_id: 'node-2',
     clustered: true,
