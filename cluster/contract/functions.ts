@@ -5,3 +5,4 @@ export { createSeededRandom, type Random, randomInteger, shuffle } from '../io/r
 export { decodeUtf8 } from '../io/utf8.ts';
 export { findRelease, whyIncompatible } from '../model/release.ts';
 export { visibleText } from '../model/visible-text.ts';
+export { type StartErrorName, startErrors } from './start-errors.ts';

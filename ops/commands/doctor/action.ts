@@ -5,12 +5,11 @@ import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
-import { collect } from './collect/collect.ts';
+import { collect, type Memory } from './collect/collect.ts';
 import { withoutSecrets } from './collect/read-service.ts';
-import { confirmed } from './confirm.ts';
-import { diagnose } from './diagnose.ts';
 import type { Facts } from './facts.ts';
-import { lookBriefly, lookUntilSure } from './look.ts';
+import { lookUntilSure } from './look.ts';
+import type { LookOrder, Question } from './next-look.ts';
 import { reportOf, reportText } from './report.ts';
 
 export type DoctorOptions = ConnectOptions & {
@@ -33,27 +32,21 @@ export async function doctor(options: DoctorOptions): Promise<number> {
   }
   const connection = await connect(options);
   const targets = await connection.targets('named');
-  const examine = async (timeoutMs: number) => {
-    const prometheus = prometheusOf(options, connection);
-    const { environment, statefulSet } = connection;
-    const wanted = { targets, environment, prometheus, timeoutMs };
-    const facts = await (statefulSet
-      ? (await import('./collect/pods.ts')).collectPods(statefulSet, wanted)
-      : collect(wanted));
-    return { facts, findings: diagnose(facts) };
-  };
-  const look = async (timeoutMs: number) => {
-    // `--first` has its own way to wait for what passes.
-    const { facts, findings } = await (options.first
-      ? examine(timeoutMs)
-      : confirmed(() => examine(timeoutMs)));
-    const only = options.node === undefined ? undefined : idOf(options.node, facts);
-    return { facts, findings, report: reportOf(facts, findings, only) };
-  };
-  const say = (line: string) => void process.stderr.write(`${line}\n`);
-  const { facts, findings, report } = await (options.first
-    ? lookUntilSure(look, say)
-    : lookBriefly(look, options.json ? () => undefined : say));
+  const { environment, statefulSet } = connection;
+  const wanted = { targets, environment, prometheus: prometheusOf(options, connection) };
+  const memory: Memory = new Map();
+  const look = async (order: LookOrder): Promise<Facts> =>
+    statefulSet
+      ? (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
+      : collect({ ...wanted, order, memory });
+  const ask = (facts: Facts): Question => ({
+    first: options.first ?? false,
+    only: options.node === undefined ? undefined : idOf(options.node, facts),
+  });
+  const { facts, findings } = await lookUntilSure(look, ask, (line) => {
+    if (options.first || !options.json) process.stderr.write(`${line}\n`);
+  });
+  const report = reportOf(facts, findings, ask(facts).only);
   const shown = options.first ? { ...report, findings: report.findings.slice(0, 1) } : report;
   if (options.json) printJson(shown);
   else print(reportText(shown, report.findings.length));

@@ -1,116 +1,136 @@
 // The codes of `doctor`. Pages and scripts decide by them, so a code is never renamed, and none is part of another.
+import { type StartErrorName, startErrors } from '../../../cluster/contract/functions.ts';
 import { docsUrl } from '../../cli/docs.ts';
 
+/** What follows from a code. The severity does not: it depends on whether the node still serves. */
+type Meaning = {
+  /** Planned work: worth knowing, but no problem. */
+  readonly notice?: true;
+  /** If critical, it replaces `service-crashing` on its node. */
+  readonly explainsCrash?: true;
+  /** If critical, its node gets no packets whatever the network does. */
+  readonly explainsLostPackets?: true;
+  /**
+   * It may end by itself, some seconds after:
+   * - `restart`: a node has restarted, and has yet to rejoin, catch up or be probed.
+   * - `outage`: several have. A planned restart never causes it.
+   * - `look`: a node ended during the look, so it answered the operator and not its peers.
+   * - `failed-start`: a start was refused for a reason that is gone.
+   */
+  readonly passesAfter?: 'restart' | 'outage' | 'look' | 'failed-start';
+  /** The copies are examined last, so they can show that a node has stopped since it answered. */
+  readonly unseenStop?: 'suggests' | 'fits';
+  /** The errors of the node's program that mean it. */
+  readonly errors?: readonly StartErrorName[];
+};
+
 /** In the order in which they are printed: causes before their effects. */
-export const findingCodes = [
-  'pod-absent',
-  'pod-host-lost',
-  'pod-unschedulable',
-  'pod-image-unavailable',
-  'pod-volume-unavailable',
-  'pod-evicted',
-  'pod-volume-full',
-  'pod-oom-killed',
-  'pod-crashing',
-  'pod-policy-blocks',
-  'host-unreachable',
-  'service-missing',
-  'service-masked',
-  'program-not-executable',
-  'release-damaged',
-  'release-incompatible',
+const table = {
+  'pod-absent': { explainsCrash: true },
+  'pod-host-lost': { explainsCrash: true },
+  'pod-unschedulable': { explainsCrash: true },
+  'pod-image-unavailable': { explainsCrash: true },
+  'pod-volume-unavailable': { explainsCrash: true },
+  'pod-evicted': { explainsCrash: true },
+  'pod-volume-full': { explainsCrash: true, errors: ['diskFull'] },
+  'pod-oom-killed': { explainsCrash: true },
+  'pod-crashing': { explainsCrash: true },
+  'pod-policy-blocks': { explainsCrash: true },
+  'host-unreachable': { explainsCrash: true },
+  'service-missing': { explainsCrash: true },
+  'service-masked': { explainsCrash: true },
+  'program-not-executable': { explainsCrash: true },
+  'release-damaged': { explainsCrash: true },
+  'release-incompatible': { explainsCrash: true, errors: ['releaseIncompatible'] },
   // Before the data, because the configuration says where that is.
-  'config-invalid',
-  'data-volume-not-mounted',
-  'data-directory-read-only',
-  'disk-full',
-  'inodes-exhausted',
-  'data-directory-owner',
-  'data-directory-mode',
-  'data-of-another-node',
-  'data-of-another-cluster',
-  'log-damaged',
-  'secret-file-unusable',
-  'certificate-key-mismatch',
-  'port-taken',
-  'out-of-memory',
-  'service-limited',
-  'process-frozen',
-  'clock-skew',
-  'certificate-expired',
-  'certificate-not-yet-valid',
-  'certificate-wrong-name',
-  'certificate-untrusted',
-  'cluster-secret-differs',
-  'config-differs',
-  'restart-needed',
-  'address-changed',
-  'name-unresolved',
-  'name-wrong-address',
-  'listens-on-loopback',
-  'route-missing',
-  'packet-filter',
-  'pod-gossip-dropped',
-  'udp-blocked',
-  'tcp-blocked',
-  'service-crashing',
-  'service-stopped',
-  'node-starting',
-  'foreign-answer',
-  'node-not-answering',
-  'pod-silent',
-  'api-keys-differ',
-  'operator-key-refused',
-  'cluster-not-initialized',
-  'node-not-joined',
-  'read-only-forced',
-  'disk-slow',
-  'traffic-shaped',
-  'mtu-differs',
-  'majority-lost',
-  'space-without-quorum',
-  'node-missing',
-  'rebalance-stuck',
-  'replication-lag',
-  'copies-missing',
-  'copies-differ',
-  'probe-key-refused',
-  'probe-failing',
-  'scrape-failing',
-  'node-not-monitored',
-  'prometheus-unreachable',
-  'disk-filling-up',
-  'certificate-expiring',
-  'consolidation-stale',
-  'drain-forgotten',
-  'upgrade-unfinished',
-  'release-differs',
-  'service-disabled',
-  'unit-not-reloaded',
-] as const;
+  'config-invalid': { explainsCrash: true },
+  'data-volume-not-mounted': { explainsCrash: true },
+  'data-directory-read-only': { explainsCrash: true, errors: ['readOnly'] },
+  'disk-full': { explainsCrash: true },
+  'inodes-exhausted': { explainsCrash: true },
+  'data-directory-owner': { explainsCrash: true },
+  'data-directory-mode': { explainsCrash: true },
+  'data-of-another-node': { explainsCrash: true },
+  'data-of-another-cluster': { explainsCrash: true },
+  'log-damaged': {
+    explainsCrash: true,
+    errors: ['logDamaged', 'checkpointDamaged', 'identityDamaged'],
+  },
+  'secret-file-unusable': { explainsCrash: true, errors: ['secretUnreadable', 'secretTooShort'] },
+  'certificate-key-mismatch': { explainsCrash: true, errors: ['certificateUnusable'] },
+  'port-taken': { explainsCrash: true, explainsLostPackets: true },
+  'out-of-memory': { explainsCrash: true },
+  'service-limited': { explainsCrash: true },
+  'process-frozen': {},
+  'clock-skew': {},
+  'certificate-expired': { errors: ['certificateExpired'] },
+  'certificate-not-yet-valid': { errors: ['certificateNotYetValid'] },
+  'certificate-wrong-name': {},
+  'certificate-untrusted': {},
+  'cluster-secret-differs': {},
+  'config-differs': { explainsLostPackets: true },
+  'restart-needed': {},
+  'address-changed': { explainsLostPackets: true },
+  'name-unresolved': { explainsCrash: true },
+  'name-wrong-address': { explainsCrash: true, explainsLostPackets: true },
+  'listens-on-loopback': { explainsLostPackets: true },
+  'route-missing': {},
+  'packet-filter': {},
+  'pod-gossip-dropped': { passesAfter: 'look' },
+  'udp-blocked': { passesAfter: 'look' },
+  'tcp-blocked': { passesAfter: 'look' },
+  'service-crashing': { passesAfter: 'failed-start' },
+  'service-stopped': {},
+  'node-starting': { passesAfter: 'restart' },
+  'foreign-answer': {},
+  'node-not-answering': { passesAfter: 'restart' },
+  // Kubernetes takes up to a minute to notice that a host is lost.
+  'pod-silent': { passesAfter: 'restart' },
+  'api-keys-differ': {},
+  'operator-key-refused': {},
+  'cluster-not-initialized': {},
+  'node-not-joined': { passesAfter: 'restart' },
+  'read-only-forced': {},
+  'disk-slow': {},
+  'traffic-shaped': {},
+  'mtu-differs': {},
+  'majority-lost': { passesAfter: 'outage' },
+  'space-without-quorum': { passesAfter: 'outage' },
+  'node-missing': { passesAfter: 'restart' },
+  'rebalance-stuck': {},
+  'replication-lag': { passesAfter: 'restart', unseenStop: 'fits' },
+  'copies-missing': { passesAfter: 'restart', unseenStop: 'suggests' },
+  'copies-differ': {},
+  'probe-key-refused': {},
+  'probe-failing': { passesAfter: 'restart' },
+  'scrape-failing': { passesAfter: 'restart' },
+  'node-not-monitored': {},
+  'prometheus-unreachable': {},
+  'disk-filling-up': {},
+  'certificate-expiring': {},
+  'consolidation-stale': {},
+  'drain-forgotten': {},
+  'upgrade-unfinished': {},
+  'release-differs': {},
+  'service-disabled': {},
+  'unit-not-reloaded': {},
+  'node-drained': { notice: true },
+  'node-removed': { notice: true },
+  'upgrade-in-progress': { notice: true },
+  'rebalance-in-progress': { notice: true },
+} as const satisfies Record<string, Meaning>;
 
-/** Planned work: worth knowing, but no problem. */
-export const noticeCodes = [
-  'node-drained',
-  'node-removed',
-  'upgrade-in-progress',
-  'rebalance-in-progress',
-] as const;
+export type Code = keyof typeof table;
 
-export type Code = (typeof findingCodes)[number] | (typeof noticeCodes)[number];
+export const meanings: Readonly<Record<Code, Meaning>> = table;
+export const codes = Object.keys(table) as readonly Code[];
+export const findingCodes: readonly Code[] = codes.filter((code) => !meanings[code].notice);
+
+export function matchesError(code: Code, error: string): boolean {
+  return (meanings[code].errors ?? []).some((name) => startErrors[name].pattern.test(error));
+}
 
 /** The section of the reference that says how to mend it. */
 export function linkOf(code: Code): string {
   return `${docsUrl}/reference/doctor/#${code}`;
 }
-
-/** Effects that outlast their cause for some seconds: while a node starts, rejoins and catches up, or until a probe. */
-export const passingCodes: readonly Code[] = [
-  ...(['node-starting', 'node-not-answering', 'node-not-joined', 'node-missing'] as const),
-  ...(['majority-lost', 'space-without-quorum', 'copies-missing', 'replication-lag'] as const),
-  ...(['probe-failing', 'scrape-failing'] as const),
-  // A node that ends during the examination has answered the operator, and not its peers.
-  ...(['udp-blocked', 'tcp-blocked', 'pod-gossip-dropped'] as const),
-  // Kubernetes takes up to a minute to notice that a host is lost.
-  'pod-silent',
-];

@@ -1,5 +1,5 @@
 // From facts to findings, the likeliest cause first. A pure function.
-import { type Code, findingCodes, noticeCodes } from './codes.ts';
+import { codes, meanings } from './codes.ts';
 import type { Facts, NodeFacts } from './facts.ts';
 import { addressFindings } from './findings/addresses.ts';
 import { answerFindings, silence } from './findings/answers.ts';
@@ -16,17 +16,7 @@ import { serviceFindings } from './findings/service.ts';
 import { currentFailure, isInMaintenance, isRemoved, isStarting } from './findings/situation.ts';
 import { trafficFindings } from './findings/traffic.ts';
 
-const order: readonly Code[] = [...findingCodes, ...noticeCodes];
 const severities = ['critical', 'warning', 'notice'];
-
-/** With one of these, a node gets no packets whatever the network does. */
-const unaddressable: readonly Code[] = [
-  'address-changed',
-  'name-wrong-address',
-  'listens-on-loopback',
-  'config-differs',
-  'port-taken',
-];
 
 export function diagnose(all: Facts): readonly Finding[] {
   const removed = all.nodes.filter((node) => isRemoved(node, all));
@@ -47,7 +37,7 @@ export function diagnose(all: Facts): readonly Finding[] {
   ].filter((one) => !isPlannedStop(one, facts));
   const traffic = trafficFindings(
     facts,
-    nodesOf(local.filter(({ code }) => unaddressable.includes(code))),
+    nodesOf(local.filter(({ code }) => meanings[code].explainsLostPackets)),
   );
   const causes = foldCrashes([...local, ...traffic], facts);
   const silent = facts.nodes.filter(
@@ -70,7 +60,7 @@ export function diagnose(all: Facts): readonly Finding[] {
   ].sort(
     (a, b) =>
       severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
-      order.indexOf(a.code) - order.indexOf(b.code),
+      codes.indexOf(a.code) - codes.indexOf(b.code),
   );
 }
 
@@ -96,10 +86,7 @@ function isAway(node: NodeFacts, facts: Facts): boolean {
 
 /** A crash whose cause is known is no finding of its own; its error becomes evidence for the cause. */
 function foldCrashes(findings: readonly Finding[], { nodes }: Facts): readonly Finding[] {
-  const stopsProcess = ({ code }: Finding) =>
-    order.indexOf(code) <= order.indexOf('service-limited');
-  const isCause = (one: Finding) =>
-    isCritical(one) && (stopsProcess(one) || one.code.startsWith('name-'));
+  const isCause = (one: Finding) => isCritical(one) && meanings[one.code].explainsCrash;
   const crashing = findings
     .filter(({ code }) => code === 'service-crashing')
     .map(({ node }) => node);

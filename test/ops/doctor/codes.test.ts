@@ -1,7 +1,7 @@
 // Every code has a section that says how to mend it, and a cause that proves it.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findingCodes, noticeCodes } from '../../../ops/commands/doctor/codes.ts';
+import { codes as printed } from '../../../ops/commands/doctor/codes.ts';
 import {
   clusterCauses,
   largeClusterCauses,
@@ -14,7 +14,7 @@ import { dataCauses } from './causes/data.ts';
 import { networkCauses } from './causes/network.ts';
 import { serviceCauses } from './causes/service.ts';
 
-const codes: readonly string[] = [...findingCodes, ...noticeCodes].sort();
+const codes: readonly string[] = printed.toSorted();
 const page = readFileSync(new URL('../../../content/reference/doctor.md', import.meta.url), 'utf8');
 
 test('the reference has one section for each code', () => {

@@ -1,7 +1,15 @@
 import { expect, test } from 'vitest';
-import { confirmed } from '../../../ops/commands/doctor/confirm.ts';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
+import type { Facts } from '../../../ops/commands/doctor/facts.ts';
+import { lookUntilSure } from '../../../ops/commands/doctor/look.ts';
 import { healthy, now } from './facts.ts';
+
+const confirmed = (look: () => Promise<Facts>) =>
+  lookUntilSure(
+    look,
+    () => ({ first: false, only: undefined }),
+    () => undefined,
+  );
 
 /** In each look, TCP to one node is blocked, or to none. */
 async function examine(isRestarted: boolean, ...blocked: readonly (string | null)[]) {
@@ -13,7 +21,7 @@ async function examine(isRestarted: boolean, ...blocked: readonly (string | null
       if (link.to === blocked[looks]) link.tcp = 'blocked';
     for (const member of a?.api.members ?? []) if (isRestarted) member.startedAt = now - 2_000;
     looks += 1;
-    return { facts, findings: diagnose(facts) };
+    return facts;
   });
   const found = findings.map(({ code, node }) => `${code} ${node}`);
   return { looks, found, unsure: facts.unchecked.map(({ node }) => node) };
@@ -40,7 +48,7 @@ test('copies on a node that answered a moment ago are missing only if they stay 
       const facts = healthy(['a', 'b', 'c']);
       if (looks++ < looksWithout)
         facts.cluster.missingCopies = [{ space: 'notes', node: 'b', reason: 'unreachable' }];
-      return { facts, findings: diagnose(facts) };
+      return facts;
     });
     return findings.map(({ code }) => code);
   };
@@ -65,7 +73,7 @@ test('a majority that is lost between the two looks is reported', async () => {
     facts.cluster.missingCopies = [{ space: 'notes', node: 'b', reason: 'unreachable' }];
     for (const { api } of facts.nodes) if (api.partition) api.partition.majority = looks === 0;
     looks += 1;
-    return { facts, findings: diagnose(facts) };
+    return facts;
   });
   expect(findings.map(({ code }) => code)).toContain('majority-lost');
 });
@@ -79,7 +87,7 @@ test('lag that comes with missing copies gets a second look too: a drain may jus
         facts.cluster.missingCopies = [{ space: 'notes', node: 'b', reason: 'unreachable' }];
         facts.cluster.lag = [{ space: 'notes', node: 'b', seconds: 360 }];
       }
-      return { facts, findings: diagnose(facts) };
+      return facts;
     });
     return findings.map(({ code }) => code);
   };

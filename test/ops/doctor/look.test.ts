@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
 import type { Exit } from '../../../ops/commands/doctor/facts.ts';
-import { lookBriefly, lookUntilSure } from '../../../ops/commands/doctor/look.ts';
+import { lookUntilSure } from '../../../ops/commands/doctor/look.ts';
+import type { LookOrder } from '../../../ops/commands/doctor/next-look.ts';
 import { reportOf } from '../../../ops/commands/doctor/report.ts';
 import { healthy } from './facts.ts';
 
@@ -9,19 +9,24 @@ type Facts = ReturnType<typeof healthy>;
 type Change = (facts: Facts) => void;
 
 /** A healthy cluster, changed as each look finds it; the last change stays. */
-async function examineBy(way: typeof lookUntilSure, ...changes: readonly Change[]) {
+async function examineBy(first: boolean, ...changes: readonly Change[]) {
   const deadlines: number[] = [];
-  const look = async (deadlineMs: number) => {
+  const look = async ({ timeoutMs }: LookOrder) => {
     const facts = healthy(['a', 'b', 'c']);
     (changes[deadlines.length] ?? changes.at(-1))?.(facts);
-    deadlines.push(deadlineMs);
-    return { facts, report: reportOf(facts, diagnose(facts)) };
+    deadlines.push(timeoutMs);
+    return facts;
   };
-  const { report } = await way(look, () => undefined);
+  const { facts, findings } = await lookUntilSure(
+    look,
+    () => ({ first, only: undefined }),
+    () => undefined,
+  );
+  const report = reportOf(facts, findings);
   return { deadlines, first: report.findings[0]?.code, gaps: report.not_checked.length };
 }
 
-const examine = (...changes: readonly Change[]) => examineBy(lookUntilSure, ...changes);
+const examine = (...changes: readonly Change[]) => examineBy(true, ...changes);
 const whole = () => undefined;
 const cutOff = (facts: Facts) =>
   void facts.unchecked.push({ node: 'b', what: 'the configuration', why: 'no answer in time' });
@@ -92,7 +97,7 @@ test.each([
 });
 
 test('without --first, a look that was cut short gives no all-clear', async () => {
-  expect(await examineBy(lookBriefly, cutOff, blocked)).toMatchObject({
+  expect(await examineBy(false, cutOff, blocked)).toMatchObject({
     deadlines: [9_000, 30_000],
     first: 'tcp-blocked',
   });
@@ -103,5 +108,5 @@ test('without --first, a finding does not wait for a slow host', async () => {
     cutOff(facts);
     blocked(facts);
   };
-  expect(await examineBy(lookBriefly, both)).toMatchObject({ deadlines: [9_000], gaps: 1 });
+  expect(await examineBy(false, both)).toMatchObject({ deadlines: [9_000], gaps: 1 });
 });

@@ -5,11 +5,13 @@ import { waitUntil } from '../../../cli/wait.ts';
 import type { Target } from '../../../client/targets.ts';
 import type { ClusterFacts } from '../cluster-facts.ts';
 import { type Facts, type NodeFacts, tooLate, type Unchecked } from '../facts.ts';
-import { askCluster, askSyncTime, unknownCluster } from './api.ts';
-import { examine } from './host.ts';
+import type { LookOrder } from '../next-look.ts';
+import { askCluster, unknownCluster } from './api.ts';
+import { type Examination, examine } from './host.ts';
+import type { EarlierAnswers } from './kept.ts';
 import { askPrometheus, withAddresses } from './prometheus.ts';
 import { findRestarted, withoutLinksTo } from './restarted.ts';
-import type { Peer } from './scripts.ts';
+import { type Reading, watchSyncs } from './sync-time.ts';
 import { idOf, peersOf, unvisited, Visit } from './visit.ts';
 
 export type CollectOptions = {
@@ -17,16 +19,24 @@ export type CollectOptions = {
   readonly targets: readonly Target[];
   readonly environment: NodeJS.ProcessEnv;
   readonly prometheus: string | undefined;
-  /** Milliseconds for everything. */
-  readonly timeoutMs: number;
+  readonly order: LookOrder;
+  /** Read, and then updated. */
+  readonly memory: Memory;
 };
+
+/** What the look before has learned, by the URL of the node. */
+export type Memory = Map<
+  string,
+  { readonly reading: Reading; readonly host: EarlierAnswers | undefined }
+>;
 
 /** For this share of the time, the others wait for a node that may hang. */
 const graceShare = 0.28;
 const pollIntervalMs = 20;
 
 export async function collect(wanted: CollectOptions): Promise<Facts> {
-  const { targets, environment, prometheus, timeoutMs } = wanted;
+  const { targets, environment, prometheus, order, memory } = wanted;
+  const { timeoutMs } = order;
   const graceMs = graceShare * timeoutMs;
   const commandSeconds = Math.round((timeoutMs * 2) / 3_000);
   const start = performance.now();
@@ -50,10 +60,10 @@ export async function collect(wanted: CollectOptions): Promise<Facts> {
     timeoutMs: graceMs / 2,
     intervalMs: pollIntervalMs,
   });
-  const order = { peers: peersOf(visits), salt: randomBytes(16).toString('hex') };
+  const examination = { order, peers: peersOf(visits), salt: randomBytes(16).toString('hex') };
   const [cluster, examined] = await Promise.all([
     askOne(visits, unchecked),
-    Promise.all(visits.map((visit) => finish(visit, order))),
+    Promise.all(visits.map((visit) => finish(visit, examination, memory))),
   ]);
   const restarted = await findRestarted(examined, visits);
   const all = examined.map(({ visit, facts }) => ({
@@ -72,6 +82,7 @@ export async function collect(wanted: CollectOptions): Promise<Facts> {
   for (const { node } of unvisited(visits))
     unchecked.push({ node, what: 'everything', why: tooLate.node });
   const sorted = distinct(nodes.map(({ facts }) => facts)).sort(byId);
+  remember(memory, sorted, examined);
   return {
     at: Date.now(),
     nodes: sorted,
@@ -79,6 +90,19 @@ export async function collect(wanted: CollectOptions): Promise<Facts> {
     monitoring: monitoring && (await withAddresses(await monitoring, sorted)),
     unchecked: [...new Map(unchecked.map((one) => [JSON.stringify(one), one])).values()],
   };
+}
+
+function remember(
+  memory: Memory,
+  nodes: readonly NodeFacts[],
+  examined: readonly Awaited<ReturnType<typeof finish>>[],
+): void {
+  memory.clear();
+  for (const { facts, reading, answers } of examined) {
+    const node = nodes.find(({ url }) => url === facts.url)?.id;
+    if (node !== undefined)
+      memory.set(facts.url, { reading, host: answers && { ...answers, node } });
+  }
 }
 
 function byId(one: NodeFacts, other: NodeFacts): number {
@@ -105,25 +129,24 @@ function distinct(nodes: readonly NodeFacts[]): NodeFacts[] {
   );
 }
 
-async function finish(
-  visit: Visit,
-  order: { readonly peers: readonly Peer[]; readonly salt: string },
-) {
+async function finish(visit: Visit, examination: Examination, memory: Memory) {
+  const before = memory.get(visit.asking.url);
   const arrival = await visit.arrived;
   const isIn = 'service' in arrival;
-  const examined = isIn ? await examine(visit.login, arrival, order) : null;
+  const examined = isIn ? await examine(visit.login, arrival, examination, before?.host) : null;
   visit.gaps.push(...(isIn ? (examined?.gaps ?? []) : [{ what: 'the host', why: arrival.text }]));
   const api = await visit.answered;
-  if (api.health !== null && !order.peers.some(({ id }) => id === api.health?.id))
+  if (api.health !== null && !examination.peers.some(({ id }) => id === api.health?.id))
     visit.gaps.push({ what: 'the incoming traffic', why: tooLate.ports });
+  const reading: Reading = { api, atMs: visit.begunMs };
   const facts: Omit<NodeFacts, 'id'> = {
     url: visit.asking.url,
     login: `ssh ${visit.login.host}`,
-    api: { ...api, syncMs: await askSyncTime(visit.asking, api) },
+    api: { ...api, syncMs: await watchSyncs(visit.asking, reading, before?.reading) },
     host: examined?.host ?? null,
     loginFailure: isIn ? null : arrival,
   };
-  return { visit, facts };
+  return { visit, facts, reading, answers: examined?.answers };
 }
 
 /** Asks one node of the majority, because each of these questions makes it ask all the others. */

@@ -9,6 +9,8 @@ import {
   tooLate,
   type Unchecked,
 } from '../facts.ts';
+import type { LookOrder } from '../next-look.ts';
+import { type EarlierAnswers, type HostAnswers, selectKept } from './kept.ts';
 import { readData, readVolume } from './read-data.ts';
 import { readConfiguration, readInstallation, readProgram } from './read-installation.ts';
 import { readNetwork } from './read-network.ts';
@@ -37,6 +39,12 @@ export type Arrival = {
   readonly clock: Offset;
   readonly service: HostFacts['service'];
   readonly installation: Installation | null;
+};
+
+export type Examination = {
+  readonly order: LookOrder;
+  readonly peers: readonly Peer[];
+  readonly salt: string;
 };
 
 export type Gap = Omit<Unchecked, 'node'>;
@@ -80,6 +88,8 @@ export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
       ran.code === null || /timed out|No route|unreachable|Could not resolve/.test(text);
     return { kind: isAway ? 'unreachable' : 'denied', text };
   }
+  if (['user', 'unit', 'path'].some((name) => !sections.has(name)))
+    return { kind: 'denied', text: tooLate.answer };
   const service = readService(sections, now);
   if (service === null)
     return { kind: 'denied', text: 'systemctl does not say how the service is' };
@@ -91,8 +101,13 @@ export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
 export async function examine(
   login: Login,
   { sections: first, clock, service, installation }: Arrival,
-  { peers, salt }: { readonly peers: readonly Peer[]; readonly salt: string },
-): Promise<{ readonly host: HostFacts; readonly gaps: readonly Gap[] }> {
+  { peers, salt, order }: Examination,
+  before: EarlierAnswers | undefined,
+): Promise<{
+  readonly host: HostFacts;
+  readonly gaps: readonly Gap[];
+  readonly answers?: HostAnswers;
+}> {
   const known = { clock, service, log: readLog(first) };
   if (installation === null || linesOf(first, 'user')[0] !== '0') {
     const why =
@@ -110,13 +125,15 @@ export async function examine(
     return { host, gaps: [{ what: 'the files and the network', why }] };
   }
   const commands = secondCommands(installation, peers, salt);
-  const sections = new Map([
-    ...first,
-    ...readSections(
-      (await run(login, sectionScript(commands, login.commandSeconds, secondPrelude(installation))))
-        .out,
-    ),
-  ]);
+  const kept = selectKept(before, { commands, sections: first }, order);
+  const open = Object.fromEntries(Object.entries(commands).filter(([name]) => !kept.has(name)));
+  // In later looks these run side by side, so that a check that hangs does not hide the version.
+  const inTurn = order.reason === 'first' ? ['check', 'program'] : [];
+  const ran = await run(
+    login,
+    sectionScript(open, login.commandSeconds, secondPrelude(installation), inTurn),
+  );
+  const sections = new Map([...first, ...kept, ...readSections(ran.out)]);
   const host = {
     ...known,
     program: readProgram(sections, installation),
@@ -132,7 +149,11 @@ export async function examine(
     what: 'the data directory and the network',
     why: 'the configuration cannot be read',
   };
-  return { host, gaps: installation.settings === null ? [...gaps, unread] : gaps };
+  return {
+    host,
+    gaps: installation.settings === null ? [...gaps, unread] : gaps,
+    answers: { commands, sections },
+  };
 }
 
 function gapOf(name: string, sections: Sections): readonly Gap[] {

@@ -12,7 +12,7 @@ import { withoutSecrets } from './read-service.ts';
 
 export async function collectPods(
   set: StatefulSet,
-  { prometheus, timeoutMs }: Pick<CollectOptions, 'prometheus' | 'timeoutMs'>,
+  { prometheus, order: { timeoutMs } }: Pick<CollectOptions, 'prometheus' | 'order'>,
 ): Promise<Facts> {
   const [{ spec }, pods, events, policies] = await Promise.all([
     set.definition(),

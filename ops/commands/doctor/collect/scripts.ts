@@ -11,18 +11,34 @@ const properties = [
   'ExecStart,DropInPaths,LimitNOFILESoft,LimitASSoft,LimitFSIZESoft,MemoryMax,MemoryHigh,TasksMax,CPUQuotaPerSecUSec',
 ].join();
 
-export const firstPrelude = `echo "clock $(date +%s%3N)"; echo 'clock @exit 0'
-CONFIG=$(timeout 3 systemctl show engram -p ExecStart 2>/dev/null | sed -n 's/.* --config[ =]\\([^ ]*\\).*/\\1/p' | tail -n 1)
-export CONFIG="\${CONFIG:-/etc/engram/engram.toml}"`;
+/** Asks systemd once. The unit's variables may hold secrets, so they are kept apart from what is printed. */
+export const firstPrelude = `report clock 0 "$(date +%s%3N)"
+shown=$(systemctl show engram -p ${properties},Environment,EnvironmentFiles 2>/dev/null </dev/null)
+UNIT= PID= VARIABLES= FILES= CONFIG=/etc/engram/engram.toml
+set -f; IFS='
+'
+for line in $shown; do
+  case $line in
+    Environment=*) VARIABLES=\${line#*=} ;;
+    EnvironmentFiles=*) FILES=$FILES\${line#*=}$IFS ;;
+    ${properties.replaceAll(',', '=* | ')}=*) UNIT=$UNIT$line$IFS ;;
+  esac
+  case $line in
+    MainPID=*) PID=\${line#*=} ;;
+    ExecStart=*' --config'[' '=]*) CONFIG=\${line##*' --config'[' '=]}; CONFIG=\${CONFIG%% *} ;;
+  esac
+done
+set +f; unset IFS`;
 
 /** What needs no knowledge of the host. */
 export const firstCommands = {
+  process: 'ps -o stat=,etimes= -p "$PID"',
   user: 'id -u',
-  unit: `systemctl show engram -p ${properties}`,
-  active: 'systemctl is-active engram',
-  process: 'ps -o stat=,etimes= -p "$(systemctl show engram -p MainPID --value)"',
-  variables: `{ systemctl show engram -p Environment --value | tr ' ' '\\n'
-systemctl show engram -p EnvironmentFiles --value | while read -r file _; do cat "$file"; echo; done
+  unit: 'printf %s "$UNIT"',
+  active: '[ -n "$UNIT" ] || systemctl is-active engram',
+  variables: `[ -n "$VARIABLES$FILES" ] || exit 0
+{ printf '%s\\n' "$VARIABLES" | tr ' ' '\\n'
+printf %s "$FILES" | while read -r file _; do cat "$file"; echo; done
 } | tr -d '"\\r'"'" | grep -E '^(${nodeVariables.join('|')})=' || true`,
   path: 'echo "$CONFIG"',
   config: 'base64 "$CONFIG"',
@@ -56,7 +72,7 @@ export type Peer = {
 export const switchedLine = 'switched';
 
 export function secondPrelude({ program }: Installation): string {
-  return `export PROGRAM="$(readlink -f ${quoteWord(program)})"`;
+  return `PROGRAM="$(readlink -f ${quoteWord(program)})"`;
 }
 
 export type Installation = {
@@ -76,10 +92,19 @@ export function secondCommands(
   const { program, user, config, variables, settings } = installation;
   const name = quoteWord(user);
   const asUser = `setpriv --reuid ${name} --regid "$(id -g ${name})" --init-groups`;
-  const assigned = Object.entries(variables).map(([key, value]) => quoteWord(`${key}=${value}`));
-  const engram = `${asUser} env ${assigned.join(' ')} ENGRAM_CONFIG=${quoteWord(config)} ${quoteWord(program)}`;
+  const runWith = (own: NodeVariables): string => {
+    const assigned = Object.entries(own).map(([key, value]) => quoteWord(`${key}=${value}`));
+    return `${asUser} env ${assigned.join(' ')} ENGRAM_CONFIG=${quoteWord(config)} ${quoteWord(program)}`;
+  };
+  const engram = runWith(variables);
+  // A ping that is told the secret's file need not load the configuration.
+  const secret = settings?.secretFile ? { ENGRAM_CLUSTER_SECRET_FILE: settings.secretFile } : {};
   return {
-    program: `${engram} --version; code=$?
+    // A `check` that has passed just before may have named the version, which saves a start of the program.
+    program: `case $output in
+  '{'*'"version": "'*) rest=\${output#*'"version": "'}; echo "engram \${rest%%'"'*}" ;;
+  *) ${engram} --version ;;
+esac; code=$?
 [ "$(readlink -f ${quoteWord(program)})" = "$PROGRAM" ] || echo ${switchedLine}; exit $code`,
     // Large files take too long; a damaged runtime does not run.
     release: `uname -m; folder=$(dirname "$PROGRAM")
@@ -87,7 +112,7 @@ export function secondCommands(
 sha256sum <"$folder/SHA256SUMS"; cd "$folder/.."
 grep -v '/lib/node$' "$folder/SHA256SUMS" | sha256sum --check --quiet 2>/dev/null; true`,
     // Releases up to 0.3.0 do not know the option, and never look at the host.
-    check: `text=$(${engram} config check --no-host 2>&1); code=$?
+    check: `text=$(${engram} config check --no-host --json 2>&1); code=$?
 [ $code != 2 ] || { text=$(${engram} config check 2>&1); code=$?; }
 echo "$text"; exit $code`,
     ...(settings === null
@@ -95,7 +120,7 @@ echo "$text"; exit $code`,
       : {
           ...fileCommands(config, settings, salt),
           ...dataCommands(settings.data, asUser),
-          ...networkCommands(settings, peers, engram),
+          ...networkCommands(settings, peers, runWith({ ...variables, ...secret })),
         }),
   };
 }
@@ -136,14 +161,17 @@ top=$(stat -c %m "$near")`;
     identity: `[ ! -e ${quoteWord(`${path}/node.json`)} ] || cat ${quoteWord(`${path}/node.json`)}`,
     // Asks as the service's user, so that groups, ACLs and attributes count. Other people's files there do not matter.
     access: `${data}
-${asUser} true || exit
-above=$near
-while above=$(dirname "$above"); [ "$above" != / ]; do
-  ${asUser} test -x "$above" || closed=$above
-done
-[ -z "$closed" ] || exec stat -c '%U %a %n' "$closed"
+if ! ${asUser} test -r "$data" -a -w "$data" -a -x "$data"; then
+  ${asUser} true || exit
+  above=$near
+  while above=$(dirname "$above"); [ "$above" != / ]; do
+    ${asUser} test -x "$above" || closed=$above
+  done
+  [ -z "$closed" ] || exec stat -c '%U %a %n' "$closed"
+  cd "$data" 2>/dev/null || exit 0
+  exec stat -c '%U %a %n' "$data"
+fi
 cd "$data" 2>/dev/null || exit 0
-${asUser} test -r "$data" -a -w "$data" -a -x "$data" || exec stat -c '%U %a %n' "$data"
 ${asUser} find "$data/node.json" "$data/wal" "$data/wal-archive" "$data/checkpoints" "$data/patterns" \\
   '(' ! -readable -o -type d ! '(' -writable -executable ')' -o -path "$data/wal/*" ! -writable ')' \\
   -exec stat -c '%U %a %n' {} + -prune 2>/dev/null | head -n 10`,

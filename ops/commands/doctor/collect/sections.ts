@@ -10,26 +10,35 @@ export type Sections = ReadonlyMap<string, Section>;
 /** Of `timeout`, and of its two signals. */
 const timedOut = [124, 137, 143];
 
-/** A POSIX script. `prelude` runs first, and may export variables. Names have no spaces. */
+/**
+ * A POSIX script. Names have no spaces. `prelude` runs first; it may set variables, and print a section with
+ * `report NAME CODE TEXT`. The commands `inTurn` run one after the other, and find the output before theirs in `$output`.
+ */
 export function sectionScript(
   commands: Readonly<Record<string, string>>,
   limitSeconds: number,
   prelude = '',
+  inTurn: readonly string[] = [],
 ): string {
+  const call = (name: string) => `section ${quoteWord(name)} ${quoteWord(commands[name] ?? '')}`;
+  const alone = Object.keys(commands).filter((name) => !inTurn.includes(name));
+  const jobs = [inTurn, ...alone.map((name) => [name])].filter((names) => names.length > 0);
   // A line is cut to what a pipe takes in one piece.
-  const sections = `section() {
-  { (eval "$2") 2>&1; printf '\\n@exit %s\\n' $?; } </dev/null |
-    while IFS= read -r line; do printf '%s %.3000s\\n' "$1" "$line"; done
+  const sections = `report() {
+  set -f; IFS='
+'
+  for line in $3 "@exit $2"; do printf '%s %.3000s\\n' "$1" "$line"; done
+  set +f; unset IFS
 }
-${Object.entries(commands)
-  .map(([name, command]) => `section ${quoteWord(name)} ${quoteWord(command)} &`)
-  .join('\n')}
+section() { output=$(exec 2>&1 </dev/null; eval "$2"); report "$1" $? "$output"; }
+output=
+${prelude}
+${jobs.map((names) => `{ ${names.map(call).join('; ')}; } &`).join('\n')}
 wait
 `;
   // One `timeout` ends them all, because it signals its whole process group.
   return `export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 cd /
-${prelude}
 printf %s ${quoteWord(sections)} | timeout -k 1 ${limitSeconds} sh -s
 `;
 }

@@ -21,6 +21,8 @@ export class Visit {
   /** Undefined until they are there. */
   api: ApiFacts | undefined;
   arrival: Arrival | LoginFailure | undefined;
+  /** On a monotonic clock. */
+  readonly begunMs = performance.now();
 
   constructor({ node, url }: Target, terms: Omit<Login, 'host'>) {
     const host = hostOf(node.includes('://') ? node : `http://${node}`);

@@ -1,4 +1,5 @@
 // Findings about configuration and secrets: invalid on a host, different between hosts, or not in effect.
+import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts, NodeSettings } from '../facts.ts';
 import { type Finding, finding, list, on } from './finding.ts';
 import { missedBy, oddOnes, ownLink, responds, settingsOf, untilRestart } from './situation.ts';
@@ -30,17 +31,20 @@ export function configurationFindings(facts: Facts): readonly Finding[] {
 function refusal(node: NodeFacts): readonly Finding[] {
   const { refusal: text, path = '' } = node.host?.configuration ?? {};
   // The dates of certificates have findings of their own.
-  if (!text || /^The certificate .* (expired at|is not valid before)/.test(text)) return [];
+  if (
+    !text ||
+    matchesError('certificate-expired', text) ||
+    matchesError('certificate-not-yet-valid', text)
+  )
+    return [];
   const user = node.host?.service.user ?? 'root';
   const command = on(node, 'sudo', '-u', user, 'engram', 'config', 'check', '--config', path);
   return [finding(codeOf(text), untilRestart(node), node, { evidence: [text], command })];
 }
 
 function codeOf(refusal: string): Finding['code'] {
-  if (refusal.startsWith('Cannot use the certificate')) return 'certificate-key-mismatch';
-  return /^(Cannot read the (API|cluster|cert|key|CA)|Unexpected cluster secret)/.test(refusal)
-    ? 'secret-file-unusable'
-    : 'config-invalid';
+  if (matchesError('certificate-key-mismatch', refusal)) return 'certificate-key-mismatch';
+  return matchesError('secret-file-unusable', refusal) ? 'secret-file-unusable' : 'config-invalid';
 }
 
 /** Someone has corrected a file of a node that failed, and no start has read it yet. */

@@ -1,4 +1,5 @@
 // Findings about the data directory and its volume.
+import { matchesError } from '../codes.ts';
 import type { Data, Facts, NodeFacts, Volume } from '../facts.ts';
 import { type Finding, finding, list, on, showLog, size } from './finding.ts';
 import { currentFailure, isSettling, oddOnes } from './situation.ts';
@@ -47,7 +48,7 @@ function mount(node: NodeFacts, volume: Volume | null): readonly Finding[] {
       }),
     ];
   }
-  if (!/file system (is )?read-only/.test(currentFailure(node)?.error ?? '')) return [];
+  if (!matchesError('data-directory-read-only', currentFailure(node)?.error ?? '')) return [];
   return [
     finding('data-directory-read-only', 'critical', node, {
       evidence: ['The volume is writable, but the unit does not let the service write there'],
@@ -103,9 +104,6 @@ function access(node: NodeFacts, { path, denied }: Data): readonly Finding[] {
   ];
 }
 
-const damage =
-  /Unexpected (damage in|segment|log in)|Cannot read the newest checkpoint|expected the identity of a node/;
-
 function content(node: NodeFacts, data: Data | null): readonly Finding[] {
   const own = node.host?.configuration?.settings?.id ?? null;
   if (data?.node && own !== null && data.node !== own) {
@@ -119,7 +117,7 @@ function content(node: NodeFacts, data: Data | null): readonly Finding[] {
     ];
   }
   const error = currentFailure(node)?.error ?? '';
-  if (!damage.test(error) || /EACCES|EPERM|EMFILE/.test(error)) return [];
+  if (!matchesError('log-damaged', error) || /EACCES|EPERM|EMFILE/.test(error)) return [];
   return [finding('log-damaged', 'critical', node, { evidence: [error], command: showLog(node) })];
 }
 

@@ -1,5 +1,7 @@
 // Findings about nodes that are pods. They have codes of their own, because their fixes need kubectl instead of ssh.
+
 import type { Code } from '../codes.ts';
+import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import type { PodFacts } from '../pod-facts.ts';
 import { shortShare } from './data.ts';
@@ -83,9 +85,7 @@ function crash(node: NodeFacts, { exit, restarts, log, why, memoryLimit }: PodFa
     });
   if (exit?.outOfMemory || /out of memory|OOM-killed/.test(error))
     return report('pod-oom-killed', `Memory limit: ${memoryLimit ?? 'none'}`);
-  return report(
-    /ENOSPC|no space left|disk is full/i.test(error) ? 'pod-volume-full' : 'pod-crashing',
-  );
+  return report(matchesError('pod-volume-full', error) ? 'pod-volume-full' : 'pod-crashing');
 }
 
 function room(node: NodeFacts): readonly Finding[] {

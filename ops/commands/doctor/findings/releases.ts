@@ -1,6 +1,7 @@
 // Findings about the installed program, and about releases that differ.
 import { dirname } from 'node:path';
 import { findRelease, whyIncompatible } from '../../../../cluster/contract/functions.ts';
+import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list, on } from './finding.ts';
 import { currentFailure, oddOnes, plannedMs, startedAt, untilRestart } from './situation.ts';
@@ -48,7 +49,7 @@ function incompatible(node: NodeFacts, { cluster }: Facts): readonly Finding[] {
   const { version: installed = null, path = 'engram' } = node.host?.program ?? {};
   const command = on(node, path, '--version');
   const error = currentFailure(node)?.error ?? '';
-  const said = /cluster is finalized at|more than one release apart/.test(error) ? error : null;
+  const said = matchesError('release-incompatible', error) ? error : null;
   const why =
     said ??
     (installed === null || cluster.version === null ? null : whyNot(installed, cluster.version));
