@@ -13,10 +13,15 @@ export function conformanceCommand(exit: SetExitCode): OpsCommand {
         'also try writes: they leave the empty space `conformance` and a snapshot, and start a full sync',
       ).choices(['mutating']),
     )
+    .option(
+      '--program <path>',
+      "also try the errors that doctor relies on: runs `config check` of the server's program here, on broken files in a temporary folder",
+    )
     .clusterOptions()
     .examples(
       'conformance --nodes localhost:7432',
       'conformance --allow mutating',
+      'conformance --program ./engram',
       'conformance --json',
     )
     .action(async (options) => exit(await (await import('./action.ts')).conformance(options)));

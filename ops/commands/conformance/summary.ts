@@ -1,4 +1,5 @@
 // What the findings about a server mean for commands, alerts and pages. Pure.
+import { startErrors } from '../../../cluster/contract/functions.ts';
 import {
   type EndpointName,
   endpoints,
@@ -10,6 +11,7 @@ import type { ConformanceFinding } from './finding.ts';
 import { judgeMetric } from './metrics.ts';
 // `npm run reference` derives it from the pages, the alert rules and the code of the commands.
 import needs from './needs.json' with { type: 'json' };
+import type { TriedErrors } from './start-errors.ts';
 
 export type Row = ConformanceFinding & { readonly name: string };
 
@@ -26,7 +28,7 @@ export type Dependent = {
 
 export type Summary = ReturnType<typeof summarize>;
 
-export function summarize(server: string, asked: Asked) {
+export function summarize(server: string, asked: Asked, tried: TriedErrors = new Map()) {
   const operations = (Object.keys(endpoints) as EndpointName[]).flatMap((id): Row[] => {
     const finding = asked.operations.get(id);
     return finding ? [{ name: `${endpoints[id].method} ${endpoints[id].path}`, ...finding }] : [];
@@ -38,7 +40,18 @@ export function summarize(server: string, asked: Asked) {
         ? { name: spec.name, state: 'unknown', detail: '' }
         : { name: spec.name, ...judgeMetric(spec, asked.metrics ?? '') },
   );
-  const rows = [...operations, ...metrics];
+  const errors = Object.entries(startErrors).map(
+    ([id, { when, pattern }]): Row => ({
+      name: when,
+      ...(tried.get(id) ?? { state: 'unknown', detail: `not tried; doctor expects ${pattern}` }),
+    }),
+  );
+  // No run can try all errors, so only those that were tried count for the verdict.
+  const rows = [
+    ...operations,
+    ...metrics,
+    ...[...tried].map(([name, finding]) => ({ name, ...finding })),
+  ];
   const judge = (all: Readonly<Record<string, readonly string[]>>) =>
     Object.entries(all).map(([name, needed]) => dependentOf(name, needed, rows));
   const { state } = dependentOf(
@@ -51,6 +64,7 @@ export function summarize(server: string, asked: Asked) {
     verdict: ({ works: 'conforms', broken: 'differs', unknown: 'unknown' } as const)[state],
     operations,
     metrics,
+    errors,
     commands: judge(needs.commands),
     alerts: judge(needs.alerts),
     pages: judge(needs.pages),

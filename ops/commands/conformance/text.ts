@@ -21,12 +21,14 @@ export function summaryText(summary: Summary): string {
   return [
     findingsTable('OPERATION', operations),
     findingsTable('METRIC', metrics),
+    findingsTable('ERROR WHEN', summary.errors),
     dependentsTable('COMMAND', commands),
     dependentsTable('ALERT', alerts),
     dependentsTable('PAGE', pages),
     ...mostWanted([...pages, ...alerts]),
     [
       'Not checked: how the server behaves under faults, and the program `engram` that some pages run on hosts',
+      `${summary.errors.filter(({ state }) => state === 'ok').length} of ${summary.errors.length} errors that doctor relies on were seen; only --program tries any`,
       ...totals,
       verdictText(summary),
     ].join('\n'),

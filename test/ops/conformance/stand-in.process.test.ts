@@ -1,7 +1,10 @@
 // `conformance` on a test cluster with API keys.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Summary } from '../../../ops/commands/conformance/summary.ts';
-import { createOps, type Ops } from '../support/ops.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { createOps, type Ops, root } from '../support/ops.ts';
 
 let ops: Ops;
 beforeAll(async () => {
@@ -50,4 +53,30 @@ test('it can be repeated, and without a key it judges nothing missing', {
   expect(out).not.toMatch(/^(missing|wrong shape|broken) /m);
   expect(out).toContain('set ENGRAM_API_KEY');
   expect(code).toBe(3);
+});
+
+const listTried = ({ errors }: Summary): string[] =>
+  errors.filter(({ detail }) => !detail.startsWith('not tried')).map(({ state }) => state);
+
+test('the errors that doctor relies on count as seen only when the program has printed them', async () => {
+  expect(listTried(await conformance())).toEqual([]);
+  const summary = await conformance('--program', join(root, 'ops/bin/engram'));
+  expect(listTried(summary)).toEqual(['ok', 'ok', 'ok', 'ok']);
+});
+
+test('a program that words an error differently, or misses the fault, differs from the contract', async () => {
+  const program = join(await scratchFolder(), 'other server');
+  const script = `#!/bin/sh\n! grep -q secret_file "$4" || { echo 'engram: bad secret' >&2; exit 1; }\n`;
+  await writeFile(program, script, { mode: 0o755 });
+  const { code, out } = await ops.run(['conformance', '--json', '--program', program]);
+  expect(listTried(JSON.parse(out))).toEqual(['wrong-shape', 'wrong-shape', 'missing', 'missing']);
+  expect(code).toBe(1);
+});
+
+test('a program that does not run is not judged', async () => {
+  const program = join(await scratchFolder(), 'absent');
+  expect(await ops.run(['conformance', '--program', program])).toMatchObject({
+    code: 3,
+    err: expect.stringContaining('ENOENT'),
+  });
 });
