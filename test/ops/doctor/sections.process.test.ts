@@ -1,12 +1,18 @@
 // The scripts of `doctor`, in a real shell.
 import { once } from 'node:events';
+import { readFile, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
-import { connectCommand } from '../../../ops/commands/doctor/collect/scripts.ts';
+import {
+  connectCommand,
+  firstCommands,
+  firstPrelude,
+} from '../../../ops/commands/doctor/collect/scripts.ts';
 import { readSections, sectionScript } from '../../../ops/commands/doctor/collect/sections.ts';
 import { processesWith } from '../../support/find-processes.ts';
+import { scratchFolder } from '../../support/scratch.ts';
 
 async function run(commands: Record<string, string>, seconds: number, prelude = '') {
   const input = sectionScript(commands, seconds, prelude);
@@ -49,4 +55,29 @@ test.each(['http', 'https'])('a path that loses large packets is seen over %s', 
   const peer = { id: 'a', address: '127.0.0.1', scheme, port, swimPort: port };
   const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
   expect(readNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'small-only' }]);
+});
+
+test('output stays text, whatever a shell could make of it', async () => {
+  const sections = await run({ odd: String.raw`printf '%s\n' '*' ' $HOME \n %s'` }, 60);
+  expect(sections.get('odd')?.lines).toEqual(['*', String.raw` $HOME \n %s`]);
+});
+
+test('systemd is asked once, and only the known variables of the unit leave the host', async () => {
+  const folder = await scratchFolder();
+  await writeFile(`${folder}/env`, 'TOKEN=hunter2\nENGRAM_AUTH_MODE="none"\n');
+  const start = 'ExecStart={ path=/e ; argv[]=/e start --config=/srv/e.toml ; pid=0 }';
+  const systemctl = `systemctl() { echo "$1" >>'${folder}/calls'; printf '%s\\n' '${start}' \
+'Environment=PASSWORD=hunter2 ENGRAM_DATA_DIR=/d' 'EnvironmentFiles=${folder}/env (ignore_errors=no)'; }`;
+  const { unit, active, variables, path } = firstCommands;
+  const sections = await run(
+    { unit, active, variables, path },
+    60,
+    `${systemctl}\n${firstPrelude}`,
+  );
+  expect(Object.fromEntries(sections)).toMatchObject({
+    unit: { lines: [start] },
+    path: { lines: ['/srv/e.toml'] },
+    variables: { lines: ['ENGRAM_DATA_DIR=/d', 'ENGRAM_AUTH_MODE=none'] },
+  });
+  expect(await readFile(`${folder}/calls`, 'utf8')).toBe('show\n');
 });
