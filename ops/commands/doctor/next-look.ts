@@ -75,7 +75,7 @@ function mayStillPass(earlier: readonly Look[], last: Look, question: Question):
     }
     case 'failed-start':
       return awaitsNextStart(finding, oldest.facts, last.facts);
-    case undefined:
+    default:
       return false;
   }
 }
