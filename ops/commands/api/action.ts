@@ -39,6 +39,26 @@ export async function callApi(
     ...(options.body === undefined ? {} : { body: readBody(options.body) }),
     ...(options.space === undefined ? {} : { headers: { 'x-memory-space': options.space } }),
   };
+  if (options.node === undefined) return await send(request, path, options);
+  const nodes = options.node.split(',');
+  if (nodes.length > 1 && nodes.includes(''))
+    throw new Failure(
+      'usage',
+      `Unexpected --node \`${options.node}\`, expected such as \`node-1,node-2\``,
+    );
+  for (const node of nodes) {
+    const code = await send(request, path, { ...options, node });
+    if (code !== 0) return code;
+  }
+  return 0;
+}
+
+async function send(
+  request: Omit<Call, 'url'>,
+  path: string,
+  options: ApiOptions,
+): Promise<number> {
+  const { method } = request;
   const isReal = namesRealCluster(options);
   // In a test cluster the address of a host is known even if no node runs on it.
   const asked =

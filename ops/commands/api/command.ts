@@ -9,7 +9,10 @@ export function apiCommand(exit: SetExitCode): OpsCommand {
     )
     .addArgument(new Argument('<method>').choices(['GET', 'POST', 'DELETE']))
     .argument('<path>', 'path below /api/v1, unless it starts with /api, /health or /metrics')
-    .option('--node <node>', 'id of the only node that may get the request')
+    .option(
+      '--node <node>',
+      'id of the only node that may get the request; several, separated by commas, get it in turn until one fails',
+    )
     .option('--body <json>', 'request body; @FILE reads it from a file, - from standard input')
     .option('--space <space>', 'the space of the request')
     .option(
@@ -25,6 +28,7 @@ export function apiCommand(exit: SetExitCode): OpsCommand {
     .examples(
       'api GET /cluster/members',
       `api GET /health --node node-2`,
+      'api GET /health --node node-1,node-2,node-3',
       `api POST /spaces --body '{"id": "notes"}'`,
       'api GET /memories --space notes | jq .memories',
     )
