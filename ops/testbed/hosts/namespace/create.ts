@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { Failure } from '../../../cli/failure.ts';
 import { runProgram } from '../../../cli/run-program.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
-import { type Entrances, writeEnterScripts } from '../../nodes/enter-script.ts';
+import { type Entrances, namespaceFiles, writeEnterScripts } from '../../nodes/enter-script.ts';
 import { environmentsOf, operatorEnvironment } from '../../nodes/environment.ts';
 import { PipeLauncher } from '../../nodes/launcher.ts';
 import { NodeHost } from '../../nodes/node-host.ts';
@@ -108,16 +108,19 @@ async function connectHosts(pids: readonly number[]): Promise<void> {
 
 /** `pid`: the host's first process, as the sandbox sees it. */
 function entrancesOf(pid: number | undefined, folder: string, id: string): Entrances {
-  const inside = `nsenter --target ${pid} --preserve-credentials --net --uts --pid`;
+  const inside = ['nsenter --preserve-credentials', ...namespaceFiles(pid, ['net', 'uts', 'pid'])];
   return {
     root: [
-      inside,
-      `--user --mount=/proc/${pid}/fd/7 --`,
+      ...inside,
+      ...namespaceFiles(pid, ['user']),
+      `--mount=/proc/${pid}/fd/7 --`,
       withoutMounting,
       'env -u ENGRAM_OPS_SUDO --chdir="$PWD"',
     ],
     login: [
-      `${inside} --user=/proc/1/fd/9 --mount -- env -i`,
+      ...inside,
+      ...namespaceFiles(pid, ['mount']),
+      '--user=/proc/1/fd/9 -- env -i',
       quoteWord(`--chdir=${nodeFiles(folder, id).loginHome}`),
       quoteWord(`ENGRAM_OPS_SUDO=${becomeRoot}`),
     ],

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import type { HostKind } from '../../nodes/cluster.ts';
-import { nsenter, sandboxFlags } from '../../nodes/enter-script.ts';
+import { namespaceFiles, sandboxFlags } from '../../nodes/enter-script.ts';
 import { operatorEnvironment } from '../../nodes/environment.ts';
 import {
   clusterInFolders,
@@ -33,7 +33,8 @@ export const namespaceHosts: HostKind = {
   },
   environment: operatorEnvironment,
   enter: ({ sandbox: { pid } }, directory) => [
-    ...nsenter(pid, [`--user=/proc/${pid}/fd/8`, '--preserve-credentials']),
+    ...['nsenter', `--user=/proc/${pid}/fd/8`, '--preserve-credentials'],
+    ...[...namespaceFiles(pid, ['net', 'mount', 'pid']), '--'],
     ...['env', `--chdir=${directory}`, 'USER=ops', `ENGRAM_OPS_SUDO=${becomeRoot}`],
   ],
   removeRemains: () => {},
