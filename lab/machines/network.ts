@@ -6,6 +6,13 @@ const prefixBits = 24;
 /** `slot`: names the machine's namespace and its port of the bridge. */
 export type Port = { readonly slot: string; readonly address: string };
 
+/** Awaited when the bridge of this process has a new port, before a packet passes it. */
+export const beforePortOpens = new Set<() => Promise<void>>();
+
+export async function listPorts(): Promise<readonly string[]> {
+  return (await run(['ip', '-brief', 'link', 'show', 'master', 'br0'])).match(/^[^@\s]+/gm) ?? [];
+}
+
 export async function createBridge(gateway: string): Promise<void> {
   await ip(
     [],
@@ -28,6 +35,7 @@ export async function plugIn({ slot, address }: Port): Promise<void> {
       `link set ${slot} master br0 up`,
     ],
   );
+  for (const listener of beforePortOpens) await listener();
   await ip(
     ['-netns', slot],
     ['link set lo up', `address add ${address}/${prefixBits} dev host0`, 'link set host0 up'],
