@@ -101,3 +101,8 @@ export interface LeftOut {
 export function mayChange(step: Step, { target }: Plan): boolean {
   return isChange(step) || (target?.guardsUnclassed === true && classOf(step) === 'unclassed');
 }
+
+/** Those of the page, then those of the scenario. */
+export function listTags({ runbook, scenario }: Plan): readonly string[] {
+  return [...(runbook.runbook?.tags ?? []), ...(scenario?.facts.tags ?? [])];
+}

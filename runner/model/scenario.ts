@@ -42,6 +42,9 @@ export const seedVariable = 'RUNBOOK_SEED';
 /** The variable that tells them the alert of the scenario; empty for planned work. */
 export const alertVariable = 'RUNBOOK_ALERT';
 
+/** The tags of the page and the scenario, separated by spaces. */
+export const tagsVariable = 'RUNBOOK_TAGS';
+
 /** In a drill, the folder to which the fixture's monitoring writes; otherwise empty. */
 export const drillVariable = 'RUNBOOK_DRILL';
 

@@ -11,6 +11,7 @@ import {
   referencedNames,
   scenarioSteps,
   seedVariable,
+  tagsVariable,
 } from '../model/scenario.ts';
 import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
@@ -89,7 +90,7 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
     );
   const variables = new Map([
     ...providers(namesSetBy).toReversed(),
-    ...[seedVariable, alertVariable, drillVariable, fixturesVariable].map(
+    ...[seedVariable, alertVariable, drillVariable, fixturesVariable, tagsVariable].map(
       (name) => [name, 'a test'] as const,
     ),
   ]);

@@ -1,9 +1,10 @@
 // The key under which the verdict of a run is kept: a hash of everything that the run depends on. Prose, headings and
 // positions on the page are not part of it.
 import { createHash } from 'node:crypto';
-import type { Plan, PlannedPhase, PlannedScenario } from '../model/plan.ts';
+import { listTags, type Plan, type PlannedPhase, type PlannedScenario } from '../model/plan.ts';
 import type { RunbookReport } from '../model/report.ts';
 import { stepKey } from '../model/route.ts';
+import { tagsVariable } from '../model/scenario.ts';
 
 /** What all runs of one call depend on, besides their plans. */
 export interface Surroundings {
@@ -46,6 +47,9 @@ export function verdictKey(plan: Plan, { fixed, variables }: Surroundings): stri
   if (hasSecret) return undefined;
   // The rest, so that a field that plans get later is part of the key unless somebody decides otherwise.
   const { runbook, fixture, route: _, scenario, phases, ...rest } = plan;
+  const readsTags = phases.some(({ steps }) =>
+    steps.some(({ code }) => code.includes(tagsVariable)),
+  );
   const run = {
     ...rest,
     phases: phases.filter((phase) => !isOfLinkedPage(phase, plan)),
@@ -53,6 +57,7 @@ export function verdictKey(plan: Plan, { fixed, variables }: Surroundings): stri
     scenario: scenario && withoutProse(scenario),
     declared: runbook.runbook?.parameters,
     of: fixture?.fixture,
+    tags: readsTags ? listTags(plan) : undefined,
   };
   return hash(JSON.stringify([runbook.file, forRuns(run), fixed, variables]));
 }

@@ -19,9 +19,15 @@ import {
 import { nameSecrets, secretValues } from '../mask/unnamed-secrets.ts';
 import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
-import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
+import { isTeardown, listTags, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
-import { alertVariable, drillVariable, fixturesVariable, seedVariable } from '../model/scenario.ts';
+import {
+  alertVariable,
+  drillVariable,
+  fixturesVariable,
+  seedVariable,
+  tagsVariable,
+} from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -78,6 +84,7 @@ export class RunValues {
         ...(document && {
           [fixturesVariable]: dirname(resolve(document.file)),
           [drillVariable]: '',
+          [tagsVariable]: listTags(this.#plan).join(' '),
         }),
         ...scenario?.facts.with,
         ...drawn,
