@@ -2,7 +2,6 @@
 import {
   closeSync,
   fsyncSync,
-  mkdirSync,
   openSync,
   realpathSync,
   renameSync,
@@ -13,6 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import { HostTrouble, UserError } from '../errors.ts';
 import { randomWord } from '../execute/random-word.ts';
+import { createFolder, giveToCaller } from './sudo-owner.ts';
 
 /** Called before the run, so that a long run cannot end without its report. */
 export function prepareReport(path: string, option = '--report'): void {
@@ -26,7 +26,7 @@ export function prepareReport(path: string, option = '--report'): void {
   // `/dev/stdout` and named pipes are written to as they are.
   if (found !== undefined && !found.isFile()) return;
   try {
-    mkdirSync(dirname(path), { recursive: true });
+    createFolder(dirname(path));
     const probe = join(dirname(path), `.${randomWord()}.tmp`);
     closeSync(openSync(probe, 'wx'));
     rmSync(probe);
@@ -62,6 +62,7 @@ function writeFileWhole(path: string, text: string): void {
     } finally {
       closeSync(file);
     }
+    if (found?.uid !== 0) giveToCaller(draft);
     renameSync(draft, place);
   } catch (error) {
     rmSync(draft, { force: true });

@@ -3,13 +3,13 @@ import {
   closeSync,
   fsyncSync,
   ftruncateSync,
-  mkdirSync,
   openSync,
   readdirSync,
   readFileSync,
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { HostTrouble, UserError } from '../../errors.ts';
 import type { JournalEntry, NewEntry } from './page/journal-entry.ts';
 import { readJournal } from './page/journal-schema.ts';
@@ -181,16 +181,19 @@ function slugOf(page: string): string {
 }
 
 function makeFolder(folder: string): void {
-  const first = mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const first = createFolder(folder, 0o700);
   // The runner's own files should not be committed.
   if (first !== undefined && basename(first) === stateFolder) {
     writeFileSync(join(first, '.gitignore'), '*\n', { flag: 'wx' });
+    giveToCaller(join(first, '.gitignore'));
   }
 }
 
 function open(absolute: string, flags: string, path: string, hint: string): number {
   try {
-    return openSync(absolute, flags, 0o600);
+    const descriptor = openSync(absolute, flags, 0o600);
+    if (flags.includes('x')) giveToCaller(absolute);
+    return descriptor;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const wanted =

@@ -1,8 +1,9 @@
 // `runbook import`: converts files of similar tools and whole collections, and says what it could not carry over.
-import { existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
+import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
 import { count } from '../../report/format-time.ts';
 import { type Conversion, convert, convertInCollection, cramFile } from './convert.ts';
@@ -117,8 +118,9 @@ function read(file: string, cwd: string): Buffer {
 
 function write(path: string, content: string | Buffer, cwd: string): void {
   try {
-    mkdirSync(dirname(resolve(cwd, path)), { recursive: true });
+    createFolder(dirname(resolve(cwd, path)));
     writeFileSync(resolve(cwd, path), content, { flag: 'wx' });
+    giveToCaller(resolve(cwd, path));
   } catch (error) {
     throw new UserError(`Cannot write \`${path}\` (${(error as NodeJS.ErrnoException).code})`);
   }

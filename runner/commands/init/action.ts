@@ -1,9 +1,10 @@
 // `runbook init`: creates a first, working runbook.
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import pc from 'picocolors';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
+import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
 import type { FirstFile } from './first-pages.ts';
 import { type ScaffoldOptions, scaffold } from './scaffold.ts';
@@ -43,8 +44,9 @@ export async function initCommand(
 function writeNew({ path, text }: FirstFile, cwd: string): void {
   const absolute = resolve(cwd, path);
   try {
-    mkdirSync(dirname(absolute), { recursive: true });
+    createFolder(dirname(absolute));
     writeFileSync(absolute, text, { flag: 'wx' });
+    giveToCaller(absolute);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     // Another process created the file in the meantime.

@@ -12,6 +12,7 @@ import {
   stat,
 } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 
@@ -66,7 +67,7 @@ export async function refuseReadOnly(file: PageFile): Promise<void> {
 export async function writePageFile(file: PageFile, text: string): Promise<boolean> {
   const now = await readFile(file.real).catch(() => undefined);
   if (now === undefined || !now.equals(file.bytes)) return false;
-  const { mode } = await stat(file.real);
+  const { mode, uid } = await stat(file.real);
   const draft = `${file.real}.${randomWord()}.tmp`;
   try {
     const handle = await open(draft, 'wx', mode & 0o777);
@@ -76,6 +77,7 @@ export async function writePageFile(file: PageFile, text: string): Promise<boole
     } finally {
       await handle.close();
     }
+    if (uid !== 0) giveToCaller(draft);
     // Restores the mode bits that the umask removed.
     await chmod(draft, mode & 0o7777);
     await rename(draft, file.real);
