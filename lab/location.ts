@@ -1,7 +1,10 @@
 // Where the lab's shell scripts are. The path leads through the package's root, so that it also holds in a bundle.
 import { fileURLToPath } from 'node:url';
 
-export function scriptPath(name: string, folder: 'machines' | 'containers' = 'machines'): string {
+export function scriptPath(
+  name: string,
+  folder: 'machines' | 'containers' | 'outer' | 'bin' = 'machines',
+): string {
   return fileURLToPath(new URL(`../lab/${folder}/${name}`, import.meta.url));
 }
 
