@@ -22,6 +22,8 @@ export {
   removeOldGroups,
 } from './machines/control-groups.ts';
 export { allowReboots, type DebianImage, hashOf, provideDebian } from './machines/debian.ts';
+export { describeUnfitFolder, isOnOverlay } from './machines/disk-folder.ts';
+export { findInotifyShortage } from './machines/inotify.ts';
 export { Machine } from './machines/machine.ts';
 export { createBridge } from './machines/network.ts';
 export { probeMachines } from './machines/probe.ts';
@@ -33,6 +35,8 @@ export { drillMark, type Notification } from './monitoring/notification.ts';
 export { monitoringPorts, startMonitoringPrograms } from './monitoring/programs.ts';
 export { type AlertmanagerFile, redirectReceivers } from './monitoring/receivers.ts';
 export { layersFolder } from './state/labs.ts';
+export { systemPath, useSystemDefaults } from './system/defaults.ts';
 export { LabError, type LabErrorCode } from './system/error.ts';
-export { childrenOf, visiblePid } from './system/processes.ts';
+export { adviseContainer, adviseInstall, isInstalled } from './system/install-advice.ts';
+export { childrenOf, isRunByRoot, visiblePid } from './system/processes.ts';
 export { run } from './system/run.ts';

@@ -1,9 +1,9 @@
 // Entry point of `runbook-lab`.
 import { defineProgram } from './cli/program.ts';
 import { runCommandLine } from './system/command-line.ts';
+import { useSystemDefaults } from './system/defaults.ts';
 
-// The files of a machine must not depend on the caller's mask.
-process.umask(0o022);
+useSystemDefaults();
 const args = process.argv.slice(2);
 const streams = {
   writeOut: (text: string): void => void process.stdout.write(text),

@@ -17,10 +17,7 @@ export async function prepare({ hosts }: LabPlan): Promise<LabSpec['layers']> {
   if (process.getuid?.() === 0) mkdirSync(labsFolder(), { recursive: true, mode: 0o700 });
   const why = await probeMachines(labsFolder(), image);
   if (why !== undefined)
-    throw new LabError(
-      'machine-failed',
-      `Cannot start machines (${why}): a lab needs root on Linux, and \`apt install systemd-container mmdebstrap debian-archive-keyring iproute2 nftables openssh-client\``,
-    );
+    throw new LabError('machine-failed', `Cannot start machines here, because ${why}`);
   const debian = await provideDebian(image, (stage) =>
     printStage(stage ?? 'building the Debian image; this happens once and takes about two minutes'),
   );

@@ -3,7 +3,8 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addFault } from '../faults/command.ts';
 import { serveAsRelay } from '../faults/relay.ts';
 import { operatorHost } from '../file/plan.ts';
-import { type LabRecord, runningLabs, selectLab } from '../state/labs.ts';
+import { scriptPath } from '../location.ts';
+import { type LabRecord, noteLabsOfRoot, runningLabs, selectLab } from '../state/labs.ts';
 import { askSupervisor } from '../supervisor/control.ts';
 import { reap } from '../supervisor/reaper.ts';
 import { supervise } from '../supervisor/supervise.ts';
@@ -34,6 +35,12 @@ export function defineProgram(program: Command, args: readonly string[]): void {
     process.stderr.write(stderr);
     process.exitCode = code;
   });
+  // Listed for the help. The launcher runs it, because it must work without a bundle.
+  program.command(
+    'container',
+    'run a command in a privileged container, where machines can start',
+    { executableFile: scriptPath('run.sh', 'outer') },
+  );
   program.command('reap <name>', { hidden: true }).action(reap);
   program.command('supervise', { hidden: true }).action(supervise);
   program
@@ -88,7 +95,7 @@ function addRunning(program: Command, args: readonly string[]): void {
       const labs = options.all ? runningLabs() : [selectLab(options.lab)];
       await Promise.all(labs.map(endLab));
       const ended = labs.map(({ name }) => name);
-      print(options, ended.map((name) => `${name} is down`).join('\n') || 'no lab is running', {
+      print(options, ended.map((name) => `${name} is down`).join('\n') || describeNoLabs(), {
         ended,
       });
     });
@@ -98,7 +105,7 @@ function addRunning(program: Command, args: readonly string[]): void {
     .option('--json', 'print JSON')
     .action((options: Shared) => {
       const labs = runningLabs();
-      print(options, labs.map(summary).join('\n') || 'no lab is running', {
+      print(options, labs.map(summary).join('\n') || describeNoLabs(), {
         labs: labs.map(describeLab),
       });
     });
@@ -120,6 +127,10 @@ function addRunning(program: Command, args: readonly string[]): void {
 
 function print({ json }: Shared, text: string, value?: object): void {
   process.stdout.write(`${json ? JSON.stringify(value, null, 2) : text}\n`);
+}
+
+function describeNoLabs(): string {
+  return noteLabsOfRoot() ?? 'no lab is running';
 }
 
 function summary({ name, file, endsAt, hosts }: LabRecord): string {

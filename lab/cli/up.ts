@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { type LabPlan, monitoringHost, operatorHost } from '../file/plan.ts';
 import { labProgram } from '../location.ts';
+import { findInotifyShortage } from '../machines/inotify.ts';
 import { type LabRecord, labFiles, runningLabs, writeRecord } from '../state/labs.ts';
 import type { LabSpec, Progress, StartFailure } from '../supervisor/protocol.ts';
 import { printNote } from '../system/command-line.ts';
@@ -29,6 +30,8 @@ export async function up(file: string, options: UpOptions): Promise<LabRecord> {
   const drill = process.env['RUNBOOK_DRILL'] || undefined;
   const plan = await planOf(file, options, drill !== undefined || options.monitoring === true);
   const layers = await prepare(plan);
+  const shortage = await findInotifyShortage(plan.hosts.length);
+  if (shortage !== undefined) process.stderr.write(`runbook-lab: ${shortage}\n`);
   const notifications = drill && resolve(drill, 'notifications.jsonl');
   if (notifications) writeFileSync(notifications, '', { flag: 'a' });
   runningLabs();

@@ -1,5 +1,5 @@
 // Faults that act on the processes or the disk of any systemd service.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { type Host, runOn, unitOf } from '../file/host.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { signalProcess, statusOf } from '../system/processes.ts';
@@ -54,7 +54,10 @@ async function fillDisk(host: Host, start: string): Promise<Undo> {
 /** The kernel lists the members of a control group by the pids that its reader sees. */
 async function processesOf(host: Host, unit: string): Promise<() => readonly number[]> {
   const { output: group } = await runOn(host, `systemctl show --value -p ControlGroup ${unit}`);
-  const file = `/proc/${host.machine.leader}/root/sys/fs/cgroup${group}/cgroup.procs`;
+  const trees = `/proc/${host.machine.leader}/root/sys/fs/cgroup`;
+  // Where the host offers only version 1, as in Docker on such a host, systemd has a tree of its own.
+  const tree = existsSync(`${trees}/cgroup.procs`) ? trees : `${trees}/systemd`;
+  const file = `${tree}${group}/cgroup.procs`;
   return () => {
     try {
       return group === '' ? [] : readFileSync(file, 'utf8').split('\n').map(Number).filter(Boolean);

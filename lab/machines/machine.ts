@@ -8,6 +8,7 @@ import { LabError, lastLines } from '../system/error.ts';
 import { childrenOf, signalProcess } from '../system/processes.ts';
 import { loadExeca, longLived, run } from '../system/run.ts';
 import { waitUntil } from '../system/wait.ts';
+import { suspectInotify } from './inotify.ts';
 import { plugIn, unplug } from './network.ts';
 
 /** Time until a machine accepts logins; many may boot at the same time. */
@@ -220,11 +221,10 @@ export class Machine {
     const isOver = async (): Promise<boolean> => isOff() || (await condition());
     if ((await waitUntil(isOver, { timeoutMs: bootTimeoutMs, intervalMs: 20 })) && !isOff()) return;
     const output = readFileSync(join(this.folder, 'console'), 'utf8');
-    throw new LabError(
-      'machine-failed',
-      `The machine \`${this.name}\` did not come up`,
-      lastLines(output),
-    );
+    throw new LabError('machine-failed', `The machine \`${this.name}\` did not come up`, [
+      ...lastLines(output).filter(Boolean),
+      ...suspectInotify(),
+    ]);
   }
 
   async #acceptsLogins(): Promise<boolean> {

@@ -5,6 +5,7 @@ import { scriptPath } from '../location.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { attempt } from '../system/run.ts';
 import { hashOf } from './debian.ts';
+import { describeUnfitFolder, isOnOverlay } from './disk-folder.ts';
 
 /** Returns the layers of a machine, the upper one first. */
 export async function providePackages(
@@ -17,6 +18,11 @@ export async function providePackages(
   const key = [basename(debian), ...packages.toSorted(), readFileSync(script, 'utf8')];
   const target = join(dirname(debian), `packages-${hashOf(key.join('\n'))}`);
   if (existsSync(target)) return [target, debian];
+  if (isOnOverlay(target))
+    throw new LabError(
+      'image-failed',
+      `Cannot install packages on machines: ${describeUnfitFolder(dirname(target), 'RUNBOOK_LAB_CACHE')}`,
+    );
   onBuild();
   const alone = [
     'flock',

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { type GroupOwner, removeGroups } from '../machines/control-groups.ts';
 import { LabError } from '../system/error.ts';
-import { statusOf } from '../system/processes.ts';
+import { isRunByRoot, statusOf } from '../system/processes.ts';
 
 export type LabRecord = {
   readonly name: string;
@@ -77,13 +77,23 @@ export function runningLabs(): readonly LabRecord[] {
   });
 }
 
+/** Only root can read the folders of its labs. */
+export function noteLabsOfRoot(): string | undefined {
+  return isRunByRoot(/ reap lab-[0-9a-f]{6}$/)
+    ? 'root has a running lab: repeat this command with `sudo`'
+    : undefined;
+}
+
 /** Without a name, the only one. */
 export function selectLab(name: string | undefined): LabRecord {
   const all = runningLabs();
   const [found, other] = all.filter((lab) => name === undefined || lab.name === name);
   if (found && !other) return found;
   if (all.length === 0)
-    throw new LabError('usage', 'No lab is running: start one with `runbook-lab up FILE`');
+    throw new LabError(
+      'usage',
+      noteLabsOfRoot() ?? 'No lab is running: start one with `runbook-lab up FILE`',
+    );
   throw new LabError(
     'usage',
     `Choose a running lab with \`--lab\`: ${all.map((lab) => lab.name).join(', ')}`,

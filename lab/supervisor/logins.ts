@@ -37,7 +37,7 @@ export function writeLogins(machine: Machine, { record, plan }: LabSpec): void {
     ]);
     // After a crash the pid may belong to another process.
     const guard = `grep -qsF ${record.name} /proc/${process.env['SANDBOX_PID']}/cmdline || { echo '${record.name} has ended' >&2; exit 3; }`;
-    writeFileSync(path, `#!/bin/sh\n${guard}\nexec ${line} "$@"\n`, { mode: 0o700 });
+    writeFileSync(path, `#!/bin/sh\n${guard}\numask 022\nexec ${line} "$@"\n`, { mode: 0o700 });
   };
   const isOperator = machine.name === operatorHost;
   // A page has no way to the faults.

@@ -1,5 +1,5 @@
 // Looks at processes, and translates pids between pid namespaces.
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 /**
  * Finds the descendant of `root` whose pid is `inner` in its own or its parent pid namespace, and returns its pid in
@@ -38,6 +38,19 @@ export function statusOf(
     .replace(/^.*\) /s, '')
     .split(' ');
   return startTime === undefined || state === 'Z' ? undefined : { state, startTime };
+}
+
+/** Whether the caller is an ordinary user, and root runs a command line like this one outside any container. */
+export function isRunByRoot(line: RegExp): boolean {
+  if (process.platform !== 'linux' || process.getuid?.() === 0) return false;
+  return readdirSync('/proc')
+    .map(Number)
+    .some(
+      (pid) =>
+        line.test(read(`/proc/${pid}/cmdline`).replaceAll('\0', ' ').trim()) &&
+        /^Uid:\s0\s/m.test(read(`/proc/${pid}/status`)) &&
+        pidsOf(pid).length === 1,
+    );
 }
 
 export function signalProcess(pid: number, signal: NodeJS.Signals): void {

@@ -1,5 +1,6 @@
 // Starts programs. execa is loaded on first use, because commands that only look at a lab start none.
 import type { Options } from 'execa';
+import { systemPath } from './defaults.ts';
 import { LabError, lastLines } from './error.ts';
 
 /** The process is not ended with this one, and its output is not kept: namespaces and pipes decide how long it lives. */
@@ -23,7 +24,7 @@ export async function attempt(
   return await execa(program, args, {
     ...limits,
     input,
-    env,
+    env: { PATH: systemPath(), ...env },
     reject: false,
     stripFinalNewline: false,
   });

@@ -2,7 +2,7 @@
 export { destroyCluster, hasEnded, launchSupervisor } from './control/launch.ts';
 export { actOnNode, changeFaults, getFaults, getStatus, requestEnd } from './control/requests.ts';
 export { reuseIdleMachines } from './control/reuse.ts';
-export { allClusters, selectCluster } from './control/select.ts';
+export { allClusters, describeNoClusters, selectCluster } from './control/select.ts';
 export { sweep } from './control/sweep.ts';
 export {
   amountOf,
@@ -13,6 +13,7 @@ export {
 } from './faults/fault.ts';
 export { kindOf } from './hosts/kinds.ts';
 export { provideBase, whyNoMachines } from './hosts/machine/base.ts';
+export { whyNoPacketFilter } from './hosts/namespace/probe.ts';
 export { makeSecrets } from './nodes/secrets.ts';
 export { plainOperatorPrefix } from './sandbox/plain-operator.ts';
 export { hostPrefix, operatorPrefix } from './sandbox/prefixes.ts';

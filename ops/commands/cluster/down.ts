@@ -4,6 +4,7 @@ import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import {
   allClusters,
+  describeNoClusters,
   destroyCluster,
   hasEnded,
   homeFolder,
@@ -43,7 +44,7 @@ export async function clusterDown(options: DownOptions): Promise<void> {
   else {
     for (const name of swept) print(`Removed what was left of ${name}: its supervisor had died`);
     if (ended.length > 0) print(`Stopped ${ended.join(', ')}`);
-    else if (swept.length === 0) print('No cluster is running');
+    else if (swept.length === 0) print(describeNoClusters());
   }
 }
 

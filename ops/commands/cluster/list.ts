@@ -1,7 +1,7 @@
 // `cluster list`: the clusters of this user.
 import { formatDuration } from '../../cli/duration.ts';
 import { print, printJson, table } from '../../cli/output.ts';
-import { allClusters } from '../../testbed/index.ts';
+import { allClusters, describeNoClusters } from '../../testbed/index.ts';
 
 export async function clusterList(options: { readonly json?: boolean }): Promise<void> {
   const records = allClusters().map(({ record }) => record);
@@ -19,7 +19,7 @@ export async function clusterList(options: { readonly json?: boolean }): Promise
     );
     return;
   }
-  if (records.length === 0) return print('No cluster is running');
+  if (records.length === 0) return print(describeNoClusters());
   const rows = records.map((record) => [
     record.name,
     record.phase,

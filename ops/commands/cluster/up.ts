@@ -25,6 +25,7 @@ import {
   readRelease,
   reuseIdleMachines,
   sweep,
+  whyNoPacketFilter,
   withRoomIn,
 } from '../../testbed/index.ts';
 import { drawWorld, type World, type WorldOptions } from './world/draw.ts';
@@ -157,10 +158,16 @@ async function decideIsolation(wish: Isolation | 'auto', home: string): Promise<
     const reason = await kindOf({ isolation: wish }).whyUnavailable(home);
     if (reason === undefined) return wish;
     throw new Failure('could-not', `This system cannot run machines: ${reason}`, {
-      hint: 'install `systemd-container mmdebstrap` and run as root, or use `--hosts namespaces`',
+      hint: 'or use `--hosts namespaces`',
     });
   }
-  const reason = await kindOf({ isolation: 'namespace' }).whyUnavailable(home);
+  const reason = (
+    await Promise.all([
+      kindOf({ isolation: 'namespace' }).whyUnavailable(home),
+      // On loopback, the nodes filter their traffic themselves.
+      wish === 'auto' ? whyNoPacketFilter() : undefined,
+    ])
+  ).find(Boolean);
   if (reason === undefined) return 'namespace';
   if (wish === 'auto') {
     process.stderr.write(
@@ -169,7 +176,7 @@ async function decideIsolation(wish: Isolation | 'auto', home: string): Promise<
     return 'loopback';
   }
   throw new Failure('could-not', `This machine does not allow namespaces: ${reason}`, {
-    hint: 'use `--hosts loopback`, or allow unprivileged user namespaces',
+    hint: 'or use `--hosts loopback`',
   });
 }
 

@@ -5,6 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { createInterface } from 'node:readline';
+import { findInotifyShortage } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { identifyProcess, isAlive, type ProcessIdentity } from '../../cli/process-identity.ts';
 import { waitUntil } from '../../cli/wait.ts';
@@ -29,6 +30,8 @@ export async function launchSupervisor(
   let child: ChildProcess | undefined;
   let supervisor: ProcessIdentity | undefined;
   try {
+    const shortage = spec.base && (await findInotifyShortage(spec.record.hosts.length + 1));
+    if (shortage) process.stderr.write(`engram-ops: ${shortage}\n`);
     child = spawnSupervisor(folder, spec);
     supervisor = child.pid === undefined ? undefined : identifyProcess(child.pid);
     if (supervisor === undefined)

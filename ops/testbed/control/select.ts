@@ -1,5 +1,6 @@
 // Selects the cluster for a command.
 import { join } from 'node:path';
+import { isRunByRoot } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { homeFolder, listHome } from '../state/home.ts';
 import { clusterFiles } from '../state/layout.ts';
@@ -15,6 +16,13 @@ export function allClusters(): readonly SelectedCluster[] {
     const record = name.startsWith('.') ? undefined : readRecord(folder);
     return record === undefined ? [] : [{ record, folder }];
   });
+}
+
+/** Only root can read the folders of its clusters. */
+export function describeNoClusters(): string {
+  return !process.env['ENGRAM_OPS_HOME'] && isRunByRoot(/ supervise .*\/engram-ops-0\/\S+$/)
+    ? 'No cluster is running for you, but root has one: repeat this command with `sudo`'
+    : 'No cluster is running';
 }
 
 const startOne = 'start one with `engram-ops cluster up`';
@@ -47,7 +55,7 @@ function findCluster(name: string | undefined, hint: string): SelectedCluster {
   const [only, second] = running;
   if (only !== undefined && second === undefined) return only;
   if (only === undefined) {
-    throw new Failure('usage', 'No cluster is running', {
+    throw new Failure('usage', describeNoClusters(), {
       hint,
     });
   }

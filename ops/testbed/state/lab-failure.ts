@@ -6,7 +6,7 @@ const hints: Readonly<Partial<Record<LabErrorCode, string>>> = {
   'image-failed': 'fix the reported problem, or use `--hosts namespaces`',
   'machine-failed': 'try `--hosts namespaces`',
   'filter-missing':
-    'install it (Debian: `apt-get install nftables`), or use a cluster with `--hosts loopback`, whose nodes filter traffic themselves',
+    'or use a cluster with `--hosts loopback`, whose nodes filter traffic themselves',
   'filter-refused':
     'this kernel may lack a part of nftables: try a cluster with `--hosts loopback`',
   'monitoring-missing':

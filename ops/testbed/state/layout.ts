@@ -8,6 +8,7 @@ export const programs = {
   loopbackShims: join(opsFolder, 'shims', 'loopback'),
   releases: join(opsFolder, 'releases'),
   users: join(opsFolder, 'testbed/hosts/namespace/users.sh'),
+  openFolders: join(opsFolder, 'testbed/hosts/namespace/open-folders.sh'),
   sandbox: join(opsFolder, 'testbed/hosts/namespace/sandbox.sh'),
   host: join(opsFolder, 'testbed/hosts/namespace/host.sh'),
   launch: join(opsFolder, 'testbed/nodes/launch.sh'),

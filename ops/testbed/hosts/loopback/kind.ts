@@ -25,7 +25,7 @@ export const loopbackHosts: HostKind = {
   whyUnavailable: async () => undefined,
   supervisorPrefix: () => [],
   async create(spec, folder) {
-    const { number, mark } = await takeClusterNumber();
+    const { number, mark } = await takeClusterNumber(spec.record.hosts.length);
     const record = await prepareCluster(
       spec,
       folder,

@@ -1,5 +1,6 @@
 // The base image of all test machines: two read-only layers, Debian and the Engram installation, which are built once
 // and cached.
+import { randomUUID } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
@@ -12,7 +13,15 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
-import { type DebianImage, hashOf, probeMachines, provideDebian } from '../../../../lab/index.ts';
+import {
+  type DebianImage,
+  describeUnfitFolder,
+  hashOf,
+  isOnOverlay,
+  probeMachines,
+  provideDebian,
+  useSystemDefaults,
+} from '../../../../lab/index.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { runProgram } from '../../../cli/run-program.ts';
 import { asFailure } from '../../state/lab-failure.ts';
@@ -20,7 +29,8 @@ import { programs } from '../../state/layout.ts';
 import { knownReleases } from '../../state/releases.ts';
 import type { Base } from '../../state/spec.ts';
 import { deskSources } from './desk.ts';
-import { bundleFiles, bundleFolder, provideNode, writeRelease } from './release.ts';
+import { provideNode } from './node-binary.ts';
+import { bundleFiles, bundleFolder, writeRelease } from './release.ts';
 
 /** Layers with programs that were not used for this long are removed. No cluster lives longer than a week. */
 const keptMs = 8 * 24 * 3_600_000;
@@ -30,13 +40,17 @@ function debianImage(): DebianImage {
   return { cache: join(cache, 'engram-ops', 'machines'), suite: 'bookworm', packages: [] };
 }
 
-/** Undefined if machines work, otherwise the reason why not. `home`: where their disks will be stored. */
-export function whyNoMachines(home: string): Promise<string | undefined> {
-  return probeMachines(home, debianImage());
+/** Undefined if machines work, otherwise the reason and its cure. `home`: where their disks will be stored. */
+export async function whyNoMachines(home: string): Promise<string | undefined> {
+  const image = debianImage();
+  const why = await probeMachines(home, image, 'ENGRAM_OPS_HOME');
+  if (why !== undefined || !isOnOverlay(image.cache)) return why;
+  return describeUnfitFolder(image.cache, 'XDG_CACHE_HOME');
 }
 
 /** Builds the missing layers. Takes minutes on first use, and prints its progress then. */
 export async function provideBase(): Promise<Base> {
+  useSystemDefaults();
   const image = debianImage();
   const began = performance.now();
   const debian = await provideDebian(image, (stage) => {
@@ -68,8 +82,8 @@ async function installPrograms(folder: string, debian: string): Promise<string> 
     utimesSync(target, new Date(), new Date());
     return target;
   }
-  const draft = `${target}.${process.pid}`;
-  const node = provideNode(folder);
+  const draft = `${target}.${randomUUID()}`;
+  const node = await provideNode(folder, debian);
   for (const version of knownReleases())
     writeRelease(join(draft, 'opt/engram/releases'), { version, node });
   await runInstaller(['unshare', '--mount', 'sh', programs.installEngram, debian, draft]);

@@ -11,6 +11,8 @@ chroot "$layer.root" sh -eu <<'END'
 useradd --system --home-dir /var/lib/engram --shell /usr/sbin/nologin engram
 install -d /etc/engram
 cd /opt/engram/releases
+# Copies have the modes of the project's files, which depend on the umask of whoever installed it.
+chmod -R u=rwX,go=rX .
 sort -u */SHA256SUMS >SHA256SUMS
 ln -s /opt/engram/current/engram /usr/local/bin/engram
 install -m 644 "$(ls -d [0-9]* | sort -V | tail -n 1)/engram.service" /etc/systemd/system/engram.service

@@ -85,5 +85,6 @@ export function writeAsOperator(machine: Machine, path: string, text: string): v
 /** Command prefix on a machine: like a fresh login, without the caller's environment. It can be followed by variables. */
 export const asOperator = [
   ...['setpriv', '--reuid=ops', '--regid=ops', '--init-groups', '--reset-env', '--'],
+  ...['sh', '-c', 'umask 022 && exec "$@"', 'sh'],
   ...['env', '--chdir=/home/ops'],
 ] as const;

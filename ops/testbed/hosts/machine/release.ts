@@ -1,15 +1,12 @@
 // Builds an Engram release as it is installed on a host: a self-contained folder per release, and its archive.
 import { createHash } from 'node:crypto';
 import {
-  chmodSync,
   copyFileSync,
   cpSync,
-  existsSync,
   linkSync,
   mkdirSync,
   readdirSync,
   readFileSync,
-  renameSync,
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -81,15 +78,4 @@ export function bundleFiles(): readonly string[] {
   return readdirSync(bundleFolder()).filter(
     (name) => name.endsWith('.cjs') && !name.startsWith('runbook-lab'),
   );
-}
-
-/** Copies the Node binary to `folder` once; all releases link to this copy. */
-export function provideNode(folder: string): string {
-  const kept = join(folder, `node-${process.version}-${process.arch}`);
-  if (existsSync(kept)) return kept;
-  const draft = `${kept}.${process.pid}`;
-  cpSync(process.execPath, draft, { dereference: true });
-  chmodSync(draft, 0o755);
-  renameSync(draft, kept);
-  return kept;
 }

@@ -13,6 +13,7 @@ import {
 } from '../../nodes/prepare.ts';
 import { clusterFiles, programs } from '../../state/layout.ts';
 import { createNamespaceHosts } from './create.ts';
+import { openPrivateFolders } from './private-folders.ts';
 import { becomeRoot } from './privileges.ts';
 import { whyNoNamespaces } from './probe.ts';
 
@@ -24,7 +25,8 @@ export const namespaceHosts: HostKind = {
     // The operator's sudo may restart Prometheus, which writes there.
     const samples = monitoring?.samples ?? '';
     if (samples !== '') mkdirSync(samples, { recursive: true });
-    return ['sh', programs.users, ...sandboxFlags, 'sh', programs.sandbox, folder, samples];
+    const sandbox = ['sh', programs.sandbox, folder, samples];
+    return [...openPrivateFolders(), 'sh', programs.users, ...sandboxFlags, ...sandbox];
   },
   async create(spec, folder) {
     const record = await prepareCluster(spec, folder, ownSandbox(), documentedAddress);

@@ -1,8 +1,12 @@
 // Detects whether this machine allows namespaces, by trying: a container may forbid any of the steps.
 
+import { existsSync, readFileSync } from 'node:fs';
+import { adviseContainer, adviseInstall, isInstalled, systemPath } from '../../../../lab/index.ts';
+import { Failure } from '../../../cli/failure.ts';
 import { runProgram } from '../../../cli/run-program.ts';
 import { sandboxFlags } from '../../nodes/enter-script.ts';
 import { programs } from '../../state/layout.ts';
+import { openPrivateFolders } from './private-folders.ts';
 import { withoutMounting } from './privileges.ts';
 
 /** The steps that a cluster needs, run in a temporary namespace. */
@@ -14,10 +18,43 @@ const trial = [
   'ip link add pair0 type veth peer name pair1',
 ].join(' && ');
 
-/** Undefined if namespaces work, otherwise the first line of the error. */
+const appArmorFile = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
+
+/** Undefined if namespaces work, otherwise one line with the reason and its cure. */
 export async function whyNoNamespaces(): Promise<string | undefined> {
   if (process.platform !== 'linux') return `${process.platform} has none`;
+  const missing = (['ip', 'nsenter'] as const).filter((program) => !isInstalled(program));
+  if (missing.length > 0) return `\`${missing[0]}\` is not installed: ${adviseInstall(missing)}`;
+  const opener = openPrivateFolders();
   const args = ['sh', programs.users, '--uts', ...sandboxFlags, 'sh', '-c', trial];
-  const { code, err } = await runProgram(args, process.env, 10_000);
-  return code === 0 ? undefined : err.trim().split('\n')[0] || `the trial ended with ${code}`;
+  const { code, err } = await runProgram([...opener, ...args], process.env, 10_000);
+  if (code === 0) return undefined;
+  // Loopback is no way out here: its nodes would be the real root.
+  if (opener.length > 0 && err.includes(programs.users))
+    throw new Failure(
+      'could-not',
+      `In namespaces, root cannot read the private files in \`${programs.bin}\``,
+      {
+        hint: 'run this without sudo, which namespaces do not need, or use `--hosts machines`',
+      },
+    );
+  return `${err.trim().split('\n')[0] || `the trial ended with ${code}`}; ${adviseNamespaces()}`;
+}
+
+function adviseNamespaces(): string {
+  if (existsSync(appArmorFile) && readFileSync(appArmorFile, 'utf8').trim() === '1')
+    return `AppArmor restricts them: ${adviseContainer()}, or allow them for all users with \`sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0\``;
+  return 'a container needs `--privileged`, and a host `user.max_user_namespaces` above 0';
+}
+
+/** Undefined unless `nft` refuses both kinds of tables that can cut a link. A missing `nft` is named when it is needed. */
+export async function whyNoPacketFilter(): Promise<string | undefined> {
+  if (!isInstalled('nft')) return undefined;
+  const script = `nft --check 'table bridge trial { chain pass { type filter hook forward priority 0; }; }' ||
+nft --check 'table netdev trial { chain pass { type filter hook ingress device lo priority 0; }; }' || echo refused`;
+  const args = ['unshare', '--user', '--map-root-user', '--net', 'sh', '-c', script];
+  const { out } = await runProgram(args, { PATH: systemPath() }, 10_000);
+  return out === 'refused\n'
+    ? 'network faults need a kernel with CONFIG_NF_TABLES_BRIDGE or CONFIG_NF_TABLES_NETDEV'
+    : undefined;
 }

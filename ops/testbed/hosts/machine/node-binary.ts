@@ -1,0 +1,48 @@
+// The Node of the test machines. It must be one file that runs on their Debian, which a distribution's own is not.
+import { chmodSync, copyFileSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { Failure } from '../../../cli/failure.ts';
+import { runProgram } from '../../../cli/run-program.ts';
+
+/** The one that a checkout pins. */
+export const downloadedVersion = '24.24.0';
+
+/** Puts it into `folder` once; all releases link to this copy. `debian`: the layer on which it has to run. */
+export async function provideNode(folder: string, debian: string): Promise<string> {
+  const isOwn = await runsOn(debian, process.execPath);
+  const version = isOwn ? process.versions.node : downloadedVersion;
+  const kept = join(folder, `node-v${version}-${process.arch}`);
+  if (existsSync(kept) && (await runsOn(debian, kept))) return kept;
+  const draft = mkdtempSync(`${kept}.`);
+  try {
+    if (isOwn) copyFileSync(process.execPath, join(draft, 'node'));
+    else await downloadNode(draft);
+    chmodSync(join(draft, 'node'), 0o755);
+    renameSync(join(draft, 'node'), kept);
+    return kept;
+  } finally {
+    rmSync(draft, { recursive: true });
+  }
+}
+
+async function runsOn(debian: string, node: string): Promise<boolean> {
+  const script =
+    'mount --bind "$1" "$0/usr/bin/false" && exec chroot "$0" /usr/bin/false --version';
+  const args = ['unshare', '--mount', 'sh', '-c', script, debian, node];
+  return (await runProgram(args, process.env, 60_000)).code === 0;
+}
+
+async function downloadNode(folder: string): Promise<void> {
+  const name = `node-linux-${process.arch}@${downloadedVersion}`;
+  process.stderr.write(
+    `engram-ops: ${process.execPath} needs libraries that the test machines lack, so npm downloads ${name} for them; this happens once\n`,
+  );
+  const script = `npm pack --ignore-scripts --loglevel=error --cache "$0/cache" --pack-destination "$0" "$1"
+tar --directory "$0" --no-same-owner --strip-components 2 -xzf "$0"/*.tgz package/bin/node`;
+  const { code, err } = await runProgram(['sh', '-ec', script, folder, name], process.env, 600_000);
+  if (code === 0) return;
+  throw new Failure('could-not', `Could not download ${name}`, {
+    details: err.trim().split('\n').slice(-12),
+    hint: 'let root use npm, or run this with an official build of Node, such as nvm installs',
+  });
+}
