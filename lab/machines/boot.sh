@@ -12,5 +12,12 @@ for tree in /sys/fs/cgroup/systemd /sys/fs/cgroup/unified /sys/fs/cgroup; do
 done
 # Debian uses cgroup v2. A host with both versions can provide v2 to its machines.
 [ ! -e /sys/fs/cgroup/unified/cgroup.procs ] || export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
+# In a container without root, /proc can be mounted only while another copy is visible, and systemd-nspawn 257 leaves
+# none. This one shows no process.
+if [ -e /proc/self/uid_map ] && ! grep -q ' 4294967295$' /proc/self/uid_map; then
+  spare=/run/systemd/nspawn/proc-$cgroup
+  unshare --pid --fork mount --mkdir -t proc proc "$spare"
+  set -- "--bind=$spare:/dev/.proc" "$@"
+fi
 exec systemd-nspawn --quiet --register=no --keep-unit --boot --console=pipe --directory="$root" --machine="$name" \
   --network-namespace-path="$network" --capability=CAP_NET_ADMIN "$@"
