@@ -19,5 +19,6 @@ if [ -e /proc/self/uid_map ] && ! grep -q ' 4294967295$' /proc/self/uid_map; the
   unshare --pid --fork mount --mkdir -t proc proc "$spare"
   set -- "--bind=$spare:/dev/.proc" "$@"
 fi
+# To link the journals, it would need a machine id on the host, which containers lack.
 exec systemd-nspawn --quiet --register=no --keep-unit --boot --console=pipe --directory="$root" --machine="$name" \
-  --network-namespace-path="$network" --capability=CAP_NET_ADMIN "$@"
+  --network-namespace-path="$network" --capability=CAP_NET_ADMIN --link-journal=no "$@"
