@@ -32,6 +32,7 @@ const guides = [
   'guides/decisions',
   'guides/scenarios',
   'guides/labs',
+  'guides/real-machines',
   'guides/drills',
   'guides/tabs-and-shared-sections',
   'guides/waiting-and-background',
