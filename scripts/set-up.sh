@@ -1,6 +1,7 @@
 #!/bin/sh
 # Brings a fresh clone to where a command can run: npm packages and, on Debian, the system's.
-#   sh scripts/set-up.sh start   what test clusters on loopback addresses need: enough for `npm start` and `npm test`
+#   sh scripts/set-up.sh node    the npm packages and the bundles
+#   sh scripts/set-up.sh start   that, and what test clusters on loopback addresses need: enough for `npm start` and `npm test`
 #   sh scripts/set-up.sh run     that, and the tools for clusters in namespaces
 #   sh scripts/set-up.sh verify  that, and what whole machines need as test hosts, where this system could run them
 #   sh scripts/set-up.sh test    all of that, and what `npm run check` needs
@@ -29,6 +30,8 @@ for bundle in build/engram.cjs build/engram-ops.cjs build/runner/bin/runbook.cjs
     break
   fi
 done
+
+[ "$1" != node ] || exit 0
 
 # command → Debian package
 missing=

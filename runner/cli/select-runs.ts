@@ -1,6 +1,6 @@
 // Selects the runs to execute from the loaded pages, according to the caller's options.
 import { NothingToDo, UserError } from '../errors.ts';
-import type { Plan, PlannedTarget } from '../model/plan.ts';
+import { listTags, type Plan, type PlannedTarget } from '../model/plan.ts';
 import { variantOf } from '../model/report.ts';
 import type { PlanProblem } from '../plan/parameters.ts';
 import type { PlanOptions } from '../plan/plan-run.ts';
@@ -175,10 +175,7 @@ async function filtersOf(
   io: Io,
 ): Promise<readonly Filter<Candidate>[]> {
   const filters: Filter<Candidate>[] = [];
-  const tagsOf = ({ plan }: Candidate): readonly string[] => [
-    ...(plan.runbook.runbook?.tags ?? []),
-    ...(plan.scenario?.facts.tags ?? []),
-  ];
+  const tagsOf = ({ plan }: Candidate): readonly string[] => listTags(plan);
   if (tag !== undefined) filters.push(tagFilter(tag, candidates, tagsOf));
   if (skipTag !== undefined) filters.push(skipTagFilter(skipTag, candidates, tagsOf));
   if (files !== undefined) filters.push(filesFilter(files, ({ plan }) => plan));

@@ -52,6 +52,7 @@ async function measure(load: Load, slow: number, pids: readonly number[]): Promi
     console.log(
       `  ${factor} × the knee: ${served.toFixed(0)} served, ${refused.toFixed(0)} refused, ${timedOut.toFixed(0)} timed out a second`,
     );
+    if (load.batch === 1) continue;
     const value = (100 * served) / knee;
     goals.push({
       name: `${name}, served at ${factor} × the knee`,

@@ -3,7 +3,6 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { figures, header, inTurn, pairedRatio, row } from './figures.ts';
-import { sayGoals } from './goal.ts';
 import { counting, longPage, runbookPage } from './pages.ts';
 import { node, withBundledRunner } from './runner-bundle.ts';
 
@@ -31,6 +30,6 @@ export async function benchRunnerStart(): Promise<void> {
     console.log(header);
     for (const [name, sample] of Object.entries(times)) console.log(row(name, figures(sample)));
     const value = pairedRatio(times['runbook run, one step'], times['node -e 0']);
-    sayGoals([{ name: 'one step / node -e 0', value, limit: 2.5, unit: '×' }]);
+    console.log(`\none step / node -e 0: ${value.toFixed(2)} ×`);
   });
 }

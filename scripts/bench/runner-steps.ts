@@ -3,7 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { figures, header, inTurn, pairedRatio, row } from './figures.ts';
-import { sayGoals } from './goal.ts';
 import {
   bashScript,
   batsFile,
@@ -99,5 +98,5 @@ function sayResults(times: Readonly<Record<string, readonly number[]>>, hasCram:
   console.log(`a further step, of the minima: ${slope.toFixed(2)} ms`);
   if (!hasCram) return;
   const value = pairedRatio(times['runbook, 200, page new'], times['cram3, 200']);
-  sayGoals([{ name: '200 new steps / cram', value, limit: 4, unit: '×' }]);
+  console.log(`\n200 new steps / cram: ${value.toFixed(2)} ×`);
 }

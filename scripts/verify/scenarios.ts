@@ -6,6 +6,7 @@ import {
   prepareRuns,
 } from '../../runner/cli/prepare-runs.ts';
 import { UserError } from '../../runner/index.ts';
+import { listTags } from '../../runner/model/plan.ts';
 
 export interface Scenario {
   /** Of its page, for a run without a scenario. */
@@ -52,10 +53,10 @@ export async function listScenarios(
 ): Promise<readonly Scenario[]> {
   // Nothing runs, so any name serves. Without one, the runner drops the scenarios on Kubernetes.
   const env = { ...process.env, RUNBOOK_KUBE_CONTEXT: 'any' };
-  return (await planQuietly(paths, options, env)).plans.map(({ runbook, scenario }) => ({
-    file: (scenario ?? runbook).file,
-    title: (scenario ?? runbook).title,
-    tags: [...(runbook.runbook?.tags ?? []), ...(scenario?.facts.tags ?? [])],
+  return (await planQuietly(paths, options, env)).plans.map((plan) => ({
+    file: (plan.scenario ?? plan.runbook).file,
+    title: (plan.scenario ?? plan.runbook).title,
+    tags: listTags(plan),
   }));
 }
 

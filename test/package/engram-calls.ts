@@ -162,6 +162,8 @@ export const atTheEnd: readonly Call[] = [
 export const inLab: readonly Call[] = [
   ['XDG_CACHE_HOME=$RUNBOOK_LAB_CACHE/../.. engram-ops cluster prepare', 'Machines are ready'],
   ['runbook-lab check lab.yml', /runs without it.*is valid/s],
+  // A shell script, which uses no Node. `test/containers/` runs it.
+  ['runbook-lab container --help', 'privileged'],
   ['runbook-lab prepare lab.yml', 'cached'],
   ['runbook-lab up lab.yml --monitoring; runbook-lab list', 'app-1'],
   ['runbook-lab shell monitoring -- curl -s localhost:9090/api/v1/rules', '"team":"x"'],
