@@ -12,6 +12,14 @@ mkdir -p "$draft/upper" "$draft/work" "$root"
 mount -t overlay packages -o "lowerdir=$debian,upperdir=$draft/upper,workdir=$draft/work" "$root"
 trap 'umount --lazy "$root" && rm -rf "$draft"' EXIT
 mount -t proc -o ro proc "$root/proc"
+# In a container without root, the layer has no devices.
+mount -t tmpfs -o mode=755 dev "$root/dev"
+mkdir -m 1777 "$root/dev/shm"
+cp -P /dev/fd /dev/stdin /dev/stdout /dev/stderr "$root/dev"
+for device in null zero full random urandom tty; do
+  : >"$root/dev/$device"
+  mount --bind "/dev/$device" "$root/dev/$device"
+done
 for file in /etc/resolv.conf /etc/hosts; do
   [ ! -e "$file" ] || cp --remove-destination "$file" "$root$file"
 done

@@ -32,6 +32,7 @@ code=$?
 
 trap '' INT HUP QUIT TERM
 for path in "${paths[@]}"; do
-  [ ! -e "$path" ] || find -P "$path" -xdev -uid 0 -print0 -o ! -uid "${owner%:*}" -prune
-done | xargs -0r stat --printf '%.9W %n\0' -- | select_new | xargs -0r chown --no-dereference --from=0 "$owner" --
+  # As root, npm 9 unpacks some files with the user id of their author.
+  [ ! -e "$path" ] || find -P "$path" -xdev -uid "${owner%:*}" -o \( -uid 0 -o -path '*node_modules/*' \) -print0 -o -prune
+done | xargs -0r stat --printf '%.9W %n\0' -- | select_new | xargs -0r chown --no-dereference "$owner" --
 exit "$code"

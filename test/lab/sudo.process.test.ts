@@ -96,12 +96,13 @@ describe('under sudo', needsMachines, () => {
       `mkdir build/old ../outside; touch ../outside/secret moved
       until touch ../now; [ ../now -nt moved ]; do :; done
       sh scripts/setup/keep-owner.sh sh -c 'mkdir -p "dist/a b"; touch "dist/a b/new" other ../outside/new
+        install -D -o 501 page.md node_modules/authors; install -o 501 page.md dist/theirs
         ln -s ../outside .cache; ln ../outside/secret dist/hard; mv moved dist; exit 7' || echo $?
-      find . ../outside -uid 0 | LC_ALL=C sort`,
+      find . ../outside ! -uid 4711 | LC_ALL=C sort`,
     );
     expect(output.trim().split('\n')).toEqual([
       ...['7', '../outside', '../outside/new', '../outside/secret'],
-      ...['./build/old', './dist/hard', './dist/moved', './other'],
+      ...['./build/old', './dist/hard', './dist/moved', './dist/theirs', './other'],
     ]);
   });
 });
