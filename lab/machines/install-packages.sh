@@ -9,7 +9,7 @@ shift 2
 draft=$target.new root=$target.new/root
 rm -rf "$draft"
 mkdir -p "$draft/upper" "$draft/work" "$root"
-mount -t overlay packages -o "lowerdir=$debian,upperdir=$draft/upper,workdir=$draft/work" "$root"
+sh "${0%/*}/mount-overlay.sh" packages "lowerdir=$debian,upperdir=$draft/upper,workdir=$draft/work" "$root"
 trap 'umount --lazy "$root" && rm -rf "$draft"' EXIT
 mount -t proc -o ro proc "$root/proc"
 # In a container without root, the layer has no devices.

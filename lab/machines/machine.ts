@@ -104,7 +104,7 @@ export class Machine {
     const [upper, work] = [this.upper, join(folder, 'work')];
     for (const path of [upper, work, this.root]) mkdirSync(path, { recursive: true });
     const options = `lowerdir=${layers.join(':')},upperdir=${upper},workdir=${work}`;
-    await run(['mount', '-t', 'overlay', slot, '-o', options, this.root]);
+    await run(['sh', scriptPath('mount-overlay.sh'), slot, options, this.root]);
     // What is mounted below it later appears in the running machine.
     await run(['mount', '--make-shared', this.root]);
   }

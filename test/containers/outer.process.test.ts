@@ -8,6 +8,7 @@ const timeout = 30 * 60_000;
 const labFile = `hosts:
   app:
     packages: [memcached]
+    setup: rm -r /var/log/apt; mkdir /var/log/apt
     service: { unit: memcached }
 ready: ssh app-1 systemctl is-active memcached`;
 
@@ -35,8 +36,10 @@ describe.for(['docker', 'podman'])(
       const output = await run(`mkdir clone; cd /source
       git -c safe.directory=/source ls-files -z --cached --others --exclude-standard | tar --null -cT - | tar -xC ~/clone
       cd ~/clone
-      ${container} sh -ec 'npm run -s ops -- cluster prepare; ENGRAM_TEST_HOSTS=machines npm run -s runbook -- run ${scenario} --report out/report.json'`);
-      expect(output).toContain('privileged container');
+      ${container} sh -ec 'export ENGRAM_TEST_HOSTS=machines ENGRAM_TEST_REUSE_WHILE=$$
+        for words in "up --nodes 1" down list "up --nodes 1" "down --all"; do npm run -s ops -- cluster $words; done
+        npm run -s runbook -- run ${scenario} --report out/report.json'`);
+      expect(output).toMatch(/privileged container.* idle /s);
       expect(await run('cat clone/out/report.json')).toMatch(/"ISOLATION": "machine"/);
       expect(await run('find clone ! -uid 1000')).toBe('');
     });
