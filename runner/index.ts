@@ -8,8 +8,10 @@ export { defaultTemplate, type Template, type TemplateSection } from './check/te
 export { readAlertRules, rulePatterns } from './cli/alert-rules.ts';
 export { loadConfig } from './cli/config.ts';
 export { type DrillResult, drillsPath, readDrills } from './cli/drill-results.ts';
+export type { Io } from './cli/io.ts';
+export { type PreparedRuns, type PrepareOptions, prepareRuns } from './cli/prepare-runs.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
-export { UserError } from './errors.ts';
+export { NothingToDo, UserError } from './errors.ts';
 export { canJudgePasted } from './judge/can-judge-pasted.ts';
 export { findInLine } from './judge/matchers/find-in-line.ts';
 export { matchLine } from './judge/matchers/match-line.ts';
@@ -24,7 +26,7 @@ export type {
 } from './model/drill.ts';
 export type { JsonPattern, Placeholder } from './model/expectation.ts';
 export { placeholdersOf } from './model/placeholders.ts';
-export type { Plan, PlannedPhase } from './model/plan.ts';
+export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
 export { isDrill } from './model/run-order.ts';
 export type {

@@ -1,8 +1,7 @@
 // `npm run verify`: runs scenarios on real clusters, and ends by saying how many it could not run.
 import { readFileSync } from 'node:fs';
 import { execa } from 'execa';
-import { NothingToDo } from '../runner/errors.ts';
-import { runReportSchema, UserError } from '../runner/index.ts';
+import { NothingToDo, runReportSchema, UserError } from '../runner/index.ts';
 import { verifyCompose } from './containers/verify-compose.ts';
 import { countLeftOut, describeLeftOut, findFlakyOutcomes, sumLeftOut } from './verify/left-out.ts';
 import { chooseHosts, chooseKubernetes } from './verify/places.ts';
@@ -25,21 +24,20 @@ async function verify(request: Request): Promise<number> {
   for (const { count, advice } of lacking) say(`verify: leaving out ${count} ${advice}`);
   let code = await run([...leftOut.flatMap(({ tag }) => ['--skip-tag', tag]), ...args]);
   if (![0, 1, 3].includes(code)) return code;
-  if (code === 0 && isStrict && options.retry) code = judgeRetries(options.report);
+  if (code === 0 && isStrict && request.retries) code = judgeRetries(options.report);
   if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
   if (code <= 1 && options.report.startsWith('.runbook/report.'))
     say(
       `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${options.report}.`,
     );
-  say(options.shard === undefined ? summary : `In all shards together, ${summary}`);
+  say(request.isShard ? `In all shards together, ${summary}` : summary);
   return code;
 }
 
 /** Of all shards, because the runner divides only what can run. */
 function selectScenarios({ paths, options, isKubernetes }: Request): Promise<readonly Scenario[]> {
-  const { shard: _, ...whole } = options;
   const tag = isKubernetes && { tag: ['kubernetes', ...(options.tag ?? [])] };
-  return listScenarios(paths, { ...whole, ...tag, keepsOthers: true });
+  return listScenarios(paths, { ...options, ...tag, keepsOthers: true });
 }
 
 function judgeRetries(report: string): number {

@@ -1,7 +1,6 @@
 // The command line of the three test commands.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import type { Shard } from '../../runner/cli/select.ts';
 import { parts } from './full/parts.ts';
 
 export interface Options {
@@ -13,7 +12,7 @@ export interface Options {
   readonly seed: number;
   readonly resumes: boolean;
   readonly parts: readonly string[];
-  readonly shard: Shard;
+  readonly shard: { readonly index: number; readonly of: number };
 }
 
 const names = parts.map(({ name }) => name);
@@ -91,7 +90,7 @@ function parseSeed(text = '1'): number {
   throw new Error(`Unexpected seed \`${text}\`, expected \`new\` or a number from 1 to 99999999`);
 }
 
-function parseShard(text = '1/1'): Shard {
+function parseShard(text = '1/1'): Options['shard'] {
   const [, index = 0, of = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
   if (index >= 1 && index <= of) return { index, of };
   throw new Error(`Unexpected shard \`${text}\`, expected one such as 2/4`);

@@ -1,6 +1,7 @@
 // Starts vitest, Playwright and the tools that measure the tests. Their output goes into a log.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { execa } from 'execa';
 import { docsUrl } from '../../ops/cli/docs.ts';
 import { chromiumPath } from '../processes/chromium-path.ts';
@@ -25,7 +26,10 @@ export interface SuiteRun {
 function createStarter({ isFull, seed, log, env }: SuiteRun) {
   mkdirSync(dirname(log), { recursive: true });
   writeFileSync(log, '');
-  const output = { file: log, append: true };
+  function* removeColors(line: unknown) {
+    yield stripVTControlCharacters(String(line));
+  }
+  const output = [removeColors, { file: log, append: true }];
   return execa({
     stdio: ['ignore', output, output],
     all: true,
@@ -44,7 +48,8 @@ export async function prepareHosts(): Promise<void> {
   // Otherwise a test that packs the project would replace `build/` while others run its programs.
   await execa('sh', ['scripts/setup/prepare.sh'], { stdio: 'inherit' });
   // A system that cannot have machines says why.
-  await execa('ops/bin/engram-ops', ['cluster', 'prepare'], { stdio: 'inherit', reject: false });
+  const run = execa({ stdio: 'inherit', reject: false });
+  await run`ops/bin/engram-ops cluster prepare`;
 }
 
 export async function runVitest(files: readonly string[], suite: SuiteRun): Promise<Count> {

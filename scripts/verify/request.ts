@@ -1,9 +1,6 @@
 // The command line of `npm run verify`: a few options of its own, and those of `runbook run`.
-import { Command, CommanderError } from 'commander';
-import type { RunCommandOptions } from '../../runner/commands/run/action.ts';
-import { addRun } from '../../runner/commands/run/command.ts';
-import { UserError } from '../../runner/index.ts';
-import { createQuietIo } from './scenarios.ts';
+import { parseArgs } from 'node:util';
+import type { PrepareOptions } from '../../runner/index.ts';
 
 export const usage = `Usage: npm run verify [-- OPTION… PATH…]
 
@@ -25,13 +22,22 @@ Examples:
 
 export interface Request {
   readonly paths: readonly string[];
-  readonly options: RunCommandOptions & { readonly report: string };
+  /** Those that select scenarios. */
+  readonly options: PrepareOptions & { readonly report: string };
   /** For `runbook run`, with the paths. */
   readonly args: readonly string[];
   readonly isKubernetes: boolean;
   readonly isStrict: boolean;
+  readonly isShard: boolean;
+  readonly retries: boolean;
   readonly namesPaths: boolean;
 }
+
+/** The options of `runbook run` that take a value, which must not be mistaken for a path. */
+export const valueOptions = [
+  ...['tag', 'skip-tag', 'step', 'branch', 'shard', 'param', 'alert', 'target', 'seed'],
+  ...['allow', 'confirm', 'jobs', 'retry', 'reporter', 'report', 'config'],
+];
 
 export function parseRequest(given: readonly string[]): Request {
   const isKubernetes = given.includes('--kubernetes');
@@ -39,15 +45,28 @@ export function parseRequest(given: readonly string[]): Request {
     ...['--report', isKubernetes ? '.runbook/report.kubernetes.json' : '.runbook/report.json'],
     ...given.filter((word) => !['--kubernetes', '--strict', '--verbose'].includes(word)),
   ];
-  const run = parseRun(args);
-  const options = run.opts<Request['options']>();
+  // Not strict: the runner reports mistakes in its options.
+  const { values, positionals } = parseArgs({
+    args,
+    strict: false,
+    options: Object.fromEntries(
+      valueOptions.map((name) => [name, { type: 'string', multiple: true } as const]),
+    ),
+  });
+  const read = (name: string): string[] => [values[name] ?? []].flat().map(String);
+  const options = {
+    report: `${read('report').at(-1)}`,
+    failed: 'failed' in values,
+    ...('tag' in values && { tag: read('tag') }),
+    ...('skip-tag' in values && { skipTag: read('skip-tag') }),
+  };
   const choosesOutput =
     given.includes('--verbose') ||
-    options.json ||
-    options.reporter?.some(({ file }) => file === undefined);
-  const namesPaths = run.args.length > 0;
+    'json' in values ||
+    read('reporter').some((name) => !name.includes(':'));
+  const namesPaths = positionals.length > 0;
   return {
-    paths: namesPaths ? run.args : ['content'],
+    paths: namesPaths ? positionals : ['content'],
     options,
     args: [
       ...(namesPaths ? [] : ['content']),
@@ -56,20 +75,8 @@ export function parseRequest(given: readonly string[]): Request {
     ],
     isKubernetes,
     isStrict: given.includes('--strict'),
+    isShard: 'shard' in values,
+    retries: 'retry' in values,
     namesPaths,
   };
-}
-
-/** Only the runner's own definition can tell a path from the value of an option. */
-function parseRun(args: readonly string[]): Command {
-  const ignore = (): void => undefined;
-  const program = new Command().exitOverride().configureOutput({ writeErr: ignore });
-  addRun(program, createQuietIo({}), ignore);
-  const [run = program] = program.commands;
-  try {
-    return run.action(ignore).parse(args, { from: 'user' });
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
-    throw new UserError(error.message.replace(/^error: /, ''), 'see `npm run verify -- --help`');
-  }
 }

@@ -1,12 +1,12 @@
 // Asks the runner which scenarios a command line selects, whether or not this system can run them.
-import type { Io } from '../../runner/cli/io.ts';
 import {
+  type Io,
+  listTags,
   type PreparedRuns,
   type PrepareOptions,
   prepareRuns,
-} from '../../runner/cli/prepare-runs.ts';
-import { UserError } from '../../runner/index.ts';
-import { listTags } from '../../runner/model/plan.ts';
+  UserError,
+} from '../../runner/index.ts';
 
 export interface Scenario {
   /** Of its page, for a run without a scenario. */
@@ -17,10 +17,7 @@ export interface Scenario {
 }
 
 /** Without a terminal. `onText` gets all that is printed. */
-export function createQuietIo(
-  env: Io['env'],
-  onText: (text: string) => void = () => undefined,
-): Io {
+function createQuietIo(env: Io['env'], onText: (text: string) => void): Io {
   const output = { write: async (text: string) => onText(text), isTerminal: false, columns: 120 };
   const stdin = {
     isTerminal: false,

@@ -90,7 +90,7 @@ test('`guide` follows a link, and `journal` prints what it did', async () => {
   const words =
     'runbook guide https://sre.example/Full --target prod --yes-read-only --journal j.jsonl';
   const terminal = openTerminal(words.split(' '), installed);
-  await terminal.waitFor('1 passed');
+  await terminal.waitFor('of 1 step, 1 held');
   expect(await terminal.exit).toBe(0);
   await installed.expectCalls([['runbook journal j.jsonl', '{"n":4}']]);
 });

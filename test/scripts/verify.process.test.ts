@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { findFlakyOutcomes } from '../../scripts/verify/left-out.ts';
+import { valueOptions } from '../../scripts/verify/request.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 async function verify(...args: string[]) {
@@ -48,4 +49,9 @@ test('a retry excuses no failed Outcome', () => {
       runbooks: [{ steps, flaky: [{ reason: `Step \`a\` (s.md:${line}): no` }] }],
     } as never);
   expect([afterFailureAt(3), afterFailureAt(9)]).toEqual([[], ['s.md']]);
+});
+
+test('it knows every option of the runner that takes a value', async () => {
+  const { stdout } = await execa`runner/bin/runbook run --help`;
+  expect(stdout.match(/(?<=^ {2}--)[a-z-]+(?= <)/gm)).toEqual(valueOptions);
 });

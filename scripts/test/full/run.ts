@@ -1,5 +1,4 @@
 // `npm run test:full`: chooses what each part runs, and runs the parts in turn.
-import { shardFilter } from '../../../runner/cli/select.ts';
 import type { Outcome } from '../count.ts';
 import { matchesFilters } from '../files.ts';
 import type { Options } from '../options.ts';
@@ -32,5 +31,5 @@ async function chooseIds(part: Part, options: Options): Promise<readonly string[
   const { filters, shard } = options;
   if (part.isByName && filters.length > 0 && options.parts.length === parts.length) return [];
   const ids = (await part.list()).filter((id) => matchesFilters(id, filters));
-  return shardFilter<string>(shard, (id) => id).apply(ids);
+  return ids.filter((_, at) => at % shard.of === shard.index - 1);
 }
