@@ -7,6 +7,8 @@ cd "$(dirname "$0")/../.."
 sh scripts/setup/link-node.sh
 # `npm pack` in a fresh clone.
 [ -d node_modules/esbuild ] || sh scripts/setup/install-packages.sh
+# After the user's own `npm ci`, the set-up need not repeat it.
+[ "${npm_command:-}" != ci ] || cksum <package-lock.json >node_modules/.set-up
 # An installation from git asks twice.
 sources='cluster lab ops runner starlight public/schemas scripts/bundle scripts/bundle-package.ts package.json package-lock.json'
 done=build/THIRD-PARTY-NOTICES.md

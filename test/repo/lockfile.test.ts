@@ -8,6 +8,7 @@ interface Locked {
   readonly resolved?: string;
   /** A folder of this repository. */
   readonly link?: boolean;
+  readonly dependencies?: Readonly<Record<string, string>>;
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
@@ -55,3 +56,15 @@ function isLocked(path: string, name: string): boolean {
     return packages[depth === 0 ? `node_modules/${key}` : key];
   });
 }
+
+test("no override is needed to accept the lockfile, because Debian 13's npm 9 forgets them in `npm ci`", () => {
+  const { overrides } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const wanted = Object.values(packages).flatMap(({ dependencies = {} }) =>
+    Object.entries(dependencies),
+  );
+  expect(
+    wanted.filter(
+      ([name, version]) => name in overrides && /^\d/.test(version) && version !== overrides[name],
+    ),
+  ).toEqual([]);
+});
