@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { docsUrl } from '../../../cli/docs.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { programs } from '../../state/layout.ts';
-import { readNodeLicense } from './node-license.ts';
 
 /** `runbook explain` prints the guides and the reference. Fixtures and scenarios are not for operators. */
 const published = ['operations', 'guides', 'reference'];
@@ -32,7 +31,6 @@ export function writeDesk(release: string, bundles: string): void {
   for (const [from, to] of copies(bundles))
     cpSync(from, join(release, 'lib', to), { recursive: true });
   writeFileSync(join(release, 'lib/runbook.config.mjs'), settings);
-  writeFileSync(join(release, 'licenses/NODE-LICENSE'), readNodeLicense());
   writeFileSync(join(release, 'runbook'), launcher, { mode: 0o755 });
 }
 

@@ -1,23 +1,35 @@
 // The Node of the test machines. It must be one file that runs on their Debian, which a distribution's own is not.
-import { chmodSync, copyFileSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../../../cli/failure.ts';
 import { runProgram } from '../../../cli/run-program.ts';
+import { readNodeLicense } from './node-license.ts';
 
 /** The one that a checkout pins. */
 export const downloadedVersion = '24.24.0';
 
-/** Puts it into `folder` once; all releases link to this copy. `debian`: the layer on which it has to run. */
+/** Puts it into `folder` once, beside its `.LICENSE`; all releases link to this copy. `debian`: the layer on which it has to run. */
 export async function provideNode(folder: string, debian: string): Promise<string> {
   const isOwn = await runsOn(debian, process.execPath);
   const version = isOwn ? process.versions.node : downloadedVersion;
   const kept = join(folder, `node-v${version}-${process.arch}`);
-  if (existsSync(kept) && (await runsOn(debian, kept))) return kept;
+  if ([kept, `${kept}.LICENSE`].every(existsSync) && (await runsOn(debian, kept))) return kept;
   const draft = mkdtempSync(`${kept}.`);
   try {
-    if (isOwn) copyFileSync(process.execPath, join(draft, 'node'));
-    else await downloadNode(draft);
+    if (isOwn) {
+      copyFileSync(process.execPath, join(draft, 'node'));
+      writeFileSync(join(draft, 'LICENSE'), readNodeLicense());
+    } else await downloadNode(draft);
     chmodSync(join(draft, 'node'), 0o755);
+    renameSync(join(draft, 'LICENSE'), `${kept}.LICENSE`);
     renameSync(join(draft, 'node'), kept);
     return kept;
   } finally {
@@ -38,7 +50,7 @@ async function downloadNode(folder: string): Promise<void> {
     `engram-ops: ${process.execPath} needs libraries that the test machines lack, so npm downloads ${name} for them; this happens once\n`,
   );
   const script = `npm pack --ignore-scripts --loglevel=error --cache "$0/cache" --pack-destination "$0" "$1"
-tar --directory "$0" --no-same-owner --strip-components 2 -xzf "$0"/*.tgz package/bin/node`;
+tar --directory "$0" --no-same-owner --transform 's|.*/||' -xzf "$0"/*.tgz package/bin/node package/LICENSE`;
   const { code, err } = await runProgram(['sh', '-ec', script, folder, name], process.env, 600_000);
   if (code === 0) return;
   throw new Failure('could-not', `Could not download ${name}`, {

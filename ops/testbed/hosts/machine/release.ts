@@ -40,6 +40,7 @@ exec "$here/node" "$here/build/${name}.cjs" "$@"
     writeFileSync(join(root, name), text, { mode: 0o755 });
   }
   writeDesk(root, bundles);
+  copyFileSync(`${node}.LICENSE`, join(root, 'licenses/NODE-LICENSE'));
   copyFileSync(programs.unit, join(root, 'engram.service'));
   writeFileSync(join(root, 'SHA256SUMS'), sumsOf(root, version));
 }
