@@ -1,7 +1,7 @@
 // `npm run verify`: runs scenarios on real clusters, and ends by saying how many it could not run.
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { execa } from 'execa';
-import { NothingToDo, runReportSchema, UserError } from '../runner/index.ts';
+import { NothingToDo, type RunReport, runReportSchema, UserError } from '../runner/index.ts';
 import { verifyCompose } from './containers/verify-compose.ts';
 import { countLeftOut, describeLeftOut, findFlakyOutcomes, sumLeftOut } from './verify/left-out.ts';
 import { chooseHosts, chooseKubernetes } from './verify/places.ts';
@@ -16,20 +16,29 @@ async function verify(request: Request): Promise<number> {
   const { obstacles, run } = await (isKubernetes ? chooseKubernetes() : chooseHosts());
   const leftOut = countLeftOut(selected, obstacles);
   const lacking = leftOut.filter(({ isByDesign }) => !isByDesign);
-  const summary = describeLeftOut(leftOut, selected.length);
   if (sumLeftOut(leftOut) === selected.length || (isStrict && lacking.length > 0)) {
+    const summary = describeLeftOut(leftOut, selected.length);
     say(isStrict ? `${summary}\nWith --strict that is a failure, so nothing was run.` : summary);
     return 3;
   }
   for (const { count, advice } of lacking) say(`verify: leaving out ${count} ${advice}`);
+  const startedAt = Date.now();
   let code = await run([...leftOut.flatMap(({ tag }) => ['--skip-tag', tag]), ...args]);
   if (![0, 1, 3].includes(code)) return code;
-  if (code === 0 && isStrict && request.retries) code = judgeRetries(options.report);
+  const report = readReportSince(options.report, startedAt);
+  if (code === 0 && isStrict && report) code = judgeRetries(report);
   if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
   if (code <= 1 && options.report.startsWith('.runbook/report.'))
     say(
       `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${options.report}.`,
     );
+  // After `--bail`, or when the cluster for all of them did not come up.
+  const count =
+    report?.runbooks.filter(
+      ({ steps }) => steps.length > 0 && steps.every(({ outcome }) => outcome === 'skip'),
+    ).length ?? (code === 3 ? selected.length - sumLeftOut(leftOut) : 0);
+  const unstarted = count > 0 ? [{ tag: '', count, advice: 'after the failure above' }] : [];
+  const summary = describeLeftOut([...leftOut, ...unstarted], selected.length);
   say(request.isShard ? `In all shards together, ${summary}` : summary);
   return code;
 }
@@ -40,8 +49,15 @@ function selectScenarios({ paths, options, isKubernetes }: Request): Promise<rea
   return listScenarios(paths, { ...options, ...tag, keepsOthers: true });
 }
 
-function judgeRetries(report: string): number {
-  const files = findFlakyOutcomes(runReportSchema.parse(JSON.parse(readFileSync(report, 'utf8'))));
+/** Undefined if the runner has written none, or to a pipe. */
+function readReportSince(path: string, time: number): RunReport | undefined {
+  const file = statSync(path, { throwIfNoEntry: false });
+  if (!file?.isFile() || file.mtimeMs < time) return undefined;
+  return runReportSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+}
+
+function judgeRetries(report: RunReport): number {
+  const files = findFlakyOutcomes(report);
   for (const file of files)
     say(`verify: the Outcome of ${file} failed once, so a write may have been lost`);
   return files.length > 0 ? 1 : 0;

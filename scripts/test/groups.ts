@@ -61,7 +61,11 @@ export const groups: readonly Group[] = [
       ...['scripts/*.sh', 'content/reference/**', 'test/repo/*.ts', 'test/site/support/**'],
     ],
   },
-  { name: 'lab', tests: ['test/lab/**'], inputs: [...programs, 'test/lab/**'] },
+  {
+    name: 'lab',
+    tests: ['test/lab/**'],
+    inputs: [...runner, ...programs, 'test/lab/**', 'scripts/setup/**', 'content/**'],
+  },
   {
     name: 'pages',
     tests: ['test/content/runbooks.process.test.ts'],

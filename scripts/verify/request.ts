@@ -29,7 +29,6 @@ export interface Request {
   readonly isKubernetes: boolean;
   readonly isStrict: boolean;
   readonly isShard: boolean;
-  readonly retries: boolean;
   readonly namesPaths: boolean;
 }
 
@@ -76,7 +75,6 @@ export function parseRequest(given: readonly string[]): Request {
     isKubernetes,
     isStrict: given.includes('--strict'),
     isShard: 'shard' in values,
-    retries: 'retry' in values,
     namesPaths,
   };
 }

@@ -37,9 +37,15 @@ describe.for(['docker', 'podman'])(
       git -c safe.directory=/source ls-files -z --cached --others --exclude-standard | tar --null -cT - | tar -xC ~/clone
       cd ~/clone
       ${container} sh -ec 'export ENGRAM_TEST_HOSTS=machines ENGRAM_TEST_REUSE_WHILE=$$
-        for words in "up --nodes 1" down list "up --nodes 1" "down --all"; do npm run -s ops -- cluster $words; done
-        npm run -s runbook -- run ${scenario} --report out/report.json'`);
-      expect(output).toMatch(/privileged container.* idle /s);
+        for words in "up --nodes 1" down list "up --nodes 1" "down --all"; do npm run -s ops -- cluster $words; done'
+      ${engine} tag localhost/base node:24-trixie-slim
+      mkdir ~/bin; tar -xf /opt/base/base.tar -C ~ ./usr/local
+      # The other engine does not answer.
+      ln -s /bin/false ~/bin/${engine === 'docker' ? 'podman' : 'docker'}
+      PATH=~/bin:~/usr/local/bin:$PATH npm run verify -- --container ${scenario} --report out/report.json`);
+      expect(output).toMatch(
+        /privileged container.* idle .*privileged container.*0 of 1 selected/s,
+      );
       expect(await run('cat clone/out/report.json')).toMatch(/"ISOLATION": "machine"/);
       expect(await run('find clone ! -uid 1000')).toBe('');
     });

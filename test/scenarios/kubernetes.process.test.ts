@@ -45,6 +45,7 @@ beforeAll(() => {
     process.stdout.write(`${tap}\n${stderr}\n`);
     expect(readdirSync(labs)).toEqual([]);
     expect(describeHost()).toEqual(before);
+    expect(tap, stderr).not.toBe('');
     const { runbooks } = runReportSchema.parse(JSON.parse(readFileSync(report, 'utf8')));
     for (const path of [labs, report]) rmSync(path, { recursive: true });
     expect(runbooks).toHaveLength(chosen.length);

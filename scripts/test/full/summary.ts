@@ -30,13 +30,14 @@ function summarizeResult(
   if (last === undefined)
     return id === wholePart ? {} : { count: countFailure(`${id} did not run`) };
   const { kind, evidence } = judgeAttempts(attempts);
-  const shown = kind === 'lost write' ? evidence : evidence.slice(-1);
+  const shown =
+    kind === 'lost write' ? evidence : evidence.filter(({ log }) => log === evidence.at(-1)?.log);
   const text = [
     ...new Set(shown.flatMap(({ failures }) => failures)),
     ...(kind === 'lost write'
       ? ['  A write may have been lost, so one failure counts, whatever a repeat does.']
       : []),
-    `  logs: ${evidence.map(({ log }) => log).join(' ')}`,
+    `  logs: ${[...new Set(evidence.map(({ log }) => log))].join(' ')}`,
     `  repeat: npm run test:full -- --part ${run.part.name} --seed ${seed}${id === wholePart ? '' : ` '${id}'`}`,
   ].join('\n');
   if (kind === 'failed' || kind === 'lost write')
