@@ -85,12 +85,12 @@ const code = await runPages(hosts, [
 ]);
 // A page that fails is shown on the site, but a refused or interrupted run has nothing to show.
 if (![0, 1, 3].includes(code)) process.exit(code);
-console.log(pc.bold('\nBuilding the site with these verdicts'));
+console.log(pc.bold('Building the site with these verdicts'));
 if (!(await buildSite())) process.exit(3);
 console.log(
   process.stdin.isTTY && process.stdout.isTTY
-    ? `\nThe site is at ${pc.cyan(await serveSite())} until you press Ctrl-C.`
-    : `\n\`npm run preview\` serves the site at http://localhost:4321${docsPath}/status/`,
+    ? `The site is at ${pc.cyan(await serveSite())} until you press Ctrl-C.`
+    : `\`npm run preview\` serves the site at http://localhost:4321${docsPath}/status/`,
 );
 console.log('To prove every runbook against all its scenarios, on Debian machines: npm run verify');
 process.exitCode = code;
