@@ -41,6 +41,7 @@ need() {
 need bash bash
 need curl curl
 need jq jq
+need openssl openssl
 if [ "$(uname -s)" != Linux ]; then
   # macOS has 3.2, which lacks what the shell of a page needs.
   [ "$(bash -c 'echo "${BASH_VERSINFO[0]}"')" -ge 4 ] || missing="$missing bash"
@@ -79,7 +80,6 @@ if [ "$1" = test ]; then
   need tmux tmux
   need shellcheck shellcheck
   need git git
-  need openssl openssl
   if [ -z "${CHROMIUM_PATH:-}" ] && ! command -v chromium >/dev/null 2>&1 && ! command -v google-chrome >/dev/null 2>&1; then
     if grep -qs '^ID=ubuntu' /etc/os-release; then
       echo "set-up: Ubuntu has Chromium as a snap only. Name a browser of that kind: export CHROMIUM_PATH=/usr/bin/google-chrome" >&2

@@ -18,7 +18,7 @@ export { makeSecrets } from './nodes/secrets.ts';
 export { plainOperatorPrefix } from './sandbox/plain-operator.ts';
 export { hostPrefix, operatorPrefix } from './sandbox/prefixes.ts';
 export { reexecInSandbox, runInSandbox } from './sandbox/run.ts';
-export { claimCluster } from './state/claim.ts';
+export { checkClusterName, claimCluster } from './state/claim.ts';
 export { createHome, homeFolder } from './state/home.ts';
 export { clusterFiles } from './state/layout.ts';
 export { withRoomIn } from './state/no-room.ts';

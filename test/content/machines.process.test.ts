@@ -88,6 +88,12 @@ describe('on machines', { ...needsMachines, tags: 'full', timeout: 10 * minutes 
   test('the page about a host leaves what other pages find', async () => {
     const [, node] = await leftBy('hosts-installed');
     expect(node).toEqual((await begunWith('all'))[1]);
+    expect(
+      node
+        ?.join()
+        .match(/(?<=0\.3\.0\/licenses\/)\S+/g)
+        ?.sort(),
+    ).toEqual(['LICENSE', 'NODE-LICENSE', 'THIRD-PARTY-NOTICES.md', 'sbom.cdx.json']);
   });
 
   test('backups come for three nights by the timer and three by cron, and it is seen when they stop', async () => {

@@ -9,6 +9,7 @@ import { quoteWord } from '../../cli/shell-quote.ts';
 import {
   type ClusterRecord,
   type ClusterSpec,
+  checkClusterName,
   claimCluster,
   createHome,
   type Installed,
@@ -62,6 +63,7 @@ const longestTtlMs = 168 * 3_600_000;
 
 export async function clusterUp(options: UpOptions): Promise<void> {
   const began = performance.now();
+  checkClusterName(options.name);
   const drawn = drawWorld(options);
   const version = readRelease(options.version);
   const ttl = parseDuration(options.ttl, '--ttl');

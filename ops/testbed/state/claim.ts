@@ -16,15 +16,6 @@ export function claimCluster(
   wish: string | undefined,
   record: (name: string) => ClusterRecord,
 ): { readonly folder: string; readonly record: ClusterRecord } {
-  if (wish !== undefined && !namePattern.test(wish)) {
-    throw new Failure(
-      'usage',
-      `Unexpected name \`${wish}\`, expected lower-case letters, digits and hyphens`,
-      {
-        hint: 'begin with a letter, and use at most 30 characters',
-      },
-    );
-  }
   for (const name of wish === undefined ? freeNames() : [wish]) {
     const claimed = record(name);
     if (tryClaim(home, claimed)) return { folder: join(home, name), record: claimed };
@@ -54,4 +45,17 @@ function tryClaim(home: string, record: ClusterRecord): boolean {
 function* freeNames(): Generator<string> {
   yield baseName;
   for (let n = 2; n <= mostClusters; n += 1) yield `${baseName}-${n}`;
+}
+
+/** Before `claimCluster`, which makes a folder of the name. */
+export function checkClusterName(wish: string | undefined): void {
+  if (wish !== undefined && !namePattern.test(wish)) {
+    throw new Failure(
+      'usage',
+      `Unexpected name \`${wish}\`, expected lower-case letters, digits and hyphens`,
+      {
+        hint: 'begin with a letter, and use at most 30 characters',
+      },
+    );
+  }
 }
