@@ -158,7 +158,7 @@ describe('the installed package', () => {
       'utf8',
     );
     for (const name of ['commander', 'jq-wasm', 'micromark', 'yaml', 'zod'])
-      expect(notices).toMatch(new RegExp(`^## ${name} \\(\\S+\\)$`, 'm'));
+      expect(notices).toMatch(new RegExp(`^## ${name} [\\d.]+ \\(\\S+\\)$`, 'm'));
   });
 });
 
