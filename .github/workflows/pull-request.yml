@@ -10,6 +10,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
+    # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
       - uses: actions/checkout@v6

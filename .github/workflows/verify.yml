@@ -15,6 +15,7 @@ jobs:
       fail-fast: false
       matrix: { shard: [1, 2, 3, 4] }
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
+    # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     env:
       SHARD: ${{ matrix.shard }}
