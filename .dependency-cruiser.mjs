@@ -9,6 +9,7 @@ const phases = [
   'parse',
   'check',
   'plan',
+  'walk',
   'execute',
   'judge',
   'report',

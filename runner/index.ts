@@ -27,7 +27,7 @@ export type {
 export type { JsonPattern, Placeholder } from './model/expectation.ts';
 export { placeholdersOf } from './model/placeholders.ts';
 export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
-export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
+export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
 export { isDrill } from './model/run-order.ts';
 export type {
   FixtureFacts,

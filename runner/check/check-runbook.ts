@@ -1,5 +1,6 @@
 // Lints a parsed page. The rules are in `rules/`.
 import type { Diagnostic, Severity } from '../model/diagnostic.ts';
+import { includeUndos } from '../model/outline.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { tracePage } from './changes/recognise.ts';
 import { checkCodes } from './codes.ts';
@@ -96,7 +97,7 @@ export function checkRunbook(
 
 function scriptsOf({ sections }: Runbook): readonly Script[] {
   return sections
-    .flatMap(({ steps }) => steps)
+    .flatMap(({ steps }) => includeUndos(steps))
     .filter(
       ({ language, skipReason, isByHand }) =>
         language === 'shell' && skipReason === undefined && !isByHand,

@@ -15,7 +15,7 @@ export function agreedLabels(
   alerts: readonly Labels[],
   pages: readonly Runbook[],
   given: Labels,
-): Labels {
+): Pick<PlanOptions, 'labels' | 'disputedLabels'> {
   const valuesOf = (label: string): readonly (string | undefined)[] => [
     ...new Set(alerts.map((labels) => (Object.hasOwn(labels, label) ? labels[label] : undefined))),
   ];
@@ -31,9 +31,13 @@ export function agreedLabels(
       `choose with \`--param ${name}=VALUE\``,
     );
   }
-  return Object.fromEntries(
-    Object.entries(alerts[0] ?? {}).filter(([label]) => valuesOf(label).length === 1),
+  const disputedLabels = [...new Set(alerts.flatMap(Object.keys))].filter(
+    (label) => valuesOf(label).length > 1,
   );
+  const agreed = Object.entries(alerts[0] ?? {}).filter(
+    ([label]) => !disputedLabels.includes(label),
+  );
+  return { labels: Object.fromEntries(agreed), disputedLabels };
 }
 
 /** What the caller may wrongly believe about a run for an alert; one line each. */

@@ -6,10 +6,9 @@ import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { count } from '../report/format-time.ts';
-import { safeLine, safeLines } from '../report/safe-lines.ts';
-import type { StepGate } from '../run/context.ts';
+import { safeLine } from '../report/safe-lines.ts';
 import type { Io } from './io.ts';
-import { type AllowedClass, applyPolicy, classesOf, decide, type JudgedStep } from './policy.ts';
+import { type AllowedClass, applyPolicy, classesOf, type JudgedStep } from './policy.ts';
 import type { ResolvedTarget } from './targets.ts';
 
 export interface Consent {
@@ -53,31 +52,7 @@ export async function enforcePolicy(
   return await ask(open, valuesOf(masked), { ...target, ...masked[0]?.target }, io);
 }
 
-/** Which remedy a run needs is not known before, so the policy is applied to each of its steps when it is reached. */
-export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): StepGate {
-  return async ({ step, phase: { file }, isRouted, elements }) => {
-    const decision = isRouted ? decide(step, target.policy, consent.allow) : 'run';
-    if (decision === 'run' || (decision === 'confirm' && consent.confirm !== undefined))
-      return undefined;
-    const what = `the ${describeClass(step)} step \`${step.id}\``;
-    if (decision === 'refuse') {
-      const refused = classesOf(step).filter((name) => target.policy[name] === 'refuse');
-      return `The policy of target \`${target.name}\` refuses ${what}; \`--allow ${refused.join(' --allow ')}\` lets it run`;
-    }
-    if (!canAsk(io)) return `Pass \`--confirm ${target.name}\` to run ${what}`;
-    const each = Object.entries(elements).map(([name, value]) => ` for ${name}=${safeLine(value)}`);
-    const code = safeLines(step.code).map((line) => `    ${line}\n`);
-    // The lines of the steps above are still on their way to the terminal.
-    await new Promise(setImmediate);
-    await io.stderr.write(
-      `\n${list([{ step, file, decision }])}${each.join('')}\n${code.join('')}Type \`${target.name}\` to run: `,
-    );
-    const typed = await io.stdin.readLine(io.signal);
-    return typed?.trim() === target.name ? undefined : `Nobody confirmed ${what}`;
-  };
-}
-
-function canAsk({ stdin, stderr, env }: Io): boolean {
+export function canAsk({ stdin, stderr, env }: Io): boolean {
   return stdin.isTerminal && stderr.isTerminal && !env['CI'];
 }
 
@@ -95,7 +70,7 @@ function refusal(refused: readonly JudgedStep[], { name, policy }: ResolvedTarge
   const classes = [...all].filter((stepClass) => policy[stepClass] === 'refuse');
   const flags = classes.map((risk) => `\`--allow ${risk}\``).join(' ');
   return new UserError(
-    `The policy of target \`${name}\` refuses ${count(refused.length, `${classes.join(' or ')} step`)}; nothing was run\n${list(refused)}`,
+    `The policy of target \`${name}\` refuses ${count(refused.length, `${classes.join(' or ')} step`)}; nothing was run\n${listSteps(refused)}`,
     `to run ${refused.length === 1 ? 'it' : 'them'}, pass ${flags} and confirm the run`,
   );
 }
@@ -111,12 +86,12 @@ async function ask(
   const what = `${count(open.length, 'step')} of this run ${verb} target \`${name}\``;
   if (!canAsk(io)) {
     throw new UserError(
-      `Confirmation required: pass \`--confirm ${name}\`. ${what}; nothing was run\n${list(open)}`,
+      `Confirmation required: pass \`--confirm ${name}\`. ${what}; nothing was run\n${listSteps(open)}`,
       'the prompt appears only on a terminal, and never in CI',
     );
   }
   const where = prefix.length === 0 ? '' : ` (${safeLine(prefix.join(' '))})`;
-  await io.stderr.write(`${what}${where}:\n${list(open)}\n${values}Type \`${name}\` to run: `);
+  await io.stderr.write(`${what}${where}:\n${listSteps(open)}\n${values}Type \`${name}\` to run: `);
   const typed = await io.stdin.readLine(io.signal);
   if (io.signal.aborted) {
     await io.stderr.write('\n');
@@ -128,7 +103,7 @@ async function ask(
   );
 }
 
-function list(steps: readonly JudgedStep[]): string {
+export function listSteps(steps: readonly JudgedStep[]): string {
   return steps
     .map(
       ({ step, file }) =>

@@ -2,7 +2,7 @@
 import pc from 'picocolors';
 import { describeWhen } from '../model/decision.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
-import { type Route, routedSteps, stepKey, type Way } from '../model/route.ts';
+import { type Route, routedSteps, stepKey, type Transition } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { describeExpectation } from '../report/describe-expectation.ts';
@@ -23,6 +23,8 @@ const phaseTitles: Readonly<Record<PlannedPhase['kind'], string>> = {
   cause: 'Cause, in the shell of the scenario',
   steps: 'Steps',
   'stand-in': 'In place of a step by hand',
+  always: 'Checks, however the page ends',
+  mitigation: 'Mitigation, if the page hands over',
   outcome: 'Outcome, in the shell of the scenario',
   'scenario-teardown': 'Teardown of the scenario, always run, in a new shell',
   teardown: 'Teardown, always run, in a new shell',
@@ -70,6 +72,9 @@ function formatSteps(
   const { route, shown, dim } = tree;
   return steps.flatMap((step) => [
     ...formatStep(step, file, tree),
+    ...(step.undo ? formatStep({ ...step.undo, title: 'To undo it' }, file, tree) : []).map(
+      (line) => `  ${line}`,
+    ),
     ...(step.decision?.rows ?? []).flatMap((row, index) => {
       const way = route?.ways[stepKey(file, step)]?.[index];
       const key = way !== undefined && 'course' in way ? way.course : undefined;
@@ -84,7 +89,7 @@ function formatSteps(
   ]);
 }
 
-const afterwards: Readonly<Record<Way['kind'], string>> = {
+const afterwards: Readonly<Record<Transition['kind'], string>> = {
   remedy: 'then this step again',
   next: '',
   return: '',

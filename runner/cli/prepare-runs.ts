@@ -2,12 +2,13 @@
 import { resolve } from 'node:path';
 import type { Plan } from '../model/plan.ts';
 import type { StepGate } from '../run/context.ts';
-import { type Consent, enforcePolicy, policyGate, rejectUnusedApproval } from './enforce-policy.ts';
+import { type Consent, enforcePolicy, rejectUnusedApproval } from './enforce-policy.ts';
 import { shellEnvironment } from './environment.ts';
 import { exitCodes } from './exit-code.ts';
 import { type Io, wantsColor } from './io.ts';
 import { type OpenedPages, openPages, type PageOptions } from './open-pages.ts';
 import type { AllowedClass } from './policy.ts';
+import { policyGate } from './policy-gate.ts';
 import {
   countSeverities,
   onlyErrors,

@@ -131,7 +131,7 @@ export function planningOptions(
   return {
     given: param,
     seed,
-    ...(alert !== undefined && { labels: agreedLabels(readAlerts(alert, io), runbooks, param) }),
+    ...(alert !== undefined && agreedLabels(readAlerts(alert, io), runbooks, param)),
     ...(drill && { drill }),
     ...(rollback && { rollback }),
     secrets: [...(settings.config.secrets ?? []), ...(target?.secrets ?? [])],

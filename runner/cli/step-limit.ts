@@ -2,7 +2,7 @@
 import { UserError } from '../errors.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
-import { type Route, stepKey, type Way } from '../model/route.ts';
+import { type Route, stepKey, type Transition } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { closestWord } from '../parse/closest-word.ts';
 
@@ -49,7 +49,9 @@ function withoutOutcome(phase: PlannedPhase): PlannedPhase {
 
 /** The last step names its row, and nothing that the row leads to runs. */
 function endingAt(route: Route, key: string): Route {
-  const ways = route.ways[key]?.map((way): Way => (way.kind === 'next' ? way : { kind: 'jump' }));
+  const ways = route.ways[key]?.map(
+    (way): Transition => (way.kind === 'next' ? way : { kind: 'jump' }),
+  );
   return ways === undefined ? route : { ...route, ways: { ...route.ways, [key]: ways } };
 }
 

@@ -24,9 +24,9 @@ export function failureTraps(mark: string): string {
   ];
   return [
     `__rb_n() { { builtin printf '${mark} N %s %s %s %s %s\\n' "$@" "${depth}" "\${__rb_step:-0}" >&21; } 2>/dev/null || :; }`,
-    `__rb_t() { case $1:$3 in ${kinds.join(' ')} esac; }`,
+    `__rb_t() { local __rb_c; for __rb_c in "\${@:4}"; do [[ $# == 4 || $__rb_c == 0 || $__rb_c == "$1" ]] || __rb_n pipe "$__rb_c" "$2"; done; case $1:$3 in ${kinds.join(' ')} esac; }`,
     `command_not_found_handle() { ! ${isInPage} || __rb_n not-found 127 "\${BASH_LINENO[0]}"; builtin printf '%s: line %s: %s: command not found\\n' "\${BASH_SOURCE[1]:-$0}" "\${BASH_LINENO[0]}" "$1" >&2; builtin exit 127; }`,
-    `set -E; trap '__rb_t "$?" "$LINENO" "$BASH_COMMAND"' ERR`,
+    `set -E; trap '__rb_t "$?" "$LINENO" "$BASH_COMMAND" "\${PIPESTATUS[@]}"' ERR`,
   ].join('; ');
 }
 
@@ -35,7 +35,7 @@ export function countStep(mark: string): string {
   return `__rb_step=$((\${__rb_step:-0} + 1)); builtin printf '${mark} N next 0 0 0 %s\\n' "$__rb_step" >&21`;
 }
 
-export type Failures = Pick<Observation, 'missing' | 'failed'>;
+export type Failures = Pick<Observation, 'missing' | 'failed' | 'pipeCodes'>;
 
 /** A loop may fail without end: only the first and the last ones are kept. */
 const keptMax = 40;
@@ -45,6 +45,7 @@ export class FailureLog {
   #step = 0;
   #missing: MissingProgram | undefined;
   #failed: FailedCommand[] = [];
+  readonly #pipeCodes = new Set<number>();
 
   /** False if the rest of a marker's line says something else. */
   read(rest: string): boolean {
@@ -52,6 +53,7 @@ export class FailureLog {
     const [exitCode = 0, line = 0, depth = 0, step = 0] = numbers.map(Number);
     if (kind === 'next') this.#step = step;
     else if (kind !== undefined && step < this.#step) return true;
+    else if (kind === 'pipe') this.#pipeCodes.add(exitCode);
     else if (kind === 'missing') this.#missing ??= { exitCode, line };
     else if (kind === 'context' || kind === 'not-found' || kind === 'other') {
       if (this.#failed.length === keptMax) this.#failed.splice(keptMax / 2, 1);
@@ -62,9 +64,14 @@ export class FailureLog {
 
   /** Those since the last call. */
   take(): Failures {
-    const [missing, failed] = [this.#missing, this.#failed];
+    const [missing, failed, pipeCodes] = [this.#missing, this.#failed, [...this.#pipeCodes]];
+    this.#pipeCodes.clear();
     this.#missing = undefined;
     this.#failed = [];
-    return { ...(missing && { missing }), ...(failed.length > 0 && { failed }) };
+    return {
+      ...(missing && { missing }),
+      ...(failed.length > 0 && { failed }),
+      ...(pipeCodes.length > 0 && { pipeCodes }),
+    };
   }
 }

@@ -4,7 +4,7 @@ import type { Ending, Observation } from '../model/observation.ts';
 
 import { startDeadline } from './deadline.ts';
 import { type Lifetime, lifetimeRequest } from './lasting-processes.ts';
-import { assignText, exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
+import { exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
 import { graceDefaultMs } from './process-group.ts';
 import { randomWord } from './random-word.ts';
 import { RemoteConnection, type RemoteMark, type RemoteOptions } from './remote-connection.ts';
@@ -71,11 +71,11 @@ export class RemoteSession implements Session {
   }
 
   export(variables: Readonly<Record<string, string>>): void {
-    this.#pendingExports += exportText(variables);
+    this.prepend(exportText(variables));
   }
 
-  assign(variables: Readonly<Record<string, string>>): void {
-    this.#pendingExports += assignText(variables);
+  prepend(commands: string): void {
+    this.#pendingExports += commands;
   }
 
   async run(attempt: Attempt): Promise<Observation> {

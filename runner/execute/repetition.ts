@@ -1,4 +1,6 @@
 // Decides when a step is repeated, and determines its final result. Every attempt is judged separately.
+
+import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
@@ -25,6 +27,8 @@ export class Repetition {
   #heldSince: number | undefined;
   #longestHeldMs = 0;
   #count = 0;
+  /** The row of the last attempt, if that held. */
+  #row: DecisionRow | undefined;
   /** The last failure that is about the target, not about a deadline. */
   #failure: Tried | undefined;
 
@@ -40,7 +44,11 @@ export class Repetition {
     return this.#heldSince === undefined ? this.#beginBy : undefined;
   }
 
-  afterAttempt(tried: Tried, now: number): Next {
+  afterAttempt(attempt: Tried, now: number): Next {
+    const row = this.#step.decision?.rows[attempt.verdict.row ?? -1];
+    if (row?.action === 'stop') return { kind: 'over', tried: attempt };
+    const tried = failIfRowChanged(attempt, this.#row, row);
+    this.#row = tried === attempt ? row : undefined;
     this.#count += 1;
     if (tried.verdict.outcome === 'pass') return this.#afterHolding(tried, now);
     const { ending } = tried.observation;
@@ -105,4 +113,18 @@ export class Repetition {
   #attempts(): string {
     return this.#count === 1 ? '1 attempt' : `${this.#count} attempts`;
   }
+}
+
+/** With `stays=`, all attempts must lead to the same place. */
+function failIfRowChanged(
+  tried: Tried,
+  before: DecisionRow | undefined,
+  now: DecisionRow | undefined,
+): Tried {
+  const describe = ({ action, link, undoes }: DecisionRow) =>
+    JSON.stringify([action, link, undoes]);
+  if (before === undefined || now === undefined || describe(before) === describe(now)) return tried;
+  const { row: _, ...verdict } = tried.verdict;
+  const reason = `The output changed from ${describeWhen(before)} to ${describeWhen(now)}`;
+  return { ...tried, verdict: { ...verdict, outcome: 'fail', reason, captured: {} } };
 }

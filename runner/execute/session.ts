@@ -16,8 +16,8 @@ export interface Session {
   readonly isLost: boolean;
   /** Exports variables to the next step and all later ones. */
   export(variables: Readonly<Record<string, string>>): void;
-  /** The same, without exporting them. */
-  assign(variables: Readonly<Record<string, string>>): void;
+  /** Runs the commands, each of which ends with `; `, before the next step and on its line. */
+  prepend(commands: string): void;
   /** Runs one attempt until it has ended. Never rejects because of what the commands do. */
   run(attempt: Attempt): Promise<Observation>;
   /** Gives the processes that have started since the last call their lifetime. Only a live shell lets any last. */

@@ -2,14 +2,7 @@
 import { rmSync } from 'node:fs';
 import type { Ending, Observation } from '../model/observation.ts';
 import { startDeadline } from './deadline.ts';
-import {
-  assignText,
-  elsewhereCode,
-  exitLine,
-  exportText,
-  repeatableStepLine,
-  stepLine,
-} from './prelude.ts';
+import { elsewhereCode, exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
 import { endProcessGroup, graceDefaultMs } from './process-group.ts';
 import { quoteForBash } from './quote.ts';
 import { randomWord } from './random-word.ts';
@@ -108,11 +101,11 @@ export class ShellSession {
 
   /** Exports variables to the next step and all later ones. */
   export(variables: Readonly<Record<string, string>>): void {
-    this.#pendingExports += exportText(variables);
+    this.prepend(exportText(variables));
   }
 
-  assign(variables: Readonly<Record<string, string>>): void {
-    this.#pendingExports += assignText(variables);
+  prepend(commands: string): void {
+    this.#pendingExports += commands;
   }
 
   /** Runs one attempt until it has ended. Never rejects because of what the commands do. */

@@ -74,7 +74,7 @@ export async function restoreParts(
   await runQuietly(code.join('; '), session);
 }
 
-async function runQuietly(code: string, session: Session): Promise<string | undefined> {
+export async function runQuietly(code: string, session: Session): Promise<string | undefined> {
   if (session.isLost) return undefined;
   const endingAtLimit = { kind: 'deadline', limit: 'attempt', limitMs } as const;
   const attempt = { code, line: 1, mode: 'once', limitMs, endingAtLimit } as const;

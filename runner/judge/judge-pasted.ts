@@ -2,11 +2,12 @@
 import type { Step } from '../model/runbook.ts';
 import { collectCaptures } from './captures.ts';
 import type { JqAnswer, RunJq } from './jq/jq-question.ts';
-import { type Conditions, matchDecision } from './matchers/decision.ts';
+import type { Conditions } from './matchers/decision.ts';
 import { parseJson, toJson } from './matchers/json-value.ts';
 import { matchOutput, type OutputExpectation } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { regexFlags } from './matchers/regex.ts';
+import { chooseRow } from './no-answer.ts';
 
 export type PastedStep = Pick<Step, 'expectations'> & { readonly decision?: Conditions };
 
@@ -30,7 +31,8 @@ export async function judgePasted(
     testRegex: (pattern: string, output: string) => new RegExp(pattern, regexFlags).test(output),
   };
   const decided =
-    step.decision && matchDecision(step.decision, { stdout, stderr: new Uint8Array() }, variables);
+    step.decision &&
+    chooseRow(step.decision, { code: '' }, { stdout, stderr: new Uint8Array() }, variables);
   const results = [
     ...expectations.map((expectation) => matchOutput(expectation, stdout, variables, engines)),
     ...(decided ? [decided] : []),

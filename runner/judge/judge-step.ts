@@ -7,13 +7,13 @@ import type { Step } from '../model/runbook.ts';
 import type { Mismatch, Outcome, Verdict } from '../model/verdict.ts';
 import { collectCaptures } from './captures.ts';
 import { runJq } from './jq/jq.ts';
-import { matchDecision } from './matchers/decision.ts';
 import { matchDuration } from './matchers/duration.ts';
 import { matchExitCode } from './matchers/exit-code.ts';
 import { type MatchResult, match as matches } from './matchers/match-result.ts';
 import { matchOutput } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { findNegatedMissing } from './negated-program.ts';
+import { chooseRow } from './no-answer.ts';
 import { findPassedOver } from './passed-over.ts';
 import { testInTime } from './timed-regex.ts';
 
@@ -54,9 +54,16 @@ function compare(
   const found = observation.missing ?? findNegatedMissing(step.code, observation.stderr);
   const missing = found && { ...found, line: found.line - (observation.lineShift ?? 0) };
   const seen = { ...observation, missing: isMissingShown(step) ? undefined : missing };
-  const decided = step.decision && matchDecision(step.decision, seen, variables);
+  const expectedCode = ordered.find((each) => each.kind === 'exit-code')?.code;
+  const decided =
+    step.decision && chooseRow(step.decision, { code: step.code, expectedCode }, seen, variables);
+  const when = step.decision?.rows[decided?.row ?? -1]?.when;
+  const isExcused =
+    when?.kind === 'no-answer' ||
+    (when?.kind === 'lines' &&
+      when.lines.some(({ source }) => source.includes('command not found')));
   const results = [
-    ...ordered.map((expectation) => match(expectation, seen, ending, variables)),
+    ...(isExcused ? [] : ordered).map((expectation) => match(expectation, seen, ending, variables)),
     ...(decided ? [decided] : []),
   ];
   const mismatches = results.flatMap((result) => result.mismatches ?? []);
@@ -69,7 +76,7 @@ function compare(
     const { failure, warnings } = findPassedOver(step, observation);
     if (failure !== undefined) return { ...withoutComparison('fail', failure), assertions };
     const named = warnings.length > 0 && { warnings };
-    const row = decided?.row !== undefined && { row: decided.row };
+    const row = decided?.row !== undefined && { row: decided.row, noAnswer: decided.noAnswer };
     return { outcome: 'pass', mismatches, assertions, captured: captured.values, ...named, ...row };
   }
   return {

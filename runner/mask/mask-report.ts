@@ -1,6 +1,12 @@
 // Masks secrets in reports and events. Fields with a fixed format are left unchanged.
 import type { Plan } from '../model/plan.ts';
-import type { AttemptReport, RunbookReport, ScenarioReport, StepReport } from '../model/report.ts';
+import type {
+  AttemptReport,
+  Omission,
+  RunbookReport,
+  ScenarioReport,
+  StepReport,
+} from '../model/report.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
 import type { Masker } from './masker.ts';
 
@@ -57,7 +63,16 @@ export function maskRunbookReport(report: RunbookReport, masker: Masker): Runboo
     ...maskReason(report, (text) => masker.mask(text)),
     ...(handOver && { handOver: { ...handOver, reason: masker.mask(handOver.reason) } }),
     ...(scenario && { scenario: maskScenario(scenario, masker) }),
+    ...(report.leftOut && { leftOut: report.leftOut.map((each) => maskOmission(each, masker)) }),
     steps: report.steps.map((step) => maskStepReport(step, masker)),
+  };
+}
+
+function maskOmission({ elements, reason, ...place }: Omission, masker: Masker): Omission {
+  return {
+    ...place,
+    reason: masker.mask(reason),
+    ...(elements && { elements: elements.map((each) => masker.mask(each)) }),
   };
 }
 
@@ -84,6 +99,8 @@ export function maskPlan(plan: Plan, masker: Masker): Plan {
   return {
     ...plan,
     parameters: byName(parameters),
+    // A linked page may take a secret from a label.
+    ...(plan.alert && { alert: { ...plan.alert, labels: {} } }),
     ...(target && {
       target: {
         ...target,

@@ -1,7 +1,7 @@
 import type { TextLine } from './expectation.ts';
 import type { SourceSpan } from './source.ts';
 
-/** A table directly below a step that says what to do next, by what the step printed. */
+/** A table below a step that says what to do next, by what the step printed. */
 export interface Decision {
   /** The first one that matches is followed. */
   readonly rows: readonly DecisionRow[];
@@ -10,16 +10,21 @@ export interface Decision {
 }
 
 export interface DecisionRow {
-  /** `lines`: one of them occurs in the output. `nothing`: there is no output. `anything`: always. */
+  /**
+   * `lines`: one of them occurs in the output. `nothing`: there is no output. `anything`: any answer. `no-answer`: the
+   * command could not connect, timed out or was not found.
+   */
   readonly when:
     | { readonly kind: 'lines'; readonly lines: readonly Extract<TextLine, { kind: 'pieces' }>[] }
-    | { readonly kind: 'nothing' | 'anything' };
+    | { readonly kind: 'nothing' | 'anything' | 'no-answer' };
   /**
    * `remedy`: follow the link, then run the step again. `continue`: go on below the table, or at the link.
    * `return`: end this remedy, or this page. `stop`: follow the link, if there is one, and hand over to a person.
    */
   readonly action: 'remedy' | 'continue' | 'return' | 'stop';
   readonly link?: RowLink;
+  /** The latest changes are undone before the action. Absent: no. */
+  readonly undoes?: boolean;
   /** Shell variables that a match sets. */
   readonly captures: readonly string[];
   /** All cells as they are written, from the condition to the action. */
@@ -58,6 +63,7 @@ export function isExternal({ page }: RowLink): boolean {
 
 /** The condition of a row, for messages. */
 export function describeWhen({ when }: DecisionRow): string {
-  if (when.kind !== 'lines') return when.kind === 'nothing' ? 'nothing' : 'anything else';
+  if (when.kind !== 'lines')
+    return { nothing: 'nothing', anything: 'anything else', 'no-answer': 'no answer' }[when.kind];
   return when.lines.map(({ source }) => `\`${source}\``).join(' or ');
 }

@@ -46,6 +46,8 @@ export interface Observation {
   readonly missing?: MissingProgram | undefined;
   /** In order, including the last command of the step. Absent: none. */
   readonly failed?: readonly FailedCommand[];
+  /** Exit codes that a later command of the same pipeline has hidden with its own. Absent: none. */
+  readonly pipeCodes?: readonly number[];
   /** By how much the shell's line numbers are too high: it cannot count back, as after a drill at the end of the page. */
   readonly lineShift?: number;
   readonly stdout: Uint8Array;

@@ -6,6 +6,11 @@ export function allSteps({ sections }: Pick<Runbook, 'sections'>): readonly Step
   return sections.flatMap(({ steps }) => steps);
 }
 
+/** Each step, followed by its undo. */
+export function includeUndos(steps: readonly Step[]): readonly Step[] {
+  return steps.flatMap((step) => (step.undo ? [step, step.undo] : [step]));
+}
+
 export function findHeading({ headings = [] }: Runbook, anchor: string): Heading | undefined {
   return headings.find((heading) => heading.anchor === anchor);
 }

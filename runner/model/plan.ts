@@ -9,6 +9,8 @@ export const phaseKinds = [
   'steps',
   'stand-in',
   'teardown',
+  'always',
+  'mitigation',
   'outcome',
   'scenario-teardown',
   'fixture-teardown',
@@ -28,6 +30,8 @@ export interface PlannedPhase {
   /** The Markdown file that contains the steps. */
   readonly file: string;
   readonly steps: readonly Step[];
+  /** For the Teardown of a linked page that was used several times: the parameters of this use. */
+  readonly elements?: Readonly<Record<string, string>>;
 }
 
 /** Teardown is not interrupted by signals; it has its own deadlines. */
@@ -58,6 +62,10 @@ export interface Plan {
   readonly seed?: { readonly given: number; readonly own: number };
   /** Values of parameters known before the run. Captures of the fixture are added later. */
   readonly parameters: Readonly<Record<string, string>>;
+  /** Absent: no linked page takes a parameter from a label of the alert. */
+  readonly alert?: AlertValues;
+  /** The main path of an earlier run, whose changes this run undoes after its Setup. Absent: it undoes none. */
+  readonly undoneSteps?: readonly Step[];
   /** Shell variables whose values are masked in all output and reports. */
   readonly secrets: readonly string[];
   /** Where the local shells begin. Absent: `caller`. */
@@ -68,6 +76,13 @@ export interface Plan {
   readonly leftOut?: readonly LeftOut[];
   /** If present, the steps run there, without a fixture. */
   readonly target?: PlannedTarget;
+}
+
+export interface AlertValues {
+  /** Those that linked pages ask for. Null: the alerts disagree. */
+  readonly labels: Readonly<Record<string, string | null>>;
+  /** The page's own parameters for which neither the caller nor the alert has a value. */
+  readonly defaults: readonly string[];
 }
 
 export interface PlannedScenario {

@@ -77,6 +77,8 @@ export interface ScenarioReport {
   /** Those that the page was given. */
   readonly labels?: Readonly<Record<string, string>>;
   readonly ends: 'mended' | 'escalated';
+  /** The ends that pass, if the scenario names them. */
+  readonly accepts?: readonly Exclude<RunEnd, 'missed' | 'harm'>[];
   readonly source?: string;
 }
 
@@ -89,8 +91,26 @@ export interface Unproved {
   readonly row?: string;
 }
 
+/** Steps that a run has passed by, because of a row or an empty list. */
+export interface Omission {
+  readonly file: string;
+  readonly steps: readonly string[];
+  /** The elements of a loop for which they did not run. */
+  readonly elements?: readonly string[];
+  readonly reason: string;
+}
+
+/** How a page has dealt with the trouble of a scenario. `harm` outranks the others. */
+export const runEnds = ['fixed', 'mitigated', 'handed-over', 'missed', 'harm'] as const;
+
+export type RunEnd = (typeof runEnds)[number];
+
 export interface RunbookReport {
   readonly file: string;
+  /** Absent: it had no scenario, could not be judged, or an older release wrote the report. */
+  readonly end?: RunEnd;
+  /** Absent: nothing. */
+  readonly leftOut?: readonly Omission[];
   /** The trouble that the page was run against. Absent: none but that of its own drill. */
   readonly scenario?: ScenarioReport;
   /** The `--seed` that repeats the run. Absent: it drew nothing. */

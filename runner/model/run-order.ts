@@ -29,6 +29,16 @@ export function rollbackSteps(page: Pick<Runbook, 'title' | 'sections'>): readon
   );
 }
 
+/** Those that a rollback takes in turn: all but the remedies of its own decisions. */
+export function listRollbackPath(page: Pick<Runbook, 'title' | 'sections'>): readonly Step[] {
+  const steps = rollbackSteps(page);
+  const rows = steps.flatMap(({ decision }) => decision?.rows ?? []);
+  const own = rows.flatMap(({ action, link }) =>
+    (action === 'remedy' || action === 'stop') && link?.page === '' ? (link.anchor ?? []) : [],
+  );
+  return steps.filter(({ remedy = '' }) => !own.includes(remedy));
+}
+
 /**
  * The sections of one role in run order. A *Drill* causes the failure that the *Steps* fix, so it runs before them
  * wherever it is on the page. Usually it is at the end, where it does not distract readers in a real incident.

@@ -76,6 +76,10 @@ export interface Step {
   readonly remedy?: string;
   /** The table below it that says what comes next. */
   readonly decision?: Decision;
+  /** The block below it that reverses it. It is in no section's list of steps. */
+  readonly undo?: Step;
+  /** Why the change has no such block. */
+  readonly noUndo?: { readonly kind: 'unneeded' | 'impossible'; readonly reason: string };
   /** Contains at least the exit code. */
   readonly expectations: readonly Expectation[];
   /** Shell variables that the expectations capture, in order. */
@@ -158,6 +162,10 @@ export interface ScenarioFacts {
   readonly parameters: Readonly<Record<string, string>>;
   /** `escalated`: the right end is that the page stops and hands over to a person. */
   readonly ends: 'mended' | 'escalated';
+  /** The ends that pass, if the scenario names them. `ends` is then `mended` if `fixed` is among them. */
+  readonly accepts?: readonly ('fixed' | 'mitigated' | 'handed-over')[];
+  /** What a hand-over must name, such as the host and a file. Absent: anything but a bare `Stop`. */
+  readonly names?: readonly string[];
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
   /** Where such an incident was reported. */

@@ -1,7 +1,14 @@
 import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 
 /** The level-2 headings of a scenario that have steps. */
-export const scenarioSections = ['Cause', 'By hand', 'Outcome', 'Teardown'] as const;
+export const scenarioSections = [
+  'Cause',
+  'By hand',
+  'Always',
+  'Mitigation',
+  'Outcome',
+  'Teardown',
+] as const;
 
 /** The section of a fixture that runs in the shell of each scenario, before its Cause. */
 export const beforeEach = 'Before each scenario';
@@ -21,8 +28,9 @@ const reference = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
 export function referencedNames({
   labels,
   parameters,
-}: Pick<ScenarioFacts, 'labels' | 'parameters'>): readonly string[] {
-  const values = [...Object.values(labels), ...Object.values(parameters)];
+  names = [],
+}: Pick<ScenarioFacts, 'labels' | 'parameters' | 'names'>): readonly string[] {
+  const values = [...Object.values(labels), ...Object.values(parameters), ...names];
   const found = values.flatMap((value) => [...value.matchAll(reference)]);
   return [...new Set(found.map(([, braced, bare]) => braced ?? bare ?? ''))];
 }

@@ -42,6 +42,8 @@ export interface Verdict {
   readonly captured: Readonly<Record<string, string>>;
   /** Index of the row of its decision that matches; only if the step passed. */
   readonly row?: number;
+  /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
+  readonly noAnswer?: string | undefined;
   /** The step may have set a secret whose value could not be read, so its output must not be shown. */
   readonly isWithheld?: true;
 }

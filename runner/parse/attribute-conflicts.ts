@@ -30,6 +30,9 @@ export function reportConflicts(step: Words, report: Report): void {
       'specify which branch leaves the main path there, such as `branch=no-quorum`',
     );
   }
+  const undo = step.words.get('undo');
+  if (undo?.value?.startsWith('impossible') && step.risk !== 'destructive')
+    report('parse/undo', undo.nameSpan, 'A change that cannot be undone needs `risk=destructive`');
   if (step.words.has('background')) reportBackground(step, report);
   if (step.words.has('by')) reportByHand(step, report);
 }

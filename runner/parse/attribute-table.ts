@@ -1,5 +1,6 @@
 // All attributes of steps, with their parsers and descriptions for error messages.
 import type { Condition } from '../model/expectation.ts';
+import type { Step } from '../model/runbook.ts';
 import { readCondition } from './condition.ts';
 import { parseWait } from './duration.ts';
 import type { InfoWord } from './info-string.ts';
@@ -58,6 +59,10 @@ export const attributes = {
   before: slug('list-nodes'),
   each: { accepts: (value) => readLoop(value) !== undefined, expected: expectedLoop },
   by: { accepts: (value) => value === 'hand', expected: '`hand`', choices: ['hand'] },
+  undo: {
+    accepts: (value) => readNoUndo(value) !== undefined,
+    expected: '`undo="unneeded: the reason"` or `undo="impossible: the reason"`',
+  },
 } as const satisfies Readonly<Record<string, Attribute>>;
 
 export type AttributeName = keyof typeof attributes;
@@ -75,4 +80,9 @@ export type BlockKind = 'shell' | 'code' | 'console';
 export function readDurationLimit(text: string): Condition | undefined {
   const read = readCondition(text.trim(), 'duration');
   return 'condition' in read && read.condition.kind !== 'other-than' ? read.condition : undefined;
+}
+
+export function readNoUndo(text: string): Step['noUndo'] {
+  const [, kind, reason = ''] = /^(\w+):\s*(\S.*)$/.exec(text) ?? [];
+  return kind === 'unneeded' || kind === 'impossible' ? { kind, reason } : undefined;
 }

@@ -15,6 +15,7 @@ import {
   type BlockKind,
   type FlagName,
   readDurationLimit,
+  readNoUndo,
 } from './attribute-table.ts';
 import { closestWord } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
@@ -44,6 +45,7 @@ export interface StepAttributes {
   readonly branch?: NonNullable<Step['branch']>;
   readonly loop?: Omit<Loop, 'scope'>;
   readonly isByHand: boolean;
+  readonly noUndo: Step['noUndo'];
   /** Positions of the values; for attributes without a value, of the word. */
   readonly spans: ReadonlyMap<AttributeName | FlagName, SourceSpan>;
 }
@@ -79,6 +81,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
       branch: { name: branch, ...(before !== undefined && { leavesBefore: before }) },
     }),
     ...(loop && { loop }),
+    noUndo: readNoUndo(text('undo') ?? ''),
     isByHand: words.has('by'),
     spans: new Map(
       [...words].map(([known, word]) => [

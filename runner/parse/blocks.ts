@@ -1,5 +1,12 @@
 // Lists the blocks of a page that matter for a runbook, in reading order.
-import type { Heading as MarkdownHeading, Parents, Root, RootContent } from 'mdast';
+import type {
+  Heading as MarkdownHeading,
+  Table as MarkdownTable,
+  Parents,
+  PhrasingContent,
+  Root,
+  RootContent,
+} from 'mdast';
 import type { SourceSpan } from '../model/source.ts';
 import { type Fence, readFence } from './fence.ts';
 import { loopComment } from './loop.ts';
@@ -18,10 +25,20 @@ export interface Heading {
 export interface Table {
   readonly kind: 'table';
   /** The header first, without the line below it. */
-  readonly rows: readonly { readonly cells: readonly string[]; readonly span: SourceSpan }[];
+  readonly rows: readonly TableRow[];
   readonly span: SourceSpan;
   /** The fence directly before it in the same container. */
   readonly above: Fence | undefined;
+  /** The page's link definitions: by identifier, the address. */
+  readonly definitions: ReadonlyMap<string, string>;
+}
+
+export interface TableRow {
+  /** As they are written. */
+  readonly cells: readonly string[];
+  /** The same cells, parsed. */
+  readonly contents: readonly (readonly PhrasingContent[])[];
+  readonly span: SourceSpan;
 }
 
 export type PageBlock =
@@ -41,14 +58,17 @@ export type PageBlock =
 /** Headings inside lists and quotes do not start a section. */
 export function listBlocks(root: Root, lines: readonly string[]): readonly PageBlock[] {
   const found: PageBlock[] = [];
+  const definitions = new Map<string, string>();
   const visit = (parent: Parents): void => {
     let above: Fence | undefined;
     for (const [index, block] of parent.children.entries()) {
       const fence = block.type === 'code' ? readFence(block, lines) : undefined;
       if (fence !== undefined) found.push({ kind: 'fence', fence, ...(above && { above }) });
       if (block.type === 'heading' && parent.type === 'root') found.push(readHeading(block, lines));
-      else if (block.type === 'paragraph' && isTable(block, lines))
-        found.push(readTable(block, lines, above));
+      else if (block.type === 'table')
+        found.push({ ...readTable(block, lines), above, definitions });
+      else if (block.type === 'definition')
+        definitions.set(block.identifier, definitions.get(block.identifier) ?? block.url);
       else if (block.type === 'html')
         found.push(...readComment(block, parent.children[index - 1], lines));
       else if ('children' in block && block.type !== 'paragraph' && block.type !== 'heading')
@@ -92,31 +112,25 @@ function readComment(
   return value === undefined ? [] : [{ kind: 'loop', value, span, headingLine }];
 }
 
-function readTable({ position }: RootContent, lines: readonly string[], above?: Fence): Table {
-  const { line = 1, column = 1 } = position?.start ?? {};
-  const rows = lines.slice(line - 1, position?.end.line).map((whole, index) => {
-    const start = index === 0 ? column - 1 : (/^[\s>]*/.exec(whole)?.[0].length ?? 0);
-    const text = whole.slice(start).trimEnd();
-    const cells = text.replaceAll(/^\||(?<!\\)\|$/g, '').split(/(?<!\\)\|/);
-    return {
-      cells: cells.map((cell) => cell.trim().replaceAll('\\|', '|')),
-      span: spanInLine(line + index, start + 1, text.length),
-    };
-  });
-  const { endLine = line, endColumn = column } = rows.at(-1)?.span ?? {};
-  const span = { line, column, endLine, endColumn };
-  return { kind: 'table', rows: rows.toSpliced(1, 1), span, above };
-}
-
-/** Without the GFM extension, tables are parsed as paragraphs. Recognizes them by their second line. */
-function isTable(
-  paragraph: Parents | { readonly position?: MarkdownHeading['position'] },
+function readTable(
+  { children, position }: MarkdownTable,
   lines: readonly string[],
-): boolean {
-  const start = paragraph.position?.start.line ?? 0;
-  const end = paragraph.position?.end.line ?? 0;
-  if (end <= start) return false;
-  return (lines[start - 1] ?? '').includes('|') && delimiterRow.test(lines[start] ?? '');
+): Pick<Table, 'kind' | 'rows' | 'span'> {
+  const rows = children.map((row): TableRow => {
+    const { line = 1, column = 1 } = row.position?.start ?? {};
+    const text = (lines[line - 1] ?? '').trimEnd();
+    const contents = row.children.map((cell) => cell.children);
+    const cells = contents.map((nodes) =>
+      text
+        .slice(
+          (nodes[0]?.position?.start.column ?? 1) - 1,
+          (nodes.at(-1)?.position?.end.column ?? 1) - 1,
+        )
+        .replaceAll('\\|', '|'),
+    );
+    return { cells, contents, span: spanInLine(line, column, text.length - column + 1) };
+  });
+  const { line = 1, column = 1 } = position?.start ?? {};
+  const { endLine = line, endColumn = column } = rows.at(-1)?.span ?? {};
+  return { kind: 'table', rows, span: { line, column, endLine, endColumn } };
 }
-
-const delimiterRow = /^[\s>]*\|?[ \t]*:?-+:?[ \t]*(\|[ \t]*:?-+:?[ \t]*)*\|?[ \t]*$/;

@@ -190,15 +190,23 @@ export const parseCodes = {
   ),
   'parse/decision-row': error(
     'A row of a decision has a condition or an action that a run cannot follow.',
-    'In the first column, write output in backticks, `nothing` or `anything else`. In the last, write one link, `Continue`, `Return` or `Stop`.',
+    'In the first column, write output in backticks, `nothing`, `no answer` or `anything else`. In the last, write one link, `Continue`, `Return`, `Undo` or `Stop`.',
   ),
   'parse/decision-place': error(
     'A decision is below a step that cannot have one.',
     'Put it below a read-only step of a runbook, outside Setup, Teardown and the drill.',
   ),
-  'parse/not-a-decision': overlooked(
+  'parse/not-a-decision': error(
     'A table looks like a decision, but no run would follow it.',
-    'Put it directly below a step, and call its first column `If it reports` and its last one `Then`.',
+    'Put it below a step, without an empty line between its rows, and call its first column `If it reports` and its last one `Then`.',
+  ),
+  'parse/near-miss': error(
+    'Something looks like a tab, a loop, an undo or a step by hand, but a run would not read it as one.',
+    'Write `<!-- tab: NAME=choice -->` or `<!-- each=NAME -->` below a heading, and `bash undo` or `text by=hand` in a fence.',
+  ),
+  'parse/undo': error(
+    'An undo belongs to no change, or contradicts it.',
+    'Put one block `bash undo` below a step with `risk=mutating` or `risk=destructive`.',
   ),
   'parse/loop': error(
     'An `each` is misspelt, or in a place where nothing is repeated.',

@@ -1,12 +1,19 @@
-// The Markdown parser: remark, with front matter.
+// The Markdown parser: remark, with front matter and the tables of GitHub Flavored Markdown.
 import type { Nodes, PhrasingContent, Root } from 'mdast';
+import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
+import { gfmTable } from 'micromark-extension-gfm-table';
 import { remark } from 'remark';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { remarkFenceMarks } from './fence-mark.ts';
 
-const pageParser = remark().use(remarkFrontmatter).use(remarkFenceMarks).freeze();
+const pageParser = remark()
+  .data('micromarkExtensions', [gfmTable()])
+  .data('fromMarkdownExtensions', [gfmTableFromMarkdown()])
+  .use(remarkFrontmatter)
+  .use(remarkFenceMarks)
+  .freeze();
 const inlineParser = unified().use(remarkParse).freeze();
 
 export function parseMarkdown(text: string): Root {
@@ -18,12 +25,6 @@ export function parseInline(markdown: string): readonly PhrasingContent[] {
   // The prefix prevents the text from being parsed as a list or another block.
   const [heading] = inlineParser.parse(`# ${markdown}`).children;
   return heading?.type === 'heading' ? heading.children : [];
-}
-
-/** A line of Markdown without emphasis, code marks or links. */
-export function plainText(markdown: string): string {
-  if (!/[`*_[\]<>&\\!]/.test(markdown)) return markdown.trim();
-  return parseInline(markdown).map(textOf).join('').trim();
 }
 
 export function textOf(node: Nodes): string {

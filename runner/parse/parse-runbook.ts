@@ -8,6 +8,7 @@ import { collectDiagnostics, type Report } from './diagnostics.ts';
 import { readDrillRegions } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { parseMarkdown } from './markdown.ts';
+import { reportNearMisses } from './near-misses.ts';
 import { readHeadings, withOutline } from './outline.ts';
 import { reportOverlooked } from './overlooked-blocks.ts';
 import { type FrontMatter, locateValue, readFrontMatter } from './read-front-matter.ts';
@@ -44,7 +45,10 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
     frontMatter.scenario !== undefined;
   const parameters = new Set(frontMatter.runbook?.parameters.map(({ name }) => name));
   const isMarked = frontMatter.runbook?.run === 'marked';
-  if (root !== undefined && runs) reportOverlooked(root, source.lines, isMarked, report);
+  if (root !== undefined && runs) {
+    reportOverlooked(root, source.lines, isMarked, report);
+    reportNearMisses(root, source.lines, blocks, report);
+  }
   const drillRegions = root === undefined ? [] : readDrillRegions(root, source.lines, report);
   const isRunbook = frontMatter.runbook !== undefined;
   const options = {

@@ -1,28 +1,37 @@
 // Reports decisions, loops, steps by hand and background steps that stand where they cannot work.
 import type { Table } from './blocks.ts';
+import { classifyTable, type Distance, readDecision } from './decision.ts';
 import type { Report } from './diagnostics.ts';
 import type { PlacedStep } from './placed-step.ts';
 
-/** `placed`: the step that the table is directly below. Reports a table that is followed by readers only. */
-export function isDecisionPlace(
-  kind: 'decision' | 'lookalike' | 'plain',
-  { rows: [header], span }: Table,
+/** Gives the step its decision, if the table is one. Reports a table that only readers would follow. */
+export function attachDecision(
+  table: Table,
   placed: PlacedStep | undefined,
+  distance: Distance,
   report: Report,
-): boolean {
-  if (kind === 'decision' && placed !== undefined) return true;
-  if (kind === 'plain' || (kind === 'lookalike' && placed === undefined)) return false;
+): void {
+  const kind = classifyTable(table, distance);
+  if (kind === 'plain') return;
+  if (kind === 'decision' && placed !== undefined && placed.step.decision === undefined) {
+    const { step, spans } = placed;
+    // A command that diagnoses usually says by its exit code that it has found something.
+    const expectations = step.expectations.map((each) =>
+      each.kind === 'exit-code' && !spans.has('exit') ? { ...each, code: 'any' as const } : each,
+    );
+    Object.assign(step, { decision: readDecision(table, report), expectations });
+    return;
+  }
   report(
     'parse/not-a-decision',
-    header?.span ?? span,
+    table.rows[0]?.span ?? table.span,
     kind === 'decision'
-      ? 'Unexpected table of a decision, expected it directly below a step: no run would follow it'
+      ? 'Unexpected table of a decision, expected it below a step: no run would follow it'
       : 'Unexpected header of a decision, expected `If it reports` and `Then`: no run would follow it',
     kind === 'decision'
-      ? 'move the text between them above the step; a `console` transcript cannot have a decision'
-      : 'if the table is only an illustration, put a sentence between the step and the table',
+      ? 'no heading, code block or other decision may come between them; a `console` transcript cannot have a decision'
+      : 'if the table is only an illustration, give it its own heading, and do not write `Continue` in it',
   );
-  return false;
 }
 
 export function reportPlaces(

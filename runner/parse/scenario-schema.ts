@@ -18,6 +18,16 @@ const values = (example: string) =>
     )
     .default({});
 
+const goodEnd = z.enum(['fixed', 'mitigated', 'handed-over']);
+const expectedEnds =
+  'expected `fixed`, `mitigated`, `handed-over` or a list of them; or `mended` or `escalated`';
+
+function readEnds(ends: z.infer<typeof shape.ends>): Pick<ScenarioFacts, 'ends' | 'accepts'> {
+  if (ends === 'mended' || ends === 'escalated') return { ends };
+  const accepts = [ends].flat();
+  return { ends: accepts.includes('fixed') ? 'mended' : 'escalated', accepts };
+}
+
 const shape = {
   fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
   with: values('NODE_COUNT: 5'),
@@ -29,8 +39,16 @@ const shape = {
   ).optional(),
   parameters: values('NODE: $HIT'),
   ends: z
-    .enum(['mended', 'escalated'], { error: 'expected `mended` or `escalated`' })
+    .union(
+      [z.enum(['mended', 'escalated']), goodEnd, z.array(goodEnd).min(1, { error: expectedEnds })],
+      { error: expectedEnds },
+    )
     .default('mended'),
+  names: z
+    .array(form(/\S/, 'expected a word'), {
+      error: 'expected what a hand-over must name, such as `[$HIT, /var/log]`',
+    })
+    .optional(),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
   source: form(/\S/, 'expected where such an incident was reported').optional(),
   tags: z
@@ -56,8 +74,10 @@ export const scenarioFactsSchema = z
       refuse('labels', 'expected `parameters`: only an alert has labels');
   })
   .transform(
-    ({ fixture, alert, page, source, ...frontMatter }): ScenarioFacts => ({
+    ({ fixture, alert, page, source, names, ...frontMatter }): ScenarioFacts => ({
       ...frontMatter,
+      ...readEnds(frontMatter.ends),
+      ...(names && { names }),
       ...(fixture !== undefined && { fixture }),
       ...(alert !== undefined && { alert }),
       ...(page !== undefined && { page }),

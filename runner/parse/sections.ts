@@ -44,6 +44,7 @@ export function readSections(
   for (const block of blocks) {
     if (block.kind === 'heading') {
       title = titles.get(block) ?? block.title;
+      steps.endSection();
       if (block.depth !== 2) continue;
       const role = options.runs ? readRole(block, report) : 'body';
       current = openSection(block.title, block.span.line, role);

@@ -4,8 +4,19 @@ import type { BlockKind } from './attribute-table.ts';
 import type { Fence } from './fence.ts';
 
 /** An expectation needs no mark of its own: it belongs to the step above it. */
-export function isMarkedFence({ info }: Fence): boolean {
-  return /(?:^|\s)(?:run|expect|by=hand)(?=\s|$)/.test(info);
+export function isMarkedFence(fence: Fence): boolean {
+  return /(?:^|\s)(?:run|expect|by=hand)(?=\s|$)/.test(fence.info) || isUndoFence(fence);
+}
+
+/** Where the word `undo` is in the info string, outside quotes; -1 if nowhere. */
+export function findUndoWord({ info }: Fence): number {
+  return info
+    .replaceAll(/"[^"]*"|'[^']*'/g, (text) => '"'.repeat(text.length))
+    .search(/(?<=^|\s)undo(?=\s|$)/);
+}
+
+export function isUndoFence(fence: Fence): boolean {
+  return findUndoWord(fence) >= 0;
 }
 
 /** The word `run` is an attribute of other languages only. A blank takes its place, so that columns stay right. */

@@ -4,7 +4,9 @@ import type { Expectation } from '../model/expectation.ts';
 import type { Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import type { StepAttributes } from './attributes.ts';
-import type { Fence } from './fence.ts';
+import type { Report } from './diagnostics.ts';
+import { type Fence, fenceLine } from './fence.ts';
+import { outputLanguages } from './step-block.ts';
 
 /** Expectations from the attributes. Every step has one about the exit code. */
 export function ownExpectations(attributes: StepAttributes, fallback: SourceSpan): Expectation[] {
@@ -35,4 +37,17 @@ export function whereItBelongs(
 ): string | undefined {
   if (above?.language === 'console') return 'in a transcript, put output below its command';
   return step && `move it below the step on line ${step.span.line}, with the same indentation`;
+}
+
+/** For a block directly below a step, which a reader takes for what the step must print. */
+export function reportUncompared(fence: Fence, step: Step, report: Report): void {
+  if (!outputLanguages.has(fence.language.toLowerCase())) return;
+  if (step.skipReason !== undefined || fence.content.join('').trim() === '') return;
+  const language = fence.language.toLowerCase() === 'json' ? 'json' : 'text';
+  report(
+    'parse/uncompared-sample',
+    fenceLine(fence),
+    `Unexpected block without the word \`expect\`, expected \`${language} expect\`: the output is not compared with it`,
+    'if the block is only an illustration, put a sentence between the step and the block',
+  );
 }

@@ -6,18 +6,25 @@ import { readAttributes, type StepAttributes } from './attributes.ts';
 import type { Table } from './blocks.ts';
 import { reportBranches } from './branches.ts';
 import { reportCaptures } from './captures.ts';
-import { kindOfTable, readDecision } from './decision.ts';
 import type { Report } from './diagnostics.ts';
 import { classifyFence, readExpectation } from './expectation.ts';
 import { type Fence, fenceLine } from './fence.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { reportLanguage } from './language.ts';
+import { reportUnreadWord } from './near-misses.ts';
 import type { PlacedCapture, PlacedStep } from './placed-step.ts';
-import { isDecisionPlace, reportPlaces } from './places.ts';
+import { attachDecision, reportPlaces } from './places.ts';
 import { spanInLine } from './source-text.ts';
-import { type Block, isMarkedFence, kindOf, outputLanguages, withoutMark } from './step-block.ts';
-import { isSameKind, mayRepeat, ownExpectations, whereItBelongs } from './step-expectations.ts';
+import { type Block, isMarkedFence, isUndoFence, kindOf, withoutMark } from './step-block.ts';
+import {
+  isSameKind,
+  mayRepeat,
+  ownExpectations,
+  reportUncompared,
+  whereItBelongs,
+} from './step-expectations.ts';
 import { readTranscript } from './transcript.ts';
+import { attachUndo, settleUndoRows } from './undo.ts';
 
 /** Position of a fence. */
 export interface FencePlace {
@@ -53,6 +60,8 @@ export class StepReader {
   #count = 0;
   /** The step that the next expectations belong to, and the fence that they must directly follow. */
   #open: { readonly placed: GrowingStep; below: Fence } | undefined;
+  /** The last fence of the last step in this section. `placed`: that step, if a table or an undo can still belong to it. */
+  #near: { readonly placed?: PlacedStep | undefined; readonly line: number } | undefined;
 
   constructor(report: Report, options: StepOptions) {
     this.#report = report;
@@ -69,52 +78,60 @@ export class StepReader {
         'close the block with a fence of the same character, at least as long and not indented further',
       );
     }
-    if (this.#options.isMarked && !isMarkedFence(fence)) return [];
-    const block = kindOf(fence);
+    const above = this.#near?.placed;
+    const block = this.#options.isMarked && !isMarkedFence(fence) ? 'unmarked' : kindOf(fence);
+    const { line } = fence;
+    this.#near &&= { line };
+    if (block === undefined || block === 'unmarked') {
+      reportUnreadWord(fence, this.#report);
+      if (block === undefined && this.#readOther(fence, place.above))
+        this.#near = { placed: above, line };
+      return [];
+    }
     const marked =
-      this.#options.isMarked && block?.language === 'shell' ? withoutMark(fence) : fence;
-    if (block?.kind === 'console') return this.#readTranscript(marked, place);
-    if (block !== undefined) return [this.#readStep(marked, place, block)];
-    reportLanguage(fence, this.#report);
-    const kind = classifyFence(fence, this.#report);
-    if (kind === 'expectation') this.#attach(fence, place.above);
-    else if (kind === 'other') this.#reportUncompared(fence, place.above);
-    return [];
+      this.#options.isMarked && block.language === 'shell' ? withoutMark(fence) : fence;
+    this.#near = { line };
+    if (block.kind === 'console') return this.#readTranscript(marked, place);
+    if (isUndoFence(fence)) {
+      const placed = attachUndo(marked, block, above, this.#report);
+      if (placed !== undefined) this.#noteName(placed.step.id, fence.languageSpan);
+      this.#open = placed && { placed: { ...placed, captures: [] }, below: fence };
+      this.#near = { placed: above, line };
+      return [];
+    }
+    const step = this.#readStep(marked, place, block);
+    this.#near = { placed: this.#placed.at(-1), line };
+    return [step];
   }
 
-  /** Gives the step directly above the table its decision, if the table is one. */
   readTable(table: Table): void {
-    const open = this.#open;
-    const placed = open?.below.line === table.above?.line ? open?.placed : undefined;
-    if (!isDecisionPlace(kindOfTable(table), table, placed, this.#report) || !placed) return;
-    const { step, spans } = placed;
-    // A command that diagnoses usually says by its exit code that it has found something.
-    const expectations = step.expectations.map((each) =>
-      each.kind === 'exit-code' && !spans.has('exit') ? { ...each, code: 'any' as const } : each,
-    );
-    Object.assign(step, { decision: readDecision(table, this.#report), expectations });
+    const near = this.#near;
+    const distance = near?.line === table.above?.line ? 'adjacent' : 'near';
+    attachDecision(table, near?.placed, near ? distance : 'far', this.#report);
+  }
+
+  /** At a heading of any level. */
+  endSection(): void {
+    this.#near = undefined;
   }
 
   /** Checks that need the whole page. */
   finish(parameters: ReadonlySet<string>): void {
     reportPlaces(this.#placed, this.#options.isRunbook, this.#report);
+    settleUndoRows(this.#placed, this.#options.isRunbook, this.#report);
     reportBranches(this.#placed, this.#report);
     reportCaptures(this.#placed, parameters, this.#report);
   }
 
-  /** Output directly below a step is taken for what the step must print. */
-  #reportUncompared(fence: Fence, above: Fence | undefined): void {
-    const isBelowStep = above !== undefined && above.line === this.#open?.below.line;
-    if (!isBelowStep || !outputLanguages.has(fence.language.toLowerCase())) return;
-    if (this.#open?.placed.step.skipReason !== undefined || fence.content.join('').trim() === '')
-      return;
-    const language = fence.language.toLowerCase() === 'json' ? 'json' : 'text';
-    this.#report(
-      'parse/uncompared-sample',
-      fenceLine(fence),
-      `Unexpected block without the word \`expect\`, expected \`${language} expect\`: the output is not compared with it`,
-      'if the block is only an illustration, put a sentence between the step and the block',
-    );
+  /** Returns whether the fence is an expectation. */
+  #readOther(fence: Fence, above: Fence | undefined): boolean {
+    reportLanguage(fence, this.#report);
+    const kind = classifyFence(fence, this.#report);
+    const open = this.#open;
+    if (kind === 'expectation') this.#attach(fence, above);
+    else if (kind === 'other' && open && above?.line === open.below.line)
+      reportUncompared(fence, open.placed.step, this.#report);
+    return kind === 'expectation';
   }
 
   #readStep(fence: Fence, place: FencePlace, { kind, language }: Block): Step {
@@ -208,6 +225,7 @@ export class StepReader {
       ...(skipReason !== undefined && { skipReason }),
       ...(attributes.isByHand && { isByHand: true }),
       ...(attributes.loop && { each: [{ ...attributes.loop, scope: id }] }),
+      ...(attributes.noUndo && { noUndo: attributes.noUndo }),
       captures: [],
       ...own(id),
     };
@@ -246,6 +264,9 @@ export class StepReader {
       );
       return;
     }
+    if (!this.#placed.includes(open.placed, -1))
+      for (const { span } of captures)
+        this.#report('parse/undo', span, 'An undo cannot capture a value');
     (step.expectations as Expectation[]).push(expectation);
     this.#keep(captures, open.placed);
   }

@@ -3,6 +3,7 @@ import { type DecisionRow, describeWhen, isExternal } from '../model/decision.ts
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
+import { isChange } from '../model/step-class.ts';
 import { namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 import { type Library, type PlacedRow, rowsOf, targetOf } from './library.ts';
@@ -32,8 +33,8 @@ export function checkRoute(page: Runbook, library: Library): readonly Diagnostic
 
 function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Text | undefined {
   const { link, action } = row;
-  if (link === undefined || action === 'return' || (action === 'stop' && isExternal(link)))
-    return undefined;
+  if (action === 'return') return findUnfollowedLink(page, { step, row }, library);
+  if (link === undefined || (action === 'stop' && isExternal(link))) return undefined;
   const target = targetOf(page, row, library);
   if (target === undefined)
     return { message: `Unexpected link to \`${link.page}\`, expected one to a page nearby` };
@@ -61,6 +62,27 @@ function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Tex
   return {
     message: `Unexpected \`Continue\` into the remedy \`#${to.remedy}\`, expected a section of the main path`,
     hint: 'remove the word to follow the remedy and diagnose again',
+  };
+}
+
+/** The link of a `Return` says where the reader came from. One to changes further on would be followed by readers only. */
+function findUnfollowedLink(
+  page: Runbook,
+  { step, row }: PlacedRow,
+  library: Library,
+): Text | undefined {
+  const { to } = leadOf(page, { ...row, action: 'remedy' }, library);
+  const first = to?.course.steps[0];
+  if (
+    first === undefined ||
+    !isChange(first) ||
+    to?.page.file !== page.file ||
+    first.span.line <= step.span.line
+  )
+    return undefined;
+  return {
+    message: `Unexpected link to the change \`${first.id}\` in a row that ends the remedy or the page: no run would follow it`,
+    hint: 'write only the link, or `Continue with` and the link',
   };
 }
 
@@ -142,7 +164,10 @@ function lackingValue(page: Runbook, row: DecisionRow, library: Library): Text |
     ]),
   ]);
   const lacking = to.course.parameters.find(
-    (parameter) => !known.has(parameter.name) && parameter.default === undefined,
+    (parameter) =>
+      !known.has(parameter.name) &&
+      parameter.default === undefined &&
+      !(parameter.label && page.runbook?.alerts.length),
   );
   return (
     lacking && {

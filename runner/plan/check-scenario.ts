@@ -1,6 +1,6 @@
 // Checks that a scenario and its page share nothing but an alert's labels and the page's parameters.
 import type { Diagnostic } from '../model/diagnostic.ts';
-import { allSteps } from '../model/outline.ts';
+import { allSteps, includeUndos } from '../model/outline.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import {
@@ -72,7 +72,7 @@ export function checkHandOver(
 /** What the page takes from its tests, and an operator would not have. */
 export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): readonly Diagnostic[] {
   const drill = drillSteps(page);
-  const steps = allSteps(page).filter((step) => !drill.includes(step));
+  const steps = includeUndos(allSteps(page).filter((step) => !drill.includes(step)));
   const own = new Set([
     ...(page.runbook?.parameters ?? []).map(({ name }) => name),
     ...steps.flatMap(namesSetBy),

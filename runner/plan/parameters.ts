@@ -1,6 +1,8 @@
 // Resolves and validates the values of a page's parameters.
 import type { Parameter } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
+import type { Plan } from '../model/plan.ts';
+import type { Route } from '../model/route.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 
@@ -16,6 +18,8 @@ export interface ParameterSources {
   readonly given?: Readonly<Record<string, string>>;
   /** Labels of the alert that is being handled. */
   readonly labels?: Readonly<Record<string, string>>;
+  /** Labels in which the alerts of one notification differ. */
+  readonly disputedLabels?: readonly string[];
 }
 
 export interface SettledParameters {
@@ -47,6 +51,26 @@ export function settleParameters(
       problems.push({ parameter: name, message, hint: whatItIs(parameter) });
   }
   return { values, problems };
+}
+
+/** What the pages behind a decision may take from the alert. */
+export function selectAlertValues(
+  page: Runbook,
+  route: Route | undefined,
+  sources: ParameterSources,
+): Pick<Plan, 'alert'> {
+  const linked = Object.values(route?.courses ?? {}).filter(({ file }) => file !== page.file);
+  const wanted = new Set(linked.flatMap(({ parameters }) => parameters.map(({ label }) => label)));
+  const disputed = (sources.disputedLabels ?? []).map((label) => [label, null] as const);
+  const labels = [...Object.entries(sources.labels ?? {}), ...disputed].filter(([label]) =>
+    wanted.has(label),
+  );
+  const defaults = (page.runbook?.parameters ?? []).filter(
+    (each) => givenValue(each, sources) === undefined,
+  );
+  return labels.length === 0
+    ? {}
+    : { alert: { labels: Object.fromEntries(labels), defaults: defaults.map(({ name }) => name) } };
 }
 
 /** Those of `names` that no page declares. They are probably misspelt, so the run is refused. */

@@ -1,12 +1,12 @@
 // Creates the plans of a page's runs from the runbook and its fixture.
 import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
-import { inRunOrder, isDrill } from '../model/run-order.ts';
+import { inRunOrder, isDrill, listRollbackPath } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
 import { branchesOf, pathThrough } from './branches.ts';
 import { withChosenTabs } from './chosen-tabs.ts';
 import type { Library } from './library.ts';
 import { type Course, liveCourse } from './live-steps.ts';
-import { type PlanProblem, settleParameters } from './parameters.ts';
+import { type PlanProblem, selectAlertValues, settleParameters } from './parameters.ts';
 import { ownCourse, planRoute } from './route.ts';
 import { secretNames } from './secrets.ts';
 import { withSeed } from './seed.ts';
@@ -17,6 +17,8 @@ export interface PlanOptions {
   readonly given?: Readonly<Record<string, string>>;
   /** Labels of the alert that is being handled. Default: none. */
   readonly labels?: Readonly<Record<string, string>>;
+  /** Labels in which the alerts of one notification differ. Default: none. */
+  readonly disputedLabels?: readonly string[];
   /** Target to use instead of the page's fixture. Default: the fixture, or the local shell. */
   readonly target?: PlannedTarget;
   /** Whether the drill runs. Default: not on a named target, where the failure is real. Without it the run is live. */
@@ -25,6 +27,8 @@ export interface PlanOptions {
   readonly isGuided?: boolean;
   /** A live run executes the page's Rollback instead of its other steps. Default: it leaves Rollback out. */
   readonly rollback?: boolean;
+  /** Rollback follows the other steps, as a scenario may ask. Default: no. */
+  readonly endsWithRollback?: boolean;
   /** Additional variables whose values are masked, from config and target. Default: none. */
   readonly secrets?: readonly string[];
   /** Where the local shells begin. Default: `caller`. */
@@ -101,6 +105,7 @@ export function planRun(
     timeoutMs: page.runbook.timeoutMs,
     ...(branch === undefined ? {} : { branch }),
     ...(route && { route }),
+    ...selectAlertValues(page, route, options),
     parameters: {
       ...givenForLinked(linked, options),
       ...(isLive && givenVariables(page, options)),
@@ -140,13 +145,17 @@ function courseOf(
   branch: string | undefined,
 ): Course & { readonly leftOut: readonly LeftOut[] } {
   const all = stepsOf(page, ['setup', 'body']);
+  const isOnPath = pathThrough(all, branch);
+  const rollback = options.isLive && options.rollback ? listRollbackPath(page) : [];
   const course = {
-    steps: all.filter(pathThrough(all, branch)),
+    steps: all.filter((step) => isOnPath(step) || rollback.includes(step)),
     teardown: stepsOf(page, ['teardown']),
   };
   if (!options.isLive) return { ...course, leftOut: [] };
   const asked = { drill: options.drill === true, rollback: options.rollback === true };
   const live = liveCourse(page, course, asked);
+  if (options.endsWithRollback)
+    return { ...live, steps: [...live.steps, ...listRollbackPath(page)] };
   if (branch !== undefined) return live;
   const branches = branchesOf(withDrill(page, options)).map((name): LeftOut => {
     const steps = all.filter((step) => step.branch?.name === name).map(({ id }) => id);

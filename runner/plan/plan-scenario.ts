@@ -2,7 +2,6 @@
 
 import { allSteps } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
-import { rollbackSteps } from '../model/run-order.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { afterCause, beforeEach, scenarioSteps } from '../model/scenario.ts';
 import type { ScenarioFiles } from './check-scenario.ts';
@@ -17,7 +16,11 @@ export function planScenario(
 ): Plan {
   const facts = scenario.scenario;
   if (facts === undefined) throw new Error(`Cannot plan \`${scenario.file}\` as a scenario`);
-  const { isLive: _, leftOut: __, ...own } = planRun(page, fixture, { ...options, drill: false });
+  const {
+    isLive: _,
+    leftOut: __,
+    ...own
+  } = planRun(page, fixture, { ...options, drill: false, endsWithRollback: facts.rollback });
   const ofKind = (kind: PlannedPhase['kind']) => own.phases.filter((phase) => phase.kind === kind);
   const { file, title, sha256 } = scenario;
   const part = (kind: PlannedPhase['kind'], section: Parameters<typeof scenarioSteps>[1]) => ({
@@ -29,17 +32,18 @@ export function planScenario(
     fixture
       ? [{ kind: 'cause' as const, file: fixture.file, steps: scenarioSteps(fixture, section) }]
       : [];
-  const steps = ofKind('steps').map((phase) => ({
-    ...phase,
-    steps: [...phase.steps, ...(facts.rollback ? rollbackSteps(page) : [])],
-  }));
   const phases = [
     ...ofKind('fixture-setup'),
     ...shared(beforeEach),
     part('cause', 'Cause'),
     ...shared(afterCause),
-    ...steps,
+    ...ofKind('steps'),
     ...ofKind('teardown'),
+    ...(fixture
+      ? [{ kind: 'always' as const, file: fixture.file, steps: scenarioSteps(fixture, 'Always') }]
+      : []),
+    part('always', 'Always'),
+    part('mitigation', 'Mitigation'),
     part('outcome', 'Outcome'),
     part('scenario-teardown', 'Teardown'),
     ...ofKind('fixture-teardown'),

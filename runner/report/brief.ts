@@ -41,7 +41,7 @@ export async function* brief(
 
 function headline(report: RunbookReport, paint: Paint): string {
   const { steps, durationMs } = report;
-  const size = `${count(steps.length, 'step')}, ${formatTime(durationMs)}`;
+  const size = `${count(steps.length, 'step')}, ${formatTime(durationMs)}${report.end ? `, ${report.end.replace('-', ' ')}` : ''}`;
   return `${markOf(report, paint)} ${runbookName(report)}  ${paint.dim(size)}`;
 }
 

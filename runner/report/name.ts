@@ -9,6 +9,8 @@ const phaseNames: Readonly<Record<StepReport['phase'], string>> = {
   cause: 'cause: ',
   steps: '',
   'stand-in': 'stand-in: ',
+  always: 'always: ',
+  mitigation: 'mitigation: ',
   outcome: 'outcome: ',
   'scenario-teardown': 'scenario teardown: ',
   teardown: 'teardown: ',

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { phaseKinds } from '../model/plan.ts';
 import type { RunReport } from '../model/report.ts';
+import { runEnds } from '../model/report.ts';
 
 const outcome = z
   .enum(['pass', 'fail', 'error', 'skip'])
@@ -131,6 +132,10 @@ const scenario = z
       .describe('Labels of the alert that the page was given.')
       .exactOptional(),
     ends: z.enum(['mended', 'escalated']).describe('The end that the scenario expects.'),
+    accepts: z
+      .array(z.enum(runEnds).exclude(['missed', 'harm']))
+      .describe('The ends that pass, if the scenario names them.')
+      .exactOptional(),
     source: z.string().describe('Where such an incident was reported.').exactOptional(),
   })
   .describe('Present if the page was run against a scenario.');
@@ -164,6 +169,23 @@ const unproved = z
 export const runbookReportSchema = z.object({
   file,
   scenario: scenario.exactOptional(),
+  end: z
+    .enum(runEnds)
+    .describe('How the page dealt with its scenario. Absent if that could not be judged.')
+    .exactOptional(),
+  leftOut: z
+    .array(
+      z.object({
+        file,
+        steps: z.array(z.string()),
+        elements: z.array(z.string()).exactOptional(),
+        reason: z.string(),
+      }),
+    )
+    .describe(
+      'Steps, and elements of loops, that the run passed by because of a row, a failure or an empty list.',
+    )
+    .exactOptional(),
   seed: counter
     .describe('Present if the run drew its system: the `--seed` that repeats it.')
     .exactOptional(),

@@ -1,5 +1,5 @@
 // What a green result does not cover, one line each, for summaries.
-import type { RunbookReport, RunReport } from '../model/report.ts';
+import type { Omission, RunbookReport, RunReport } from '../model/report.ts';
 import { count, formatDate } from './format-time.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
@@ -18,7 +18,19 @@ export function leftOutLines({ runbooks }: RunReport): readonly string[] {
       ? []
       : [`${count(unmarkedBlocks, 'block')} without \`run\` in ${safeLine(file)}`],
   );
-  return [...new Set(lines)];
+  // For a test, `unproved` says what no scenario has reached.
+  const passedBy = runbooks.flatMap(({ scenario, leftOut = [] }) => (scenario ? [] : leftOut));
+  const urgent = passedBy.toSorted(
+    (one, other) => Number('elements' in other) - Number('elements' in one),
+  );
+  return [...new Set([...urgent.map(describeOmission), ...lines])];
+}
+
+export function describeOmission({ file, steps, elements, reason }: Omission): string {
+  const list = (all: readonly string[]): string =>
+    `${all.slice(0, 10).join(', ')}${all.length > 10 ? ` and ${all.length - 10} more` : ''}`;
+  const turns = elements ? ` for ${list(elements)}` : '';
+  return safeLine(`${list(steps.map((id) => `\`${id}\``))} of ${file}${turns}: ${reason}`);
 }
 
 /** Undefined for a runbook that was executed in this run. */

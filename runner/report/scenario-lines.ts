@@ -2,6 +2,7 @@
 import {
   type RunbookReport,
   type RunReport,
+  runEnds,
   type StepReport,
   waitsForPerson,
 } from '../model/report.ts';
@@ -39,13 +40,29 @@ export function scenarioLines({ runbooks }: RunReport): readonly string[] {
   const all = runbooks.filter(({ scenario }) => scenario !== undefined);
   const passed = all.filter(({ outcome }) => outcome === 'pass');
   const byHand = passed.filter(({ steps }) => steps.some((step) => step.byHand)).length;
-  const escalated = passed.filter(({ scenario }) => scenario?.ends === 'escalated').length;
+  const escalated = passed.filter(({ handOver }) => handOver).length;
   const apart = [
     ...(byHand === 0 ? [] : [`${byHand} with a step by hand`]),
     ...(escalated === 0 ? [] : [`${escalated} by escalating`]),
   ];
   const ofThem = apart.length === 0 ? '' : ` (${apart.join(', ')})`;
-  return all.length === 0 ? [] : [`${passed.length} of ${all.length} ended by the book${ofThem}`];
+  const ends = all.some(({ end }) => end) ? `: ${countEnds(all)}` : '';
+  return all.length === 0
+    ? []
+    : [`${passed.length} of ${all.length} ended by the book${ofThem}${ends}`];
+}
+
+/** `7 fixed, 2 handed over, 0 harm`. Harm is given even if it is 0, provided that a check has looked for it. */
+function countEnds(runs: readonly RunbookReport[]): string {
+  const isHarmChecked = runs.some(({ steps }) => steps.some(({ phase }) => phase === 'always'));
+  return runEnds
+    .flatMap((kind) => {
+      const { length } = runs.filter(({ end }) => end === kind);
+      return length > 0 || (kind === 'harm' && isHarmChecked)
+        ? `${length} ${kind.replace('-', ' ')}`
+        : [];
+    })
+    .join(', ');
 }
 
 /** One line for each page. A single run reaches little, so it has one line for all, as a brief report does. */

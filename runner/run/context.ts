@@ -1,15 +1,30 @@
 // Input and output of one run of one page.
 
+import type { Change } from '../model/change.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport } from '../model/report.ts';
+import type { Halt } from '../walk/draft.ts';
+import type { Bindings, WalkState } from '../walk/state.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
-import type { Halt, Visit } from './walk.ts';
+import type { Visit } from './visit.ts';
+
+export interface GateVisit extends Visit {
+  /** Parameters and captures. Not masked. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The parameters that the step uses, and that no longer have the value with which the run began. */
+  readonly replaced: readonly string[];
+  /** From the shell. Not masked. */
+  readonly read: (names: readonly string[]) => Promise<Bindings>;
+  readonly mask: (text: string) => string;
+  /** Holds back all output of the run, and all other questions, until `ask` has ended. */
+  readonly alone?: <T>(ask: () => Promise<T>) => Promise<T>;
+}
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
-export type StepGate = (visit: Visit) => Promise<string | undefined>;
+export type StepGate = (visit: GateVisit) => Promise<string | undefined>;
 
 /** Must call `run`, which resolves to whether all steps have passed so far. */
 export type PhaseHook = (phase: PlannedPhase, run: () => Promise<boolean>) => Promise<void>;
@@ -26,6 +41,12 @@ export interface RunbookContext {
   readonly lead?: StepController;
   /** Called when a decision or a loop ends the page's steps. Its reason is not masked. */
   readonly onHalt?: (halt: Halt) => void;
+  /** Called when a loop, a linked page or an undo of a led run sets or removes variables. */
+  readonly onBind?: (bindings: Bindings) => void;
+  /** Where the page's steps begin, and with which variables. Default: at the top. */
+  readonly resume?: { readonly state: WalkState; readonly bindings: Bindings } | undefined;
+  /** Those of the run that this one continues or undoes. Default: none. */
+  readonly earlierChanges?: readonly Change[];
   /** Reports the output of steps that pass, too. Default false. */
   readonly keepsOutput?: boolean;
   /** Reports get examples for the site. Default false. */

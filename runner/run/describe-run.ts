@@ -14,7 +14,7 @@ export function describeRun(
   const linked = Object.entries(route?.pages ?? {})
     .filter(([other]) => steps.some((step) => step.file === other))
     .map(([other, page]) => [other, page.sha256]);
-  const { alert, ends = 'mended', source } = scenario?.facts ?? {};
+  const { alert, ends = 'mended', accepts, source } = scenario?.facts ?? {};
   return {
     file,
     ...(branch !== undefined && { branch }),
@@ -22,6 +22,7 @@ export function describeRun(
       scenario: {
         ...{ file: scenario.file, title: scenario.title, sha256: scenario.sha256, ends },
         ...(alert !== undefined && { alert, labels }),
+        ...(accepts && { accepts }),
         ...(source !== undefined && { source }),
       },
     }),

@@ -1,12 +1,14 @@
 // The shell of a phase that a person or an assistant leads. It may end at any time, also between two steps, so its state
 // is noted after each step: a new shell gets that state, and the lead learns what could not be restored.
 
+import { bindText, readBindings } from '../execute/bindings.ts';
 import type { Session } from '../execute/session.ts';
 import { differences, readState, restoreParts, type ShellState } from '../execute/shell-state.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import { assignedNames } from '../model/step-variables.ts';
+import type { Bindings } from '../walk/state.ts';
 import { NoShell } from './no-shell.ts';
 import type { RunSessions } from './sessions.ts';
 import type { InspectOptions, RanStep, ShellLoss, ShellView } from './step-controller.ts';
@@ -62,6 +64,27 @@ export class LedShell {
       own,
       ...(loss !== undefined && { loss }),
     };
+  };
+
+  readonly read = async (names: readonly string[]): Promise<Bindings> => {
+    const session = this.#session;
+    const last = this.#known?.last;
+    const arrays = names.filter((name) => /^declare -\w*a/.test(last?.variables.get(name) ?? ''));
+    const known = names.map((name) => [
+      name,
+      (name === 'PWD' ? last?.directory : last?.values.get(name)) ?? null,
+    ]);
+    return {
+      ...Object.fromEntries(known),
+      ...(!(session instanceof NoShell) && (await readBindings(arrays, session))),
+    };
+  };
+
+  readonly bind = async ({ PWD: directory, ...bindings }: Bindings): Promise<void> => {
+    await this.inspect({ keepsLoss: true, directory: directory ?? undefined });
+    this.#of.values.bind(this.#of.phase, bindings);
+    if (!(this.#session instanceof NoShell)) this.#session.prepend(bindText(bindings));
+    await this.#read();
   };
 
   async run(

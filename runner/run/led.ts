@@ -2,11 +2,15 @@
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import type { WalkEvent } from '../walk/machine.ts';
+import type { Bindings } from '../walk/state.ts';
 import type { RunState } from './run-state.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
-import { type Visit, type Visited, walk } from './walk.ts';
+import type { Visit } from './visit.ts';
+import { walk } from './walk.ts';
 
-interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask'> {
+interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read'> {
+  readonly bind: (bindings: Bindings) => Promise<void>;
   readonly run: (phase: PlannedPhase, step: Step, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
   readonly skip: (phase: PlannedPhase, step: Step, reason: string) => StepReport;
@@ -20,7 +24,7 @@ export async function runControlled(
   steps: LedSteps,
 ): Promise<void> {
   let stopReason: string | undefined;
-  const visit = async (visited: Visit): Promise<Visited> => {
+  const visit = async (visited: Visit): Promise<WalkEvent> => {
     const skip = (reason: string): StepReport => steps.skip(visited.phase, visited.step, reason);
     let ran: RanStep | undefined;
     const run = async (options: RunStepOptions = {}): Promise<RanStep> => {
@@ -31,26 +35,38 @@ export async function runControlled(
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;
     const decision =
       stopReason === undefined
-        ? await lead({ ...visited, inspect: steps.inspect, mask: steps.mask, run })
+        ? await lead({
+            ...visited,
+            inspect: steps.inspect,
+            mask: steps.mask,
+            read: steps.read,
+            run,
+          })
         : undefined;
+    if (decision?.kind === 'event') return decision.event;
     if (decision?.kind === 'stop') stopReason = decision.reason;
     const reason = decision?.kind === 'skip' ? decision.reason : (stopReason ?? 'Not run');
     state.finish(ran?.report ?? skip(reason), visited);
-    const row = decision?.kind === 'go-on' ? (decision.row ?? ran?.row) : undefined;
-    const captured = { ...ran?.captured, ...(decision?.kind === 'go-on' && decision.captured) };
-    return { isStopped: stopReason !== undefined, row, captured };
+    const outcome = ran?.report.outcome ?? 'skip';
+    const chosen = decision?.kind === 'go-on' ? decision : undefined;
+    return {
+      kind: 'result',
+      outcome: outcome === 'error' ? 'fail' : outcome,
+      request: stopReason === undefined ? chosen?.request : 'stop',
+      row: chosen && (chosen.row ?? ran?.row),
+      captured: { ...ran?.captured, ...chosen?.captured },
+      noAnswer: ran?.noAnswer,
+      undoValues: await steps.read(visited.undoNames),
+    };
   };
-  await walk(state.plan, phase, {
+  await walk(state, phase, {
     visit,
-    async read(names) {
-      const { values } =
-        names.length === 0 ? { values: new Map() } : await steps.inspect({ keepsLoss: true });
-      return new Map([...values].filter(([name]) => names.includes(name)));
+    read: steps.read,
+    async bind(bindings) {
+      await steps.bind(bindings);
+      // After the lead has stopped, its record must keep the values of the step where it did.
+      if (stopReason === undefined || state.ending) state.context.onBind?.(bindings);
     },
-    async set(variables) {
-      if (Object.keys(variables).length > 0) await steps.inspect({ variables, keepsLoss: true });
-    },
-    halt: (halt) => state.halt(halt),
   });
 }
 

@@ -3,6 +3,7 @@ import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import type { Ending } from './run-state.ts';
+import { findEnd, refuseEnd } from './scenario-end.ts';
 
 export interface RunSoFar {
   /** Whether the run has a fixture. */
@@ -39,6 +40,32 @@ export function reasonToSkip(
   }
 }
 
+/** Mitigation judges a hand-over. The Outcome judges a fix, or the hand-over if the scenario expects no fix. */
+export function appliesToEnd(
+  { kind }: PlannedPhase,
+  { scenario }: Plan,
+  ending: Ending | undefined,
+): boolean {
+  const isHandedOver = ending?.handOver !== undefined;
+  if (kind === 'mitigation') return isHandedOver;
+  return !(kind === 'outcome' && isHandedOver && scenario?.facts.accepts?.includes('fixed'));
+}
+
+/** With the end of a scenario. `names`: what its hand-over must name. */
+export function concludeRun(
+  plan: Plan,
+  reports: readonly StepReport[],
+  ending: Ending | undefined,
+  names: readonly string[],
+): Conclusion & Pick<RunbookReport, 'end'> {
+  const concluded = conclude(plan, reports, ending);
+  if (plan.scenario === undefined) return concluded;
+  const run = { facts: plan.scenario.facts, reports, ending, names };
+  const end = findEnd(run);
+  const reason = isBad(concluded) ? undefined : refuseEnd(run, end);
+  return { ...concluded, ...(end && { end }), ...(reason && { outcome: 'fail', reason }) };
+}
+
 type Conclusion = Pick<RunbookReport, 'outcome'> & { readonly reason?: string | undefined };
 
 export function conclude(
@@ -46,7 +73,8 @@ export function conclude(
   reports: readonly StepReport[],
   ending: Ending | undefined,
 ): Conclusion {
-  const first = reports.find(isBad);
+  const harm = reports.find(({ phase, outcome }) => phase === 'always' && outcome === 'fail');
+  const first = harm ?? reports.find(isBad);
   const worst = worstOutcome(reports.map(({ outcome }) => outcome));
   if (first !== undefined)
     return {
@@ -59,6 +87,8 @@ export function conclude(
       outcome: 'fail',
       reason: 'The page ran to its end, although it should have stopped and escalated',
     };
+  // `refuseEnd` compares it with the ends that the scenario names.
+  if (ending?.handOver && scenario?.facts.accepts) return { outcome: 'pass' };
   if (ending !== undefined) return concludeEarly(ending, ends);
   return hasExecuted(reports)
     ? { outcome: worst }

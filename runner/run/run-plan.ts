@@ -11,10 +11,11 @@ import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
 import { runControlled } from './led.ts';
 import { LedShell } from './led-shell.ts';
+import { forEachUse } from './linked-teardown.ts';
 import { NoShell } from './no-shell.ts';
-import { conclude, isBad, reasonToSkip } from './outcome.ts';
+import { appliesToEnd, conclude, concludeRun, isBad, reasonToSkip } from './outcome.ts';
 import { RunState } from './run-state.ts';
-import { valuesForPage } from './scenario-values.ts';
+import { type HandedValues, valuesForPage } from './scenario-values.ts';
 import type { RanStep, RunStepOptions, StepController } from './step-controller.ts';
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
@@ -36,7 +37,7 @@ class RunbookRun {
   readonly #state: RunState;
   readonly #folder: RunFolder;
   #captured: Pick<RunbookReport, 'facts'> = {};
-  #labels: Readonly<Record<string, string>> = {};
+  #handed: HandedValues = { parameters: {}, labels: {}, names: [] };
   #hasSetUpStarted = false;
   readonly #bystanders = noteBystanders();
 
@@ -50,18 +51,21 @@ class RunbookRun {
     const startedAt = timestamp();
     const start = performance.now();
     context.emit({ kind: 'runbook-started', plan: maskPlan(plan, values.masker) });
-    for (const phase of plan.phases) await this.#runPhase(phase);
+    for (const phase of plan.phases)
+      await forEachUse(this.#state, phase, (use) => this.#runPhase(use));
     await this.close();
     const notes = await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
-    const { ending, heldBack } = this.#state;
-    const { outcome, ...concluded } = conclude(plan, reports, ending);
+    const { ending, heldBack, omissions } = this.#state;
+    const { outcome, end, ...concluded } = concludeRun(plan, reports, ending, this.#handed.names);
     const reason = [concluded.reason, ...notes].filter((text) => text !== undefined).join('; ');
     const estimate = estimateOfRun(plan, outcome, reports);
     const unmasked: RunbookReport = {
-      ...describeRun(plan, reports, maskValues(this.#labels, values.masker)),
+      ...describeRun(plan, reports, maskValues(this.#handed.labels, values.masker)),
       outcome,
       ...(reason === '' ? {} : { reason }),
       ...(ending?.handOver && { handOver: ending.handOver }),
+      ...(end && { end }),
+      ...(omissions.length > 0 && { leftOut: omissions }),
       startedAt,
       durationMs: performance.now() - start,
       ...(estimate === undefined ? {} : { estimate }),
@@ -83,12 +87,7 @@ class RunbookRun {
   async #runPhase(phase: PlannedPhase): Promise<void> {
     const state = this.#state;
     const { plan, values, reports } = state;
-    const isOfOther = phase.kind === 'teardown' && phase.file !== plan.runbook.file;
-    if (
-      isOfOther &&
-      !reports.some(({ file, outcome }) => file === phase.file && outcome !== 'skip')
-    )
-      return;
+    if (!appliesToEnd(phase, plan, state.ending)) return;
     const leave = (outcome: 'skip' | 'error', reason: string): void => {
       for (const step of phase.steps) state.finish(state.notRun(phase, step, outcome, reason));
     };
@@ -128,7 +127,8 @@ class RunbookRun {
     const shell = await this.#state.scenarioShell({ ...phase, kind: 'cause' });
     const handed = await valuesForPage(plan, plan.scenario, shell);
     if (typeof handed === 'string') return handed;
-    this.#labels = handed.labels;
+    this.#handed = handed;
+    this.#state.alert = handed.alert;
     values.take(phase, handed.parameters);
     return undefined;
   }
@@ -162,6 +162,7 @@ class RunbookRun {
         skipReason === undefined
           ? (await state.execute(phase, step, session, { signal: undefined })).report
           : state.notRun(phase, step, 'skip', skipReason),
+        phase,
       );
     }
     if (!(session instanceof NoShell)) await state.sessions.close(session);
@@ -197,6 +198,8 @@ class RunbookRun {
       skip,
       inspect: shell.inspect,
       mask: shell.mask,
+      read: shell.read,
+      bind: shell.bind,
     });
     await shell.close();
   }
@@ -209,6 +212,7 @@ class RunbookRun {
       values: values.of(phase),
       kept: values.keptFor(phase),
       inherited: context.env,
+      scoped: this.#state.pageWalk?.program.scoped,
     });
   }
 }

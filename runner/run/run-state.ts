@@ -4,8 +4,10 @@ import type { RunFolder } from '../execute/run-folder.ts';
 import type { Session } from '../execute/session.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
-import type { HandOver, StepReport } from '../model/report.ts';
+import type { HandOver, Omission, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import { expandValues } from '../model/scenario.ts';
+import type { Halt } from '../walk/draft.ts';
 import { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
 import { NoShell } from './no-shell.ts';
@@ -15,13 +17,15 @@ import type { RanStep } from './step-controller.ts';
 import { reportFailedJob, reportNotRun } from './step-report.ts';
 import type { HeldBack, StepEnd } from './stop-rule.ts';
 import { RunValues } from './values.ts';
-import type { Halt, Visit } from './walk.ts';
+import type { Visit } from './visit.ts';
 
 /** Why the page's steps have ended early, although none of them has failed. */
 export interface Ending {
   /** Absent: the page has failed. */
   readonly handOver?: HandOver;
   readonly reason: string;
+  /** The text of the step by hand at which the run has ended, with its values. */
+  readonly instruction?: string;
   /** For the steps that are left. */
   readonly skipReason: string;
 }
@@ -33,6 +37,11 @@ export class RunState {
   readonly jobs = new BackgroundJobs();
   readonly sessions: RunSessions;
   readonly reports: StepReport[] = [];
+  readonly omissions: Omission[] = [];
+  /** In a scenario, it is known only after the Cause. */
+  alert: Plan['alert'];
+  /** Through the page's steps. Undefined until they begin. */
+  pageWalk: Visit['walk'] | undefined;
   ending: Ending | undefined;
   heldBack: HeldBack | undefined;
   /** The first step that did not hold, in any phase. */
@@ -43,6 +52,7 @@ export class RunState {
 
   constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {
     this.plan = plan;
+    this.alert = plan.alert;
     this.context = context;
     this.values = new RunValues(plan, context.env);
     this.sessions = new RunSessions({
@@ -60,16 +70,27 @@ export class RunState {
     return this.#scenarioShell;
   }
 
-  halt({ kind, reason, at }: Halt): void {
-    this.context.onHalt?.({ kind, reason, at });
+  halt({ kind, reason, ...at }: Halt): void {
+    this.context.onHalt?.({ kind, reason, ...at });
     if (kind === 'escalation') this.handOver(kind, reason, at);
     else this.ending ??= { reason, skipReason: `The run ended at step \`${at.step.id}\`` };
   }
 
-  handOver(kind: HandOver['kind'], why: string, { phase, step }: Halt['at']): void {
+  handOver(kind: HandOver['kind'], why: string, { file, step }: Pick<Halt, 'file' | 'step'>): void {
     const reason = this.values.masker.mask(why);
-    const handOver = { kind, reason, file: phase.file, step: step.id, line: step.span.line };
-    this.ending ??= { handOver, reason, skipReason: `A person takes over at step \`${step.id}\`` };
+    const handOver = { kind, reason, file, step: step.id, line: step.span.line };
+    const instruction =
+      step.isByHand &&
+      expandValues(
+        { instruction: step.code },
+        new Map(Object.entries(this.values.of({ kind: 'steps', file, steps: [] }))),
+      );
+    this.ending ??= {
+      handOver,
+      reason,
+      ...instruction,
+      skipReason: `A person takes over at step \`${step.id}\``,
+    };
   }
 
   async execute(
@@ -106,7 +127,12 @@ export class RunState {
     return maskStepReport(reportNotRun(phase, step, outcome, reason), this.values.masker);
   }
 
-  finish(plain: StepReport, { elements = {} }: Partial<Pick<Visit, 'elements'>> = {}): void {
+  finish(judged: StepReport, { elements = {} }: Partial<Pick<Visit, 'elements'>> = {}): void {
+    // Its checks tell two ends apart, and the scenario says which of them pass.
+    const isUnmitigated = judged.phase === 'mitigation' && judged.outcome === 'fail';
+    const plain: StepReport = isUnmitigated
+      ? { ...judged, outcome: 'skip', reason: `Not mitigated: ${judged.reason}` }
+      : judged;
     const isRepeated = Object.keys(elements).length > 0;
     const report = isRepeated
       ? { ...plain, each: maskValues(elements, this.values.masker) }

@@ -80,6 +80,7 @@ export async function runInShell(
     report: { ...report, ...example },
     captured,
     row: verdict.row,
+    noAnswer: verdict.noAnswer,
     isShellLost: session.isLost,
     goesOn,
     hasHeld: tried.verdict.outcome === 'pass',

@@ -13,6 +13,7 @@ import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
 import { createOrderedEmitter, runConcurrently } from './ordered-events.ts';
 import { RunProgress } from './progress.ts';
+import { pauseForQuestions } from './question-pause.ts';
 import { isReusable, reuseVerdict, type VerdictStore } from './reused-verdicts.ts';
 import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
 import { createThrottle } from './throttle.ts';
@@ -150,9 +151,10 @@ interface EachResult {
 async function runEach(
   plans: readonly Plan[],
   options: RunOptions,
-  emit: (event: RunEvent) => void,
+  emitNow: (event: RunEvent) => void,
 ): Promise<EachResult> {
-  const { env, signal, retries = 0, bail = false, keepGoing = false, settleFor, gate } = options;
+  const { emit, gate } = pauseForQuestions(emitNow, options.gate);
+  const { env, signal, retries = 0, bail = false, keepGoing = false, settleFor } = options;
   const lanes = createOrderedEmitter(emit);
   const runbooks: RunbookReport[] = [];
   let bash = '';

@@ -4,17 +4,24 @@ import { readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
 import type { Plan, PlannedScenario } from '../model/plan.ts';
 import { expandValues, referencedNames } from '../model/scenario.ts';
-import { settleParameters } from '../plan/parameters.ts';
+import { selectAlertValues, settleParameters } from '../plan/parameters.ts';
 import { NoShell } from './no-shell.ts';
 
 type Values = Readonly<Record<string, string>>;
+
+export interface HandedValues extends Pick<Plan, 'alert'> {
+  readonly parameters: Values;
+  readonly labels: Values;
+  /** What a hand-over must name. */
+  readonly names: readonly string[];
+}
 
 /** After the Cause. A string is the reason why the page cannot run. */
 export async function valuesForPage(
   plan: Plan,
   { facts, file }: PlannedScenario,
   shell: Session | NoShell,
-): Promise<{ readonly parameters: Values; readonly labels: Values } | string> {
+): Promise<HandedValues | string> {
   if (shell instanceof NoShell) return shell.reason;
   const names = referencedNames(facts);
   const read = await readVariables(names, shell);
@@ -24,5 +31,9 @@ export async function valuesForPage(
   const labels = expandValues(facts.labels, variables);
   const given = { ...expandValues(facts.parameters, variables), ...plan.parameters };
   const { values, problems } = settleParameters(plan.runbook, undefined, { given, labels });
-  return problems[0]?.message ?? { parameters: values, labels };
+  const named = (facts.names ?? []).flatMap((name) =>
+    Object.values(expandValues({ name }, variables)),
+  );
+  const alert = selectAlertValues(plan.runbook, plan.route, { given, labels });
+  return problems[0]?.message ?? { parameters: values, labels, names: named, ...alert };
 }

@@ -2,6 +2,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { assignText } from '../execute/prelude.ts';
 import { keepRunFolder, NoTemporaryFolder, type RunFolder } from '../execute/run-folder.ts';
 import type { Session } from '../execute/session.ts';
 import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
@@ -48,7 +49,7 @@ export class RunSessions {
     });
     for (const [name, { value, isExported }] of values.keptFor(phase)) {
       if (isExported) session.export({ [name]: value });
-      else session.assign({ [name]: value });
+      else session.prepend(assignText({ [name]: value }));
     }
     session.export(values.of(phase));
     this.#open.add(session);

@@ -2,7 +2,9 @@
 
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
-import type { Visit } from './walk.ts';
+import type { WalkEvent } from '../walk/machine.ts';
+import type { Bindings } from '../walk/state.ts';
+import type { Visit } from './visit.ts';
 
 export interface RunStepOptions {
   /** Exported to this step and all later ones. Default: none. */
@@ -17,6 +19,8 @@ export interface RanStep {
   readonly captured: Readonly<Record<string, string>>;
   /** Index of the row of its decision that matches. */
   readonly row?: number | undefined;
+  /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
+  readonly noAnswer?: string | undefined;
   /** The next step gets a new shell, with the state that this one had before the step. */
   readonly isShellLost: boolean;
   /** What the step changed in its shell, besides its captures. A variable without a value was unset. */
@@ -63,6 +67,8 @@ export interface ShellView {
 export interface StepTurn extends Visit {
   /** Replaces a shell that has ended. The next `run` uses the shell that was inspected, or none. */
   readonly inspect: (options?: InspectOptions) => Promise<ShellView>;
+  /** Values of the shell; of a lost one, the last that it had. Not masked. */
+  readonly read: (names: readonly string[]) => Promise<Bindings>;
   /** Masks all secrets that the run knows so far. */
   readonly mask: (text: string) => string;
   /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
@@ -74,9 +80,13 @@ export type StepDecision =
   | {
       readonly kind: 'go-on';
       readonly row?: number;
+      /** `undo`: take back the latest changes instead. `reenter`: continue the interrupted procedure instead. */
+      readonly request?: 'undo' | 'reenter';
       /** The values that were set in place of the captures of that row. */
       readonly captured?: Readonly<Record<string, string>>;
     }
+  /** In a resumed run: the step is neither run nor reported, and the walk gets this event. */
+  | { readonly kind: 'event'; readonly event: WalkEvent }
   /** Do not run this step. */
   | { readonly kind: 'skip'; readonly reason: string }
   /** Run no further step of this phase. */

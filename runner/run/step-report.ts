@@ -120,7 +120,7 @@ export function describeStep(
 
 /** A failed fixture or Cause gives no verdict about the page, so it is an `error`. */
 function outcomeIn({ kind }: PlannedPhase, outcome: Outcome): Outcome {
-  const judgesPage = ownerOf(kind) === 'page' || kind === 'outcome';
+  const judgesPage = ownerOf(kind) === 'page' || ['always', 'mitigation', 'outcome'].includes(kind);
   return !judgesPage && outcome === 'fail' ? 'error' : outcome;
 }
 

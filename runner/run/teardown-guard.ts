@@ -5,6 +5,7 @@ import type { StepReport } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
+import { listRequiredNames } from '../model/used-names.ts';
 
 export interface SoFar {
   readonly reports: readonly StepReport[];
@@ -13,6 +14,8 @@ export interface SoFar {
   /** Read from the shell of the steps, which may have inherited them. */
   readonly kept: KeptVariables;
   readonly inherited: Readonly<Record<string, string>>;
+  /** Variables that a step may have left without a value although it has passed. */
+  readonly scoped: ReadonlySet<string> | undefined;
 }
 
 /** Why a step of Teardown must not run: `rm -r "$WORK"` would take a `WORK` that the caller happens to export. */
@@ -22,6 +25,18 @@ export function reasonNotToTearDown(
   plan: Plan,
   run: SoFar,
 ): string | undefined {
+  const own = plan.phases.flatMap(({ kind, steps }) =>
+    kind === 'teardown' ? steps.flatMap(namesSetBy) : [],
+  );
+  const ended = listRequiredNames(step).find(
+    (name) =>
+      run.scoped?.has(name) &&
+      !Object.hasOwn(run.values, name) &&
+      !run.kept.has(name) &&
+      !own.includes(name),
+  );
+  if (ended !== undefined)
+    return `\`${ended}\` has no value: nothing has set it, or its turn of a loop has ended`;
   if (plan.isLive !== true) return undefined;
   const parts =
     file === plan.runbook.file

@@ -1,14 +1,23 @@
 // Runs the steps of a phase without a person: until one does not pass, or a person is needed.
 
-import type { RunbookLimit } from '../execute/attempt-limit.ts';
-import { readVariables } from '../execute/kept-variables.ts';
+import { bindText, readBindings } from '../execute/bindings.ts';
 import type { Session } from '../execute/session.ts';
-import { maskValues } from '../mask/mask-report.ts';
-import type { PlannedPhase } from '../model/plan.ts';
+import { mayChange, type PlannedPhase } from '../model/plan.ts';
+import { usedNames } from '../model/used-names.ts';
+import type { StepResult } from '../walk/machine.ts';
+import type { Bindings } from '../walk/state.ts';
 import { NoShell } from './no-shell.ts';
 import type { RunState } from './run-state.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
-import { type Visit, type Visited, walk } from './walk.ts';
+import type { Visit } from './visit.ts';
+import { walk } from './walk.ts';
+
+interface PhaseShell {
+  readonly session: Session | NoShell;
+  readonly read: (names: readonly string[]) => Promise<Bindings>;
+  /** The time that a person takes to answer is added. */
+  readonly limit: { endsAt: number; readonly limitMs: number } | undefined;
+}
 
 export async function runUnattended(
   run: RunState,
@@ -18,35 +27,52 @@ export async function runUnattended(
   const limitMs = run.plan.timeoutMs;
   const isPage = phase.kind === 'steps';
   const limit = isPage ? { endsAt: performance.now() + limitMs, limitMs } : undefined;
-  const rule = new StopRule(run.plan, run.context.keepGoing === true && isPage, run.doubted);
+  const rule = new StopRule(
+    run.plan,
+    run.context.keepGoing === true && isPage,
+    phase.kind === 'mitigation' ? undefined : run.doubted,
+  );
   let isStopped = false;
-  const visit = async (visited: Visit): Promise<Visited> => {
+  // Without a shell no further step runs, but Teardown still needs the right values.
+  const read: PhaseShell['read'] = async (names) =>
+    (session instanceof NoShell ? undefined : await readBindings(names, session)) ??
+    Object.fromEntries(names.map((name) => [name, run.values.recall(phase, name)]));
+  const visit = async (visited: Visit): Promise<StepResult> => {
     const { step } = visited;
     // A background step that has failed since it was ready is a check that does not hold.
-    for (const job of rule.isAtStake(step) ? await run.checkJobs() : [])
-      rule.note(job, { hasHeld: false, goesOn: false, isShellLost: false });
-    const reason = (isPage ? run.ending?.skipReason : undefined) ?? rule.reasonToSkip(step);
+    for (const job of rule.isAtStake(step) ? await run.checkJobs() : []) rule.note(job, stopped);
+    const reason = isPage
+      ? (run.ending?.skipReason ?? rule.reasonToSkip(step))
+      : phase.kind === 'always'
+        ? undefined
+        : rule.reasonToSkip(step);
     if (reason !== undefined) {
       run.finish(run.notRun(visited.phase, step, 'skip', reason), visited);
-      return { isStopped: true };
+      return { kind: 'result', outcome: 'skip', request: 'stop' };
     }
-    const { row, captured, ...end } = await take(run, visited, session, limit);
+    const { row, captured, noAnswer, ...end } = await take(run, visited, { session, read, limit });
     rule.note(step, end);
-    if (!end.hasHeld) run.doubted ??= step;
+    if (!end.hasHeld && phase.kind !== 'mitigation') run.doubted ??= step;
     isStopped ||= !end.goesOn;
-    return { isStopped, row, ...(captured && { captured }) };
+    const outcome = step.skipReason ? 'skip' : end.hasHeld ? 'pass' : 'fail';
+    const request = isStopped && phase.kind !== 'always' ? 'stop' : undefined;
+    return {
+      kind: 'result',
+      outcome,
+      request,
+      row,
+      captured,
+      noAnswer,
+      undoValues: await read(visited.undoNames),
+    };
   };
-  await walk(run.plan, phase, {
+  await walk(run, phase, {
     visit,
-    async read(names) {
-      const read = session instanceof NoShell ? [] : await readVariables(names, session);
-      return new Map([...read].map(([name, { value }]) => [name, value]));
+    read,
+    async bind(bindings) {
+      run.values.bind(phase, bindings);
+      if (!(session instanceof NoShell)) session.prepend(bindText(bindings));
     },
-    async set(values) {
-      run.values.take(phase, values);
-      if (!(session instanceof NoShell)) session.export(values);
-    },
-    halt: (halt) => run.halt(halt),
   });
   run.heldBack ??= rule.heldBack;
   return !isStopped;
@@ -58,17 +84,32 @@ const stopped: StepEnd = { hasHeld: false, goesOn: false, isShellLost: false };
 async function take(
   run: RunState,
   visit: Visit,
-  session: Session | NoShell,
-  limit: RunbookLimit | undefined,
-): Promise<StepEnd & Pick<Visited, 'row' | 'captured'>> {
-  const { phase, step } = visit;
+  shell: PhaseShell,
+): Promise<StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer'>> {
+  const { phase, step, required } = visit;
+  const { session, read, limit } = shell;
   if (step.skipReason !== undefined) {
     run.finish(run.notRun(phase, step, 'skip', step.skipReason), visit);
     return held;
   }
+  const values = run.values.of(phase);
+  const unsure = await read(required.filter((name) => !Object.hasOwn(values, name)));
+  const missing = required.find((name) => unsure[name] === null);
+  if (missing !== undefined) {
+    const reason = `\`${missing}\` has no value here: the step or row that sets it was not reached, or its turn of a loop has ended`;
+    const outcome = phase.kind === 'steps' ? 'fail' : 'error';
+    run.finish({ ...run.notRun(phase, step, 'error', reason), outcome }, visit);
+    return stopped;
+  }
+  const replaced = await findReplaced(run, visit, shell);
+  const mask = (text: string): string => run.values.masker.mask(text);
+  const askedAt = performance.now();
+  const refusal =
+    phase.kind === 'steps'
+      ? await run.context.gate?.({ ...visit, values, replaced: [...replaced.keys()], read, mask })
+      : undefined;
+  if (limit) limit.endsAt += performance.now() - askedAt;
   if (step.isByHand) return takeByHand(run, visit);
-  const shown = { ...visit, elements: maskValues(visit.elements, run.values.masker) };
-  const refusal = phase.kind === 'steps' ? await run.context.gate?.(shown) : undefined;
   if (refusal !== undefined) {
     run.handOver('consent', refusal, visit);
     run.finish(run.notRun(phase, step, 'skip', refusal), visit);
@@ -76,8 +117,30 @@ async function take(
   }
   const limits = { signal: run.context.signal, runbookLimit: limit };
   const { report, ...end } = await run.execute(phase, step, session, limits);
-  run.finish(report, visit);
+  const warnings = [...(report.warnings ?? []), ...[...replaced.values()].map(mask)];
+  run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
   return end;
+}
+
+/** For a change of a live system, one sentence about each parameter that a row or a command has replaced. */
+async function findReplaced(
+  { plan }: RunState,
+  { step, elements, undoes }: Visit,
+  { read }: PhaseShell,
+): Promise<ReadonlyMap<string, string>> {
+  if (!plan.isLive || !mayChange(step, plan) || undoes) return new Map();
+  const names = usedNames(step).filter(
+    (name) => Object.hasOwn(plan.parameters, name) && !Object.hasOwn(elements, name),
+  );
+  const now = Object.entries(await read(names)).filter(
+    ([name, value]) => value !== plan.parameters[name],
+  );
+  return new Map(
+    now.map(([name, value]) => [
+      name,
+      `\`${name}\` was \`${plan.parameters[name]}\` at the start, and is \`${value ?? ''}\` for this change`,
+    ]),
+  );
 }
 
 /** In a scenario, its section *By hand* does what the person would. */

@@ -47,6 +47,8 @@ export class RunValues {
     scenario: new Map(),
     page: new Map(),
   };
+  /** The page's variables that a scope has set or removed. */
+  readonly #bound = new Map<string, 'set' | 'removed'>();
 
   /** `env`: environment of the shells, which may contain secrets named in the config. */
   constructor(plan: Plan, env: Values) {
@@ -97,7 +99,9 @@ export class RunValues {
       scenario === undefined || document?.fixture?.exports?.includes(name) === true;
     return {
       ...Object.fromEntries(Object.entries(fixture).filter(isExported)),
-      ...parameters,
+      ...Object.fromEntries(
+        Object.entries(parameters).filter(([name]) => this.#bound.get(name) !== 'removed'),
+      ),
       ...page,
     };
   }
@@ -111,11 +115,35 @@ export class RunValues {
       this.#checkParameters(captured);
   }
 
+  /** Follows a loop, a linked page or an undo. Null removes the variable. */
+  bind(
+    phase: PlannedPhase,
+    { PWD: _, ...bindings }: Readonly<Record<string, string | null>>,
+  ): void {
+    const owner = ownerOf(phase.kind);
+    const isOther = ([name]: readonly [string, unknown]): boolean => !Object.hasOwn(bindings, name);
+    this.#captured[owner] = Object.fromEntries(
+      Object.entries(this.#captured[owner]).filter(isOther),
+    );
+    this.#kept[owner] = new Map([...this.#kept[owner]].filter(isOther));
+    for (const [name, value] of Object.entries(bindings)) {
+      if (owner === 'page') this.#bound.set(name, value === null ? 'removed' : 'set');
+      if (value !== null) this.take(phase, { [name]: value });
+    }
+  }
+
   /** Stores variables of the phase's shell for Teardown. */
   keep(phase: PlannedPhase, variables: KeptVariables): void {
     this.#learn(Object.fromEntries([...variables].map(([name, { value }]) => [name, value])));
     const owner = ownerOf(phase.kind);
     this.#kept[owner] = new Map([...this.#kept[owner], ...variables]);
+    for (const [name, { value }] of owner === 'page' ? variables : [])
+      if (this.#bound.has(name)) this.#captured.page = { ...this.#captured.page, [name]: value };
+  }
+
+  /** The last value that is known without asking a shell. */
+  recall(phase: PlannedPhase, name: string): string | null {
+    return this.of(phase)[name] ?? this.#kept[ownerOf(phase.kind)].get(name)?.value ?? null;
   }
 
   /** Empty but for Teardown. */

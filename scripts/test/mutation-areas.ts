@@ -15,6 +15,11 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
     tests: ['test/runner/cli/policy-rules.test.ts'],
     minimumPercent: 95,
   },
+  walk: {
+    sources: ['runner/walk/*.ts', 'runner/plan/route.ts'],
+    tests: ['test/runner/walk/*.test.ts'],
+    minimumPercent: 85,
+  },
   masking: {
     sources: ['runner/mask/**/*.ts'],
     tests: ['test/runner/mask/*.test.ts'],

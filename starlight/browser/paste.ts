@@ -34,8 +34,8 @@ export function startPaste(
   whenNear(step, () =>
     fold.append(...needs.map((need) => stepField(need, page)), box, button, result),
   );
-  const rows =
-    check.decision && step.nextElementSibling ? all(step.nextElementSibling, 'tbody tr') : [];
+  const id = step.querySelector('.step-link')?.textContent;
+  const rows = all(step.closest('.sl-markdown-content') ?? step, `[data-decides="${id}"] tbody tr`);
   const clear = (): void => {
     result.replaceChildren();
     for (const row of rows) row.ariaCurrent = null;

@@ -1,12 +1,22 @@
-// The scenarios of the last report: which causes the pages have mended. Pure functions.
+// The scenarios of the last report: how the pages have dealt with each cause. Pure functions.
 import { normalize } from 'node:path/posix';
-import type { RunbookReport, RunReport } from '../../runner/index.ts';
+import type { RunbookReport, RunEnd, RunReport } from '../../runner/index.ts';
+
+const endNames = {
+  fixed: 'fixed',
+  mitigated: 'mitigated',
+  'handed-over': 'handed over',
+  missed: 'missed',
+  harm: 'did harm',
+} as const;
 
 export interface Cause {
   readonly title: string;
   /** Undefined for planned work. */
   readonly alert: string | undefined;
-  readonly end: 'mended' | 'mended with a step by hand' | 'rightly escalated' | 'not mended';
+  readonly end: (typeof endNames)[RunEnd] | 'not judged';
+  /** Whether the scenario accepts that end. */
+  readonly hasPassed: boolean;
   /** Of the steps that an operator would take, without the making of the cause. */
   readonly durationMs: number;
   /** The page that the scenario begins with. */
@@ -25,20 +35,38 @@ export function causesOf(report: RunReport | undefined, file?: string): readonly
     const own = run.steps.filter(({ phase }) => phase === 'steps');
     const durationMs = own.reduce((sum, step) => sum + step.durationMs, 0);
     const { title, alert } = run.scenario;
-    return { title, alert, end: endOf(run), durationMs, file: run.file };
+    return {
+      title,
+      alert,
+      end: nameEnd(run),
+      hasPassed: run.outcome === 'pass',
+      durationMs,
+      file: run.file,
+    };
   });
 }
 
-function endOf({ outcome, scenario, steps }: RunbookReport): Cause['end'] {
-  if (outcome !== 'pass') return 'not mended';
-  if (scenario?.ends === 'escalated') return 'rightly escalated';
-  return steps.some(({ byHand }) => byHand) ? 'mended with a step by hand' : 'mended';
+function nameEnd({ end, outcome, scenario, steps }: RunbookReport): Cause['end'] {
+  if (end !== undefined) return endNames[end];
+  // Reports of older releases have no `end`.
+  if (outcome !== 'pass') return outcome === 'fail' ? 'missed' : 'not judged';
+  return scenario?.ends === 'escalated' || steps.some(({ byHand }) => byHand)
+    ? 'handed over'
+    : 'fixed';
+}
+
+/** Such as `7 fixed, 2 handed over`. */
+export function countEnds(causes: readonly Cause[]): string {
+  return [...Object.values(endNames), 'not judged']
+    .map((name) => [causes.filter(({ end }) => end === name).length, name])
+    .flatMap(([count, name]) => (count === 0 ? [] : `${count} ${name}`))
+    .join(', ');
 }
 
 /** Such as `4 of 5`; undefined without a cause. */
 export function byTheBook(causes: readonly Cause[]): string | undefined {
   if (causes.length === 0) return undefined;
-  return `${causes.filter(({ end }) => end !== 'not mended').length} of ${causes.length}`;
+  return `${causes.filter(({ hasPassed }) => hasPassed).length} of ${causes.length}`;
 }
 
 /** The conditions of the page's rows that no scenario of the report has reached. */

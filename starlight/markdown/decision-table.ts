@@ -3,8 +3,8 @@ import type { Table } from 'mdast';
 import type { Decision } from '../../runner/index.ts';
 import { sampleLine } from '../output/sample.ts';
 
-export function markDecision(table: Table, { rows }: Decision): void {
-  table.data = { hProperties: { className: ['decision'] } };
+export function markDecision(table: Table, { rows }: Decision, step: string): void {
+  table.data = { hProperties: { className: ['decision'], dataDecides: step } };
   for (const [index, { when }] of rows.entries()) {
     const cell = table.children[index + 1]?.children[0];
     if (cell === undefined || when.kind !== 'lines') continue;

@@ -2,7 +2,7 @@
 // fences by line number.
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Code, Parent, Root } from 'mdast';
+import type { Code, Nodes, Parent, Root } from 'mdast';
 import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
 import { parseRunbook, type Runbook, type Step } from '../../runner/index.ts';
@@ -10,6 +10,7 @@ import { publishedSteps } from '../data/published-steps.ts';
 import { markDecision } from './decision-table.ts';
 import { stepData } from './step-data.ts';
 import { type StepBlock, toGroup } from './step-group.ts';
+import { describeUndo, foldUndo } from './undo.ts';
 import { valuesToKeep } from './values-to-keep.ts';
 
 /** Wraps each command and its expectations in a group with the anchor `step-<id>`. */
@@ -18,13 +19,38 @@ export function remarkSteps() {
     const page = readPage(file);
     if (page === undefined) return;
     const left = new Map(publishedSteps(page.runbook).map((step) => [step.span.line, step]));
+    const all = [...left.values()];
+    const deciding = new Map(all.map((step) => [step.decision?.span.line, step]));
+    const undone = new Map(all.map((step) => [step.undo?.span.line, step]));
+    const findLine = ({ position }: Nodes): number =>
+      (position?.start.line ?? 0) + page.linesBefore;
+    visit(tree, 'table', (table) => {
+      const step = deciding.get(findLine(table));
+      if (step?.decision) markDecision(table, step.decision, step.id);
+    });
     visit(tree, 'code', (node, index, parent) => {
       if (parent === undefined || index === undefined) return;
+      const change = undone.get(findLine(node));
+      if (change?.undo) {
+        const expectations = expectationsBelow(parent, index, change.undo, page.linesBefore);
+        const data = describeUndo(change, change.undo, page.runbook);
+        const group = toGroup({ steps: [change.undo], node, expectations, captures: [], data });
+        parent.children.splice(index, 1 + expectations.length, foldUndo(change, group));
+        return [SKIP, index + 1];
+      }
       const [first, ...others] = takeSteps(node, left, page.linesBefore);
       if (first === undefined) return;
       const steps = [first, ...others] as const;
       // The remaining steps in the map come later on the page.
-      const captures = steps.flatMap((step) => valuesToKeep(step, [...left.values()]));
+      const captures = steps.flatMap((step) =>
+        valuesToKeep(
+          step,
+          [
+            step.undo ?? [],
+            [...left.values()].flatMap((each) => [each, each.undo ?? []].flat()),
+          ].flat(),
+        ),
+      );
       const expectations = expectationsBelow(parent, index, first, page.linesBefore);
       const group = toGroup({
         steps,
@@ -34,8 +60,6 @@ export function remarkSteps() {
         data: stepData(steps, page.runbook),
       });
       parent.children.splice(index, 1 + expectations.length, group);
-      const table = parent.children[index + 1];
-      if (first.decision && table?.type === 'table') markDecision(table, first.decision);
       return [SKIP, index + 1];
     });
     const lost = [...left].map(([line, { id }]) => `\`${id}\` of line ${line}`);

@@ -28,6 +28,7 @@ interface Fact {
     | 'each'
     | 'branch'
     | 'risk'
+    | 'undo'
     | 'background'
     | 'repeat'
     | 'stays'
@@ -49,6 +50,13 @@ function facts(step: Step): readonly Fact[] {
   for (const { element, list: of, only } of step.each ?? [])
     if (only === undefined) list.push({ name: 'each', text: `for each ${element} in ${of}` });
   if (risk !== 'read-only') list.push({ name: 'risk', value: risk, text: risk });
+  if (step.noUndo !== undefined) {
+    const { kind, reason } = step.noUndo;
+    list.push({
+      name: 'undo',
+      text: `${kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${reason}`,
+    });
+  }
   if (background !== undefined) {
     const time = durationFromMs(background.readyWithinMs);
     list.push({ name: 'background', text: `runs in the background, ready within ${time}` });

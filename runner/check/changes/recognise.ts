@@ -1,4 +1,6 @@
 // Finds the commands of a page that are known to change a system. What is not found may still be a change.
+
+import { includeUndos } from '../../model/outline.ts';
 import { inRunOrder } from '../../model/run-order.ts';
 import type { RecognisedChange, Runbook, Step } from '../../model/runbook.ts';
 import { optionValue } from '../shell/inner-commands.ts';
@@ -27,7 +29,10 @@ export function withRecognisedChanges(runbook: Runbook): Runbook {
   const found = new Map(tracePage(runbook).map(({ step, changes }) => [step, gravest(changes)]));
   const marked = (step: Step): Step => {
     const change = found.get(step);
-    return change ? { ...step, recognised: { risk: change.risk, command: change.command } } : step;
+    const whole = step.undo ? { ...step, undo: marked(step.undo) } : step;
+    return change
+      ? { ...whole, recognised: { risk: change.risk, command: change.command } }
+      : whole;
   };
   const sections = runbook.sections.map((each) => ({ ...each, steps: each.steps.map(marked) }));
   return { ...runbook, sections };
@@ -38,7 +43,7 @@ export function tracePage({ sections }: Runbook): readonly StepTrace[] {
   const scope = new Scope();
   return (['setup', 'body', 'teardown'] as const)
     .flatMap((role) => inRunOrder(sections, role))
-    .flatMap(({ steps }) => steps)
+    .flatMap(({ steps }) => includeUndos(steps))
     .map((step) => {
       if (step.language === 'text' || step.isByHand) return { step, events: [], changes: [] };
       if (step.language !== 'shell') {

@@ -28,7 +28,7 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Finding> {
     };
   }
   for (const section of sections.filter(
-    ({ role, title }) => role === 'body' && title !== beforeEach && title !== afterCause,
+    ({ role, title }) => role === 'body' && ![beforeEach, afterCause, 'Always'].includes(title),
   )) {
     for (const step of section.steps) {
       yield {

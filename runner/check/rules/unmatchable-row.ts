@@ -26,7 +26,10 @@ function whyNever(
 ): string | undefined {
   const takes = (other: DecisionRow, line: Line | undefined): boolean => {
     if (other.when.kind !== 'lines')
-      return other.when.kind === 'anything' || other.when.kind === when.kind;
+      return (
+        (other.when.kind === 'anything' && when.kind !== 'no-answer') ||
+        other.when.kind === when.kind
+      );
     return line !== undefined && other.when.lines.some((general) => contains(line, general));
   };
   const lines = when.kind === 'lines' ? when.lines : [undefined];

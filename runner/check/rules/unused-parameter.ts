@@ -1,3 +1,4 @@
+import { includeUndos } from '../../model/outline.ts';
 import { type CheckedPage, type Finding, lineSpan } from '../rule.ts';
 
 /** A parameter that no step uses: a leftover, or its name is misspelt somewhere. */
@@ -5,7 +6,7 @@ export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Find
   const frontMatter = runbook.runbook;
   // The parameter may be used in the fixture, which is another file.
   if (frontMatter === undefined || frontMatter.fixture !== undefined) return;
-  const steps = runbook.sections.flatMap((section) => section.steps);
+  const steps = runbook.sections.flatMap((section) => includeUndos(section.steps));
   // Or by a page that a decision leads to.
   if (steps.some(({ decision }) => decision?.rows.some(({ link }) => link?.page))) return;
   const texts = steps.flatMap(({ code, expectations, decision, each = [] }) => [

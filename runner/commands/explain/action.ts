@@ -7,7 +7,7 @@ import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { UserError } from '../../errors.ts';
 import { closestWord } from '../../parse/closest-word.ts';
-import { parseInline, parseMarkdown } from '../../parse/markdown.ts';
+import { parseMarkdown } from '../../parse/markdown.ts';
 import { renderBlocks } from '../guide/page/render-markdown.ts';
 
 /** Path of the pages relative to the bundle; not defined when running from the sources. */
@@ -108,10 +108,8 @@ function show({ title, text }: Page, io: Io): string {
   const lines = renderBlocks(parseMarkdown(markdown).children, {
     width: Math.min(Math.max(40, io.stdout.columns), widestText),
     colors: pc.createColors(wantsColor(io.stdout, io.env)),
-    lines: markdown.split('\n'),
     steps: new Set(),
     expectations: new Set(),
-    parseInline,
   });
   return `${lines.join('\n')}\n`;
 }

@@ -83,7 +83,19 @@ function refuseWithoutTerminal(
   );
 }
 
-function refuseContradictions({ fixture, target, resume, rollback }: GuideCommandOptions): void {
+function refuseContradictions({
+  fixture,
+  target,
+  resume,
+  rollback,
+  undo,
+  from,
+}: GuideCommandOptions): void {
+  const other = Object.entries({ fixture, rollback, from }).find(([, value]) => value)?.[0];
+  if (undo && other)
+    throw new UserError(
+      `\`--undo\` does not work with \`--${other}\`: it takes its steps from a journal`,
+    );
   if (fixture !== true) return;
   if (target !== undefined) {
     throw new UserError(

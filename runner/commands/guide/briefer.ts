@@ -1,19 +1,19 @@
 // Looks at the shell and the journals before a step, and says what its approver has to know.
-import { createHash } from 'node:crypto';
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
-import type { ShellParts } from '../../model/shell-parts.ts';
 import { isChange } from '../../model/step-class.ts';
 import { assignedNames, namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
+import { usedNames } from '../../model/used-names.ts';
 import { isReservedVariable } from '../../parse/reserved-variables.ts';
-import type { RanStep, ShellLoss, ShellView, StepTurn } from '../../run/step-controller.ts';
+import type { RanStep, ShellView, StepTurn } from '../../run/step-controller.ts';
+import type { Bindings } from '../../walk/state.ts';
 import { type JournalWriter, otherRunsOf } from './journal-file.ts';
 import { type Briefing, describeAbove, describeParts, hideLikelySecret } from './page/briefing.ts';
 import type { StepPlace } from './page/journal-entry.ts';
 import type { Progress } from './page/resume.ts';
 import { describeRuns, type Standing, standingsNear, standingsOf } from './page/standing.ts';
 import { nameOf } from './page/step-place.ts';
-import { usedNames } from './page/used-names.ts';
+import { describeLoss, describeMissing, findObstacle, fingerprint } from './shell-news.ts';
 import type { Variables } from './variables.ts';
 
 export interface BrieferOf {
@@ -32,6 +32,8 @@ export interface BrieferOf {
 export interface Brief extends Briefing {
   /** Variables that the step uses, and that a step above should have set. */
   readonly missing: readonly string[];
+  /** Why the step cannot run, whatever its values. */
+  readonly obstacle: string | undefined;
   /** What to say if the shell is a new one. */
   readonly news?: string;
   /** Whether something is not as the lead believes, so that not even a read-only step may run unasked. */
@@ -81,25 +83,29 @@ export class Briefer {
   }
 
   /** The steps among which this one stands: the main path, a remedy, or the Teardown of another page. */
-  stepsAround({ course, phase }: StepTurn): readonly Step[] {
+  stepsAround({ procedure, phase }: StepTurn): readonly Step[] {
     const { plan, steps } = this.#of;
-    return course?.steps ?? (phase.file === plan.runbook.file ? steps : phase.steps);
+    return procedure?.steps ?? (phase.file === plan.runbook.file ? steps : phase.steps);
   }
 
   /** Before anything else is done with the step. */
-  noteVisit({ step, elements, course, mask }: StepTurn): void {
+  noteVisit({ step, elements, procedure, mask }: StepTurn): void {
     this.#of.variables.maskAlso(mask);
-    const handed = course?.steps[0] === step ? course.parameters.map(({ name }) => name) : [];
-    for (const name of [...Object.keys(elements), ...handed]) {
-      this.#assigned.add(name);
-      this.#noteSet(name);
-    }
+    this.noteBindings(elements);
     this.#of.variables.overwrite(new Map(Object.entries(elements)));
-    if (course === undefined && step.each === undefined) return;
+    if (procedure === undefined && step.each === undefined) return;
     const written = assignedNames(step.code).filter((name) => this.#assigned.has(name));
     const used = usedNames(step);
     for (const name of [...step.captures, ...written])
       if (!used.includes(name) && step.skipReason === undefined) this.#stale.add(name);
+  }
+
+  noteBindings(bindings: Bindings): void {
+    for (const [name, value] of Object.entries(bindings)) {
+      if (value === null) continue;
+      this.#assigned.add(name);
+      this.#noteSet(name);
+    }
   }
 
   /** For a step that an earlier process has settled. If it did not hold, its captures are those of another round. */
@@ -118,7 +124,7 @@ export class Briefer {
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
     const { view, news, isUnexpected } = await this.#inspect(turn, probes);
     const standings = standingsOf(journal.entries);
-    const used = usedNames(step);
+    const used = usedNames({ ...step, each: [] });
     const near = standingsNear(standings, place);
     const missing = used.filter((name) => this.#isMissing(name, turn, view, near));
     const doubts = [...this.#doubts(step, view), ...missing.map(describeMissing)];
@@ -136,6 +142,7 @@ export class Briefer {
     return {
       ...briefing,
       missing,
+      obstacle: findObstacle(turn, view),
       ...(news !== undefined && { news: variables.mask(news) }),
       isSurprising: isUnexpected || doubts.length > 0,
       state: JSON.stringify([place, this.#shells, values, briefing]),
@@ -175,10 +182,10 @@ export class Briefer {
     this.#stale.delete(name);
   }
 
-  async #inspect({ phase, step, inspect }: StepTurn, probes: boolean) {
+  async #inspect({ phase, step, undoes, inspect }: StepTurn, probes: boolean) {
     const { variables } = this.#of;
     // Teardown begins in the first directory.
-    const directory = phase.kind === 'steps' ? this.#directory : undefined;
+    const directory = phase.kind === 'steps' && !undoes ? this.#directory : undefined;
     this.#directory = undefined;
     const view = await inspect({ variables: variables.takePending(), directory, probes });
     this.#view = view;
@@ -214,6 +221,8 @@ export class Briefer {
     const { step } = turn;
     const steps = this.stepsAround(turn);
     if (isReservedVariable(name)) return false;
+    if (turn.required.includes(name) && !values.has(name)) return true;
+    if (turn.undoes) return false;
     if (this.#lostVariables.has(name) || this.#stale.has(name)) return true;
     if (variables.has(name) || (this.#assigned.has(name) && values.has(name))) return false;
     const sets = (other: Step): boolean =>
@@ -264,29 +273,4 @@ export class Briefer {
       lost && `Lost with an earlier shell: ${lost}.`,
     ].filter((text): text is string => Boolean(text));
   }
-}
-
-function describeMissing(name: string): string {
-  return `\`${name}\` is not set: the step that sets it did not hold or did not run, or its shell is gone.`;
-}
-
-function describeLoss({ isTold, lost }: ShellLoss, own: ShellParts): string {
-  const restored = describeParts({
-    ...own,
-    variables: own.variables.filter((name) => !lost.variables.includes(name)),
-    functions: own.functions.filter((name) => !lost.functions.includes(name)),
-  });
-  const gone = describeParts(lost);
-  return [
-    isTold
-      ? 'The shell is new.'
-      : 'The shell has ended since the last step, and this is a new one.',
-    `Set again: parameters and captured values${restored && `, ${restored}`}.`,
-    `Lost: ${gone && `${gone}, `}shell options, aliases, traps and background jobs.`,
-  ].join(' ');
-}
-
-/** Long enough to notice another value, too short to find the value from it. */
-function fingerprint(value: string): string {
-  return createHash('sha256').update(value).digest('hex').slice(0, 4);
 }

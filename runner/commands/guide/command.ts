@@ -27,6 +27,10 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
       '--rollback',
       'go through the section Rollback instead of the steps; with `--resume`, on the values of the newest journal',
     )
+    .option(
+      '--undo',
+      'undo the changes of the newest journal in reverse order, with their `undo` blocks',
+    )
     .option('--journal <file>', 'journal file (default: a new file in `.runbook/journal/`)')
     .option(
       '--yes-read-only',
@@ -41,7 +45,8 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
         ['runbook guide --alert payload.json', 'the same, with the values of its labels'],
         ['runbook guide disk-full.md --target prod', 'on a target from the config'],
         ['runbook guide disk-full.md --resume', 'after an interruption'],
-        ['runbook guide disk-full.md --rollback --resume', 'undo the last run'],
+        ['runbook guide disk-full.md --undo', 'undo the changes of the last run'],
+        ['runbook guide disk-full.md --rollback --resume', 'take its section Rollback'],
         ['runbook guide disk-full.md --fixture', 'for training'],
       ]),
     )

@@ -20,5 +20,8 @@ export function decisionLines(
     ]),
   };
   const cell = (markdown: string) => inlineRuns(parseInline(markdown), colors);
-  return renderTable(table, { width, bold: colors.bold, dim: colors.dim, cell });
+  return renderTable(
+    [table.head, ...table.rows].map((row) => row.map(cell)),
+    { width, bold: colors.bold, dim: colors.dim },
+  );
 }

@@ -8,9 +8,9 @@ import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from './briefer.ts';
 import { briefingLines, fillIn } from './page/briefing.ts';
 import type { Choice } from './page/screens.ts';
-import type { OpenRemedy } from './page/way-back.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
+import { describeRefused, findInRemedy, mayRequestUndo } from './undo-notes.ts';
 import { wrapText } from './wrap-text.ts';
 
 export type Gate =
@@ -22,7 +22,11 @@ export type Gate =
 
 export type AfterFailure =
   | { readonly kind: 'retry' }
-  | { readonly kind: 'leave'; readonly reason: string; readonly chosen?: ChosenRow }
+  | {
+      readonly kind: 'leave';
+      readonly reason: string;
+      readonly chosen?: ChosenRow | { readonly request: 'undo' | 'reenter' };
+    }
   | { readonly kind: 'escalate' }
   | { readonly kind: 'quit' };
 
@@ -93,6 +97,7 @@ export class Dialogue {
             { key: 'e', what: 'escalate' },
           ]
         : []),
+      ...(mayRequestUndo(turn, true) ? [{ key: 'u', what: 'undo' }] : []),
       { key: 's', what: 'go on' },
       { key: 'v', what: 'variable' },
       { key: 'o', what: 'output' },
@@ -103,6 +108,7 @@ export class Dialogue {
       for (;;) {
         const key = await this.#prompts.choose(choices);
         if (key === 'r') return { kind: 'retry' };
+        if (key === 'u') return { kind: 'leave', reason: 'To undo', chosen: { request: 'undo' } };
         if (key === 'e') return { kind: 'escalate' };
         const chosen = key === 'c' ? await this.#askForRow(step, rows) : undefined;
         const reason = key === 's' || chosen ? await this.#prompts.reason() : undefined;
@@ -116,8 +122,8 @@ export class Dialogue {
 
   /** Undefined: follow the row that matches now. `row`: the one of the remedy, if the page still has it. */
   async aboutOpenRemedy(
-    { step }: StepTurn,
-    { row: { action }, lastStep }: OpenRemedy,
+    { step, walk }: StepTurn,
+    { action, lastStep }: Readonly<Record<'action' | 'lastStep', string>>,
     row: number | undefined,
   ): Promise<AfterFailure | undefined> {
     const text = `Another row matches now, but “${action}” was left at step \`${lastStep}\`, and its remaining steps have not run.`;
@@ -132,8 +138,11 @@ export class Dialogue {
       { kind: 'quit' },
       async () => {
         while ((await this.#prompts.choose(choices)) === 'b') {
+          const reason = 'To finish what was begun before';
+          if (walk.state.suspended)
+            return { kind: 'leave', reason, chosen: { request: 'reenter' } };
           const chosen = await this.#withCaptures(step, row ?? -1);
-          if (chosen !== undefined) return this.#leave('To finish what was begun before', chosen);
+          if (chosen !== undefined) return this.#leave(reason, chosen);
         }
         return undefined;
       },
@@ -184,10 +193,11 @@ export class Dialogue {
     return { row, captured };
   }
 
-  /** A run whose main path needs no confirmation gets it at the first step that does. */
-  async #confirm(step: Step): Promise<boolean> {
+  /** A run whose main path needs no confirmation gets it at the first remedy that does. */
+  async #confirm(turn: StepTurn): Promise<boolean> {
     const { target, policy } = this.#options;
-    if (this.#isConfirmed || policy(step) !== 'confirm') return true;
+    if (this.#isConfirmed || !(await findInRemedy(turn, (step) => policy(step) === 'confirm')))
+      return true;
     this.#isConfirmed = (await this.#prompts.ask(`Type \`${target}\` to run › `)) === target;
     if (!this.#isConfirmed) await this.#say('That is not the name of the target; nothing was run.');
     return this.#isConfirmed;
@@ -197,14 +207,15 @@ export class Dialogue {
     return isChange(step) || step.isByHand === true || this.#options.policy(step) !== 'run';
   }
 
-  async #gate(turn: StepTurn, { missing }: Brief): Promise<Gate> {
+  async #gate(turn: StepTurn, { missing, obstacle }: Brief): Promise<Gate> {
     const { step } = turn;
     const rest = this.#restOfSection(turn);
-    const isForbidden = this.#options.policy(step) === 'refuse';
+    const refused = await findInRemedy(turn, (each) => this.#options.policy(each) === 'refuse');
     const isLacking = missing.length > 0 && this.#needsConsent(step);
-    if (isForbidden) await this.#tellRefusal(step);
+    if (refused) await this.#tellRefusal(refused, step);
+    else if (obstacle) await this.#say(...this.wrapped(safeLine(`${obstacle}.`)));
     else if (isLacking) await this.#say(`To run it, first set ${missing.join(', ')} with \`v\`.`);
-    const isRefused = isForbidden || isLacking;
+    const isRefused = Boolean(refused ?? obstacle) || isLacking;
     const isDestructive = classOf(step) === 'destructive' && !isRefused && !step.isByHand;
     const run = this.#runChoice(step);
     if (isDestructive) await this.#say(`This step is destructive. To run it, type \`${run.key}\`.`);
@@ -218,7 +229,7 @@ export class Dialogue {
     ];
     for (;;) {
       const key = await this.#prompts.choose(choices, run.key === 'y' ? { n: 's' } : {});
-      if (key === run.key && (await this.#confirm(step))) return { kind: 'run' };
+      if (key === run.key && (await this.#confirm(turn))) return { kind: 'run' };
       if (key === 'v') return { kind: 'changed' };
       const reason = key === run.key ? undefined : await this.#prompts.reason();
       if (reason === undefined) continue;
@@ -241,9 +252,9 @@ export class Dialogue {
     return { key: step.id.length === 1 ? `run ${step.id}` : step.id, what };
   }
 
-  async #tellRefusal(step: Step): Promise<void> {
+  async #tellRefusal(step: Step, current: Step): Promise<void> {
     const { target } = this.#options;
-    const text = `The policy of \`${target}\` refuses ${classOf(step)} steps. To run them anyway, use \`--allow ${classOf(step)}\`.`;
+    const text = `The policy of \`${target}\` ${describeRefused(step, current)}. To run them anyway, use \`--allow ${classOf(step)}\`.`;
     await this.#say(...this.wrapped(text));
   }
 

@@ -1,11 +1,15 @@
 // Finds the journal to resume, and checks that it can be resumed.
+
 import { hostname } from 'node:os';
+import { basename } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { readProcess } from '../../execute/process-table.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import { readOuterValues } from './checkpoint-reader.ts';
 import { isSamePlace, journalsOf, openJournal, type StoredJournal } from './journal-file.ts';
+import { splitUndoRuns } from './page/changes.ts';
 import { describeChanges, type Progress, readProgress } from './page/resume.ts';
 import { standingsOf } from './page/standing.ts';
 import { type Asking, askYesOrNo, LeftAtStart } from './questions.ts';
@@ -31,9 +35,16 @@ export interface Wanted {
 /** The named file, or the newest incomplete journal of this page. For Rollback, a complete main path will do too. */
 export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Found {
   const { named, isRollback } = wanted;
-  const stored = named === undefined ? newestOpen(runbook, wanted, cwd) : openJournal(named, cwd);
-  const progress = readProgress(stored.entries);
-  const { path } = stored;
+  const { path, entries } =
+    named === undefined ? newestOpen(runbook, wanted, cwd) : openJournal(named, cwd);
+  const { forward, undoing } = splitUndoRuns(entries);
+  if (!isRollback && undoing.some((entry) => 'undoes' in entry))
+    throw new UserError(
+      `Changes of \`${path}\` have been undone, so it cannot be resumed`,
+      '`--undo` undoes the rest; without `--resume`, the page starts over',
+    );
+  const stored = { path, entries: forward };
+  const progress = readOwnProgress(forward);
   const isOfRollback = progress.started.rollback === true;
   if (isOfRollback && !isRollback)
     throw new UserError(
@@ -52,9 +63,45 @@ export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Foun
       `The journal \`${path}\` is from a practice run, which cannot be resumed: its fixture was removed`,
     );
   }
-  refuseIfWritten(progress, path);
+  refuseIfWritten(readProgress(entries), path);
   const rolledBackIn = isRollback ? undefined : rollbackSince(stored, runbook, cwd);
   return { ...stored, progress, isUndone, ...(rolledBackIn !== undefined && { rolledBackIn }) };
+}
+
+/** The named file, or the newest journal of this page in which a step may have changed something. */
+export function findJournalToUndo(runbook: Runbook, { named, place }: Wanted, cwd: string): Found {
+  const changed = journalsOf(runbook.file, cwd).filter(
+    ({ entries }) =>
+      !readProgress(entries).started.practice &&
+      entries.some(
+        (entry) => 'change' in entry || (entry.kind === 'finished' && entry.risk !== 'read-only'),
+      ),
+  );
+  const newest = changed.find(({ entries }) =>
+    isSamePlace(readProgress(entries).started.target, place),
+  );
+  const stored = named === undefined ? (newest ?? changed[0]) : openJournal(named, cwd);
+  if (stored === undefined)
+    throw new UserError(
+      `No journal of \`${runbook.file}\` has a change to undo`,
+      '`guide` and `mcp` keep journals; use `--journal FILE` for one in another folder',
+    );
+  const progress = readOwnProgress(splitUndoRuns(stored.entries).forward);
+  if (progress.started.practice || basename(progress.started.page) !== basename(runbook.file))
+    throw new UserError(
+      `The journal \`${stored.path}\` is not of a real run of \`${runbook.file}\``,
+    );
+  refuseIfWritten(readProgress(stored.entries), stored.path);
+  const rolledBackIn = rollbackSince(stored, runbook, cwd);
+  return { ...stored, progress, isUndone: false, ...(rolledBackIn && { rolledBackIn }) };
+}
+
+function readOwnProgress(entries: StoredJournal['entries']): Progress {
+  const progress = readProgress(entries);
+  const outer = Object.entries(readOuterValues(entries)).filter(
+    ([name]) => Object.hasOwn(progress.variables, name) || progress.lost.variables.includes(name),
+  );
+  return { ...progress, variables: { ...progress.variables, ...Object.fromEntries(outer) } };
 }
 
 function rollbackSince(stored: StoredJournal, { file }: Runbook, cwd: string): string | undefined {

@@ -1,14 +1,18 @@
 // Ends a guided run: last screen, last journal entry and exit code.
 
 import { exitCodes } from '../../cli/exit-code.ts';
+import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
 import { type Outcome, worstOutcome } from '../../model/verdict.ts';
 import { count } from '../../report/format-time.ts';
+import { describeOmission } from '../../report/reservations.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import { createPageProgram } from './checkpoint-reader.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
+import { listOpenChanges, splitUndoRuns } from './page/changes.ts';
 import type { EarlyEnd, StepPlace } from './page/journal-entry.ts';
 import { type Standing, standingsOf } from './page/standing.ts';
 import { nameOf } from './page/step-place.ts';
@@ -17,6 +21,7 @@ import type { GuideSession } from './session.ts';
 import { wrapText } from './wrap-text.ts';
 
 export interface GuideEnd {
+  readonly plan: Plan;
   readonly session: GuideSession;
   readonly report: RunbookReport;
   readonly journal: JournalWriter;
@@ -35,7 +40,7 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
     journal.write({ kind: 'ended', how: isGone ? 'interrupted' : 'quit', ...early });
     journal.close();
     await tellHowToResume(request, session.leftAt, journal.path);
-    await tellHowToRollBack(request, journal);
+    await tellHowToRollBack(request, end);
     return exitCodes.interrupted;
   }
   journal.write({
@@ -58,12 +63,18 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
     ...(each && { each }),
   }));
   const results = resultsOf(places, journal);
-  const lines = [...epilogue, ...summary(results, request, end.early)];
+  const leftOut = (report.leftOut ?? []).flatMap((each) =>
+    wrapText(`Left out: ${describeOmission(each)}`, request.terminal.columns),
+  );
+  const lines = [...epilogue, ...summary(results, request, end.early), ...leftOut];
   await request.terminal.print(`${lines.join('\n')}\n`);
-  await tellHowToRollBack(request, journal);
+  await tellHowToRollBack(request, end);
   if (end.early) return end.early.kind === 'fail' ? exitCodes.fail : exitCodes.handOver;
   const around = report.steps.filter((step) => !own.includes(step) && step.outcome !== 'pass');
-  const hasRun = own.some(({ id, phase }) => phase === 'steps' && hasVerdict(results, id));
+  const main = end.plan.phases.flatMap(({ kind, steps }) => (kind === 'steps' ? steps : []));
+  const hasRun = [...main, ...own.filter(({ phase }) => phase === 'steps')].some(({ id }) =>
+    hasVerdict(results, id),
+  );
   return exitCodeOf([...results, ...around], hasRun);
 }
 
@@ -95,9 +106,10 @@ interface Result {
   readonly reason?: string | undefined;
 }
 
-/** From the whole journal, whichever process ran the step. */
+/** From the whole journal, whichever process ran the step. An undo has only its own results. */
 function resultsOf(places: readonly StepPlace[], journal: JournalWriter): readonly Result[] {
-  const standings = standingsOf(journal.entries);
+  const { forward, undoing } = splitUndoRuns(journal.entries);
+  const standings = standingsOf(undoing.at(-1) === journal.entries.at(-1) ? undoing : forward);
   const known = [...standings.values()].map(({ place }) => place);
   const isRepeated = ({ step, page, each }: StepPlace): boolean =>
     each === undefined && known.some((one) => one.step === step && one.page === page && one.each);
@@ -114,9 +126,24 @@ function hasVerdict(results: readonly Result[], step: string): boolean {
   return results.some(({ id, outcome }) => id === step && outcome !== 'skip');
 }
 
-async function tellHowToRollBack(request: GuideRequest, journal: JournalWriter): Promise<void> {
+async function tellHowToRollBack(
+  request: GuideRequest,
+  { plan, journal }: GuideEnd,
+): Promise<void> {
   const { runbook, options, terminal } = request;
-  if (options.fixture === true || options.rollback === true) return;
+  if (options.fixture === true || options.rollback === true || options.undo) return;
+  const program = createPageProgram(plan);
+  if (
+    listOpenChanges(journal.entries, runbook.file).some(
+      (change) => program.findChange(change)?.undo,
+    )
+  ) {
+    const undoing = resumeCommand(
+      { ...request, options: { ...options, undo: true } },
+      journal.path,
+    );
+    await terminal.print(`\nTo undo the changes, newest first:\n\n    ${undoing}\n`);
+  }
   const begun = [...standingsOf(journal.entries).values()].flatMap(({ place, begunAt }) =>
     place.page === undefined && begunAt.length > 0 ? [place.step] : [],
   );
@@ -132,7 +159,7 @@ function resumeCommand({ runbook, options }: GuideRequest, journal: string): str
   const place = options.target === undefined ? '' : ` --target ${options.target}`;
   const file = options.journal === undefined ? '' : ` --journal ${journal}`;
   const part = options.rollback === true ? ' --rollback' : '';
-  return `runbook guide ${runbook.file}${place}${file} --resume${part}`;
+  return `runbook guide ${runbook.file}${place}${file} --${options.undo ? 'undo' : 'resume'}${part}`;
 }
 
 function isBrokenFixture({ phase, outcome }: StepReport): boolean {
@@ -167,7 +194,7 @@ async function tellHowToResume(
 
 function summary(
   own: readonly Result[],
-  { terminal }: GuideRequest,
+  { terminal, options }: GuideRequest,
   early?: EarlyEnd,
 ): readonly string[] {
   const of = (wanted: StepReport['outcome'], words: string): readonly string[] => {
@@ -187,7 +214,7 @@ function summary(
   const what = early?.kind === 'fail' ? 'The run ends' : 'Stop here and hand over. The run ends';
   const lines =
     early === undefined
-      ? [`End of the page: of ${steps}`, ...bad]
+      ? [`End of the ${options.undo ? 'undo' : 'page'}: of ${steps}`, ...bad]
       : [safeLine(`${what} at step \`${early.step}\`: ${early.reason}`), `Of ${steps}`, ...bad];
   return lines.flatMap((line) => wrapText(line, terminal.columns));
 }

@@ -13,7 +13,7 @@ import type { Step } from '../../model/runbook.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import { acceptDifferences } from './accept-resume.ts';
 import { Briefer } from './briefer.ts';
-import { acceptChanges, type Found, findJournal } from './find-journal.ts';
+import { acceptChanges, type Found, findJournal, findJournalToUndo } from './find-journal.ts';
 import { endJournal, finishGuide } from './finish.ts';
 import type { GuideRequest } from './guide-request.ts';
 import { JournalWriter, journalsOf, newJournalPath } from './journal-file.ts';
@@ -21,12 +21,12 @@ import { type Opening, tellOpening, writeOpening } from './opening.ts';
 import type { EarlyEnd } from './page/journal-entry.ts';
 import type { Look } from './page/screens.ts';
 import { passesIn, usualDuration } from './page/usual-duration.ts';
-import { wayBack } from './page/way-back.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
 import { RunRecord } from './run-record.ts';
 import { GuideSession } from './session.ts';
-import { consent, firstStep, placeName, refuseOtherTarget, withoutLoopsAbove } from './start.ts';
+import { consent, placeName, refuseOtherTarget } from './start.ts';
+import { findStartingPoint } from './starting-point.ts';
 import type { Terminal } from './terminal.ts';
 import { Variables } from './variables.ts';
 
@@ -42,31 +42,23 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const asking = { terminal, look: look() };
   const place = placeName(request, target);
   const wanted = { named: options.journal, isRollback: options.rollback === true, place };
-  const found = options.resume === true ? findJournal(runbook, wanted, io.cwd) : undefined;
+  const find = options.undo ? findJournalToUndo : findJournal;
+  const found = options.resume || options.undo ? find(runbook, wanted, io.cwd) : undefined;
   if (found !== undefined) refuseOtherTarget(found, place);
   const whole = await planGuide(request, { target, found, asking });
   const all = stepsOf(whole);
   const masker = maskerOf(whole, environmentOf(opened, io));
   if (found !== undefined) await acceptChanges(found, { runbook, steps: all }, asking);
-  const resumed = found?.isUndone === false ? found : undefined;
-  const back = resumed && !options.from ? wayBack(resumed.entries, whole, all) : undefined;
-  const startAt = back === undefined ? firstStep(all, options, resumed) : back.startAt;
-  if (startAt === null) return await endJournal(request, openWriter(request, found), all);
+  const start = findStartingPoint(whole, all, options, found);
+  if (start === undefined) return await endJournal(request, openWriter(request, found), all);
   if (found !== undefined)
     await acceptDifferences(found, { plan: whole, mask: (text) => masker.mask(text) }, asking);
-  const rest = all.slice(
-    Math.max(
-      0,
-      all.findIndex(({ id }) => id === startAt),
-    ),
-  );
-  const lists = await askForLostLists(whole, rest, { found, asking });
-  const parameters = { ...whole.parameters, ...lists };
-  const plan = withoutLoopsAbove({ ...whole, parameters }, all, startAt);
+  const lists = await askForLostLists(start, { found, asking });
+  const plan = { ...start.plan, parameters: { ...whole.parameters, ...lists } };
   const isConfirmed =
-    target === undefined || (await consent(target, { steps: all, options, asking }));
+    target === undefined || (await consent(target, { steps: stepsOf(plan), options, asking }));
   const journal = openWriter(request, found);
-  const opening = { plan, place, steps: stepsOf(plan), journal, startAt, found, back };
+  const opening = { ...start, plan, place, steps: stepsOf(plan), journal, found };
   writeOpening(request, { ...opening, steps: all });
   const variables = new Variables(plan, journal, masker);
   takeParameters(variables, plan, found);
@@ -76,7 +68,7 @@ export async function guidePage(request: GuideRequest): Promise<number> {
 
 async function leadThrough(
   request: GuideRequest,
-  { plan, steps, journal, startAt, found, back }: Opening,
+  { plan, steps, journal, startAt, found, back, resumed, changes }: Opening,
   parts: {
     readonly target: ResolvedTarget | undefined;
     readonly variables: Variables;
@@ -88,7 +80,11 @@ async function leadThrough(
   const { runbook, options, terminal, io } = request;
   const { target, variables, look, lists, isConfirmed } = parts;
   const { allow = [] } = options;
-  const before = { earlier: found?.progress, isUndoing: found?.isUndone === true };
+  const isRollback = options.rollback === true || options.undo === true;
+  const before = {
+    earlier: found?.progress,
+    isUndoing: found?.isUndone === true || options.undo === true,
+  };
   const briefer = new Briefer({ plan, steps, journal, variables, ...before, cwd: io.cwd });
   for (const [name, value] of Object.entries(lists)) variables.set(name, value);
   const prose = new Prose(request);
@@ -106,9 +102,10 @@ async function leadThrough(
     isConfirmed,
     policy: (step) => (target && !step.isByHand ? decide(step, target.policy, allow) : 'run'),
     wayBack: back,
+    resumed: resumed && found && { ...resumed, done: found.progress.done },
     usualMs: usualOf(request),
     ...(startAt !== undefined && { startAt }),
-    isRollback: options.rollback === true,
+    isRollback,
     asksAbove: found === undefined,
     yesReadOnly: options.yesReadOnly === true,
     isLive: io.env['TERM'] !== 'dumb',
@@ -120,21 +117,29 @@ async function leadThrough(
     emit: session.onEvent,
     lead: session.lead,
     onHalt: record.halt,
+    onBind: record.bind,
+    resume: resumed,
+    earlierChanges: changes,
   });
-  const early = record.early ?? earlyEndBefore(plan, { startAt, found });
+  const early = record.early ?? earlyEndBefore(plan, { startAt, found, resumed });
   const { atTheEnd } = prose.around(runbook.file, steps, look());
-  const usual = options.rollback === true || early !== undefined ? [] : atTheEnd;
+  const usual = isRollback || early !== undefined ? [] : atTheEnd;
   const epilogue = report.handOver ? whatToDo(report, prose, look()) : usual;
-  return await finishGuide(request, { session, report, journal, epilogue, early });
+  return await finishGuide(request, { plan, session, report, journal, epilogue, early });
 }
 
 /** A run that is resumed in its Teardown has still ended as it did. */
 function earlyEndBefore(
   { phases }: Plan,
-  { startAt, found }: Pick<Opening, 'startAt' | 'found'>,
+  { startAt, found, resumed }: Pick<Opening, 'startAt' | 'found' | 'resumed'>,
 ): EarlyEnd | undefined {
   const body = phases.find(({ kind }) => kind === 'steps')?.steps ?? [];
-  if (startAt === undefined || body.some(({ id }) => id === startAt)) return undefined;
+  if (
+    resumed
+      ? resumed.state.stack.length > 0
+      : startAt === undefined || body.some(({ id }) => id === startAt)
+  )
+    return undefined;
   return found?.entries.findLast((entry) => entry.kind === 'ended')?.early;
 }
 
@@ -144,7 +149,7 @@ function whatToDo({ handOver }: RunbookReport, prose: Prose, look: Look): readon
   const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
   return prose.escalation(
     file,
-    rows.find(({ title }) => title === reason),
+    rows.find(({ title }) => title === reason || reason?.endsWith(`: ${title}`)),
     look,
   );
 }

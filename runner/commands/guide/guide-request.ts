@@ -16,6 +16,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly from?: string;
   /** Resume a journal. */
   readonly resume?: boolean;
+  /** Undo the changes of a journal. */
+  readonly undo?: boolean;
   /** Path of the journal, instead of a file in `.runbook/journal/`. */
   readonly journal?: string;
   readonly yesReadOnly?: boolean;

@@ -7,6 +7,7 @@ import type { Step } from '../../model/runbook.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { targetDigest } from './accept-resume.ts';
+import { createPageProgram } from './checkpoint-reader.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
@@ -14,18 +15,17 @@ import { describeParts } from './page/briefing.ts';
 import type { NewEntry, Witness } from './page/journal-entry.ts';
 import { type Look, openingLines } from './page/screens.ts';
 import type { WayBack } from './page/way-back.ts';
+import type { StartingPoint } from './starting-point.ts';
 import { stepDigests } from './step-digests.ts';
+import { describeChanges } from './undo-notes.ts';
 import { wrapText } from './wrap-text.ts';
 
-export interface Opening {
-  readonly plan: Plan;
+export interface Opening extends StartingPoint {
   readonly place: string;
   readonly steps: readonly Step[];
   readonly journal: JournalWriter;
-  readonly startAt: string | undefined;
   /** The journal to resume or to roll back, if any. */
   readonly found: Found | undefined;
-  readonly back: WayBack | undefined;
 }
 
 export function writeOpening(
@@ -39,7 +39,13 @@ export function writeOpening(
     return;
   }
   const step = startAt ?? steps[0]?.id ?? '';
-  journal.write({ kind: 'resumed', ...witness, step, sha256: runbook.sha256 });
+  journal.write({
+    kind: 'resumed',
+    ...witness,
+    ...(options.undo && { undo: true }),
+    step,
+    sha256: runbook.sha256,
+  });
 }
 
 export function startedEntry(
@@ -73,15 +79,28 @@ export function witnessOf(plan: Plan, { env }: Io): Witness {
 
 export async function tellOpening(
   { runbook, options, terminal }: GuideRequest,
-  { plan, place, steps, journal, found, back }: Opening,
+  { plan, place, steps, journal, found, back, changes }: Opening,
   look: Look,
 ): Promise<void> {
-  const opening = { runbook, steps: steps.length, place, journal: journal.path };
-  const notes = [
-    ...(options.rollback === true ? ['This run takes the section Rollback, not the steps.'] : []),
-    ...(found === undefined ? [options.fixture ? practice : quiet] : resumedNotes(found)),
-    ...(found?.isUndone === false ? routeNotes(plan, found, back) : []),
-  ];
+  const opening = {
+    runbook,
+    steps: steps.length + (options.undo ? changes.length : 0),
+    place,
+    journal: journal.path,
+  };
+  const notes = options.undo
+    ? [
+        'This run undoes the changes of the journal, newest first:',
+        ...describeChanges(createPageProgram(plan), changes).map(safeLine),
+        quiet,
+      ]
+    : [
+        ...(options.rollback === true
+          ? ['This run takes the section Rollback, not the steps.']
+          : []),
+        ...(found === undefined ? [options.fixture ? practice : quiet] : resumedNotes(found)),
+        ...(found && back ? routeNotes(plan, found, back) : []),
+      ];
   await terminal.print(
     `${[...openingLines(opening, look), '', ...notes.flatMap((note) => wrapText(note, look.width)), ''].join('\n')}\n`,
   );

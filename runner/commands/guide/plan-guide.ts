@@ -8,13 +8,14 @@ import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
-import type { Runbook, Step } from '../../model/runbook.ts';
+import type { Runbook } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { type PlanOptions, planRun, withDrill } from '../../plan/plan-run.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideRequest } from './guide-request.ts';
 import { type Asking, askForList, askForParameter, askForSecret } from './questions.ts';
+import type { StartingPoint } from './starting-point.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -67,17 +68,23 @@ export async function planGuide(
 
 /** For the loops that are still to come, the lists that were lost with the shell of the journal. */
 export async function askForLostLists(
-  plan: Plan,
-  rest: readonly Step[],
+  { plan, rest, resumed }: StartingPoint,
   { found, asking }: Omit<PlanningStart, 'target'>,
 ): Promise<Values> {
+  if (rest.length === 0) return {};
+  const open = resumed?.state.stack
+    .flatMap(({ loops }) => loops)
+    .filter(({ items }) => items.length > 0);
   const steps = [...rest, ...routedSteps(plan.route).flatMap((course) => course.steps)];
   const lists = steps.flatMap(({ each = [] }) => each.map(({ list }) => list));
   const values: Record<string, string> = {};
   for (const name of found?.progress.lost.variables ?? []) {
     const isSet = steps.some((step) => namesSetBy(step).includes(name));
     if (lists.includes(name) && !isSet)
-      values[name] = plan.parameters[name] ?? (await askForList(name, asking));
+      values[name] =
+        open?.find(({ list }) => list === name)?.items.join(' ') ??
+        plan.parameters[name] ??
+        (await askForList(name, asking));
   }
   return values;
 }

@@ -9,6 +9,7 @@ import { decisionLines } from './decision-table.ts';
 import type { PageProse } from './page/page-prose.ts';
 import { type Look, outputLines, stepLines } from './page/screens.ts';
 import type { SessionOptions } from './session-options.ts';
+import { describeUndo } from './undo-notes.ts';
 import { wrapText } from './wrap-text.ts';
 
 export class Presenter {
@@ -27,7 +28,7 @@ export class Presenter {
 
   async present(turn: StepTurn): Promise<void> {
     const { runbook, briefer, usualMs, variables, look } = this.#options;
-    const { step, course, phase, rounds, elements } = turn;
+    const { step, procedure, phase, rounds, elements } = turn;
     const steps = briefer.stepsAround(turn);
     const usual = phase.file === runbook.file ? usualMs(step) : undefined;
     const loops = Object.entries(rounds).map(
@@ -37,9 +38,13 @@ export class Presenter {
       step,
       number: steps.indexOf(step) + 1,
       of: steps.length,
-      where: [...(course ? [`of “${course.title}”`] : []), ...loops],
+      where: [...(procedure ? [`of “${procedure.title}”`] : []), ...loops],
       ...(usual !== undefined && { usually: formatTime(usual) }),
-      notes: notesOf(step),
+      notes: [
+        ...notesOf(step),
+        ...(step.undo ? ['can be undone'] : []),
+        ...(step.noUndo?.kind === 'impossible' ? ['cannot be undone'] : []),
+      ],
     };
     await this.paragraphs(this.#newPage(turn), this.#textBefore(turn), stepLines(card, look()));
     this.#last = turn;
@@ -68,8 +73,9 @@ export class Presenter {
       isShellLost ? wrapText(lostShell, terminal.columns) : [],
       decision ? decisionLines(decision, row, look) : [],
     );
+    if (turn.undoes) return;
     if (report.outcome !== 'pass') await this.#tellFailure(turn);
-    else if (turn.course?.steps.at(-1) === turn.step)
+    else if (turn.procedure?.steps.at(-1) === turn.step)
       await this.paragraphs(this.proseOf(turn).directlyAfter(turn.step.span.line));
   }
 
@@ -95,19 +101,21 @@ export class Presenter {
   /** The text since the step above, if the run comes from there; else the headings and the text directly above. */
   #textBefore(turn: StepTurn): readonly string[] {
     const { briefer, isRollback, startAt, prose } = this.#options;
-    const { step, course, phase } = turn;
+    const { step, procedure, phase } = turn;
+    const undo = describeUndo(turn);
+    if (undo !== undefined) return wrapText(undo, this.#options.look().width);
     const steps = briefer.stepsAround(turn);
     const above = steps[steps.indexOf(step) - 1];
     const last = this.#last;
     if (last?.step === step) return [];
     const isStraight =
       last === undefined
-        ? startAt === undefined && course === undefined
+        ? startAt === undefined && procedure === undefined
         : last.step === above && last.phase.file === phase.file;
     const isNewSection = above?.title !== step.title;
     // Other sections may lie between the Setup of another page and the one that a row leads to.
     const setup = prose.page(phase.file).sections.find(({ role }) => role === 'setup');
-    const isAfterSetup = course !== undefined && setup?.steps.at(-1)?.id === above?.id;
+    const isAfterSetup = procedure !== undefined && setup?.steps.at(-1)?.id === above?.id;
     const isDirect = isRollback ? isNewSection : !isStraight || isAfterSetup;
     const { before, directlyBefore } = this.proseOf(turn);
     return (isDirect ? directlyBefore : before)(step.span.line);

@@ -1,10 +1,10 @@
 // Renders the text of the pages for a terminal, on first use.
 
 import type { DecisionRow } from '../../model/decision.ts';
-import { allSteps, findHeading, isBelow } from '../../model/outline.ts';
+import { allSteps, findHeading, includeUndos, isBelow } from '../../model/outline.ts';
 import type { Heading, Runbook, Step } from '../../model/runbook.ts';
 import { withoutDrillText } from '../../parse/drill-marks.ts';
-import { parseInline, parseMarkdown } from '../../parse/markdown.ts';
+import { parseMarkdown } from '../../parse/markdown.ts';
 import { rowsOf, targetOf } from '../../plan/library.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import type { GuideRequest } from './guide-request.ts';
@@ -66,17 +66,17 @@ export class Prose {
     const whole = opened.sources.get(page.file) ?? '';
     const source = options.fixture === true ? whole : withoutDrillText(whole);
     const all = allSteps(page);
-    const expectations = all.flatMap((step) => step.expectations.map(({ span }) => span.line));
+    const expectations = includeUndos(all).flatMap((step) =>
+      [step, ...step.expectations].map(({ span }) => span.line),
+    );
     const fences = new Set(all.map(({ span }) => span.line));
     return {
       root: parseMarkdown(source),
       options: {
         width: Math.min(width, widestText),
         colors,
-        lines: source.split(/\r\n|\r|\n/),
         steps: fences,
         expectations: new Set(expectations.filter((line) => !fences.has(line))),
-        parseInline,
       },
     };
   }

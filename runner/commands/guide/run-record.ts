@@ -6,8 +6,10 @@ import type { Step } from '../../model/runbook.ts';
 import { classOf } from '../../model/step-class.ts';
 import type { RanStep, StepTurn } from '../../run/step-controller.ts';
 import { reportRow } from '../../run/step-report.ts';
-import type { Halt } from '../../run/walk.ts';
+import type { Halt } from '../../walk/draft.ts';
+import type { Bindings } from '../../walk/state.ts';
 import type { Briefer } from './briefer.ts';
+import { CheckpointWriter } from './checkpoint-writer.ts';
 import type { JournalWriter } from './journal-file.ts';
 import { hideLikelySecret } from './page/briefing.ts';
 import type { Decided, EarlyEnd, Finished } from './page/journal-entry.ts';
@@ -24,24 +26,51 @@ export class RunRecord {
   readonly #parts: RecordParts;
   /** By `stepKey`, the last turn in which a step ran. */
   readonly #ran = new Map<string, StepTurn>();
+  readonly #checkpoints: CheckpointWriter;
   /** Why the page's steps have ended early, if they have. */
   early: EarlyEnd | undefined;
 
   constructor(parts: RecordParts) {
     this.#parts = parts;
+    this.#checkpoints = new CheckpointWriter(parts.variables);
   }
 
   /** `row`: the one that the user has chosen. */
-  decide(turn: StepTurn, choice: Decided['choice'], reason?: string, row?: number): void {
+  async decide(
+    turn: StepTurn,
+    choice: Decided['choice'],
+    reason?: string,
+    { row, request }: { readonly row?: number } & Pick<Decided, 'request'> = {},
+  ): Promise<void> {
     const { journal, variables, briefer } = this.#parts;
     const { step } = turn;
     const why = reason === undefined ? {} : { reason: variables.mask(reason) };
     const place = { ...briefer.placeOf(turn), line: step.span.line };
-    journal.write({ kind: 'decided', ...place, choice, ...why, ...reportRow(step, row) });
+    // A loop or another page may need what the user has typed.
+    const typed = variables.takePending();
+    if (Object.keys(typed).length > 0) await turn.inspect({ variables: typed, keepsLoss: true });
+    const change =
+      (choice === 'run' || choice === 'retry') && (await this.#checkpoints.describeChange(turn));
+    const walk = await this.#checkpoints.describeWalk(turn);
+    journal.write({
+      kind: 'decided',
+      ...place,
+      choice,
+      ...why,
+      ...reportRow(step, row),
+      ...(request && { request }),
+      ...change,
+      ...walk,
+    });
   }
 
-  readonly halt = ({ kind, reason, at }: Halt): void => {
-    this.early ??= { kind, step: at.step.id, reason: this.#parts.variables.mask(reason) };
+  readonly bind = (bindings: Bindings): void => {
+    this.#parts.variables.follow(bindings);
+    this.#parts.briefer.noteBindings(bindings);
+  };
+
+  readonly halt = ({ kind, reason, step }: Halt): void => {
+    this.early ??= { kind, step: step.id, reason: this.#parts.variables.mask(reason) };
   };
 
   /** For a background step that fails after it was recorded as passed. False: it is none of this run's pages. */
@@ -56,15 +85,16 @@ export class RunRecord {
     const { variables, briefer } = this.#parts;
     const { step } = turn;
     const environment = briefer.environmentOf(step);
-    this.decide(turn, choice);
+    await this.decide(turn, choice);
     this.#ran.set(stepKey(turn.phase.file, step), turn);
-    const ran = await turn.run({ variables: variables.takePending(), signal });
+    const ran = await turn.run({ signal });
     for (const [name, value] of Object.entries(ran.captured))
       variables.note(name, value, 'capture');
     variables.overwrite(ran.changed?.variables ?? new Map());
     briefer.noteRun(step, ran);
     this.#finish(turn, ran.report, {
       ...this.#shellOf(step, ran),
+      ...(await this.#checkpoints.describeChange(turn)),
       ...(Object.keys(environment).length > 0 && { environment }),
     });
     return ran;
@@ -73,7 +103,7 @@ export class RunRecord {
   #finish(
     turn: StepTurn,
     report: StepReport,
-    state: Pick<Finished, 'shell' | 'environment'> = {},
+    state: Pick<Finished, 'shell' | 'environment' | 'change' | 'undoes'> = {},
   ): void {
     const { journal, variables, briefer } = this.#parts;
     const { step } = turn;
@@ -108,6 +138,8 @@ export class RunRecord {
       name,
       value !== undefined && isPlain(name, value) ? value : null,
     ]);
+    for (const [name, value = ''] of changed?.variables ?? [])
+      if (!isPlain(name, value)) this.#checkpoints.noteComputed(name, value);
     const entries = [...assigned, ...unknown.map((name) => [name, null])];
     const { functions = [], directory } = changed ?? {};
     if (entries.length === 0 && functions.length === 0 && directory === undefined) return {};

@@ -3,6 +3,7 @@
 import type { PolicyDecision } from '../../cli/runbook-config.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import type { Briefer } from './briefer.ts';
+import type { Resumption } from './checkpoint-reader.ts';
 import type { Look } from './page/screens.ts';
 import type { WayBack } from './page/way-back.ts';
 import type { Prose } from './prose.ts';
@@ -30,7 +31,9 @@ export interface SessionOptions {
   readonly usualMs: (step: Step) => number | undefined;
   /** First step to run. Default: the first step. */
   readonly startAt?: string;
-  /** What a resumed journal says about decisions and loops. */
+  /** The checkpoint of a resumed journal, and the names of the steps that it has done. */
+  readonly resumed: (Resumption & { readonly done: ReadonlySet<string> }) | undefined;
+  /** What a resumed journal without a checkpoint says about decisions and loops. */
   readonly wayBack: WayBack | undefined;
   /** Whether the steps are those of Setup and Rollback, so that the text between them does not apply. */
   readonly isRollback: boolean;

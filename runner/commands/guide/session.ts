@@ -6,6 +6,8 @@ import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { formatTrouble } from '../../report/step-trouble.ts';
 import type { RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
+import { createFinding, findRow, isSameFinding } from '../../walk/decisions.ts';
+import { findRecheckable } from '../../walk/suspend.ts';
 import type { Brief } from './briefer.ts';
 import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
@@ -22,6 +24,8 @@ export class GuideSession {
   #open: OpenRemedy | undefined;
   /** Whether the run has reached the step at which it starts. */
   #hasBegun: boolean;
+  /** What is left to do before a restored walk offers its first step. */
+  #catchUp: 'result' | 'recheck' | undefined;
   /** The last step that the run has offered. */
   #offered: string | undefined;
   #live: LiveLine | undefined;
@@ -34,12 +38,13 @@ export class GuideSession {
     this.#presenter = new Presenter(options);
     this.#settled = new Map(options.wayBack?.settled);
     this.#open = options.wayBack?.open;
-    this.#hasBegun = options.startAt === undefined;
+    this.#hasBegun = options.startAt === undefined || options.resumed !== undefined;
+    this.#catchUp = options.resumed && 'result';
   }
 
   /** Handles one step, from its description to the decision about the next one. */
   readonly lead = async (turn: StepTurn): Promise<StepDecision> => {
-    const { signal, steps, startAt, asksAbove, variables } = this.#options;
+    const { signal, steps, startAt, asksAbove } = this.#options;
     this.#offered = turn.step.id;
     if (this.leftAt !== undefined) return { kind: 'stop', reason: 'Quit before this step' };
     if (signal.aborted) return this.#leave(turn);
@@ -50,13 +55,30 @@ export class GuideSession {
       if (asksAbove && !(await this.#dialogue.askForCapturesAbove(turn.step)))
         return this.#leave(turn);
     }
-    const decision = (await this.#passOver(turn)) ?? (await this.#offer(turn));
-    // A loop or another page may need what the user has typed.
-    const typed = variables.takePending();
-    if (Object.keys(typed).length > 0 && decision.kind !== 'stop')
-      await turn.inspect({ variables: typed, keepsLoss: true });
-    return decision;
+    return (await this.#resume(turn)) ?? (await this.#passOver(turn)) ?? (await this.#offer(turn));
   };
+
+  /** Takes the result that the journal has for its last step, and then checks the finding that has led there. */
+  async #resume(turn: StepTurn): Promise<StepDecision | undefined> {
+    const { resumed, briefer } = this.#options;
+    const { program, state } = turn.walk;
+    const name = nameOf(briefer.placeOf(turn));
+    if (turn.phase.kind === 'teardown')
+      return resumed?.done.has(name) ? { kind: 'go-on' } : undefined;
+    if (this.#catchUp === 'result' && resumed?.result) {
+      this.#catchUp = 'recheck';
+      return { kind: 'event', event: resumed.result };
+    }
+    const caller =
+      this.#catchUp && !state.suspended
+        ? state.stack[findRecheckable(program, state) - 1]
+        : undefined;
+    this.#catchUp = undefined;
+    if (caller === undefined) return undefined;
+    const text = `“${caller.findings.at(-1)?.action}” continues at step \`${name}\`. First \`${caller.step}\` runs again, to see whether that is still needed.`;
+    await this.#say(...this.#dialogue.wrapped(safeLine(text)), '');
+    return { kind: 'event', event: { kind: 'recheck' } };
+  }
 
   /** Handles events while a step runs, and those of the fixture. */
   readonly onEvent = (event: RunEvent): void => {
@@ -115,11 +137,11 @@ export class GuideSession {
       const gate = await this.#agree(turn, choice === 'retry');
       if (gate.kind === 'quit') return this.#leave(turn);
       if (gate.kind === 'skip') return this.#skip(turn, gate.reason);
-      const { report, row } = await this.#run(turn, choice);
+      const ran = await this.#run(turn, choice);
       if (this.#options.signal.aborted) return this.#leave(turn);
       const after =
-        report.outcome === 'pass'
-          ? await this.#afterPass(turn, row)
+        ran.report.outcome === 'pass'
+          ? await this.#afterPass(turn, ran)
           : await this.#dialogue.afterFailure(turn);
       if (after === undefined) return { kind: 'go-on' };
       if (after.kind !== 'retry') return this.#follow(turn, after);
@@ -127,23 +149,37 @@ export class GuideSession {
   }
 
   /** A remedy that an earlier process has left half done is not dropped without a question. */
-  async #afterPass(turn: StepTurn, matched: number | undefined): Promise<AfterFailure | undefined> {
+  async #afterPass(
+    turn: StepTurn,
+    { row: matched, captured }: RanStep,
+  ): Promise<AfterFailure | undefined> {
+    const { suspended, stack } = turn.walk.state;
+    const [before, now] = [stack.at(-1)?.findings.at(-1), turn.step.decision?.rows[matched ?? -1]];
+    if (suspended && before && now && !isSameFinding(createFinding(now, captured, 0), before)) {
+      const left = { action: before.action, lastStep: suspended.frames.at(-1)?.step ?? '' };
+      return await this.#dialogue.aboutOpenRemedy(turn, left, findRow(turn.step, before));
+    }
     const open = this.#open;
     if (open?.decidedBy !== nameOf(this.#options.briefer.placeOf(turn))) return undefined;
     this.#open = undefined;
     const row = indexOfRow(turn.step, open.row);
-    return row === matched ? undefined : await this.#dialogue.aboutOpenRemedy(turn, open, row);
+    return row === matched
+      ? undefined
+      : await this.#dialogue.aboutOpenRemedy(turn, { ...open, ...open.row }, row);
   }
 
-  #follow(turn: StepTurn, answer: Exclude<AfterFailure, { kind: 'retry' }>): StepDecision {
+  async #follow(
+    turn: StepTurn,
+    answer: Exclude<AfterFailure, { kind: 'retry' }>,
+  ): Promise<StepDecision> {
     const { record } = this.#options;
     if (answer.kind === 'quit') return this.#leave(turn);
     if (answer.kind === 'escalate') {
       const reason = 'The page has no answer to this';
-      record.halt({ kind: 'escalation', reason, at: turn });
+      record.halt({ kind: 'escalation', reason, file: turn.file, step: turn.step });
       return { kind: 'stop', reason };
     }
-    record.decide(turn, 'leave', answer.reason, answer.chosen?.row);
+    await record.decide(turn, 'leave', answer.reason, answer.chosen);
     return { kind: 'go-on', ...answer.chosen };
   }
 
@@ -194,15 +230,15 @@ export class GuideSession {
     return ran;
   }
 
-  #skip(turn: StepTurn, reason: string): StepDecision {
-    this.#options.record.decide(turn, 'skip', reason);
+  async #skip(turn: StepTurn, reason: string): Promise<StepDecision> {
+    await this.#options.record.decide(turn, 'skip', reason);
     return { kind: 'skip', reason };
   }
 
-  #leave(turn: StepTurn): StepDecision {
+  async #leave(turn: StepTurn): Promise<StepDecision> {
     const { briefer, record, signal } = this.#options;
     this.leftAt = safeLine(nameOf(briefer.placeOf(turn)));
-    if (!signal.aborted) record.decide(turn, 'quit');
+    if (!signal.aborted) await record.decide(turn, 'quit');
     return { kind: 'stop', reason: 'Quit before this step' };
   }
 

@@ -6,13 +6,24 @@ export function stepDigests(steps: readonly Step[]): Readonly<Record<string, str
   return Object.fromEntries(steps.map((step) => [step.id, digest(step)]));
 }
 
-function digest({ code, language, risk, expectations, decision, each, isByHand }: Step): string {
+function digest({
+  code,
+  language,
+  risk,
+  expectations,
+  decision,
+  each,
+  isByHand,
+  undo,
+}: Step): string {
   // The position on the page does not matter.
   const sources = expectations.map((expectation) =>
     'source' in expectation ? [expectation.kind, expectation.source] : expectation.code,
   );
   // A step without any of these keeps the digest that older journals have.
-  const flow = [decision?.rows.map(({ cells }) => cells), each, isByHand].filter(Boolean);
+  const flow = [decision?.rows.map(({ cells }) => cells), each, isByHand, undo?.code].filter(
+    Boolean,
+  );
   const text = JSON.stringify([code, language, risk, sources, ...flow]);
   return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

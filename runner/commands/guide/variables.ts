@@ -3,8 +3,10 @@
 import type { Masker } from '../../mask/masker.ts';
 import { refuseValue, shortestSecret } from '../../model/parameter-value.ts';
 import type { Plan } from '../../model/plan.ts';
+import type { Bindings } from '../../walk/state.ts';
 import type { JournalWriter } from './journal-file.ts';
 import type { VariableSet } from './page/journal-entry.ts';
+import { readProgress } from './page/resume.ts';
 
 export class Variables {
   readonly #plan: Plan;
@@ -41,6 +43,26 @@ export class Variables {
     for (const [name, value] of assigned) {
       if (value === undefined) this.#values.delete(name);
       else if (this.has(name)) this.restore({ [name]: value });
+    }
+  }
+
+  /** Whether the journal has this value, or has had it. */
+  hasRecorded(name: string, value: string): boolean {
+    return this.#journal.entries.some(
+      (entry) => entry.kind === 'variable' && entry.name === name && entry.value === value,
+    );
+  }
+
+  /** Follows the scopes of the walk, so that the journal's last value is never one that has ended. */
+  follow(bindings: Bindings): void {
+    const { variables, secrets } = readProgress(this.#journal.entries);
+    for (const [name, value] of Object.entries(bindings)) {
+      const entry = { kind: 'variable', name, source: 'capture' } as const;
+      this.overwrite(new Map([[name, value ?? undefined]]));
+      if (value === null && (Object.hasOwn(variables, name) || secrets.includes(name)))
+        this.#journal.write({ ...entry, scope: 'removed' });
+      else if (value !== null && variables[name] !== value && this.hasRecorded(name, value))
+        this.#journal.write({ ...entry, value, scope: 'restored' });
     }
   }
 

@@ -4,6 +4,7 @@ import { describeWhen } from '../../model/decision.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf } from '../../model/step-class.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
+import { describeUndo } from '../guide/undo-notes.ts';
 import type { StepGate } from './step-gate.ts';
 
 export function describeStep(step: Step, gate: StepGate) {
@@ -16,17 +17,24 @@ export function describeStep(step: Step, gate: StepGate) {
     when_named: gate.decisionFor(step),
     commands: step.code,
     ...(step.isByHand && { by_hand: true }),
+    ...(step.undo && { undo: step.undo.code }),
     ...(rows && { rows }),
   };
 }
 
-export function describeTurn({ step, phase, elements, rounds, mask }: StepTurn, gate: StepGate) {
+export function describeTurn(turn: StepTurn, gate: StepGate) {
+  const { step, phase, elements, rounds, undoes, mask } = turn;
   const each = Object.entries(rounds).map(([name, round]) => ({
     name,
     value: mask(elements[name] ?? ''),
     ...round,
   }));
-  return { ...describeStep(step, gate), page: phase.file, ...(each.length > 0 && { each }) };
+  return {
+    ...describeStep(step, gate),
+    page: phase.file,
+    ...(each.length > 0 && { each }),
+    ...(undoes && { undoes: undoes.change.step, note: describeUndo(turn) }),
+  };
 }
 
 export type NextStep = ReturnType<typeof describeTurn>;

@@ -6,8 +6,9 @@ import { UserError } from '../../errors.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { RunEvent } from '../../model/event.ts';
 import type { Plan } from '../../model/plan.ts';
-import type { StepReport } from '../../model/report.ts';
+import type { Omission, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import type { RunbookResult } from '../../run/context.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import type { StepDecision, StepTurn } from '../../run/step-controller.ts';
 import { Briefer } from '../guide/briefer.ts';
@@ -15,6 +16,7 @@ import { JournalWriter, newJournalPath } from '../guide/journal-file.ts';
 import { startedEntry, witnessOf } from '../guide/opening.ts';
 import type { EarlyEnd } from '../guide/page/journal-entry.ts';
 import { RunRecord } from '../guide/run-record.ts';
+import { mayRequestUndo } from '../guide/undo-notes.ts';
 import { Variables } from '../guide/variables.ts';
 import { describeTurn, type NextStep } from './next-step.ts';
 import { type Held, StepGate } from './step-gate.ts';
@@ -26,6 +28,10 @@ export interface Ahead {
   /** Present if the list of steps does not tell what comes next. */
   readonly step?: NextStep;
   readonly early?: EarlyEnd;
+  /** The step has failed, and the latest changes have an undo. */
+  readonly canUndo?: true;
+  /** After the last step. */
+  readonly leftOut?: readonly Omission[];
 }
 
 export type StepAnswer =
@@ -69,10 +75,11 @@ export class PageSession {
   readonly #briefer: Briefer;
   readonly #record: RunRecord;
   readonly #ended = new AbortController();
-  readonly #done: Promise<unknown>;
+  readonly #done: Promise<RunbookResult>;
   /** The step that waits for the assistant; undefined after the last one. */
   #turn: Promise<Turn | undefined>;
   #offer: (turn: Turn | undefined) => void = () => undefined;
+  #lastRun: Turn | undefined;
   #work: Promise<unknown> | undefined;
   #onAttempt: StepCall['onAttempt'] | undefined;
   /** Whether the run was ended with steps left. */
@@ -83,7 +90,7 @@ export class PageSession {
     const steps = plan.phases.flatMap((phase) =>
       phase.file === plan.runbook.file ? phase.steps : [],
     );
-    this.#isStraight = !steps.some(({ decision, each }) => decision ?? each);
+    this.#isStraight = !steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
     this.steps = steps;
     this.journal = newJournalPath(plan.runbook.file, cwd);
     const hint = 'start `runbook mcp` in a folder where it can write `.runbook/journal`';
@@ -105,6 +112,7 @@ export class PageSession {
       signal: AbortSignal.any([io.signal, this.#ended.signal]),
       emit: (event) => this.#onEvent(event),
       onHalt: this.#record.halt,
+      onBind: this.#record.bind,
       lead: (turn) =>
         new Promise((decide) => {
           this.#briefer.noteVisit(turn);
@@ -132,9 +140,10 @@ export class PageSession {
         this.gate.withdraw();
         return { kind: 'new-shell', news: brief.news };
       }
-      const held = this.gate.hold(turn, brief);
+      const held = await this.gate.hold(turn, brief);
       if (held !== undefined) return held;
       this.#onAttempt = onAttempt;
+      this.#lastRun = turn;
       const { report, isShellLost } = await this.#record.run(turn, 'run', signal);
       if (report.outcome === 'pass') await this.#goOn(turn, { kind: 'go-on' });
       return { kind: 'ran', report, isShellLost, ahead: await this.ahead() };
@@ -146,14 +155,32 @@ export class PageSession {
     return await this.#alone(async () => await this.#skip(await this.#expect(name), reason));
   }
 
+  /** Makes the undos of the latest changes the next steps. The page ends after them. */
+  async undo(reason: string): Promise<Ahead> {
+    return await this.#alone(async () => {
+      const turn = await this.#turn;
+      if (turn === undefined || !mayRequestUndo(turn, turn === this.#lastRun))
+        throw new UserError(
+          'No change can be undone at this step',
+          `after \`end_run\`, a person can undo the whole run with \`runbook guide PAGE --undo --journal ${this.journal}\``,
+        );
+      this.gate.withdraw();
+      await this.#record.decide(turn, 'leave', reason, { request: 'undo' });
+      await this.#goOn(turn, { kind: 'go-on', request: 'undo' });
+      return await this.ahead();
+    });
+  }
+
   async ahead(): Promise<Ahead> {
     const turn = await this.#turn;
-    if (turn === undefined) await this.#done;
+    const leftOut = turn === undefined && (await this.#done).report.leftOut;
     const { early } = this.#record;
     return {
       next: turn?.step.id ?? null,
       ...(turn && !this.#isStraight && { step: describeTurn(turn, this.gate) }),
       ...(early && { early }),
+      ...(turn && turn === this.#lastRun && mayRequestUndo(turn, true) && { canUndo: true }),
+      ...(leftOut && { leftOut }),
     };
   }
 
@@ -211,7 +238,7 @@ export class PageSession {
 
   async #skip(turn: Turn, reason: string): Promise<Ahead> {
     this.gate.withdraw();
-    this.#record.decide(turn, 'skip', reason);
+    await this.#record.decide(turn, 'skip', reason);
     await this.#goOn(turn, { kind: 'skip', reason });
     return await this.ahead();
   }

@@ -7,6 +7,7 @@ import { classOf, describeClass, isChange } from '../../model/step-class.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from '../guide/briefer.ts';
 import { fillIn } from '../guide/page/briefing.ts';
+import { describeRefused, findInRemedy } from '../guide/undo-notes.ts';
 import type { Variables } from '../guide/variables.ts';
 import { type Asked, answerTo, askApproval, dropRequest } from './approvals.ts';
 
@@ -52,13 +53,14 @@ export class StepGate {
   }
 
   /** Undefined if the step may run now; an approval is used up then. */
-  hold(turn: StepTurn, brief: Brief): Held | undefined {
+  async hold(turn: StepTurn, brief: Brief): Promise<Held | undefined> {
     const { step } = turn;
     const decision = this.decisionFor(step);
-    if (decision === 'refused') {
-      const reason = `The policy of target \`${this.target}\` refuses ${classOf(step)} steps`;
-      return { kind: 'refused', reason };
-    }
+    const refused = await findInRemedy(turn, (each) => this.decisionFor(each) === 'refused');
+    const obstacle = refused
+      ? `The policy of target \`${this.target}\` ${describeRefused(refused, step)}`
+      : brief.obstacle;
+    if (obstacle !== undefined) return { kind: 'refused', reason: obstacle };
     if (brief.missing.length > 0 && (classOf(step) !== 'read-only' || step.isByHand)) {
       const names = brief.missing.map((name) => `\`${name}\``).join(', ');
       const reason = `The step uses ${names}, which no step of this run has set`;

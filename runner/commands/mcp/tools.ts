@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { isHostTrouble, isUserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import type { StepReport } from '../../model/report.ts';
+import { describeOmission } from '../../report/reservations.ts';
 import type { Catalog } from './catalog.ts';
 import { describeStep } from './next-step.ts';
 import type { Ahead, PageSession, StepAnswer } from './page-session.ts';
@@ -120,6 +121,23 @@ function addRunning(server: McpServer, { sessions }: ToolParts): void {
         return describeAnswer(result, session);
       }),
   );
+  server.registerTool(
+    'undo_changes',
+    {
+      title: 'Undo the latest changes',
+      description:
+        'Give up a remedy that has failed. The undos of its changes become the next steps, newest first, and the page ends after them. Nothing runs yet.',
+      inputSchema: z.object({
+        run,
+        reason: z.string().min(3).describe('The reason, for the journal.'),
+      }),
+    },
+    (given) =>
+      answer(async () => {
+        const ahead = await sessions.get(given.run).undo(given.reason);
+        return [describeNext(ahead), dataOf(ahead)];
+      }),
+  );
 }
 
 function addEnding(server: McpServer, { sessions }: ToolParts): void {
@@ -224,6 +242,7 @@ function describeRun({ report, ahead, isShellLost }: Extract<StepAnswer, { kind:
       : []),
     ...(row ? [`The row that matches: ${row.when} → ${row.action}`] : []),
     outcome === 'pass' ? describeNext(ahead) : again,
+    ...(ahead.canUndo ? ['`undo_changes` takes back the latest changes.'] : []),
     byHand ? 'A person has done this step.' : quote(report),
   ];
   return [
@@ -242,15 +261,22 @@ function describeRun({ report, ahead, isShellLost }: Extract<StepAnswer, { kind:
   ];
 }
 
-function dataOf({ next, step, early }: Ahead) {
-  return { next, ...(step && { next_step: step }), ...(early && { ended: early }) };
+function dataOf({ next, step, early, canUndo, leftOut }: Ahead) {
+  return {
+    next,
+    ...(step && { next_step: step }),
+    ...(early && { ended: early }),
+    ...(canUndo && { can_undo: true }),
+    ...(leftOut && { left_out: leftOut }),
+  };
 }
 
-function describeNext({ next, step, early }: Ahead): string {
+function describeNext({ next, step, early, leftOut = [] }: Ahead): string {
   return [
     ...(early
       ? [`The page ends at \`${early.step}\`, and a person must take over: ${early.reason}`]
       : []),
+    ...leftOut.map((each) => `Left out: ${describeOmission(each)}`),
     next === null ? 'That was the last step.' : `The next step is \`${next}\`.`,
     ...(step ? [JSON.stringify(step, null, 2)] : []),
   ].join('\n');

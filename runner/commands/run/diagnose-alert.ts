@@ -16,13 +16,14 @@ import { maskerOf } from '../../mask/plan-masker.ts';
 import { isTeardown, type Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass } from '../../model/step-class.ts';
+import { usedNames } from '../../model/used-names.ts';
 import { planRun, planRuns } from '../../plan/plan-run.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
 import type { StepGate } from '../../run/context.ts';
 import { runRunbooks } from '../../run/run.ts';
 import { refuseShellSyntax } from '../mcp/plain-values.ts';
 import type { RunCommandOptions } from './action.ts';
-import { ticketMarkdown } from './ticket.ts';
+import { type NextValues, ticketMarkdown } from './ticket.ts';
 
 const understood = ['alert', 'param', 'target', 'config', 'json', 'report', 'reporter'];
 
@@ -46,7 +47,11 @@ export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise
   await prepareReports(choices, options, io);
   await io.stderr.write(alertNotes([plan], planning));
   const env = environmentOf(opened, io);
-  const known = { values: plan.parameters, masker: maskerOf(plan, env) };
+  const known = {
+    values: plan.parameters,
+    masker: maskerOf(plan, env),
+    next: { values: {}, shell: {} } as NextValues,
+  };
   const settle: AfterStepHook = ({ variables, verdict, masker }) => {
     Object.assign(known, { values: { ...variables, ...verdict.captured }, masker });
     return { verdict };
@@ -55,7 +60,7 @@ export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise
     env,
     signal: io.signal,
     environment: describeEnvironment(io),
-    gate: onlyReadOnly,
+    gate: allowOnlyReading((next) => Object.assign(known, { next })),
     keepsOutput: true,
     settleFor: () => settle,
   });
@@ -64,9 +69,9 @@ export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise
   if (!isPrinted && run !== undefined) {
     const mask = (text: string): string => known.masker.mask(text);
     const { labels = {} } = planning;
-    const { values } = known;
+    const { values, next } = known;
     await io.stdout.write(
-      ticketMarkdown({ plan, library, run, labels, values, mask, docs: config.docs }),
+      ticketMarkdown({ plan, library, run, labels, values, next, mask, docs: config.docs }),
     );
   }
   const { code, reason } = judgeRun(report, {}, io.signal.aborted);
@@ -86,8 +91,13 @@ function isReadOnly(step: Step): boolean {
   return classOf(step) === 'read-only';
 }
 
-const onlyReadOnly: StepGate = async ({ step }) =>
-  isReadOnly(step) ? undefined : `Step \`${step.id}\` is ${describeClass(step)}, not read-only`;
+function allowOnlyReading(onStop: (next: NextValues) => void): StepGate {
+  return async ({ step, values, read }) => {
+    if (isReadOnly(step) && !step.isByHand) return undefined;
+    onStop({ values, shell: await read(['PWD', ...usedNames(step)]) });
+    return `Step \`${step.id}\` is ${describeClass(step)}, not read-only`;
+  };
+}
 
 /** The gate is not asked about Teardown. */
 function withHarmlessTeardown(plan: Plan): Plan {

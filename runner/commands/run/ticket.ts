@@ -1,19 +1,32 @@
 // Formats the diagnosis of an alert as Markdown for a ticket: what was run, what it printed, and what comes next.
+
+import { readArray } from '../../execute/bindings.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { HandOver, RunbookReport, StepReport } from '../../model/report.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { describeClass } from '../../model/step-class.ts';
+import { namesSetBy } from '../../model/step-variables.ts';
+import { listRequiredNames, usedNames } from '../../model/used-names.ts';
 import { alertSlug, runbookUrlPath } from '../../parse/alert-slug.ts';
 import type { Library } from '../../plan/library.ts';
 import { fenced, markdownText } from '../../report/markdown-text.ts';
+import { describeOmission } from '../../report/reservations.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
 import { fillIn, hideLikelySecret } from '../guide/page/briefing.ts';
-import { usedNames } from '../guide/page/used-names.ts';
 
 type Values = Readonly<Record<string, string>>;
 
+/** At the step before which the run has stopped. Not masked. */
+export interface NextValues {
+  /** Parameters and captures. */
+  readonly values: Values;
+  /** The directory, and the variables that the step uses. */
+  readonly shell: Readonly<Record<string, string | null>>;
+}
+
 export interface Diagnosis {
+  readonly next: NextValues;
   readonly plan: Plan;
   readonly library: Library | undefined;
   readonly run: RunbookReport;
@@ -37,6 +50,9 @@ export function ticketMarkdown(diagnosis: Diagnosis): string {
       '- Only read-only steps have run.',
     ],
     ...ran.flatMap((step) => stepBlocks(step, diagnosis)),
+    ...(run.leftOut ?? []).map((each) => [
+      `Left out: ${markdownText(describeOmission(each).replaceAll('`', ''))}`,
+    ]),
     ['## Next'],
     ...nextBlocks(diagnosis),
   ];
@@ -81,37 +97,82 @@ function handOverBlocks(
   const place = code(`${file}:${line}`);
   if (kind === 'escalation') return [[`A person takes over (${place}): ${markdownText(reason)}`]];
   const step = stepOf(pageOf(file, diagnosis), id);
-  const values = shownValues(file, id, diagnosis, usedNames(step));
+  const earlier = diagnosis.run.steps
+    .filter(({ outcome }) => outcome === 'pass')
+    .map((each) => stepOf(pageOf(each.file, diagnosis), each.id));
+  const { values, missing } = findValues(step, earlier, diagnosis);
   const text = diagnosis.mask(step.code);
   const what = step.isByHand ? 'by hand' : markdownText(describeClass(step));
-  const assignments = Object.entries(values).map(([name, value]) => `${name}=${shellWord(value)}`);
+  const assignments = Object.entries(values).map(([name, value]) => {
+    const items = readArray(value);
+    return `${name}=${items ? `(${items.map(shellWord).join(' ')})` : shellWord(value)}`;
+  });
+  const hasMoved = earlier.some((each) => /(?:^|[;&\n])\s*(?:cd|pushd)\s/.test(each.code));
+  const guards = [
+    ...missing.map((name) => `: "\${${name}:?set it first}"`),
+    ...(hasMoved ? [`cd ${shellWord(diagnosis.mask(diagnosis.next.shell['PWD'] ?? ''))}`] : []),
+  ];
+  const isShell = step.language === 'shell';
+  const command = guards.length > 0 ? `${guards.join(' && ')} && {\n${text}\n}` : text;
+  const words = new Set(step.code.split(/[\s;&|()`]+/));
+  const functions = earlier
+    .flatMap((each) => each.code.match(/[\w-]+(?=\s*\(\)\s*[{(])/g) ?? [])
+    .filter((name) => words.has(name));
+  const lacking = [...missing, ...functions.map((name) => `${name}()`)].map(code);
   return [
     [`${markdownText(step.title)}: step ${code(id)} (${what}, ${place}) has not run.`],
+    ...(lacking.length > 0
+      ? [
+          [
+            `Missing here: ${lacking.join(', ')}. Set what is missing as the page does, or use the guide.`,
+          ],
+        ]
+      : []),
+    ...(!isShell && !step.isByHand && assignments.length > 0
+      ? [fenced(safeLines(`export ${assignments.join(' ')}`), 'bash')]
+      : []),
     step.isByHand
       ? fenced(safeLines(fillIn(text, values)), 'text')
-      : fenced(
-          safeLines([...(step.language === 'shell' ? assignments : []), text].join('\n')),
-          languageOf(step),
-        ),
+      : fenced(safeLines(isShell ? [...assignments, command].join('\n') : text), languageOf(step)),
   ];
 }
 
-/** Those of `names` that the step would get. Secrets are left out. */
-function shownValues(
-  file: string,
-  id: string,
-  diagnosis: Diagnosis,
-  names: readonly string[],
-): Values {
-  const { run, values } = diagnosis;
-  const defaults = (pageOf(file, diagnosis).runbook?.parameters ?? []).flatMap((parameter) =>
-    parameter.default === undefined ? [] : [[parameter.name, parameter.default] as const],
-  );
-  const { each } = run.steps.findLast((step) => step.file === file && step.id === id) ?? {};
-  const all = { ...Object.fromEntries(defaults), ...values, ...each };
-  return Object.fromEntries(
-    withoutSecrets(all, diagnosis).filter(([name]) => names.includes(name)),
-  );
+/** A value that a step has computed may be a secret that nobody listed, so it is given only if the ticket has it already. */
+function findValues(step: Step, earlier: readonly Step[], diagnosis: Diagnosis) {
+  const { next, run, plan } = diagnosis;
+  const printed = [
+    ...earlier.map((each) => each.code),
+    ...run.steps.map(({ stdout }) => stdout),
+  ].join('\n');
+  const known = { ...plan.target?.env, ...next.values };
+  const isOfRun = (name: string): boolean =>
+    Object.hasOwn(known, name) ||
+    plan.secrets.includes(name) ||
+    (next.shell[name] !== null &&
+      earlier.some((each) =>
+        new RegExp(`(?<![\\w$\{])${name}\\b|(?:^|[;&])\\s*(?:\\.|source|eval) `, 'm').test(
+          each.code,
+        ),
+      )) ||
+    earlier.some((each) => namesSetBy(each).includes(name));
+  const names = usedNames({ ...step, each: [] }).filter(isOfRun);
+  const plain = names.flatMap((name) => {
+    const value = next.shell[name] ?? null;
+    const isShown =
+      value !== null &&
+      (value === next.values[name] ||
+        (readArray(value) ?? [value]).every((each) => printed.includes(each)));
+    return isShown ? [[name, value]] : [];
+  });
+  const values: Values = Object.fromEntries(withoutSecrets(Object.fromEntries(plain), diagnosis));
+  const required = listRequiredNames(step);
+  return {
+    values,
+    missing: names.filter(
+      (name) =>
+        !Object.hasOwn(values, name) && (next.shell[name] !== null || required.includes(name)),
+    ),
+  };
 }
 
 function withoutSecrets(values: Values, { plan, mask }: Diagnosis): readonly [string, string][] {
@@ -123,7 +184,8 @@ function withoutSecrets(values: Values, { plan, mask }: Diagnosis): readonly [st
 
 /** The address that alerts have for the page; for a page without one, that of the alert's own page. */
 function linkTo(page: Runbook, diagnosis: Diagnosis): string | undefined {
-  const { docs, plan, values } = diagnosis;
+  const { docs, plan } = diagnosis;
+  const values = { ...diagnosis.values, ...diagnosis.next.values };
   if (docs === undefined) return undefined;
   const [slug] = [...(page.runbook?.alerts ?? []).map(alertSlug), ...(page.runbook?.aliases ?? [])];
   if (slug === undefined)
@@ -136,7 +198,14 @@ function linkTo(page: Runbook, diagnosis: Diagnosis): string | undefined {
 }
 
 function guideCommand(diagnosis: Diagnosis): string {
-  const { runbook, target, parameters } = diagnosis.plan;
+  const { runbook, target, route } = diagnosis.plan;
+  const visited = new Set(diagnosis.run.steps.map(({ file }) => file));
+  const labelled = Object.values(route?.courses ?? {})
+    .flatMap((course) => (visited.has(course.file) ? course.parameters : []))
+    .flatMap(({ name, label = '' }) =>
+      Object.hasOwn(diagnosis.labels, label) ? [[name, diagnosis.labels[label]]] : [],
+    );
+  const parameters = { ...Object.fromEntries(labelled), ...diagnosis.plan.parameters };
   const words = [
     runbook.file,
     ...(target ? ['--target', target.name] : []),

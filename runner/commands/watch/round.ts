@@ -1,10 +1,11 @@
 // One round of `runbook watch`: checks the affected pages and runs those without errors.
 
-import { enforcePolicy, policyGate } from '../../cli/enforce-policy.ts';
+import { enforcePolicy } from '../../cli/enforce-policy.ts';
 import { describeEnvironment } from '../../cli/environment.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { filesOf, type LoadedPage } from '../../cli/load-pages.ts';
 import { type OpenedPages, onlyTagged, type PageOptions } from '../../cli/open-pages.ts';
+import { policyGate } from '../../cli/policy-gate.ts';
 import { consentOf, environmentOf } from '../../cli/prepare-runs.ts';
 import { onlyErrors, printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
 import { reportRun } from '../../cli/report-run.ts';

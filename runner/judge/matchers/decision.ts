@@ -8,7 +8,7 @@ import type { Variables } from './placeholder.ts';
 
 /** The part of a decision that says which row fits. */
 export interface Conditions extends Pick<Decision, 'span'> {
-  readonly rows: readonly Pick<DecisionRow, 'when'>[];
+  readonly rows: readonly (Pick<DecisionRow, 'when'> & Partial<Pick<DecisionRow, 'action'>>)[];
 }
 
 /** Looks at both streams, as the reader of a terminal does. `row` is the index of the one that matches. */
@@ -34,6 +34,7 @@ function matchRow(
   lines: readonly string[],
   variables: Variables,
 ): MatchResult | undefined {
+  if (when.kind === 'no-answer') return undefined;
   if (when.kind !== 'lines')
     return when.kind === 'anything' || lines.length === 0 ? { captured: [] } : undefined;
   for (const line of lines) {

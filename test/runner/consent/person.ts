@@ -60,3 +60,10 @@ export function guidedPerson({ steps, confirms, quitsAt }: World) {
     return (isWilling ? ['', 'y', id] : [''])[attempt] ?? 's';
   };
 }
+
+/** The same, with shells that begin in the folder. The tests of a file run one at a time, in their own process. */
+export const inFolder: typeof atTerminal = async (cwd, ...rest) => {
+  const before = process.cwd();
+  process.chdir(cwd);
+  return await atTerminal(cwd, ...rest).finally(() => process.chdir(before));
+};

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunbookReport, RunReport, StepReport } from '../../../runner/index.ts';
-import { byTheBook, causesOf } from '../../../starlight/data/causes.ts';
+import { byTheBook, causesOf, countEnds } from '../../../starlight/data/causes.ts';
 import { stepVerdicts } from '../../../starlight/data/verdict.ts';
 
 const step = (file: string, more: Partial<StepReport> = {}) =>
@@ -27,14 +27,9 @@ const report = {
   ],
 } as unknown as RunReport;
 
-test('a cause counts if it was mended or rightly escalated, and steps by hand are told apart', () => {
+test('a cause counts if it has passed, and gets an end also from an older report', () => {
   const causes = causesOf(report);
-  expect(causes.map(({ end }) => end)).toEqual([
-    'mended',
-    'mended with a step by hand',
-    'rightly escalated',
-    'not mended',
-  ]);
+  expect(causes.map(({ end }) => end)).toEqual(['fixed', 'handed over', 'handed over', 'missed']);
   expect(byTheBook(causes)).toBe('3 of 4');
 });
 
@@ -49,5 +44,19 @@ test('a step has the verdict of the scenarios that reached it, unless its page h
     'passed',
     'passed',
     undefined,
+  ]);
+});
+
+test('a run that could not be judged is never published as fixed, and harm is named', () => {
+  const runbooks = [
+    { outcome: 'error' },
+    { outcome: 'skip' },
+    { outcome: 'fail', end: 'harm' },
+    { end: 'mitigated' },
+  ].map((more) => run('A', [], more));
+  const causes = causesOf({ runbooks } as unknown as RunReport);
+  expect([byTheBook(causes), countEnds(causes)]).toEqual([
+    '1 of 4',
+    '1 mitigated, 1 did harm, 2 not judged',
   ]);
 });

@@ -1,4 +1,6 @@
 // The entries of a journal: one JSON object per line, in chronological order. Journals never contain secrets.
+
+import type { Change } from '../../../model/change.ts';
 import type { RowReport } from '../../../model/report.ts';
 import type { Outcome } from '../../../model/verdict.ts';
 
@@ -43,6 +45,8 @@ export interface Started extends Stamped, Witness {
 /** Another process continues the journal in a new shell. */
 export interface Resumed extends Stamped, Witness {
   readonly kind: 'resumed';
+  /** It undoes the changes of the journal, instead of continuing its steps. */
+  readonly undo?: true;
   /** First step to run. */
   readonly step: string;
   /** Differs from `started` if the page has changed and the user continued anyway. */
@@ -56,6 +60,8 @@ export interface VariableSet extends Stamped {
   /** Absent for secrets, and masked if it contains one. Both must be asked for again. */
   readonly value?: string;
   readonly source: 'parameter' | 'capture' | 'operator';
+  /** A turn of a loop, a linked page or an undo has ended: the variable has an earlier value again, or none. */
+  readonly scope?: 'restored' | 'removed';
 }
 
 /** One step at one place of the run. */
@@ -76,8 +82,26 @@ export interface EarlyEnd {
   readonly reason: string;
 }
 
-export interface Decided extends Stamped, StepPlace {
+/** Only in runs whose pages have an undo. */
+export interface UndoFacts {
+  /** The step is a change. `values`: those that its undo needs, before the step or after it. */
+  readonly change?: Pick<Change, 'at' | 'values'>;
+  /** The step is the undo of the change with this `at`. */
+  readonly undoes?: number;
+}
+
+/** Edits of a JSON value: each is a path with its new value, or a path alone for a key that is removed. */
+export type Patch = readonly {
+  readonly path: readonly (string | number)[];
+  readonly value?: unknown;
+}[];
+
+export interface Decided extends Stamped, StepPlace, UndoFacts {
   readonly kind: 'decided';
+  /** Where the walk stands before the step, as edits of the last checkpoint. Absent: the steps simply follow each other. */
+  readonly checkpoint?: Patch;
+  /** With `leave`: what the user asked for in place of the next step. */
+  readonly request?: 'undo' | 'reenter';
   /** Line of the step's opening fence. */
   readonly line: number;
   /** `leave`: continue although the step did not pass. */
@@ -88,7 +112,7 @@ export interface Decided extends Stamped, StepPlace {
   readonly row?: RowReport;
 }
 
-export interface Finished extends Stamped, StepPlace {
+export interface Finished extends Stamped, StepPlace, UndoFacts {
   readonly kind: 'finished';
   readonly line: number;
   readonly title: string;

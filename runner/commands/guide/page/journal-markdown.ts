@@ -53,10 +53,16 @@ function tellEntry(entry: JournalEntry): readonly [what: string, details: string
     case 'started':
       return [entry.rollback === true ? 'started Rollback' : 'started', `by ${entry.who}`];
     case 'resumed':
+      if (entry.undo) return ['started to undo', `by ${entry.who} on ${entry.host}`];
       return ['resumed', `by ${entry.who} on ${entry.host}, at step \`${entry.step}\``];
     case 'variable': {
+      if (entry.scope === 'removed')
+        return [`\`${entry.name}\` has no value`, 'its scope has ended'];
       const value = entry.value === undefined ? 'a secret' : codeSpan(entry.value);
-      return [`\`${entry.name}\` = ${value}`, sources[entry.source]];
+      return [
+        `\`${entry.name}\` = ${value}`,
+        entry.scope ? 'an earlier value' : sources[entry.source],
+      ];
     }
     case 'decided':
       return [

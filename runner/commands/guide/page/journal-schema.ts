@@ -18,6 +18,8 @@ const place = {
   page: z.string().exactOptional(),
   each: z.record(name, z.string()).exactOptional(),
   routed: z.literal(true).exactOptional(),
+  change: z.object({ at: z.int(), values: z.record(name, z.string().nullable()) }).exactOptional(),
+  undoes: z.int().exactOptional(),
 };
 const row = z
   .object({ index: z.int().min(0), line, when: z.string(), action: z.string() })
@@ -37,13 +39,21 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
     rollback: z.boolean().exactOptional(),
     steps: z.record(z.string(), z.string()),
   }),
-  z.object({ at, kind: z.literal('resumed'), ...witness, step: z.string(), sha256 }),
+  z.object({
+    at,
+    kind: z.literal('resumed'),
+    ...witness,
+    undo: z.literal(true).exactOptional(),
+    step: z.string(),
+    sha256,
+  }),
   z.object({
     at,
     kind: z.literal('variable'),
     name,
     value: z.string().exactOptional(),
     source: z.enum(['parameter', 'capture', 'operator']),
+    scope: z.enum(['restored', 'removed']).exactOptional(),
   }),
   z.object({
     at,
@@ -52,6 +62,15 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
     row,
     line,
     choice: z.enum(['run', 'retry', 'skip', 'leave', 'quit']),
+    request: z.enum(['undo', 'reenter']).exactOptional(),
+    checkpoint: z
+      .array(
+        z.object({
+          path: z.array(z.union([z.string(), z.int().min(0)])),
+          value: z.unknown().exactOptional(),
+        }),
+      )
+      .exactOptional(),
     reason: z.string().exactOptional(),
   }),
   z.object({

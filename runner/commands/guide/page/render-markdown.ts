@@ -1,9 +1,9 @@
 // Renders Markdown for a terminal: wrapped and indented, with tables in columns. Hides only comments.
-import type { Code, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast';
+import type { Code, List, ListItem, PhrasingContent, RootContent, Table } from 'mdast';
 import stringWidth from 'string-width';
 import { escapeControls } from '../../../model/escape-controls.ts';
 import { type Colors, inlineRuns, plainInline } from './inline.ts';
-import { readTable, renderTable } from './table.ts';
+import { renderTable } from './table.ts';
 import { wrap } from './wrap.ts';
 
 /** Placeholder for a step, with the line of its opening fence. */
@@ -18,14 +18,10 @@ export interface RenderOptions {
   /** Width in columns. */
   readonly width: number;
   readonly colors: Colors;
-  /** The lines of the page. */
-  readonly lines: readonly string[];
   /** Opening lines of the fences that are steps. */
   readonly steps: ReadonlySet<number>;
   /** Opening lines of expectations, which are shown with their step. */
   readonly expectations: ReadonlySet<number>;
-  /** Parser for the content of table cells. */
-  readonly parseInline: (markdown: string) => readonly PhrasingContent[];
 }
 
 /** Separates the blocks by empty lines. */
@@ -42,7 +38,9 @@ export function renderBlock(block: RootContent, options: RenderOptions): readonl
     case 'heading':
       return renderHeading(block.depth, block.children, options);
     case 'paragraph':
-      return renderParagraph(block, options);
+      return wrap(inlineRuns(block.children, options.colors), { width: options.width });
+    case 'table':
+      return renderCells(block, options);
     case 'list':
       return renderList(block, options);
     case 'blockquote':
@@ -74,25 +72,9 @@ function renderHeading(
   return indent(wrap(runs, { width: width - 2 }), colors.dim('▸ '), '  ') as string[];
 }
 
-function renderParagraph(paragraph: Paragraph, options: RenderOptions): readonly string[] {
-  const { colors, width, parseInline } = options;
-  const table = readTable(sourceLines(paragraph, options.lines));
-  if (table === undefined) return wrap(inlineRuns(paragraph.children, colors), { width });
-  return renderTable(table, {
-    width,
-    bold: colors.bold,
-    dim: colors.dim,
-    cell: (markdown) => inlineRuns(parseInline(markdown), colors),
-  });
-}
-
-/** Without the prefix of the surrounding blocks, such as `> `. */
-function sourceLines({ position }: Paragraph, lines: readonly string[]): readonly string[] {
-  if (position === undefined) return [];
-  const { start, end } = position;
-  return lines
-    .slice(start.line - 1, end.line)
-    .map((line) => line.slice(start.column - 1).replace(/^[\s>]+/, ''));
+function renderCells({ children }: Table, { colors, width }: RenderOptions): readonly string[] {
+  const rows = children.map((row) => row.children.map((cell) => inlineRuns(cell.children, colors)));
+  return renderTable(rows, { width, bold: colors.bold, dim: colors.dim });
 }
 
 function renderList(list: List, options: RenderOptions): readonly Rendered[] {

@@ -72,7 +72,8 @@ function readShell(
   /** Undefined: a secret. Null: lost. */
   const values = new Map<string, string | undefined | null>();
   for (const entry of entries) {
-    if (entry.kind === 'variable')
+    if (entry.kind === 'variable' && entry.scope === 'removed') values.delete(entry.name);
+    else if (entry.kind === 'variable')
       values.set(entry.name, masked.test(entry.value ?? '') ? undefined : entry.value);
     if (entry.kind !== 'finished') continue;
     // Older journals say nothing about the shell.

@@ -1,35 +1,8 @@
-// Parses and renders GitHub tables. The runner's Markdown parser treats them as paragraphs.
+// Lays out a table for a terminal.
 import stringWidth from 'string-width';
 import { type Paint, type Run, widthOf, wrap } from './wrap.ts';
 
-export interface Table {
-  readonly head: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-}
-
-const delimiterRow = /^\s*\|?[ \t]*:?-+:?[ \t]*(?:\|[ \t]*:?-+:?[ \t]*)*\|?[ \t]*$/;
-
-/** Cells contain Markdown. Undefined if the lines are not a table. */
-export function readTable(lines: readonly string[]): Table | undefined {
-  const [first = '', second = '', ...rest] = lines;
-  if (!first.includes('|') || !delimiterRow.test(second)) return undefined;
-  const head = splitRow(first);
-  if (splitRow(second).length !== head.length) return undefined;
-  const rows = rest.map((line) => {
-    const cells = splitRow(line);
-    return head.map((_, index) => cells[index] ?? '');
-  });
-  return { head, rows };
-}
-
-/** Splits at every unescaped `|`. */
-function splitRow(line: string): readonly string[] {
-  const inner = line
-    .trim()
-    .replace(/^\|/, '')
-    .replace(/(?<!\\)\|$/, '');
-  return inner.split(/(?<!\\)\|/).map((cell) => cell.trim().replaceAll('\\|', '|'));
-}
+type Cell = readonly Run[];
 
 const gap = '  ';
 /** Minimum width of a column, even if the table becomes wider than the terminal. */
@@ -37,17 +10,19 @@ const narrowest = 8;
 
 export interface TableLook {
   readonly width: number;
-  readonly cell: (markdown: string) => readonly Run[];
   readonly bold: Paint;
   readonly dim: Paint;
 }
 
 /** Wraps cells within their columns. Adds a line below the head, and between rows if a cell has several lines. */
-export function renderTable({ head, rows }: Table, look: TableLook): readonly string[] {
+export function renderTable(
+  [head = [], ...rows]: readonly (readonly Cell[])[],
+  look: TableLook,
+): readonly string[] {
   const bold = (run: Run): Run => ({ ...run, paint: (text) => look.bold(run.paint(text)) });
   const cells = [
-    head.map((cell) => look.cell(cell).map(bold)),
-    ...rows.map((row) => row.map((cell) => look.cell(cell))),
+    head.map((cell) => cell.map(bold)),
+    ...rows.map((row) => head.map((_, column) => row[column] ?? [])),
   ];
   const widths = narrow(naturalWidths(cells), look.width);
   const shown = cells.map((row) => renderRow(row, widths));

@@ -1,5 +1,5 @@
-// Where a journal is resumed if its page has decisions or loops. A remedy is never entered from the journal: what was
-// true then may not be now, so the deciding step runs again.
+// Where a journal is resumed if it has no checkpoint that fits its pages: an older release wrote it, or its step is gone.
+// Only the main path can be told from its entries, so a remedy begins at its top again.
 import { describeWhen } from '../../../model/decision.ts';
 import type { Plan } from '../../../model/plan.ts';
 import type { RowReport } from '../../../model/report.ts';

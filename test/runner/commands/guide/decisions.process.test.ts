@@ -81,9 +81,7 @@ describe('a decision', () => {
       expect(await first.exit()).toBe(130);
       const screen = openGuide(folder, [...down, '--resume']);
       await screen.waitFor('Another row matches now, but “Restart” was left at step `undrain`');
-      await talk(screen, [prompt, 'b']);
-      await screen.waitFor('This step already ran in this run');
-      await talk(screen, [prompt, 's'], ['go back) ›', 'done before'], [prompt, 'y']);
+      await talk(screen, [prompt, 'b'], [prompt, 'y']);
       expect(await screen.exit()).toBe(0);
       expect(effectsIn(folder)).toBe('start db-a\nundrain db-a\n');
     },
@@ -99,7 +97,7 @@ describe('a loop', () => {
     await talk(first, [prompt, 'q']);
     await first.exit();
     const screen = openGuide(folder, ['docs/roll.md', '--yes-read-only', '--resume']);
-    await talk(screen, ['the list of a loop, again ›', 'a b c'], [prompt, 'y'], [prompt, 'y']);
+    await talk(screen, [prompt, 'y'], [prompt, 'y']);
     expect(await screen.exit()).toBe(0);
     expect(effectsIn(folder)).toBe('stop pid-a\nstop pid-b\nstop pid-c\n');
     expect(screen.shown()).toContain('of 8 steps, 8 held');

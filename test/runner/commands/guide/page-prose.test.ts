@@ -4,7 +4,7 @@ import {
   type PageProse,
   readPageProse,
 } from '../../../../runner/commands/guide/page/page-prose.ts';
-import { parseInline, parseMarkdown } from '../../../../runner/parse/markdown.ts';
+import { parseMarkdown } from '../../../../runner/parse/markdown.ts';
 
 /** `@a` on a line of its own is a step, `@!a` one of a branch. */
 function read(page: string): { readonly prose: PageProse; readonly at: (name: string) => number } {
@@ -14,11 +14,9 @@ function read(page: string): { readonly prose: PageProse; readonly at: (name: st
   const prose = readPageProse(parseMarkdown(source), {
     width: 40,
     colors: pc.createColors(false),
-    lines,
     steps: new Set(fences),
     expectations: new Set(),
     asides: new Set(fences.filter((line) => lines[line - 1]?.includes('!'))),
-    parseInline,
   });
   return { prose, at: (name) => lines.indexOf(`\`\`\`bash ${name}`) + 1 };
 }

@@ -7,16 +7,14 @@ import {
   renderBlocks,
 } from '../../../../runner/commands/guide/page/render-markdown.ts';
 import { escapeControls } from '../../../../runner/model/escape-controls.ts';
-import { parseInline, parseMarkdown } from '../../../../runner/parse/markdown.ts';
+import { parseMarkdown } from '../../../../runner/parse/markdown.ts';
 
 function render(markdown: string, width = 40, steps: readonly number[] = []): readonly Rendered[] {
   return renderBlocks(parseMarkdown(markdown).children, {
     width,
     colors: pc.createColors(false),
-    lines: markdown.split('\n'),
     steps: new Set(steps),
     expectations: new Set(),
-    parseInline,
   });
 }
 

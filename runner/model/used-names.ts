@@ -1,6 +1,7 @@
 // The variables that a step takes from its shell. Found in its text, so a name in quotes or in a comment counts too.
-import type { Step } from '../../../model/runbook.ts';
-import { variablesUsedBy } from '../../../model/step-variables.ts';
+import type { Step } from './runbook.ts';
+import { classOf } from './step-class.ts';
+import { variablesUsedBy } from './step-variables.ts';
 
 const inArithmetic = /\(\(([^()]*)/g;
 const inProgram = /\b(?:environ(?:\.get)?|getenv|env)\s*[.[(]\s*["']?([A-Za-z_]\w*)/g;
@@ -18,6 +19,20 @@ export function usedNames(step: Step): readonly string[] {
     ...found(inProgram),
   ]);
   return [...names].filter((name) => !setsFirst(code, name));
+}
+
+/** Those whose empty value could lead to a wrong change: the step neither tests them nor has a fallback. */
+export function listRequiredNames(step: Step): readonly string[] {
+  const { code, decision, captures } = step;
+  if (classOf(step) === 'read-only' && decision === undefined && !step.isByHand) return [];
+  const own = [...captures, ...(decision?.rows ?? []).flatMap((row) => row.captures)];
+  return usedNames({ ...step, each: [] }).filter(
+    (name) =>
+      !own.includes(name) &&
+      !new RegExp(
+        `\\$\\{${name}:?[-+=]|\\s-[nz] "?\\$\\{?${name}\\b(?="?\\}?"? *(?:\\]|&&|\\|\\|))|(?:^|[\\s;&|({])${name}=(?!"?\\$\\{?${name}\\b)|--arg ${name} `,
+      ).test(code),
+  );
 }
 
 function setsFirst(code: string, name: string): boolean {

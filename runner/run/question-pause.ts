@@ -1,0 +1,32 @@
+// While a person is asked, nothing else may be printed: the progress line would erase the question.
+import type { RunEvent } from '../model/event.ts';
+import type { StepGate } from './context.ts';
+
+export function pauseForQuestions(
+  emit: (event: RunEvent) => void,
+  gate: StepGate | undefined,
+): { readonly emit: typeof emit; readonly gate: StepGate | undefined } {
+  let held: RunEvent[] | undefined;
+  let last: Promise<unknown> = Promise.resolve();
+  const alone = <T>(ask: () => Promise<T>): Promise<T> => {
+    const answer = last.then(async () => {
+      const events: RunEvent[] = [];
+      held = events;
+      // The lines of the steps above are still on their way to the terminal.
+      await new Promise(setImmediate);
+      return ask().finally(() => {
+        held = undefined;
+        for (const event of events) emit(event);
+      });
+    });
+    last = Promise.allSettled([answer]);
+    return answer;
+  };
+  return {
+    emit(event) {
+      if (held === undefined) emit(event);
+      else if (event.kind !== 'run-progressed') held.push(event);
+    },
+    gate: gate && ((visit) => gate({ ...visit, alone })),
+  };
+}

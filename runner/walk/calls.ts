@@ -1,0 +1,154 @@
+// Calls the procedure that a row leads to, with its parameters, and leaves it again.
+import type { Parameter } from '../model/parameter.ts';
+import { refuseValue } from '../model/parameter-value.ts';
+import type { LinkedPage } from '../model/route.ts';
+import type { Step } from '../model/runbook.ts';
+import { namesSetBy } from '../model/step-variables.ts';
+import { usedNames } from '../model/used-names.ts';
+import type { Draft } from './draft.ts';
+import { bind, endScope, isFree } from './scopes.ts';
+import type { Bindings, CallFrame, PageUse } from './state.ts';
+
+/** Returns the reason why it cannot be called, if there is one. */
+export function pushCall(
+  draft: Draft,
+  kind: CallFrame['kind'],
+  procedure: string,
+): string | undefined {
+  const { state, program } = draft;
+  const { file, title, parameters } = program.getBody({ procedure, hasSetup: false });
+  if (state.stack.some((frame) => frame.procedure === procedure))
+    return `The pages lead in a circle: “${title}” is reached again before it has ended`;
+  const resolved = parameters.map((parameter) => resolveArgument(draft, parameter, file));
+  const problem = resolved.find((each) => typeof each === 'string');
+  if (problem !== undefined) return problem;
+  const isLinked = file !== draft.file;
+  const frame: CallFrame = {
+    kind,
+    procedure,
+    isLinked,
+    hasSetup: false,
+    step: null,
+    loops: [],
+    bound: {},
+    findings: [],
+    shadowed: {},
+    since: state.clock,
+  };
+  state.stack.push(frame);
+  const owner = state.stack.findLast((each) => each.isLinked) ?? frame;
+  for (const { name, value, source } of resolved.filter((each) => typeof each !== 'string')) {
+    bind(draft, name, value);
+    if (source !== undefined) owner.bound = { ...owner.bound, [name]: source };
+  }
+  frame.hasSetup = isLinked && !reuseSetup(draft, file);
+  draft.goTo(program.getBody(frame).steps[0]?.id);
+  return undefined;
+}
+
+/** A linked page leaves only those values that its caller does not have. */
+export function popCall(draft: Draft): void {
+  const { frame } = draft;
+  if (frame.isLinked) notePageUse(draft);
+  const results = Object.keys(frame.shadowed).filter(
+    (name) => !Object.hasOwn(frame.bound, name) && isFree(draft, frame, name),
+  );
+  endScope(draft, frame, results);
+  draft.state.stack.pop();
+}
+
+interface Argument {
+  readonly name: string;
+  readonly value: string;
+  /** Absent: the caller has it. */
+  readonly source?: 'label' | 'default';
+}
+
+/** By name from the caller, else from the alert, else the default. A string is the reason why there is no value. */
+function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argument | string {
+  const { name, label = '' } = parameter;
+  const origin = findOrigin(draft, name);
+  const given = origin === undefined ? null : draft.read(name);
+  const { labels } = draft.state;
+  const labelled = Object.hasOwn(labels, label) ? labels[label] : undefined;
+  const choose = `; choose with \`--param ${name}=VALUE\``;
+  if (labelled === null && (given === null || origin === 'default'))
+    return `The alerts differ in the label \`${label}\`, which \`${file}\` needs${choose}`;
+  if (origin === 'default' && labelled !== undefined && labelled !== given)
+    return `\`${name}\` has its default, \`${given}\`, but \`${file}\` takes it from the label \`${label}\`, which is \`${labelled}\`${choose}`;
+  const value = given ?? labelled ?? parameter.default;
+  if (value === undefined) return `\`${file}\` needs a value for \`${name}\``;
+  const refused = refuseValue(parameter, value);
+  if (refused !== undefined) return `${refused} (a parameter of \`${file}\`)`;
+  return given === null
+    ? { name, value, source: labelled === undefined ? 'default' : 'label' }
+    : { name, value };
+}
+
+function findOrigin(
+  { state, program }: Draft,
+  name: string,
+): 'run' | 'label' | 'default' | undefined {
+  if (state.assigned.includes(name)) return 'run';
+  const binder = state.stack.findLast(({ bound }) => Object.hasOwn(bound, name));
+  return binder?.bound[name] ?? (program.source.parameters.includes(name) ? 'run' : undefined);
+}
+
+/** Setup runs again only if a value that it uses has changed. */
+function reuseSetup(draft: Draft, file: string): boolean {
+  const { state, program } = draft;
+  const page = program.source.route?.pages[file];
+  if (
+    page === undefined ||
+    state.stack.slice(0, -1).some((frame) => program.getBody(frame).file === file)
+  )
+    return true;
+  const last = state.pageUses.findLast((use) => use.file === file);
+  if (!last?.isSetUp || differs(last, readInputs(draft, page, page.setup))) return false;
+  for (const name of page.setup.flatMap(namesSetBy)) {
+    const value = last.values[name] ?? null;
+    if (value !== null && value !== draft.read(name)) bind(draft, name, value);
+  }
+  return true;
+}
+
+function notePageUse(draft: Draft): void {
+  const { state, program, frame, file } = draft;
+  const page = program.source.route?.pages[file];
+  const both = [...(page?.setup ?? []), ...(page?.teardown ?? [])];
+  if (page === undefined || both.length === 0) return;
+  const names = [...page.parameters, ...both.flatMap(usedNames), ...page.setup.flatMap(namesSetBy)];
+  const own = names.filter(
+    (name) =>
+      page.parameters.includes(name) ||
+      Object.hasOwn(frame.shadowed, name) ||
+      program.scoped.has(name),
+  );
+  const values = Object.fromEntries(
+    Object.entries(draft.readAll(own)).filter(([, value]) => value !== null),
+  );
+  const last = state.pageUses.findLast((use) => use.file === file);
+  const same = last && !differs(last, readInputs(draft, page, both)) ? last : undefined;
+  const isSetUp = !frame.hasSetup || program.findIndex(frame) >= page.setup.length;
+  state.pageUses = [
+    ...state.pageUses.filter((use) => use !== same),
+    { file, values: { ...same?.values, ...values }, isSetUp },
+  ];
+}
+
+/** What the steps take from the calling page: parameters, and its elements and captures. */
+function readInputs(draft: Draft, page: LinkedPage, steps: readonly Step[]): Bindings {
+  const { program, state, frame } = draft;
+  const own = [...page.setup, ...program.getBody(frame).steps].flatMap(namesSetBy);
+  const isOfCaller = (name: string): boolean =>
+    program.scoped.has(name) && !own.includes(name) && !state.results.includes(name);
+  return draft.readAll(
+    steps.flatMap(usedNames).filter((name) => page.parameters.includes(name) || isOfCaller(name)),
+  );
+}
+
+function differs({ values }: PageUse, now: Bindings): boolean {
+  return Object.entries(now).some(
+    ([name, value]) => value !== null && (values[name] ?? value) !== value,
+  );
+}

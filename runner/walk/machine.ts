@@ -1,0 +1,145 @@
+// The walk through decisions, remedies, loops and linked pages, as a pure state machine. It executes nothing, and knows
+// no shell: the caller runs the step at `findPosition`, and passes its result to `advanceWalk`.
+import type { Omission } from '../model/report.ts';
+import { classOf, isChange } from '../model/step-class.ts';
+import { assignedNames } from '../model/step-variables.ts';
+import {
+  createFinding,
+  findTransition,
+  followFinding,
+  isSameFinding,
+  returnToCaller,
+  stopAndPass,
+} from './decisions.ts';
+import { Draft, type Halt } from './draft.ts';
+import { endTurn, enterLoop, isInside } from './loops.ts';
+import { listElements } from './position.ts';
+import { listCaptures, type Program } from './program.ts';
+import { claim, shadow } from './scopes.ts';
+import type { Bindings, Values, WalkState } from './state.ts';
+import { reenter, suspend } from './suspend.ts';
+import { beginUndo, canUndo, continueUndo, listLatestChanges } from './undo.ts';
+
+export interface StepResult {
+  readonly kind: 'result';
+  /** `skip`: it was not begun. */
+  readonly outcome: 'pass' | 'fail' | 'skip';
+  /**
+   * `stop`: end the walk. `undo`: take back the latest changes, and end it. `reenter`: continue the suspended
+   * procedure, whichever row matches. Default: go on.
+   */
+  readonly request?: 'stop' | 'undo' | 'reenter' | undefined;
+  /** Index of the row to follow. Absent: the next step follows. */
+  readonly row?: number | undefined;
+  readonly captured?: Values | undefined;
+  /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
+  readonly noAnswer?: string | undefined;
+  /** The values of `Position.undoNames` after the step. */
+  readonly undoValues?: Bindings | undefined;
+}
+
+/** `start`: moves a new state to its first step. `recheck`: goes back to the step that led here, and returns after it. */
+export type WalkEvent = StepResult | { readonly kind: 'start' | 'recheck' };
+
+export type Advance =
+  /** Nothing has happened: call again with these variables too. */
+  | { readonly needs: readonly string[] }
+  | {
+      readonly state: WalkState;
+      /** Variables to set or remove before the next step. */
+      readonly bindings: Bindings;
+      readonly omissions: readonly Omission[];
+      readonly halt: Halt | undefined;
+    };
+
+/** `variables`: current values. An array is given as JSON. */
+export function advanceWalk(
+  program: Program,
+  before: WalkState,
+  event: WalkEvent,
+  variables: Bindings,
+): Advance {
+  const draft = new Draft(program, before, variables);
+  if (event.kind === 'result') takeResult(draft, event);
+  if (event.kind === 'recheck') suspend(draft);
+  moveToStep(draft);
+  const { state, bindings, omissions, halt, unknown } = draft;
+  return unknown.size > 0 ? { needs: [...unknown] } : { state, bindings, omissions, halt };
+}
+
+function moveToStep(draft: Draft): void {
+  const { state, program } = draft;
+  while (state.stack.length > 0 && state.undo === undefined) {
+    const { frame } = draft;
+    const step = program.findStep(frame);
+    const [open, next] = [frame.loops.at(-1), step?.each?.[frame.loops.length]];
+    if (open !== undefined && !isInside(step, frame.loops)) endTurn(draft, open);
+    else if (next !== undefined) enterLoop(draft, next);
+    else if (step !== undefined) {
+      shadow(draft, listCaptures(step), 'binding');
+      shadow(draft, assignedNames(step.code), 'assignment');
+      return;
+    } else if (program.source.undoneSteps) beginUndo(draft, 'request', state.changes.toReversed());
+    else returnToCaller(draft);
+  }
+}
+
+function takeResult(draft: Draft, result: StepResult): void {
+  const { state } = draft;
+  const { undo } = state;
+  state.isStopped ||= result.request === 'stop';
+  if (undo === undefined) noteStep(draft, result);
+  state.clock += 1;
+  if (undo !== undefined) continueUndo(draft, undo, result.outcome === 'pass');
+  else if (state.isStopped) draft.goToNext();
+  else if (result.request === 'undo') beginUndo(draft, 'request', listLatestChanges(state));
+  else decide(draft, result);
+  state.suspended = undefined;
+}
+
+function noteStep(draft: Draft, { outcome, captured = {}, undoValues = {} }: StepResult): void {
+  const { state, program, step, file } = draft;
+  const elements = listElements(state);
+  const set = [...step.captures, ...Object.keys(captured), ...assignedNames(step.code)];
+  const handed = [...set, ...Object.keys(elements)].filter(
+    (name) => program.handed.has(name) && !state.assigned.includes(name),
+  );
+  if (handed.length > 0) state.assigned = [...state.assigned, ...handed];
+  claim(draft, set);
+  if (outcome === 'skip') return;
+  if (classOf(step) !== 'read-only') state.changedAt = state.clock;
+  if (!program.hasUndo || !isChange(step) || program.source.undoneSteps) return;
+  const change = { at: state.clock, file, step: step.id, elements, values: undoValues };
+  // A restored state has the change already if it was begun before.
+  state.changes = [...state.changes.filter(({ at }) => at !== change.at), change];
+}
+
+function decide(
+  draft: Draft,
+  { row: index = -1, captured = {}, request, noAnswer }: StepResult,
+): void {
+  const { state, frame, step, program } = draft;
+  const row = step.decision?.rows[index];
+  const finding = row && createFinding(row, captured, state.clock - 1);
+  const before = frame.findings.at(-1);
+  const isSame = finding !== undefined && isSameFinding(finding, before);
+  if (state.suspended && (isSame || finding === undefined || request === 'reenter'))
+    reenter(draft, state.suspended);
+  else if (finding === undefined) draft.goToNext();
+  else if (noAnswer !== undefined)
+    stopAndPass(
+      draft,
+      'escalation',
+      `${noAnswer}. The page’s row may not apply: ${finding.action}`,
+    );
+  else {
+    const latest = listLatestChanges(state);
+    const tried = latest.filter(({ at }) => before !== undefined && at > before.at);
+    const isInVain = isSame || findTransition(draft, index)?.kind === 'stop';
+    frame.findings = [...frame.findings, finding];
+    if (row?.undoes) beginUndo(draft, 'row', latest);
+    else if (program.source.offersUndo && isInVain && canUndo(program, tried))
+      beginUndo(draft, 'offer', tried);
+    else followFinding(draft, finding);
+  }
+}

@@ -1,0 +1,95 @@
+// All the steps that a walk can reach, indexed once.
+import type { Change } from '../model/change.ts';
+import { type Procedure, type Route, routedSteps, stepKey } from '../model/route.ts';
+import type { Step } from '../model/runbook.ts';
+import { namesSetBy } from '../model/step-variables.ts';
+import type { CallFrame } from './state.ts';
+
+export interface ProgramSource {
+  readonly file: string;
+  /** The main path. */
+  readonly steps: readonly Step[];
+  readonly route?: Route | undefined;
+  /** Names of the page's parameters, and of all values that the caller has given. */
+  readonly parameters: readonly string[];
+  /** Whether somebody can accept or skip the undo of a remedy that did not help. */
+  readonly offersUndo?: boolean;
+  /** The main path of an earlier run, whose changes are undone after `steps`. */
+  readonly undoneSteps?: readonly Step[] | undefined;
+}
+
+export interface Body extends Procedure {
+  /** By id, the index of each step. */
+  readonly places: ReadonlyMap<string, number>;
+}
+
+export class Program {
+  readonly source: ProgramSource;
+  readonly hasUndo: boolean;
+  /** The parameters of all procedures. */
+  readonly handed: ReadonlySet<string>;
+  /** Variables that have a value on some paths, or in some turns of a loop, and not in others. */
+  readonly scoped: ReadonlySet<string>;
+  /** All variables that a step sets. */
+  readonly written: ReadonlySet<string>;
+  readonly #steps = new Map<string, Step>();
+  readonly #bodies = new Map<string, Body>();
+
+  constructor(source: ProgramSource) {
+    this.source = source;
+    const { file, steps, route, undoneSteps = [] } = source;
+    const routed = routedSteps(route);
+    for (const part of [{ file, steps: [...undoneSteps, ...steps] }, ...routed])
+      for (const step of part.steps) this.#steps.set(stepKey(part.file, step), step);
+    const all = [...this.#steps.values()];
+    this.hasUndo = all.some(({ undo }) => undo);
+    this.written = new Set(all.flatMap(namesSetBy));
+    this.handed = new Set(
+      Object.values(route?.courses ?? {}).flatMap(({ parameters }) =>
+        parameters.map(({ name }) => name),
+      ),
+    );
+    this.scoped = new Set([
+      ...this.handed,
+      ...all.flatMap(({ each = [] }) => each.map(({ element }) => element)),
+      ...(all.some(({ each, decision }) => each ?? decision) ? all.flatMap(listCaptures) : []),
+    ]);
+  }
+
+  findChange({ file, step }: Pick<Change, 'file' | 'step'>): Step | undefined {
+    return this.#steps.get(stepKey(file, { id: step }));
+  }
+
+  /** Without steps if the pages no longer have the procedure. */
+  getBody({ procedure, hasSetup }: Pick<CallFrame, 'procedure' | 'hasSetup'>): Body {
+    const key = `${hasSetup} ${procedure}`;
+    const known = this.#bodies.get(key);
+    if (known !== undefined) return known;
+    const { file, steps: main, route } = this.source;
+    const own = route?.courses[procedure] ?? {
+      file,
+      title: '',
+      parameters: [],
+      steps: procedure === '' ? main : [],
+    };
+    const steps = [...((hasSetup && route?.pages[own.file]?.setup) || []), ...own.steps];
+    const body = { ...own, steps, places: new Map(steps.map(({ id }, index) => [id, index])) };
+    this.#bodies.set(key, body);
+    return body;
+  }
+
+  /** The index of the frame's step; after the last one, their number. */
+  findIndex(frame: CallFrame): number {
+    const { steps, places } = this.getBody(frame);
+    return places.get(frame.step ?? '') ?? steps.length;
+  }
+
+  findStep(frame: CallFrame, offset = 0): Step | undefined {
+    return this.getBody(frame).steps[this.findIndex(frame) + offset];
+  }
+}
+
+/** Those of its expectations and of all its rows. */
+export function listCaptures({ captures, decision }: Step): readonly string[] {
+  return [...captures, ...(decision?.rows ?? []).flatMap((row) => row.captures)];
+}

@@ -1,0 +1,97 @@
+// Undoes changes, newest first, each with the values that it had.
+import type { Change } from '../model/change.ts';
+import { findRow, findTransition, followFinding, stopAndPass } from './decisions.ts';
+import type { Draft } from './draft.ts';
+import type { Program } from './program.ts';
+import { listScopes, type UndoFrame, type WalkState } from './state.ts';
+
+/**
+ * What *undo* means at the current step, newest first: the changes of the remedy that it has just tried, or else those
+ * of this turn, procedure or page.
+ */
+export function listLatestChanges({ stack, changes }: WalkState): readonly Change[] {
+  const newest = changes.at(-1)?.at ?? -1;
+  const frame = stack.at(-1);
+  const starts = [
+    listScopes(stack).at(-1)?.since ?? 0,
+    ...(frame?.findings ?? []).map(({ at }) => at + 1),
+  ];
+  const since = starts.findLast((start) => start <= newest);
+  return since === undefined
+    ? []
+    : changes.slice(changes.findLastIndex(({ at }) => at < since) + 1).toReversed();
+}
+
+export function canUndo(
+  program: Program,
+  changes: readonly Pick<Change, 'file' | 'step'>[],
+): boolean {
+  const first = changes
+    .map((change) => program.findChange(change))
+    .find((step) => step?.noUndo?.kind !== 'unneeded');
+  return first?.undo !== undefined;
+}
+
+export function beginUndo(
+  draft: Draft,
+  cause: UndoFrame['cause'],
+  changes: readonly Change[],
+): void {
+  draft.state.undo = { cause, queue: changes.map(({ at }) => at), shadowed: {}, hasRun: false };
+  prepareUndo(draft, draft.state.undo);
+}
+
+export function findUndone({ undo, changes }: WalkState): Change | undefined {
+  return undo && changes.findLast(({ at }) => at === undo.queue[0]);
+}
+
+/** After the undo of one change was run or skipped. */
+export function continueUndo(draft: Draft, undo: UndoFrame, hasPassed: boolean): void {
+  const { state } = draft;
+  if (hasPassed) state.changes = state.changes.filter(({ at }) => at !== undo.queue[0]);
+  undo.hasRun ||= hasPassed;
+  undo.queue = undo.queue.slice(1);
+  draft.restore(undo.shadowed);
+  prepareUndo(draft, undo);
+}
+
+function prepareUndo(draft: Draft, undo: UndoFrame): void {
+  const { state, program } = draft;
+  for (let change = findUndone(state); change; change = findUndone(state)) {
+    const step = program.findChange(change);
+    if (step?.undo !== undefined) {
+      undo.shadowed = draft.readAll(Object.keys(change.values));
+      draft.restore(change.values);
+      return;
+    }
+    // Earlier undos expect the state before this change. From a journal, the user was told and decides about each.
+    if (step?.noUndo?.kind !== 'unneeded' && draft.frame.step !== null) break;
+    undo.queue = undo.queue.slice(1);
+  }
+  endUndo(draft, undo);
+}
+
+function endUndo(draft: Draft, { cause, hasRun }: UndoFrame): void {
+  const { state, frame, program } = draft;
+  const blocker = findUndone(state);
+  const finding = frame.findings.at(-1);
+  state.undo = undefined;
+  if (frame.step === null) state.stack = [];
+  else if (state.isStopped) draft.goToNext();
+  else if (blocker !== undefined && (hasRun || cause !== 'offer')) {
+    const why = program.findChange(blocker)?.noUndo?.reason ?? 'the page does not say how';
+    stopAndPass(draft, 'escalation', `\`${blocker.step}\` cannot be undone: ${why}`);
+  } else if (cause === 'request' || finding === undefined)
+    stopAndPass(
+      draft,
+      'escalation',
+      hasRun ? 'Changes were undone on request' : 'The undo was requested, and then not done',
+    );
+  else if (
+    cause === 'offer' &&
+    hasRun &&
+    findTransition(draft, findRow(draft.step, finding))?.kind === 'remedy'
+  )
+    stopAndPass(draft, 'fail', `“${finding.action}” did not help, and was undone`);
+  else followFinding(draft, finding);
+}
