@@ -165,17 +165,20 @@ async function answer(work: () => Promise<Answer>) {
     return { content: [{ type: 'text' as const, text }], structuredContent };
   } catch (error) {
     if (!isUserError(error) && !isHostTrouble(error)) throw error;
-    const text = [error.message, ...(isUserError(error) && error.hint ? [error.hint] : [])].join(
-      '\n',
-    );
-    return { content: [{ type: 'text' as const, text }], isError: true };
+    const hint = isUserError(error) ? error.hint : undefined;
+    const text = hint ? `${error.message}\n${hint}` : error.message;
+    const structuredContent = { state: 'error', reason: error.message, ...(hint && { hint }) };
+    return { content: [{ type: 'text' as const, text }], structuredContent, isError: true };
   }
 }
 
 function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): Answer {
   switch (given.kind) {
     case 'refused':
-      return [`${given.reason}. A person has to do this without you.`, { state: 'refused' }];
+      return [
+        `${given.reason}. A person has to do this without you.`,
+        { state: 'refused', reason: given.reason },
+      ];
     case 'skipped': {
       const { reason, ahead } = given;
       const text = `The page skips this step: ${reason}\nNothing has run. ${describeNext(ahead)}`;
@@ -200,6 +203,7 @@ function describeAnswer(given: StepAnswer, { gate: { target } }: PageSession): A
         ].join('\n'),
         {
           state: 'needs-approval',
+          reason: why,
           command,
           warnings,
           ...(task !== undefined && { by_hand: task }),
@@ -232,6 +236,8 @@ function describeRun({ report, ahead, isShellLost }: Extract<StepAnswer, { kind:
       state: 'ran',
       outcome,
       ...(reason !== undefined && { reason }),
+      ...(outcome !== 'pass' && { hint: again }),
+      ...(byHand && { done_by_hand: true }),
       ...(row && { row: { when: row.when, action: row.action } }),
       ...dataOf(ahead),
       stdout,

@@ -32,7 +32,19 @@ test('an answer names the row and the next step, which needs approval on another
 
 test('the policy refuses a step of another page', full, async () => {
   const { page } = await begin('full on sdb', '--target', 'frozen');
-  expect((await page.run('start')).data).toEqual({ state: 'refused' });
+  expect((await page.run('start')).data).toEqual({
+    state: 'refused',
+    reason: 'The policy of target `frozen` refuses mutating steps',
+  });
+});
+
+test('an error and a request for approval have their reasons in the data too', async () => {
+  const { page } = await begin('full on sdb');
+  expect((await page.run('other')).data).toEqual({
+    state: 'error',
+    reason: 'Unexpected step `other`: the next step is `start`',
+  });
+  expect((await page.run('start')).data).toMatchObject({ reason: 'This step may change `local`.' });
 });
 
 test('only a person can say that a step by hand is done', full, async () => {
