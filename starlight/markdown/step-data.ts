@@ -46,7 +46,7 @@ export function stepData(steps: readonly [Step, ...Step[]], page: Runbook): Step
   if (steps.length > 1 || !canJudgePasted(first)) return { needs };
   const { expectations, decision } = first;
   // The table on the page has the rest of each row.
-  const rows = decision?.rows.map(({ when }) => ({ when })) ?? [];
+  const rows = decision?.rows.map(({ when, action }) => ({ when, action })) ?? [];
   const check = {
     expectations: expectations.filter((each) => 'stream' in each),
     ...(decision && { decision: { span: decision.span, rows } }),

@@ -7,6 +7,7 @@ import { findInLine } from './find-in-line.ts';
 import { type MatchResult, match } from './match-result.ts';
 import { outputLines } from './output-lines.ts';
 import type { Variables } from './placeholder.ts';
+import { renderLines } from './shown-lines.ts';
 
 type AbsentExpectation = Extract<Expectation, { kind: 'absent' }>;
 
@@ -19,10 +20,13 @@ export function matchAbsent(
   variables: Variables,
 ): MatchResult {
   const lines = outputLines(output);
+  const shown = lines.map((line) => renderLines(line).join(' '));
   const mismatches = expectation.lines.flatMap((unwanted) => {
     const found: number[] = [];
     for (const [index, line] of lines.entries()) {
-      const occurrence = findInLine(unwanted, line, variables);
+      let occurrence = findInLine(unwanted, line, variables);
+      if (occurrence.kind === 'none' && shown[index] !== line)
+        occurrence = findInLine(unwanted, shown[index] ?? '', variables);
       if (occurrence.kind === 'unknown') return [mismatch(unwanted, occurrence.reason, [])];
       if (occurrence.kind === 'found') found.push(index);
     }

@@ -17,6 +17,7 @@ import {
   unset,
   type Variables,
 } from './placeholder.ts';
+import { markNumbers } from './written-numbers.ts';
 
 type Captured = readonly (readonly [name: string, value: string])[];
 
@@ -29,7 +30,7 @@ export type Occurrence =
 /**
  * Tries every possible start: in `error 3, error 7`, the first match of `error <integer above 5>` does not hold, but
  * the second does. A placeholder at either end matches a whole word. `wholeWords`: so does text, and `connected` is
- * not found in `disconnected`.
+ * not found in `disconnected`, nor `1` in `1,500`.
  */
 export function findInLine(
   wanted: PiecesLine,
@@ -39,19 +40,33 @@ export function findInLine(
 ): Occurrence {
   const missing = findUnset(wanted, variables);
   if (missing !== undefined) return { kind: 'unknown', reason: missing };
+  const [captured] = findAllInLine(wanted, line, variables, wholeWords);
+  return captured === undefined ? { kind: 'none' } : { kind: 'found', captured };
+}
+
+/** What each occurrence captures, from left to right. */
+export function* findAllInLine(
+  wanted: Pick<PiecesLine, 'pieces'>,
+  line: string,
+  variables: Variables,
+  wholeWords: boolean,
+): Iterable<Captured> {
   const pieces = toPieces(wanted, variables);
   const literals = pieces.flatMap(({ value }) => value ?? []);
-  if (!literals.every((text) => line.includes(text))) return { kind: 'none' };
-  const ends = findEnds(pieces, line, (at) => !wholeWords || !isInsideWord(line, at));
+  if (!literals.every((text) => line.includes(text))) return;
+  const numbers = wholeWords ? markNumbers(line) : [];
+  const isInside = (at: number): boolean =>
+    wholeWords && (numbers[at] === 1 || isInsideWord(line, at));
+  const ends = findEnds(pieces, line, (at) => !isInside(at));
   const next = ends.map(nextOnes);
   for (let at = next[0]?.[0] ?? -1; at >= 0; at = next[0]?.[at + 1] ?? -1) {
     if (!canBegin(pieces[0], line, at)) continue;
     const held = holdsAt(pieces, line, at, next, variables);
     if (held === undefined) continue;
-    if (wholeWords && (isInsideWord(line, at) || isInsideWord(line, held.end))) continue;
-    return { kind: 'found', captured: held.captured };
+    if (isInside(at) || isInside(held.end) || held.joints.some((joint) => numbers[joint] === 1))
+      continue;
+    yield held.captured;
   }
-  return { kind: 'none' };
 }
 
 /** Hyphens and inner dots belong to a word: `db-1` is neither `db-10` nor `db-1.example`. */
@@ -90,13 +105,17 @@ function canBegin(first: Piece | undefined, line: string, at: number): boolean {
   return !/[\w.+-]/.test(line.charAt(at - 1));
 }
 
+/** `joints`: where two placeholders meet without text between them. */
 function holdsAt(
   pieces: readonly Piece[],
   line: string,
   at: number,
   next: readonly Int32Array[],
   variables: Variables,
-): { readonly end: number; readonly captured: Captured } | undefined {
+):
+  | { readonly end: number; readonly captured: Captured; readonly joints: readonly number[] }
+  | undefined {
+  const joints: number[] = [];
   const captured: [string, string][] = [];
   let from = at;
   for (const [index, piece] of pieces.entries()) {
@@ -110,9 +129,10 @@ function holdsAt(
     const [{ placeholder }, text] = [piece, line.slice(from, end)];
     if (placeholder && rejectValue(placeholder, text, variables) !== undefined) return undefined;
     if (placeholder?.capture !== undefined) captured.push([placeholder.capture, text]);
+    if (placeholder && pieces[index + 1]?.placeholder) joints.push(end);
     from = end;
   }
-  return { end: from, captured };
+  return { end: from, captured, joints };
 }
 
 function endOfFree(placeholder: Placeholder | undefined, line: string, from: number): number {

@@ -13,7 +13,10 @@ export interface Piece {
   readonly textAfter?: string;
 }
 
-export function toPieces(expected: PiecesLine, variables: Variables): readonly Piece[] {
+export function toPieces(
+  expected: Pick<PiecesLine, 'pieces'>,
+  variables: Variables,
+): readonly Piece[] {
   return trimLastPiece(expected.pieces).map((piece, index, pieces) => {
     const known = fixKnownValue(piece, variables);
     const next = pieces[index + 1];
