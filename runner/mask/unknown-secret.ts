@@ -48,5 +48,5 @@ export function withhold(verdict: Verdict): Verdict {
 }
 
 function quotesOutput({ expectation }: Mismatch): boolean {
-  return expectation !== 'exit-code' && expectation !== 'duration';
+  return expectation !== 'exit-code' && expectation !== 'duration' && expectation !== 'decision';
 }

@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { type KeptVariables, readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
+import { findOtherSecrets } from '../judge/find-secrets.ts';
 import { judgeStep } from '../judge/judge-step.ts';
 import { decode } from '../judge/printable.ts';
 import { maskAttempts, maskVerdict } from '../mask/mask-report.ts';
@@ -125,11 +126,14 @@ export class RunValues {
 
   /** Masks secrets in the verdict, except in the captured values. */
   async judge(phase: PlannedPhase, step: Step, observation: Observation): Promise<Verdict> {
-    const verdict = refuseShortCapture(
+    const judged = refuseShortCapture(
       this.#plan,
       await judgeStep(step, observation, this.of(phase)),
     );
-    this.#learn(verdict.captured);
+    this.#learn(judged.captured);
+    const others = findOtherSecrets(step, observation, judged);
+    for (const value of others.values) this.masker.add('', value);
+    const verdict: Verdict = others.isIncomplete ? { ...judged, isWithheld: true } : judged;
     const named = verdict.outcome === 'pass' ? nameSecrets(step) : undefined;
     if (named !== undefined) {
       const { captured } = await judgeStep(named, observation, this.of(phase));

@@ -1,0 +1,129 @@
+// Finds what a step's table or sample calls a secret in all of its output, not only in the line that was matched.
+import type { JsonPattern, Placeholder } from '../model/expectation.ts';
+import type { Observation } from '../model/observation.ts';
+import { placeholdersOf } from '../model/placeholders.ts';
+import type { Step } from '../model/runbook.ts';
+import type { Verdict } from '../model/verdict.ts';
+import { findAllInLine } from './matchers/find-in-line.ts';
+import type { PiecesLine } from './matchers/line-shape.ts';
+import { collapseBlanks, listPrintedLines, renderLines } from './matchers/shown-lines.ts';
+import { decode } from './printable.ts';
+
+type Pieces = PiecesLine['pieces'];
+
+export interface OtherSecrets {
+  /** To be masked from now on. */
+  readonly values: readonly string[];
+  /** Whether the output may contain a secret besides these. */
+  readonly isIncomplete: boolean;
+}
+
+const mostValues = 200;
+
+export function findOtherSecrets(
+  { decision, expectations }: Step,
+  { stdout, stderr }: Observation,
+  { outcome, captured }: Verdict,
+): OtherSecrets {
+  const rows = (decision?.rows ?? [])
+    .flatMap(({ when }) => (when.kind === 'lines' ? when.lines : []))
+    .map(({ pieces }) => pieces);
+  // The output of a sample that does not match is withheld anyway.
+  const samples = (outcome === 'pass' ? expectations : []).flatMap((each) => {
+    if (each.kind === 'json') return listMembers(each.pattern, false);
+    return each.kind === 'text'
+      ? each.lines.flatMap((line) => ('pieces' in line ? [line.pieces] : []))
+      : [];
+  });
+  const isInTable = rows.flat().some(isSecret);
+  const cues = [...rows, ...samples].flatMap(listCues);
+  if (cues.length === 0 && !isInTable) return { values: [], isIncomplete: false };
+  const printed = [stdout, stderr]
+    .map(decode)
+    .flatMap((text) => [...renderLines(text), ...listPrintedLines(text)]);
+  const lines = [...new Set(printed.map(collapseBlanks))];
+  // A word that the page spells out, as in `token expired`, is no secret.
+  const spelled = [...rows, ...samples].flat().filter((piece) => typeof piece === 'string');
+  const marks = [...rows.flat(), ...expectations.flatMap(placeholdersOf)].filter(isSecret);
+  const masked = marks.flatMap(({ capture = '' }) => captured[capture] ?? []);
+  const known = new Set([...masked, ...spelled.join(' ').split(/\s+/)]);
+  const found = [
+    ...new Set(cues.flatMap((cue) => lines.flatMap((line) => findValues(cue, line)))),
+  ].filter((value) => !known.has(value));
+  const values = found.filter(canMask).slice(0, mostValues);
+  const explained = new Set([...known, ...values, ...Object.values(captured)].flatMap(listTokens));
+  // A row that is nothing but a secret does not say where to look.
+  const isBare =
+    rows.some((row) => row.some(isSecret) && listCues(row).length === 0) &&
+    lines.some((line) => line.split(' ').some((word) => word !== '' && !known.has(word)));
+  const isDoubtful =
+    outcome !== 'pass' ||
+    isBare ||
+    lines.flatMap(listTokens).some((token) => !explained.has(token));
+  return { values, isIncomplete: values.length < found.length || (isInTable && isDoubtful) };
+}
+
+function isSecret(piece: string | Placeholder): piece is Placeholder {
+  return typeof piece !== 'string' && piece.type === 'secret';
+}
+
+/** For each secret, the line up to it without conditions: `token <secret> valid` also finds an expired token. */
+function listCues(pieces: Pieces): readonly Pieces[] {
+  const hasText = (part: Pieces): boolean =>
+    part.some((piece) => typeof piece === 'string' && piece.trim() !== '');
+  const loose = pieces.map((piece): string | Placeholder =>
+    typeof piece === 'string'
+      ? collapseBlanks(piece)
+      : { source: piece.source, type: piece.equals ? 'any' : piece.type },
+  );
+  return loose.flatMap((piece, at) => {
+    if (!isSecret(piece)) return [];
+    const [before, after] = [loose.slice(0, at), loose.slice(at + 1)];
+    const [next] = after;
+    const attached = typeof next === 'string' ? (/^\S/.exec(next) ?? []) : [];
+    const cue = [
+      ...before,
+      { ...piece, capture: 'SECRET' },
+      ...(hasText(before) ? attached : after),
+    ];
+    return hasText(cue) ? [cue] : [];
+  });
+}
+
+/** The secret members of objects in an array that has further elements, as lines. */
+function listMembers(
+  pattern: JsonPattern | { readonly kind: 'rest' },
+  isRepeated: boolean,
+): readonly Pieces[] {
+  if (pattern.kind === 'array') {
+    const isOpen = isRepeated || pattern.items.some(({ kind }) => kind === 'rest');
+    return pattern.items.flatMap((item) => listMembers(item, isOpen));
+  }
+  if (pattern.kind !== 'object') return [];
+  return pattern.members.flatMap(([key, value]) =>
+    value.kind === 'placeholder' && isRepeated
+      ? [':', ': ', ' : '].map((colon) => [`"${key}"${colon}"`, value.placeholder, '"'])
+      : listMembers(value, isRepeated),
+  );
+}
+
+function findValues(pieces: Pieces, line: string): readonly string[] {
+  const values: string[] = [];
+  for (const captured of findAllInLine({ pieces }, line, {}, false)) {
+    values.push(...captured.map(([, value]) => value));
+    if (values.length > mostValues) break;
+  }
+  return values;
+}
+
+/** A short word would also be masked in much other text. */
+function canMask(value: string): boolean {
+  return value.length >= (/\d/.test(value) ? 6 : 8);
+}
+
+/** The parts of a text that look generated. */
+function listTokens(text: string): readonly string[] {
+  return (text.match(/[\w+-]{8,}/g) ?? []).filter(
+    (word) => word.length >= 16 || (/\d/.test(word) && !/^\d{4}-\d\d-\d\d/.test(word)),
+  );
+}
