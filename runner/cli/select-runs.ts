@@ -14,6 +14,7 @@ import { leftOutNotes } from './left-out.ts';
 import type { LoadedPage } from './load-pages.ts';
 import type { OpenedPages } from './open-pages.ts';
 import { planPage } from './plan-page.ts';
+import { refuseLabelsAsCode } from './refuse-labels.ts';
 import {
   noBranch,
   refuseIdleRollback,
@@ -106,6 +107,7 @@ export async function selectRuns(
     options.step === undefined || plans.length === 0
       ? plans
       : [limitToOneStep(plans, options.step)];
+  for (const plan of limited) refuseLabelsAsCode(plan, planning);
   const notes = note + leftOutNotes(limited) + alertNotes(limited, planning);
   if (notes !== '') await io.stderr.write(notes);
   return { plans: limited, lacking: lackingPages(left) };

@@ -45,6 +45,8 @@ export async function runInShell(
   const last = new LastAttempts();
   session.settleProcesses?.('lasting');
   const variables = values.of(phase);
+  const refusal = await values.guard.refuse(phase, step, variables, session);
+  if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
   const executed = await executeStep(step, {
     session,
     judge: (judged, observation) => values.judge(phase, judged, last.note(observation)),
@@ -84,6 +86,16 @@ export async function runInShell(
     goesOn,
     hasHeld: tried.verdict.outcome === 'pass',
   };
+}
+
+function refuseStep(
+  { values }: RunParts,
+  { phase, step }: PlacedStep,
+  reason: string,
+  session: Session,
+): RanStep & StepEnd {
+  const report = reportAttempt(phase, step, { reason, mismatches: [] }, values.masker);
+  return { report, captured: {}, isShellLost: session.isLost, goesOn: false, hasHeld: false };
 }
 
 /** For the Teardown that belongs to the phase, if there is one. */

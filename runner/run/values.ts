@@ -30,6 +30,7 @@ import {
   tagsVariable,
 } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
+import { InjectionGuard } from './injection-guard.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -39,6 +40,7 @@ export class RunValues {
   readonly #plan: Plan;
   /** Masks all output and reports of the run. */
   readonly masker: Masker;
+  readonly guard: InjectionGuard;
   /** The reason why no step may run with these values. */
   #refusal: string | undefined;
   readonly #captured: Record<Owner, Values> = { fixture: {}, scenario: {}, page: {} };
@@ -53,6 +55,7 @@ export class RunValues {
   constructor(plan: Plan, env: Values) {
     this.#plan = plan;
     this.masker = maskerOf(plan, env);
+    this.guard = new InjectionGuard(plan);
     const own = { ...env, ...plan.target?.env };
     for (const name of plan.secrets) {
       const value = Object.hasOwn(own, name) ? own[name] : undefined;

@@ -52,7 +52,7 @@ function openValues({ runbook, sections }: Runbook): ReadonlyMap<string, 'parame
 }
 
 /** A pattern such as `.+` or `\S+` is no protection. */
-function allowsCommands(parameter: Parameter): boolean {
+export function allowsCommands(parameter: Parameter): boolean {
   const { example } = parameter;
   return [';id', '$(id)', '`id`', '|id', '&id', '\nid']
     .flatMap((command) => [example + command, example + command + example])

@@ -25,8 +25,9 @@ export async function guideCommand(
   const { path, values } = await findPage(wanted, given, io);
   const isLive = given.fixture !== true;
   const param = { ...values, ...given.param };
+  const fromLink = Object.keys(values).filter((name) => given.param?.[name] === undefined);
   // `--fixture` is the caller's choice of a place, so the default target does not apply.
-  const options = { ...given, param, ...(!isLive && { target: localTarget }) };
+  const options = { ...given, param, fromLink, ...(!isLive && { target: localTarget }) };
   const opened = await openPages([path], { ...options, isLive }, io);
   if (await refusePage(opened, io)) return exitCodes.usage;
   const page = onlyPage(opened, path);

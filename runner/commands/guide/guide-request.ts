@@ -18,6 +18,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly resume?: boolean;
   /** Path of the journal, instead of a file in `.runbook/journal/`. */
   readonly journal?: string;
+  /** Those of `param` that the link of an alert has set. */
+  readonly fromLink?: readonly string[];
   readonly yesReadOnly?: boolean;
   /** Run on the page's fixture, for training. */
   readonly fixture?: boolean;

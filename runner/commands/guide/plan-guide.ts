@@ -2,6 +2,7 @@
 
 import { alertNotes } from '../../cli/alert-values.ts';
 import { unclassedNote } from '../../cli/enforce-policy.ts';
+import { refuseLabelsAsCode } from '../../cli/refuse-labels.ts';
 import { refuseUndeclared } from '../../cli/refuse-runs.ts';
 import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
@@ -57,6 +58,7 @@ export async function planGuide(
   const given = { ...stated, ...(await askForMissing(runbook, around, known, asking)) };
   const secrets = await askForSecrets(found, given, asking);
   const plan = planRun(runbook, around, { ...known, given: { ...given, ...secrets } });
+  refuseLabelsAsCode(plan, base, options.fromLink);
   const planned = plan.phases.flatMap(({ steps }) => steps);
   await asking.terminal.print(
     alertNotes([plan], { ...known, given }) + unclassedNote(planned, target),

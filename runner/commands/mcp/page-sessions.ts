@@ -2,6 +2,7 @@
 
 import type { Io } from '../../cli/io.ts';
 import { environmentOf } from '../../cli/prepare-runs.ts';
+import { refuseLabelsAsCode } from '../../cli/refuse-labels.ts';
 import { refuseProblems, refuseUndeclared } from '../../cli/refuse-runs.ts';
 import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
@@ -70,6 +71,7 @@ export class PageSessions {
     refuseProblems(settleParameters(withDrill(runbook, known), undefined, known).problems);
     const plan = { ...planRun(runbook, undefined, known), timeoutMs: Number.POSITIVE_INFINITY };
     refuseShellSyntax(plan);
+    refuseLabelsAsCode(plan, known, Object.keys(parameters));
     const session = new PageSession({
       plan,
       isRollback: rollback,

@@ -6,6 +6,7 @@ import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import { onlyPage, openPages } from '../../cli/open-pages.ts';
 import { environmentOf, refusePages } from '../../cli/prepare-runs.ts';
+import { refuseLabelsAsCode } from '../../cli/refuse-labels.ts';
 import { refuseProblems, refuseUndeclared } from '../../cli/refuse-runs.ts';
 import { chosenReporters, prepareReports } from '../../cli/report-choices.ts';
 import { reportRun } from '../../cli/report-run.ts';
@@ -23,6 +24,7 @@ import { runRunbooks } from '../../run/run.ts';
 import { refuseShellSyntax } from '../mcp/plain-values.ts';
 import type { RunCommandOptions } from './action.ts';
 import { ticketMarkdown } from './ticket.ts';
+import { withholdNextStep } from './withhold-next-step.ts';
 
 const understood = ['alert', 'param', 'target', 'config', 'json', 'report', 'reporter'];
 
@@ -39,6 +41,7 @@ export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise
   refuseProblems(planRuns(runbook, undefined, planning).problems);
   const plan = withHarmlessTeardown(planRun(runbook, undefined, planning));
   refuseShellSyntax(plan);
+  refuseLabelsAsCode(plan, planning);
   const isPrinted = options.json || options.reporter?.some(({ file }) => file === undefined);
   const choices = chosenReporters(options, io).filter(
     ({ file }) => isPrinted || file !== undefined,
@@ -60,7 +63,8 @@ export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise
     settleFor: () => settle,
   });
   const report = await reportRun(events, choices, io);
-  const [run] = report.runbooks;
+  const [whole] = report.runbooks;
+  const run = whole && (await withholdNextStep(whole, plan, known.values));
   if (!isPrinted && run !== undefined) {
     const mask = (text: string): string => known.masker.mask(text);
     const { labels = {} } = planning;

@@ -1,0 +1,87 @@
+// Refuses a step that would run captured output, a loop's element or a label as code.
+import type { OutsideValue } from '../check/taint/hazard.ts';
+import { classifyLabel, describeInjection, TaintTracker } from '../check/taint/tracker.ts';
+import { readVariables } from '../execute/kept-variables.ts';
+import type { Session } from '../execute/session.ts';
+import type { Parameter } from '../model/parameter.ts';
+import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
+import { routedSteps } from '../model/route.ts';
+import type { Step } from '../model/runbook.ts';
+
+type Values = Readonly<Record<string, string>>;
+
+/** Of the page and of those that it links to. */
+export function listParameters({ runbook, route }: Plan): readonly Parameter[] {
+  const linked = Object.values(route?.courses ?? {}).flatMap(({ parameters }) => parameters);
+  return [...new Set([...(runbook.runbook?.parameters ?? []), ...linked])];
+}
+
+/** Without those of fixtures and scenarios. */
+export function listPageSteps({ phases, route }: Plan): readonly Step[] {
+  const own = phases.filter(({ kind }) => ownerOf(kind) === 'page');
+  return [...new Set([...own, ...routedSteps(route)].flatMap(({ steps }) => steps))];
+}
+
+function listCaptures({ captures, decision }: Step): readonly string[] {
+  return [...captures, ...(decision?.rows ?? []).flatMap((row) => row.captures)];
+}
+
+/** Labels that are known before the run are refused there, by `refuseLabelsAsCode`. */
+export class InjectionGuard {
+  readonly #plan: Plan;
+  readonly #tracker = new TaintTracker();
+  readonly #captures: ReadonlySet<string>;
+  /** By element. */
+  readonly #lists: ReadonlyMap<string, string>;
+  readonly #labelled: readonly Parameter[];
+  /** The values that the tracker has been told. */
+  readonly #told = new Map<string, string>();
+
+  constructor(plan: Plan) {
+    const steps = listPageSteps(plan);
+    const loops = steps.flatMap(({ each = [] }) => each).filter(({ only }) => only === undefined);
+    this.#plan = plan;
+    this.#captures = new Set(steps.flatMap(listCaptures));
+    this.#lists = new Map(loops.map(({ element, list }) => [element, list]));
+    this.#labelled = listParameters(plan).filter(({ label }) => label !== undefined);
+    for (const [name, value] of Object.entries(plan.target?.env ?? {}))
+      this.#tracker.set(name, value);
+  }
+
+  /** To be called for each step before it runs. Resolves to the reason why it must not. */
+  async refuse(
+    { kind }: Pick<PlannedPhase, 'kind'>,
+    step: Step,
+    values: Values,
+    session?: Session,
+  ): Promise<string | undefined> {
+    const sources = this.#captures.size + this.#lists.size + this.#labelled.length;
+    if (sources === 0 || ownerOf(kind) !== 'page') return undefined;
+    const tracker = this.#tracker;
+    for (const [name, value] of Object.entries(values)) {
+      if (this.#told.get(name) !== value) tracker.set(name, value, this.#classify(name, value));
+      this.#told.set(name, value);
+    }
+    let found = tracker.follow(step);
+    if (found !== undefined && session !== undefined) {
+      // An earlier step may have cut a harmless part out of the value.
+      for (const [name, { value }] of await readVariables(tracker.listCopies(), session))
+        tracker.narrow(name, value);
+      found = tracker.follow(step);
+    }
+    for (const name of listCaptures(step)) this.#told.delete(name);
+    if (found === undefined) return undefined;
+    const { message, hint } = describeInjection(found, step);
+    return `${message}. The step has not run: ${hint}`;
+  }
+
+  #classify(name: string, value: string): OutsideValue['origin'] | undefined {
+    const list = this.#lists.get(name);
+    if (this.#captures.has(name)) return 'output';
+    if (list !== undefined) return this.#tracker.isSpelledOut(list, value) ? 'declared' : 'output';
+    const parameter = this.#labelled.find((each) => each.name === name);
+    return parameter && value !== this.#plan.parameters[name]
+      ? classifyLabel(parameter, value)
+      : undefined;
+  }
+}
