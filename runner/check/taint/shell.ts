@@ -35,6 +35,11 @@ export class Shell {
     this.variables.set(name, text.length > longestValue ? [keepMarks(text)] : elements);
   }
 
+  append(path: string, more: string): void {
+    const text = (this.files.get(path) ?? '') + more;
+    this.files.set(path, text.length > longestValue ? keepMarks(text) : text);
+  }
+
   get(name: string): readonly string[] | undefined {
     if (/^[1-9]\d*$/.test(name))
       return this.variables.get('@')?.slice(Number(name) - 1, Number(name));

@@ -144,8 +144,7 @@ class Walker {
     }
     const printed = walk({ ...frame, input });
     if (output === undefined) return printed;
-    if (!/^(?:\/dev\/null|\d)$/.test(output))
-      files.set(output, (files.get(output) ?? '') + printed);
+    if (!/^(?:\/dev\/null|\d)$/.test(output)) frame.shell.append(output, printed);
     return '';
   }
 

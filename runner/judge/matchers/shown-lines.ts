@@ -10,6 +10,7 @@ const control = new RegExp(sequences.join('|'), 'g');
 
 /** The cursor does not jump further beyond the text, so that a few bytes cannot fill the memory. */
 const widestGap = 200;
+const mostPadding = 1_000_000;
 
 /** Without trailing white space, and without empty lines at the end. */
 export function renderLines(output: string): readonly string[] {
@@ -44,6 +45,7 @@ class Screen {
   readonly #lines: (string | string[])[] = [''];
   /** By row, where the text that was written last ends, if the line was begun again. */
   readonly #seams = new Map<number, number>();
+  #padding = 0;
   #row = 0;
   #column = 0;
 
@@ -54,7 +56,7 @@ class Screen {
       this.#lines[this.#row] = line + text;
     else {
       const cells = this.#edit();
-      while (cells.length < this.#column) cells.push(' ');
+      for (; cells.length < this.#column; this.#padding++) cells.push(' ');
       for (let at = 0; at < text.length; at++) cells[this.#column + at] = text.charAt(at);
     }
     this.#column += text.length;
@@ -92,15 +94,17 @@ class Screen {
   }
 
   #moveTo(column: number): void {
-    this.#column = Math.max(0, Math.min(column, (this.#lines[this.#row]?.length ?? 0) + widestGap));
+    const gap = this.#padding < mostPadding ? widestGap : 1;
+    this.#column = Math.max(0, Math.min(column, (this.#lines[this.#row]?.length ?? 0) + gap));
   }
 
   #erase(command: string, mode: number): void {
     if (command === 'J' && mode === 2) this.#row = 0;
     if (command === 'J' && mode % 2 === 0) this.#lines.length = this.#row + 1;
     if (mode === 0) this.#edit().splice(this.#column);
-    else if (mode === 1) this.#edit().fill(' ', 0, this.#column + 1);
-    else if (mode === 2) this.#lines[this.#row] = '';
+    else if (mode === 1 && this.#column < this.#edit().length)
+      this.#edit().fill(' ', 0, this.#column + 1);
+    else if (mode <= 2) this.#lines[this.#row] = '';
   }
 
   #edit(): string[] {

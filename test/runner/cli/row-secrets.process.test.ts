@@ -25,7 +25,7 @@ test.each([
   ['token first-12345\ntoken zqx-98765', usual],
   ['token first-12345 token zqx-98765', usual],
   ['token \x1b[1mzqx-98765\x1b[0m expired', usual],
-  ['token zqxabcdef\r\x1b[Kexpired', usual],
+  ['token first-12345\ntoken zqxabcdef\r\x1b[Kexpired', usual],
   ['Token=zqx-98765 expired', usual],
   ['unknown zqx', usual],
   ['token zqx-98765', tableOf('token <secret>')],
