@@ -3,7 +3,7 @@ import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { tracePage } from './changes/recognise.ts';
 import { checkCodes } from './codes.ts';
-import type { Rule, Script } from './rule.ts';
+import { type Rule, type Script, splitLines } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { fixture } from './rules/fixture.ts';
@@ -85,7 +85,7 @@ export function checkRunbook(
   source: string,
   { template = templateFor(runbook), alerts, rules: chosen = {} }: CheckOptions = {},
 ): readonly Diagnostic[] {
-  const lines = source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
+  const lines = splitLines(source);
   const scripts = scriptsOf(runbook);
   const traces = tracePage(runbook).filter(({ step }) => step.skipReason === undefined);
   const page = { runbook, lines, template, scripts, traces, ...(alerts && { alerts }) };

@@ -1,8 +1,10 @@
 // All lint diagnostics. A problem that only makes a page less useful is a warning: the page still runs, and `runbook
 // check --strict` rejects it.
 import type { DiagnosticKind } from '../model/diagnostic.ts';
+import { optionalCodes } from './optional-codes.ts';
 
 export const checkCodes = {
+  ...optionalCodes,
   'check/missing-section': {
     severity: 'warning',
     meaning: 'A runbook does not have a section that the template requires.',

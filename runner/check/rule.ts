@@ -1,6 +1,6 @@
 // Input and output of a lint rule. A rule is one file in `rules/` and one line in `check-runbook.ts`.
 
-import { inRunOrder, leavesBefore } from '../model/run-order.ts';
+import { drillSteps, inRunOrder, leavesBefore } from '../model/run-order.ts';
 import type { Runbook, Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import type { StepTrace } from './changes/recognise.ts';
@@ -34,6 +34,20 @@ export interface Finding {
 }
 
 export type Rule = (page: CheckedPage) => Iterable<Finding>;
+
+export function splitLines(source: string): readonly string[] {
+  return source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
+}
+
+/** The commands that an operator runs, in order: none of a drill, a fixture or a scenario. */
+export function listReadersSteps(page: Runbook): readonly Step[] {
+  if (page.runbook === undefined) return [];
+  const drill = new Set(drillSteps(page));
+  const teardown = inRunOrder(page.sections, 'teardown').flatMap(({ steps }) => steps);
+  return [...inOrder(page.sections), ...teardown].filter(
+    (step) => !drill.has(step) && step.skipReason === undefined && step.language !== 'text',
+  );
+}
 
 /** The span of a whole line, without surrounding white space. */
 export function lineSpan(lines: readonly string[], line: number): SourceSpan {

@@ -2,6 +2,7 @@
 //
 //   <!-- runbook ignore check/only-exit-code: the tool prints nothing -->
 //   <!-- runbook ignore-page check/missing-section: a page for the new hosts only -->
+import { optionalCodes } from './optional-codes.ts';
 import type { Finding } from './rule.ts';
 
 interface Silence {
@@ -24,7 +25,25 @@ export function applySilences(
   lines: readonly string[],
   isKnown: (code: string) => boolean,
 ): readonly Finding[] {
-  const silences = readSilences(lines);
+  const silences = readSilences(lines).filter(({ code }) => !Object.hasOwn(optionalCodes, code));
+  return removeSilenced(findings, silences, isKnown);
+}
+
+/** The same for one optional check, whose comments count only where it has run. */
+export function applyOwnSilences(
+  findings: readonly Finding[],
+  lines: readonly string[],
+  code: string,
+): readonly Finding[] {
+  const silences = readSilences(lines).filter((each) => each.code === code);
+  return removeSilenced(findings, silences, () => true);
+}
+
+function removeSilenced(
+  findings: readonly Finding[],
+  silences: readonly Silence[],
+  isKnown: (code: string) => boolean,
+): readonly Finding[] {
   if (silences.length === 0) return findings;
   const used = new Set<Silence>();
   const left = findings.filter(({ code, span }) => {

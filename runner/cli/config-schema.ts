@@ -88,6 +88,7 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
       z.enum(['error', 'warning', 'off']),
     )
     .exactOptional(),
+  maxChangeLines: z.int().min(1, 'expected at least 1').exactOptional(),
   docs: z
     .url({ protocol: /^https?$/, error: 'expected an address such as `https://docs.example`' })
     .exactOptional(),

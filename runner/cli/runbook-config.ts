@@ -18,8 +18,10 @@ export interface RunbookConfig {
   readonly secrets?: readonly string[];
   /** Prometheus rule files or patterns, relative to the config file, with the valid alert names. As an object, it also makes `check` follow the link of every alert. Default: any name. */
   readonly alerts?: readonly string[] | AlertsConfig;
-  /** Severity of single checks, such as `'check/sleep': 'off'`. Default: that of each check. */
+  /** Severity of single checks, such as `'check/sleep': 'off'`. A severity also turns on an optional check, such as `check/shellcheck`. Default: that of each check. */
   readonly rules?: Readonly<Record<string, 'error' | 'warning' | 'off'>>;
+  /** Most lines that `check/long-change` allows in a change, without comments and empty lines. Default: 5. */
+  readonly maxChangeLines?: number;
   /** Base URL of the diagnostics' documentation, for links `URL/reference/errors/CODE/`. Default: none. */
   readonly docs?: string;
   /** The Starlight site that publishes the pages. With it, `check` finds dead links. Default: none. */

@@ -5,10 +5,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readAlertNames } from '../../runner/cli/alert-rules.ts';
 import { loadPages } from '../../runner/cli/load-pages.ts';
+import { runOptionalChecks } from '../../runner/cli/optional-checks.ts';
 import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
 import { checkAlerts } from '../../runner/commands/check/alerts.ts';
 import { diagnosticCodes } from '../../runner/index.ts';
 import { formatDiagnostic } from '../../runner/report/code-frame.ts';
+import { requirePrograms } from '../support/needs.ts';
 
 const folder = join(import.meta.dirname, 'samples');
 const samples = readdirSync(folder);
@@ -40,7 +42,10 @@ async function report(sample: string): Promise<string> {
     { config: sample.startsWith('alerts-') ? { alerts: linked } : {}, folder: cwd },
     cwd,
   );
-  const diagnostics = [...loaded.diagnostics, ...across, ...links.diagnostics];
+  if (sample === 'optional-shellcheck') requirePrograms('shellcheck');
+  const rules = { [sample.replace(/^optional-/, 'check/')]: 'warning' } as const;
+  const optional = await runOptionalChecks(loaded, { rules }, process.env, expect.unreachable);
+  const diagnostics = [...optional, ...loaded.diagnostics, ...across, ...links.diagnostics];
   if (diagnostics.length === 0) return 'no diagnostics\n';
   return diagnostics
     .map((diagnostic) => {

@@ -4,6 +4,7 @@ import { relative, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../cli/open-pages.ts';
+import { runOptionalChecks } from '../../cli/optional-checks.ts';
 import {
   countSeverities,
   diagnosticKinds,
@@ -46,6 +47,9 @@ export async function checkCommand(
     ...chosen.diagnostics,
     ...checkAcrossFiles(chosen, io.cwd),
     ...alerts.diagnostics,
+    ...(await runOptionalChecks(chosen, settings.config, io.env, (text) =>
+      io.stderr.write(`note: ${text}\n`),
+    )),
   ];
   const { errors, warnings } = countSeverities(diagnostics);
   if (options.json) {

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import type { AlertRule } from '../../alerts/rule-file.ts';
+import { optionalCodes } from '../../check/optional-codes.ts';
 import { readRuleFiles } from '../../cli/alert-rules.ts';
 import { findConfig } from '../../cli/config.ts';
 import type { Io } from '../../cli/io.ts';
@@ -40,7 +41,7 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   const astro = ['mjs', 'js', 'ts', 'mts']
     .map((end) => `astro.config.${end}`)
     .find((name) => hasSite && existsSync(join(cwd, name)));
-  const settings = settingsOf(layout, hasLab, alerts);
+  const settings = settingsOf(layout, hasLab, alerts, config === undefined);
   const plain = firstPages.map(({ path, text }) => ({
     path: join(path.startsWith('_') ? layout.tests : layout.pages, path),
     text,
@@ -91,6 +92,7 @@ function settingsOf(
   { pages, url, hasSite }: Layout,
   hasLab: boolean,
   alerts: readonly string[],
+  isNew: boolean,
 ): string {
   const text = (value: string): string =>
     `'${JSON.stringify(value).slice(1, -1).replaceAll("'", "\\'")}'`;
@@ -103,11 +105,15 @@ function settingsOf(
     generator: '${hasSite ? 'starlight' : 'none'}',
   },
 `;
-  const links = `  // Remove this once every \`runbook_url\` leads to its page. \`runbook check\` prints the addresses.
-  rules: { 'check/alert-link': 'warning' },
+  const links = `    // Remove this once every \`runbook_url\` leads to its page. \`runbook check\` prints the addresses.
+    'check/alert-link': 'warning',
 `;
+  const optional = Object.keys(optionalCodes).map((code) => `    '${code}': 'warning',\n`);
+  const chosen = [...(isNew ? optional : []), ...(alerts.length > 0 ? [links] : [])].join('');
+  const rules =
+    chosen && `  // \`runbook explain CODE\` describes a check.\n  rules: {\n${chosen}  },\n`;
   const site = `  // \`examples\` publishes what the steps print in tests.\n  site: { folder: ${text(pages)}, examples: true },\n`;
-  return [hasLab && lab, alerts.length > 0 && links, hasSite && site].filter(Boolean).join('');
+  return [hasLab && lab, rules, hasSite && site].filter(Boolean).join('');
 }
 
 function nextCommands(program: string, layout: Layout, hasLab: boolean) {

@@ -3,10 +3,13 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
   type CodeLens,
+  type Connection,
   createConnection,
   type Diagnostic,
   DiagnosticSeverity,
+  type Hover,
   type InitializeResult,
+  MessageType,
   ProposedFeatures,
   TextDocumentSyncKind,
   TextDocuments,
@@ -20,6 +23,7 @@ import { withOtherFiles } from './across-files.ts';
 import { complete } from './complete.ts';
 import { ConfigState } from './config-state.ts';
 import { describeVerdict, LastVerdicts } from './last-verdicts.ts';
+import { OptionalChecks } from './optional-checks.ts';
 import { optionsOf, PageReader, type ReadPage, stepsOf } from './page-reader.ts';
 
 const capabilities: InitializeResult['capabilities'] = {
@@ -36,6 +40,9 @@ export function lspCommand(io: Io): Promise<number> {
   let config = new ConfigState(root);
   let pages = new PageReader(config);
   let verdicts = new LastVerdicts(root);
+  const optional = new OptionalChecks(io.env, (message) =>
+    connection.sendNotification('window/showMessage', { type: MessageType.Info, message }),
+  );
   connection.onInitialize(({ workspaceFolders, rootUri }) => {
     const folder = workspaceFolders?.[0]?.uri ?? rootUri;
     if (folder) root = fileURLToPath(folder);
@@ -53,10 +60,13 @@ export function lspCommand(io: Io): Promise<number> {
     const { uri, version } = document;
     const text = document.getText();
     const own = await pages.read(nameOf(uri), text);
-    const options = { cwd: root, env: io.env, ...optionsOf((await config.current()).config) };
-    const page = uri.startsWith('file:') ? await withOtherFiles(own, text, options) : own;
+    const { config: settings } = await config.current();
+    const options = { cwd: root, env: io.env, ...optionsOf(settings) };
+    const linked = uri.startsWith('file:') ? await withOtherFiles(own, text, options) : own;
+    const isCurrent = (): boolean => documents.get(uri)?.version === version;
+    const page = await optional.add(linked, text, settings, isCurrent);
     // A newer text is on its way, with diagnostics of its own.
-    if (documents.get(uri)?.version !== version) return;
+    if (!isCurrent()) return;
     await connection.sendDiagnostics({ uri, version, diagnostics: diagnosticsOf(page) });
   };
   documents.onDidChangeContent((event) => void show(event));
@@ -70,11 +80,7 @@ export function lspCommand(io: Io): Promise<number> {
     const text = documents.get(uri)?.getText();
     if (text === undefined) return null;
     const { runbook } = await pages.read(nameOf(uri), text);
-    const step = stepsOf(runbook).find(({ span }) => span.line === position.line + 1);
-    const verdict = step && verdicts.find(nameOf(uri), runbook.sha256, step.id);
-    return verdict === undefined
-      ? null
-      : { contents: { kind: 'markdown', value: describeVerdict(verdict) } };
+    return findHover(runbook, position.line + 1, verdicts);
   });
   connection.onCodeLens(async ({ textDocument: { uri } }) => {
     const text = documents.get(uri)?.getText();
@@ -82,6 +88,18 @@ export function lspCommand(io: Io): Promise<number> {
     const { runbook } = await pages.read(nameOf(uri), text);
     return lensesOf(runbook, join(root, nameOf(uri)));
   });
+  return serve(connection, documents);
+}
+
+function findHover(runbook: Runbook, line: number, verdicts: LastVerdicts): Hover | null {
+  const step = stepsOf(runbook).find(({ span }) => span.line === line);
+  const verdict = step && verdicts.find(runbook.file, runbook.sha256, step.id);
+  return verdict === undefined
+    ? null
+    : { contents: { kind: 'markdown', value: describeVerdict(verdict) } };
+}
+
+function serve(connection: Connection, documents: TextDocuments<TextDocument>): Promise<number> {
   documents.listen(connection);
   connection.listen();
   return new Promise((resolve) => {

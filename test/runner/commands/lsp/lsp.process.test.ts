@@ -9,6 +9,7 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-jsonrpc/node';
+import { needsPrograms } from '../../../support/needs.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { cliEnvironment, main, node, noTemplate, page, runCli } from '../../cli/run-cli.ts';
 
@@ -158,5 +159,27 @@ test('scenarios and rows have diagnostics, and a step shows all its runs', async
   const line = deciding.split('\n').indexOf('```bash name=look');
   expect(JSON.stringify(await ask('hover', 'a.md', line, 0))).toMatch(
     /failed.*Passed 1 of 2 times.*It is down/,
+  );
+});
+
+test('the checks that the config turns on are shown', needsPrograms('shellcheck'), async () => {
+  const rules = { 'check/hidden-state': 'warning', 'check/shellcheck': 'warning' };
+  const folder = await scratchFolder({
+    'runbook.config.mjs': `export const config = ${JSON.stringify({ rules })};`,
+  });
+  const { editor } = await openEditor(folder);
+  const shown = new Promise<Shown>((resolve) =>
+    editor.onNotification('textDocument/publishDiagnostics', resolve),
+  );
+  await editor.sendNotification('textDocument/didOpen', {
+    textDocument: {
+      uri: pathToFileURL(join(folder, 'a.md')).href,
+      languageId: 'markdown',
+      version: 1,
+      text: page('```bash\na=$(id)\n```\n\n```bash\nls $a\n```\n'),
+    },
+  });
+  expect((await shown).diagnostics.map(({ code }) => code)).toEqual(
+    expect.arrayContaining(Object.keys(rules)),
   );
 });

@@ -1,0 +1,38 @@
+// Applies the rules that a config has turned on. Each has an entry in `optional-codes.ts` and one below.
+import type { Diagnostic, Severity } from '../model/diagnostic.ts';
+import type { Runbook } from '../model/runbook.ts';
+import type { OptionalCode } from './optional-codes.ts';
+import { type Finding, splitLines } from './rule.ts';
+import { findHiddenState } from './rules/hidden-state.ts';
+import { findLongChanges } from './rules/long-change.ts';
+import { placeComments, type ShellCheckComments } from './rules/shellcheck.ts';
+import { applyOwnSilences } from './silences.ts';
+import { toDiagnostics } from './to-diagnostics.ts';
+
+export interface OptionalSettings {
+  readonly rules?: Readonly<Record<string, Severity | 'off'>>;
+  readonly maxChangeLines?: number;
+}
+
+export function isTurnedOn(code: string, { rules }: OptionalSettings): boolean {
+  return (rules?.[code] ?? 'off') !== 'off';
+}
+
+/** `comments`: undefined if ShellCheck has not run. */
+export function checkOptional(
+  runbook: Runbook,
+  source: string,
+  settings: OptionalSettings,
+  comments: ShellCheckComments | undefined,
+): readonly Diagnostic[] {
+  const lines = splitLines(source);
+  const rules: Record<OptionalCode, (() => Iterable<Finding>) | undefined> = {
+    'check/long-change': () => findLongChanges(runbook, lines, settings.maxChangeLines),
+    'check/hidden-state': () => findHiddenState(runbook, lines),
+    'check/shellcheck': comments && (() => placeComments(runbook, lines, comments)),
+  };
+  const findings = Object.entries(rules).flatMap(([code, rule]) =>
+    rule && isTurnedOn(code, settings) ? applyOwnSilences([...rule()], lines, code) : [],
+  );
+  return toDiagnostics(findings, runbook.file, settings.rules ?? {});
+}

@@ -1,0 +1,24 @@
+// The checks that are off until `rules` in the config gives them a severity. Only `check` and `lsp` make them.
+import type { DiagnosticKind } from '../model/diagnostic.ts';
+
+const optional = 'Off unless `rules` in the config turns it on; it never stops a run.';
+
+export const optionalCodes = {
+  'check/long-change': {
+    severity: 'warning',
+    meaning: `A step that changes something is too long to review during an incident. ${optional}`,
+    fix: 'Find the object in a read-only step above, split the change, or move its logic into a tested program. `maxChangeLines` in the config sets the limit.',
+  },
+  'check/hidden-state': {
+    severity: 'warning',
+    meaning: `A step relies on what an earlier one left in the shell, so it acts differently when it is pasted into a new shell. ${optional}`,
+    fix: 'Print a value and capture it, or make it a parameter. Repeat a setting in each step that needs it, or limit it to a subshell.',
+  },
+  'check/shellcheck': {
+    severity: 'warning',
+    meaning: `ShellCheck has found a problem in a step. ${optional}`,
+    fix: 'Correct the command, or put a comment such as `# shellcheck disable=SC2086` above it.',
+  },
+} as const satisfies Readonly<Record<string, DiagnosticKind>>;
+
+export type OptionalCode = keyof typeof optionalCodes;
