@@ -16,6 +16,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   site: true,
   drill: true,
   rules: true,
+  maxChangeLines: true,
   reuse: true,
   inputs: true,
   pages: true,
