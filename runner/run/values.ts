@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { type KeptVariables, readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
+import { findOtherSecrets } from '../judge/find-secrets.ts';
 import { judgeStep } from '../judge/judge-step.ts';
 import { decode } from '../judge/printable.ts';
 import { maskAttempts, maskVerdict } from '../mask/mask-report.ts';
@@ -29,6 +30,7 @@ import {
   tagsVariable,
 } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
+import { InjectionGuard } from './injection-guard.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -38,6 +40,7 @@ export class RunValues {
   readonly #plan: Plan;
   /** Masks all output and reports of the run. */
   readonly masker: Masker;
+  readonly guard: InjectionGuard;
   /** The reason why no step may run with these values. */
   #refusal: string | undefined;
   readonly #captured: Record<Owner, Values> = { fixture: {}, scenario: {}, page: {} };
@@ -54,6 +57,7 @@ export class RunValues {
   constructor(plan: Plan, env: Values) {
     this.#plan = plan;
     this.masker = maskerOf(plan, env);
+    this.guard = new InjectionGuard(plan);
     const own = { ...env, ...plan.target?.env };
     for (const name of plan.secrets) {
       const value = Object.hasOwn(own, name) ? own[name] : undefined;
@@ -153,11 +157,14 @@ export class RunValues {
 
   /** Masks secrets in the verdict, except in the captured values. */
   async judge(phase: PlannedPhase, step: Step, observation: Observation): Promise<Verdict> {
-    const verdict = refuseShortCapture(
+    const judged = refuseShortCapture(
       this.#plan,
       await judgeStep(step, observation, this.of(phase)),
     );
-    this.#learn(verdict.captured);
+    this.#learn(judged.captured);
+    const others = findOtherSecrets(step, observation, judged);
+    for (const value of others.values) this.masker.add('', value);
+    const verdict: Verdict = others.isIncomplete ? { ...judged, isWithheld: true } : judged;
     const named = verdict.outcome === 'pass' ? nameSecrets(step) : undefined;
     if (named !== undefined) {
       const { captured } = await judgeStep(named, observation, this.of(phase));
