@@ -1,11 +1,14 @@
 // Decides what becomes of one file: a runbook, or a copy.
+
 import { basename } from 'node:path';
 import { pageName } from '../../alerts/alert-name.ts';
 import { checkRunbook } from '../../check/check-runbook.ts';
 import { decodeUtf8 } from '../../cli/utf-8.ts';
 import { UserError } from '../../errors.ts';
 import { allSteps } from '../../model/outline.ts';
+import { classOf } from '../../model/step-class.ts';
 import { longestPage, parseRunbook } from '../../parse/parse-runbook.ts';
+import { safeLine } from '../../report/safe-lines.ts';
 import { fromCram } from './from-cram.ts';
 import { fromMarkdown } from './from-markdown.ts';
 import { factsNote, type ImportedPage, type ImportNote } from './page.ts';
@@ -23,7 +26,7 @@ export function convert(file: string, bytes: Uint8Array): Conversion {
     : fromMarkdown(text, pageName(file).replace(/^\.*$/, 'index'));
   if (page.steps === 0 && !isCram)
     return { steps: 0, notes: page.notes.filter((note) => note !== factsNote) };
-  if (page.text.length <= longestPage) return page;
+  if (page.text.length <= longestPage) return refuseStraySteps(file, page);
   const message = `the page has ${page.text.length} characters, and runs only with at most ${longestPage}: replace long outputs with \`...\``;
   return { ...page, notes: [...page.notes, { line: 1, message }] };
 }
@@ -43,6 +46,19 @@ export function convertInCollection(file: string, bytes: Uint8Array): Conversion
     if (error instanceof UserError) return notConverted(error.message);
     throw error;
   }
+}
+
+/** Every shell block that an importer has seen states a risk. */
+function refuseStraySteps(file: string, page: ImportedPage): ImportedPage {
+  const { runbook } = parseRunbook({ path: file, text: page.text });
+  const stray = allSteps(runbook).find(
+    (step) =>
+      step.language === 'shell' && step.skipReason === undefined && classOf(step) === 'unclassed',
+  );
+  if (stray === undefined) return page;
+  throw new UserError(
+    `Put each fence on a line of its own, indented like the text around it, with spaces: \`${safeLine(stray.code.split('\n')[0] ?? '')}\` in \`${file}\` would become a step without being converted`,
+  );
 }
 
 function checked(file: string, page: ImportedPage): Conversion {

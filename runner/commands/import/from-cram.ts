@@ -1,4 +1,5 @@
 // Tests of cram, prysk and dune: commands indented by two with their output, and prose between them.
+import { convertCramProse } from './cram-prose.ts';
 import { readExpectedLine } from './expected-line.ts';
 import { harnessNotes } from './harness.ts';
 import {
@@ -19,9 +20,11 @@ export function fromCram(source: string, name: string): ImportedPage {
   for (let index = 0; index < lines.length; ) {
     const line = lines[index] ?? '';
     if (!line.startsWith('  $ ')) {
-      // cram ignores indented lines without a command above them, and so would Markdown.
-      if (line.trim() !== '' || body.at(-1) !== '') body.push(line.trimEnd());
-      index++;
+      const start = index;
+      while (lines[index]?.startsWith('  $ ') === false) index++;
+      const prose = convertCramProse(lines.slice(start, index), start + 1, notes);
+      for (const text of prose[0] === '' && body.at(-1) === '' ? prose.slice(1) : prose)
+        body.push(text);
       continue;
     }
     const { exchange, next } = readExchange(lines, index, notes);

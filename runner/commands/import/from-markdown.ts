@@ -93,7 +93,8 @@ function splitBlocks(rest: readonly string[], offset: number): readonly (string 
 /** scrut runs only its own blocks. All others are examples, whatever their language. */
 function leaveOut(block: Block, notes: ImportNote[]): Converted {
   const { fence, language, content, line } = block;
-  if (!shells.test(language)) return unchanged(block);
+  const hasMeaning = /(?:^|\s)(?:run|expect|by=\S+)(?:\s|$)/.test(block.info);
+  if (!shells.test(language)) return unchanged(hasMeaning ? { ...block, info: '' } : block);
   notes.push({ line, message: `scrut does not run this \`${language}\` block, so it is skipped` });
   const isTranscript = content.find((text) => text.trim() !== '')?.startsWith('$ ') === true;
   const words = `${isTranscript ? 'console' : 'bash'} skip="not run by scrut" ${unknownRisk}`;

@@ -31,6 +31,8 @@ export function readRunmeWords(info: string): RunmeWords {
   for (const [key, value] of readPairs(info)) {
     const reason = reasonsToSkip.get(key);
     if (key === 'name') words.set('name', slug(value));
+    else if (key === 'skip' && value !== 'false')
+      words.set('skip', `"${value.replaceAll('"', "'")}"`);
     else if (reason !== undefined && value === 'true') words.set('skip', `"${reason}"`);
     else if (!looks.has(key) && value !== 'false' && key !== 'risk')
       lost.push(`\`${key}=${value}\` has no counterpart`);
@@ -45,7 +47,7 @@ export function readRunmeWords(info: string): RunmeWords {
 /** True if the words behind a language are runme's, and not those of a site generator. */
 export function areRunmeWords(info: string): boolean {
   return readPairs(info).some(
-    ([key]) => ['name', 'cwd'].includes(key) || looks.has(key) || reasonsToSkip.has(key),
+    ([key]) => ['name', 'cwd', 'skip'].includes(key) || looks.has(key) || reasonsToSkip.has(key),
   );
 }
 
