@@ -1,8 +1,8 @@
 // `--alert FILE`: reads the labels of an alert from an Alertmanager webhook payload or a plain object of labels.
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+
 import { UserError } from '../errors.ts';
 import type { Io } from './io.ts';
+import { readInput } from './read-input.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -39,9 +39,14 @@ function alertsIn(value: unknown): readonly unknown[] | undefined {
 }
 
 function readJson(file: string, io: Io): unknown {
+  if (file === '-' && io.stdin.isTerminal)
+    throw new UserError(
+      '`--alert -` reads a pipe, but standard input is a terminal',
+      'name a file, or use `--alert <(COMMAND)`',
+    );
   let bytes: Uint8Array;
   try {
-    bytes = readFileSync(resolve(io.cwd, file));
+    bytes = readInput(file, io.cwd);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new UserError(`\`${file}\` of \`--alert\` could not be read (${code})`, undefined, {

@@ -1,4 +1,5 @@
 // Journal files: one per guided run, with one entry per line. Each entry is synced to disk before the guide continues.
+
 import {
   closeSync,
   fsyncSync,
@@ -9,6 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readInput } from '../../cli/read-input.ts';
 import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { HostTrouble, UserError } from '../../errors.ts';
 import type { JournalEntry, NewEntry } from './page/journal-entry.ts';
@@ -156,7 +158,7 @@ function readIfPossible(path: string): string {
 export function openJournal(path: string, cwd: string): StoredJournal {
   let text: string;
   try {
-    text = readFileSync(resolve(cwd, path), 'utf8');
+    text = readInput(path, cwd).toString();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new UserError(`The journal \`${path}\` could not be read (${code})`);

@@ -1,8 +1,10 @@
 // `runbook import`: converts files of similar tools and whole collections, and says what it could not carry over.
-import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+
+import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
+import { readInput } from '../../cli/read-input.ts';
 import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
 import { count } from '../../report/format-time.ts';
@@ -110,7 +112,7 @@ function statOf(path: string) {
 
 function read(file: string, cwd: string): Buffer {
   try {
-    return readFileSync(resolve(cwd, file));
+    return readInput(file, cwd);
   } catch (error) {
     throw new UserError(`\`${file}\` could not be read (${(error as NodeJS.ErrnoException).code})`);
   }

@@ -1,8 +1,8 @@
 // `runbook merge`: combines the reports of all shards into one, with a common verdict and exit code.
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+
 import { judgeRun } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
+import { readInput } from '../../cli/read-input.ts';
 import { readReport } from '../../cli/read-report.ts';
 import { replay } from '../../cli/replay.ts';
 import {
@@ -63,7 +63,7 @@ async function readPart(file: string, io: Io): Promise<Part> {
 
 function readText(file: string, io: Io): string {
   try {
-    return decodeUtf8(readFileSync(resolve(io.cwd, file)), file);
+    return decodeUtf8(readInput(file, io.cwd), file);
   } catch (error) {
     if (isUserError(error)) throw error;
     const { code } = error as NodeJS.ErrnoException;

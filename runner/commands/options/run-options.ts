@@ -71,7 +71,7 @@ export function addValues(command: Command): Command {
     )
     .option(
       '--alert <file>',
-      'read parameters from an alert: an Alertmanager webhook payload, or labels as JSON',
+      'read parameters from an alert: an Alertmanager webhook payload, or labels as JSON; `-` is standard input',
     );
 }
 
