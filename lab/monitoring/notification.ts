@@ -99,10 +99,16 @@ function fromSlack({ attachments: [first] }: Slack, at: number): Notification {
   };
 }
 
+/** Under the other names that `runbook check` follows. */
+function findOtherRunbookLink(annotations: Readonly<Record<string, string>>): string | undefined {
+  const name = /^(?:run|play)[-_]?book[-_]?(?:url|link)?$/i;
+  return Object.entries(annotations).find(([key]) => name.test(key))?.[1];
+}
+
 function fromWebhook(receiver: string, { status, alerts }: Webhook, at: number): Notification {
   const {
     summary = '',
-    runbook_url: link,
+    runbook_url: link = findOtherRunbookLink(alerts[0]?.annotations ?? {}),
     dashboard_url: dashboard,
     description = '',
   } = alerts[0]?.annotations ?? {};

@@ -1,10 +1,12 @@
 // Follows the link of an alert through the sources of a site, and compares the page there with the alert's own.
+
 import { unescape as decode } from 'node:querystring';
 import type { Finding } from '../check/rule.ts';
 import { oneOf } from '../model/one-of.ts';
 import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
 import { closestWord } from '../parse/closest-word.ts';
 import { nameKey, pageName } from './alert-name.ts';
+import { AlertSections } from './alert-sections.ts';
 import type { SitePage } from './generators.ts';
 import type { LocatedRule } from './rule-file.ts';
 
@@ -19,7 +21,9 @@ type Followed = (Destination & { readonly keys: readonly string[] }) | string;
 
 export class AlertLinks {
   readonly #base: string;
-  readonly #alerts: ReadonlySet<string>;
+  readonly #sections: AlertSections;
+  /** Each suggestion compares an anchor with all headings of its page. */
+  #suggestionsLeft = 100;
   readonly #byPath: ReadonlyMap<string, SitePage>;
   /** By the key of a name: the pages that declare it, those that are named after it, and sections named after it. */
   readonly #claims: readonly ReadonlyMap<string, readonly Destination[]>[];
@@ -28,7 +32,7 @@ export class AlertLinks {
 
   constructor(url: string, pages: readonly SitePage[], alerts: readonly string[]) {
     this.#base = withoutSlash(new URL(url).href);
-    this.#alerts = new Set(alerts.map(nameKey));
+    this.#sections = new AlertSections(pages, alerts);
     this.#byPath = new Map(
       pages.flatMap((page) => page.paths.map((path) => [withoutSlash(path), page])),
     );
@@ -48,6 +52,8 @@ export class AlertLinks {
       rule: { name, runbookUrl },
       nameSpan,
       urlSpan,
+      urlKey,
+      otherLink,
     } = located;
     const owners = this.#claims.map((claims) => claims.get(nameKey(name))).find(Boolean) ?? [];
     for (const { page } of owners) this.reached.add(page);
@@ -59,24 +65,26 @@ export class AlertLinks {
         span: nameSpan,
         message: `\`${name}\` has ${owners.length} pages: ${owners.map(({ page }) => quoted(page)).join(', ')}`,
       };
-    const link = runbookUrl ? this.#follow(runbookUrl) : 'is missing';
-    const wrong = typeof link === 'string' ? link : this.#whyMisled(link, owners);
+    const advice = otherLink ? `; if the link in \`${otherLink}\` is meant, copy it there` : '';
+    const link = runbookUrl ? this.#follow(runbookUrl) : `is missing${advice}`;
+    const { wrong, own = owner } =
+      typeof link === 'string' ? { wrong: link } : this.#whyMisled(name, link, owners);
     if (wrong !== undefined)
-      yield owner === undefined
+      yield own === undefined
         ? {
             code: 'check/alert-without-page',
             span: urlSpan,
-            message: `\`${name}\` has no page, and its \`runbook_url\` ${wrong}`,
+            message: `\`${name}\` has no page, and its \`${urlKey}\` ${wrong}`,
           }
         : {
             code: 'check/alert-link',
             span: urlSpan,
-            message: `The \`runbook_url\` of \`${name}\` ${wrong}`,
-            hint: `its page is at ${this.#addressOf(owner, name)}`,
+            message: `The \`${urlKey}\` of \`${name}\` ${wrong}`,
+            hint: `its page is at ${this.#addressOf(own, name)}`,
           };
     else if (typeof link !== 'string') {
       this.reached.add(link.page);
-      yield* checkAnchorAndQuery(located, link);
+      yield* checkAnchorAndQuery(located, link, () => this.#suggestionsLeft-- > 0);
     }
   }
 
@@ -118,13 +126,16 @@ export class AlertLinks {
   }
 
   /** An alert without a page of its own may share any other. */
-  #whyMisled({ page, anchor }: Destination, owners: readonly Destination[]): string | undefined {
-    if (owners.length === 0) return undefined;
-    const here = owners.filter((owner) => owner.page === page);
-    if (here.length === 0) return `leads to another page, ${quoted(page)}`;
-    if (here.some((owner) => owner.anchor === '' || owner.anchor === anchor)) return undefined;
-    const title = page.headings.find((heading) => heading.anchor === anchor)?.title ?? '';
-    return this.#alerts.has(nameKey(title)) ? `leads to the section for \`${title}\`` : undefined;
+  #whyMisled(
+    name: string,
+    { page, anchor }: Destination,
+    owners: readonly Destination[],
+  ): { readonly wrong?: string; readonly own?: Destination } {
+    const isOwnPage = owners.some((owner) => owner.page === page);
+    if (owners.length > 0 && !isOwnPage) return { wrong: `leads to another page, ${quoted(page)}` };
+    const mixUp = this.#sections.findMixUp(name, page, anchor);
+    if (mixUp === undefined || (isOwnPage && mixUp.own.page !== page)) return {};
+    return { wrong: `leads to the section for \`${mixUp.reached.title}\``, own: mixUp.own };
   }
 
   #addressOf({ page: { paths, runbook }, anchor }: Destination, name: string): string {
@@ -138,18 +149,21 @@ export class AlertLinks {
 }
 
 function* checkAnchorAndQuery(
-  { rule: { name }, urlSpan: span }: LocatedRule,
+  { rule: { name }, urlSpan: span, urlKey }: LocatedRule,
   { page, anchor, keys }: Exclude<Followed, string>,
+  maySuggest: () => boolean,
 ): Iterable<Finding> {
   if (anchor !== '' && !page.hasAnchor(anchor)) {
-    const closest = closestWord(
-      anchor,
-      page.headings.map((heading) => heading.anchor),
-    );
+    const closest =
+      maySuggest() &&
+      closestWord(
+        anchor,
+        page.headings.map((heading) => heading.anchor),
+      );
     yield {
       code: 'check/alert-link',
       span,
-      message: `The \`runbook_url\` of \`${name}\` has the anchor \`#${anchor}\`, which is not in ${quoted(page)}`,
+      message: `The \`${urlKey}\` of \`${name}\` has the anchor \`#${anchor}\`, which is not in ${quoted(page)}`,
       ...(closest && { hint: `did you mean \`#${closest}\`?` }),
     };
   }

@@ -2,7 +2,7 @@
 import { basename, dirname, join } from 'node:path/posix';
 import type { AlertsConfig } from '../cli/runbook-config.ts';
 import { allSteps } from '../model/outline.ts';
-import type { Runbook } from '../model/runbook.ts';
+import type { Heading, Runbook } from '../model/runbook.ts';
 import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
 import { foreignFrontMatter } from '../parse/foreign-front-matter.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
@@ -17,7 +17,7 @@ export interface SitePage {
   readonly text: string;
   /** Below the site's address, starting with a slash; its own first. None for a page that is not published. */
   readonly paths: readonly string[];
-  readonly headings: readonly { readonly title: string; readonly anchor: string }[];
+  readonly headings: readonly Heading[];
   readonly hasAnchor: (anchor: string) => boolean;
 }
 
@@ -28,16 +28,20 @@ export function readSitePage(file: string, text: string, generator: Generator): 
     const [, title = heading.title, own] =
       /^(.*?)\s*\{:?\s*#([^\s}]+)[^}]*\}$/.exec(heading.title) ?? [];
     return {
+      ...heading,
       title,
       anchor: own ?? (generator === 'mkdocs' ? mkdocsAnchor(title, taken) : heading.anchor),
     };
   });
   const ofPlugin =
     generator === 'starlight' ? ['_top', ...allSteps(runbook).map(({ id }) => `step-${id}`)] : [];
-  const hasAnchor = (anchor: string): boolean =>
-    headings.some((heading) => heading.anchor === anchor) ||
-    ofPlugin.includes(anchor) ||
-    readReferences(text).htmlAnchors.includes(anchor);
+  const anchors = new Set([...headings.map(({ anchor }) => anchor), ...ofPlugin]);
+  let htmlAnchors: ReadonlySet<string> | undefined;
+  const hasAnchor = (anchor: string): boolean => {
+    if (anchors.has(anchor)) return true;
+    htmlAnchors ??= new Set(readReferences(text).htmlAnchors);
+    return htmlAnchors.has(anchor);
+  };
   const data = foreignFrontMatter(text) ?? {};
   const values = (key: string): readonly string[] => [data[key] ?? []].flat().map(String);
   const stem = `/${file.replace(/\.\w+$/, '')}`;

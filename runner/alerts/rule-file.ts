@@ -21,10 +21,17 @@ export interface LocatedRule {
   readonly nameSpan: SourceSpan;
   /** That of the name, if the rule has no `runbook_url` of its own. */
   readonly urlSpan: SourceSpan;
+  /** The annotation that has the link. */
+  readonly urlKey: string;
+  /** Another place with a URL, such as `labels.wiki`. */
+  readonly otherLink: string | undefined;
+  readonly isGrafana: boolean;
 }
 
 export interface RuleFile {
   readonly rules: readonly LocatedRule[];
+  /** Prometheus does not know these, so only their links matter. */
+  readonly grafanaRules: readonly LocatedRule[];
   /** The parser's message, if the text is not YAML. */
   readonly syntaxError?: string | undefined;
   /** Why `rules` may be incomplete. */
@@ -46,9 +53,12 @@ export function parseRuleFile(text: string): RuleFile {
   });
   const [error] = documents.flatMap(({ errors }) => errors);
   const syntaxError = error?.message.replace(/:?\n.*/s, '');
-  const rules = error ? [] : documents.flatMap((document) => rulesIn(document, spanAt));
+  const all = error ? [] : documents.flatMap((document) => rulesIn(document, spanAt));
+  const rules = all.filter(({ isGrafana }) => !isGrafana);
+  const grafanaRules = all.filter(({ isGrafana }) => isGrafana);
   const incomplete = (reason: string, offset: number): RuleFile => ({
     rules,
+    grafanaRules,
     syntaxError,
     problem: { reason, span: spanAt(offset) },
   });
@@ -63,7 +73,7 @@ export function parseRuleFile(text: string): RuleFile {
   );
   return missed
     ? incomplete(`\`${missed[1]}\` is outside \`groups\` and \`spec.groups\``, missed.index)
-    : { rules };
+    : { rules, grafanaRules };
 }
 
 /** Prometheus has templates too, but only inside strings, and without Helm's objects. */
@@ -88,10 +98,20 @@ function rulesIn(
     return isNode(node) && node.range ? spanAt(node.range[0], node.range[1]) : undefined;
   };
   const below = (value: unknown, path: Path): readonly LocatedRule[] => {
-    if (path.at(-2) === 'rules' && path.at(-4) === 'groups') {
+    if (path.at(-2) === 'rules') {
+      const alert = path.at(-4) === 'groups' ? fieldOf(value, 'alert') : undefined;
+      const name = alert ?? fieldOf(fieldOf(value, 'grafana_alert') ?? value, 'title');
+      const urlKey = findUrlKey(fieldOf(value, 'annotations'));
       const nameSpan = spanOf([...path, 'alert']) ?? spanOf(path) ?? spanAt(0, 1);
-      const urlSpan = spanOf([...path, 'annotations', 'runbook_url']) ?? nameSpan;
-      return alertOf(value).map((rule) => ({ rule, nameSpan, urlSpan }));
+      const urlSpan = spanOf([...path, 'annotations', urlKey]) ?? nameSpan;
+      const facts = { otherLink: findOtherLink(value), isGrafana: alert === undefined };
+      return alertOf(value, name, urlKey).map((rule) => ({
+        rule,
+        nameSpan,
+        urlSpan,
+        urlKey,
+        ...facts,
+      }));
     }
     const spec = fieldOf(value, 'spec');
     if (spec !== undefined) return below(spec, [...path, 'spec']);
@@ -102,8 +122,22 @@ function rulesIn(
   return below(document.toJS({ maxAliasCount: 10_000 }), []);
 }
 
-function alertOf(rule: unknown): readonly AlertRule[] {
-  const name = fieldOf(rule, 'alert');
+function findUrlKey(annotations: unknown): string {
+  const others = Object.keys(annotations ?? {}).filter((key) =>
+    /^(?:run|play)[-_]?book[-_]?(?:url|link)?$/i.test(key),
+  );
+  return ['runbook_url', ...others].find((key) => textOf(annotations, key)) ?? 'runbook_url';
+}
+
+function findOtherLink(rule: unknown): string | undefined {
+  return ['annotations', 'labels'].flatMap((part) =>
+    Object.entries(fieldOf(rule, part) ?? {})
+      .filter(([key, text]) => !/dashboard/i.test(key) && /https?:\/\//.test(`${text}`))
+      .map(([key]) => `${part}.${key}`),
+  )[0];
+}
+
+function alertOf(rule: unknown, name: unknown, urlKey: string): readonly AlertRule[] {
   if (typeof name !== 'string') return [];
   const annotations = fieldOf(rule, 'annotations');
   return [
@@ -114,7 +148,7 @@ function alertOf(rule: unknown): readonly AlertRule[] {
       severity: textOf(fieldOf(rule, 'labels'), 'severity'),
       summary: textOf(annotations, 'summary'),
       description: textOf(annotations, 'description'),
-      runbookUrl: textOf(annotations, 'runbook_url'),
+      runbookUrl: textOf(annotations, urlKey),
       dashboardUrl: textOf(annotations, 'dashboard_url'),
     },
   ];

@@ -19,7 +19,11 @@ export function readAlertNames(
   if (!('rules' in alerts)) return new Set(readAlertRules(alerts, folder).map(({ name }) => name));
   const files = readRuleFiles(alerts, folder);
   if (files.some(({ problem }) => problem)) return undefined;
-  return new Set(files.flatMap(({ rules }) => rules.map(({ rule }) => rule.name)));
+  return new Set(files.flatMap(listAlertNames));
+}
+
+export function listAlertNames({ rules, grafanaRules }: RuleFile): readonly string[] {
+  return [...rules, ...grafanaRules].map(({ rule }) => rule.name);
 }
 
 /** Patterns are relative to `folder`. */

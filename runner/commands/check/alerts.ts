@@ -4,7 +4,7 @@ import { AlertLinks } from '../../alerts/alert-links.ts';
 import { guessAlert, pageName } from '../../alerts/alert-name.ts';
 import type { Finding } from '../../check/rule.ts';
 import { toDiagnostics } from '../../check/to-diagnostics.ts';
-import { readRuleFiles } from '../../cli/alert-rules.ts';
+import { listAlertNames, readRuleFiles } from '../../cli/alert-rules.ts';
 import type { LoadedConfig } from '../../cli/config.ts';
 import { publishedPages } from '../../cli/published-pages.ts';
 import { UserError } from '../../errors.ts';
@@ -23,21 +23,25 @@ export function checkAlerts(
     diagnostics.push(...toDiagnostics(findings, relative(cwd, path), severities));
   };
   const files = readRuleFiles(alerts, root);
-  const names = files.flatMap(({ rules }) => rules.map(({ rule }) => rule.name));
+  const names = files.flatMap(listAlertNames);
   const isComplete = files.every(({ problem }) => problem === undefined);
   if (isComplete && names.length === 0)
     throw new UserError('The files of `alerts.rules` in the config define no alert');
   const pages = publishedPages(alerts, root);
   const links = new AlertLinks(alerts.url, pages, names);
-  for (const { path, text, rules, problem } of files) {
-    const wanted = rules.filter(({ rule }) => !alerts.without?.includes(rule.name));
+  for (const { path, text, rules, grafanaRules, problem } of files) {
+    const lines = text.split('\n');
+    const linked = grafanaRules.filter(({ rule }) =>
+      rule.runbookUrl?.startsWith(new URL(alerts.url).origin),
+    );
+    const wanted = [...rules, ...linked].filter(({ rule }) => !alerts.without?.includes(rule.name));
     report(
       path,
       text,
       problem === undefined
         ? wanted
             .flatMap((rule) => [...links.check(rule)])
-            .filter((found) => !isSilenced(found, text))
+            .filter((found) => !isSilenced(found, lines))
         : [
             {
               code: 'check/unreadable-rules',
@@ -62,8 +66,6 @@ export function checkAlerts(
 }
 
 /** By a comment with a reason, on the line above. */
-function isSilenced({ code, span }: Finding, text: string): boolean {
-  return (
-    /^\s*# runbook ignore (\S+): *\S/.exec(text.split('\n')[span.line - 2] ?? '')?.[1] === code
-  );
+function isSilenced({ code, span }: Finding, lines: readonly string[]): boolean {
+  return /^\s*# runbook ignore (\S+): *\S/.exec(lines[span.line - 2] ?? '')?.[1] === code;
 }
