@@ -1,8 +1,10 @@
 // What `init --site` and `init --ci` write.
+
 import { join } from 'node:path';
 import { packageName } from '../../cli/version.ts';
 import type { Layout } from './first-lab.ts';
 import type { FirstFile } from './first-pages.ts';
+import type { PackageCommands } from './package-commands.ts';
 
 /** The versions that the plugin is tested with. */
 export const sitePackages = [
@@ -85,19 +87,24 @@ const publishJob = `
 `;
 
 /** An archive, because the cache action runs without root, and an image needs its owners and attributes. */
-const restoreImage = `      - id: week
+const restoreImage = (lockFile: string) => `      - id: week
         run: date +week=%G-%V >>"$GITHUB_OUTPUT"
       # The machines' image is built once a week, and when a lab file changes.
       - uses: actions/cache@v5
         with:
           path: ~/lab-layers.tar
-          key: lab-\${{ steps.week.outputs.week }}-\${{ hashFiles('package-lock.json', '**/_fixtures/*.yml') }}
+          key: lab-\${{ steps.week.outputs.week }}-\${{ hashFiles('${lockFile}', '**/_fixtures/*.yml') }}
 `;
 const layers = '/var/cache/runbook-lab';
 const tar = `sudo tar --directory ${layers} --numeric-owner --xattrs --xattrs-include='*' --file ~/lab-layers.tar`;
 
 /** `pages`: quoted for a shell. */
-export function firstWorkflow(pages: string, hasLab: boolean, hasSite: boolean): FirstFile {
+export function firstWorkflow(
+  pages: string,
+  hasLab: boolean,
+  hasSite: boolean,
+  packages: PackageCommands,
+): FirstFile {
   const runbook = `${hasLab ? `sudo env "PATH=$PATH" RUNBOOK_LAB_CACHE=${layers} ` : ''}npx --no runbook`;
   const run = (command: string): string => `      - run: |\n          ${command}\n`;
   const anyway = `        if: \${{ !cancelled() }}\n`;
@@ -127,13 +134,13 @@ jobs:
           key: runbook-\${{ github.run_id }}
           restore-keys: runbook-
 `,
-    run('npm ci'),
+    run(packages.install),
     run(`npx --no runbook check ${pages}`),
     hasLab &&
       run(
         'sudo apt-get update && sudo apt-get install -y systemd-container mmdebstrap debian-archive-keyring nftables',
       ),
-    hasLab && restoreImage,
+    hasLab && restoreImage(packages.lockFile),
     hasLab && run(`sudo mkdir -p ${layers}; [ ! -f ~/lab-layers.tar ] || ${tar} --extract`),
     run(`${runbook} run ${pages} --jobs auto --reporter github --report .runbook/report.json`),
     hasLab && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,

@@ -1,4 +1,5 @@
 // Decides which files `runbook init` writes, and what to do next. Writes nothing itself.
+
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import type { AlertRule } from '../../alerts/rule-file.ts';
@@ -11,6 +12,7 @@ import { drafts } from './drafts.ts';
 import { exampleRules, firstLab, type Layout, labPath } from './first-lab.ts';
 import { firstConfig, firstPages } from './first-pages.ts';
 import { firstSite, firstWorkflow, gitignore, sitePackages } from './first-site.ts';
+import { findPackageCommands } from './package-commands.ts';
 
 export interface ScaffoldOptions {
   readonly lab?: boolean;
@@ -46,11 +48,12 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
     text,
   }));
   const rules = rulesOf(alerts, cwd);
+  const packages = findPackageCommands(cwd);
   const files = [
     ...(hasLab ? firstLab(layout, [exampleRules, ...rules.keys()]) : plain),
     ...drafts([...rules.values()].flat(), layout),
     ...(hasSite && !astro ? firstSite(layout) : []),
-    ...(ci ? [firstWorkflow(quoted(layout.pages), hasLab, hasSite)] : []),
+    ...(ci ? [firstWorkflow(quoted(layout.pages), hasLab, hasSite, packages)] : []),
     ...(config ? [] : [firstConfig(settings)]),
     ...(hasSite && !existsSync(join(cwd, gitignore.path)) ? [gitignore] : []),
   ];
@@ -63,7 +66,7 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   // With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name.
   const program = env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
   const kept = [config ? relative(cwd, config) : [], astro ?? []].flat();
-  return { files, kept, notes, next: nextCommands(program, layout, hasLab) };
+  return { files, kept, notes, next: nextCommands(program, layout, hasLab, packages.add) };
 }
 
 /** By file. A pattern may also match files without rules, such as `prometheus.yml`. */
@@ -110,7 +113,7 @@ function settingsOf(
   return [hasLab && lab, alerts.length > 0 && links, hasSite && site].filter(Boolean).join('');
 }
 
-function nextCommands(program: string, layout: Layout, hasLab: boolean) {
+function nextCommands(program: string, layout: Layout, hasLab: boolean, add: string) {
   const { hasSite } = layout;
   const pages = quoted(layout.pages);
   const all = [
@@ -123,7 +126,7 @@ function nextCommands(program: string, layout: Layout, hasLab: boolean) {
     ],
     [!hasLab, `${program} watch ${pages}`, 'runs it again whenever you save it'],
     [hasLab, `${program} drill`, 'does so with the real alert'],
-    [hasSite, `npm install --save-dev --save-exact ${sitePackages.join(' ')}`, 'for the site'],
+    [hasSite, `${add} ${sitePackages.join(' ')}`, 'for the site'],
     [hasSite, 'npx --no astro build', 'writes it to dist/'],
   ] as const;
   return all.flatMap(([applies, command, what]) => (applies ? { command, what } : []));
