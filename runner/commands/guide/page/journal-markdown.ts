@@ -121,7 +121,12 @@ function longestRun(text: string): number {
 /** Uses a longer fence than any in the text. */
 function fence(language: string, text: string): readonly string[] {
   const mark = '`'.repeat(Math.max(2, longestRun(text)) + 1);
-  return ['', `${mark}${language}`, ...escapeControls(text).trimEnd().split('\n'), mark];
+  return [
+    '',
+    `${mark}${language}`,
+    ...escapeControls(text.replaceAll('\r\n', '\n')).trimEnd().split('\n'),
+    mark,
+  ];
 }
 
 function timeOf(at: string): string {

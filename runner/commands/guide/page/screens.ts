@@ -161,7 +161,10 @@ export function fullOutputLines(stdout: string, stderr: string, { colors }: Look
 }
 
 function allLines(text: string): string[] {
-  return text.replace(/\n$/, '').split('\n').map(escapeControls);
+  return text
+    .replace(/\r?\n$/, '')
+    .split(/\r?\n/)
+    .map(escapeControls);
 }
 
 export interface Choice {
