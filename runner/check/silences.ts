@@ -25,14 +25,13 @@ export function applySilences(
   isKnown: (code: string) => boolean,
 ): readonly Finding[] {
   const silences = readSilences(lines);
-  if (silences.length === 0) return findings;
   const used = new Set<Silence>();
-  const left = findings.filter(({ code, span }) => {
+  const left = findings.filter(({ code, span, isTolerated }) => {
     const silence = silences.find(
       (each) => each.code === code && span.line >= each.from && span.line <= each.to,
     );
     if (silence !== undefined) used.add(silence);
-    return silence === undefined;
+    return silence === undefined && !isTolerated;
   });
   return [...left, ...silences.flatMap((silence) => diagnose(silence, used.has(silence), isKnown))];
 }

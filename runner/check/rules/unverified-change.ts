@@ -1,3 +1,5 @@
+import { isBelow } from '../../model/outline.ts';
+import type { Runbook, Step } from '../../model/runbook.ts';
 import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } from '../rule.ts';
 
 /** A later step must check the result of a change. */
@@ -11,7 +13,9 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Fin
     const lastLook = steps.findLastIndex(
       (step) => step.risk === 'read-only' && saysWhatComesOut(step),
     );
-    for (const step of steps.slice(lastLook + 1)) {
+    const rest = steps.slice(lastLook + 1);
+    const lastWrite = rest.findLastIndex((step) => isTestWrite(step, runbook));
+    for (const [index, step] of rest.entries()) {
       // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
       if (step.risk === 'unknown' || step.decision !== undefined) continue;
       if (step.risk === 'read-only' || step.skipReason !== undefined) continue;
@@ -19,7 +23,19 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Fin
         code: 'check/unverified-change',
         span: stepSpan(lines, step),
         message: `Unexpected ${step.risk} step \`${step.id}\` without a check of its result, expected a read-only step with an \`expect\` block below`,
+        ...(index <= lastWrite && { isTolerated: true }),
       };
     }
   }
+}
+
+/** A Verification may show that the system works by writing to it. */
+function isTestWrite(step: Step, { headings = [], title }: Runbook): boolean {
+  if (step.risk !== 'mutating' || !saysWhatComesOut(step)) return false;
+  return headings.some(
+    (heading) =>
+      heading.title !== title &&
+      /^[\d.) ]*verif(?:ication|y)\b/i.test(heading.title) &&
+      isBelow(heading, step),
+  );
 }
