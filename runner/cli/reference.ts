@@ -100,7 +100,7 @@ function formatExamples(command: Command): readonly string[] {
   const lines = examples
     .trimEnd()
     .split('\n')
-    .map((line) => line.slice(2));
+    .map((line) => line.replace(/^ {2}/, ''));
   return ['```text', ...lines, '```', ''];
 }
 
