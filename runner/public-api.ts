@@ -1,6 +1,7 @@
 // Public API of the npm package. Its types do not depend on any library.
 export { checkRunbook } from './check/check-runbook.ts';
 export type { Template, TemplateSection } from './check/template.ts';
+export { runRunbooks } from './cli/guarded-run.ts';
 export type {
   AlertsConfig,
   DrillConfig,
@@ -28,4 +29,4 @@ export type { Mismatch, Outcome } from './model/verdict.ts';
 export { alertSlug, runbookUrlPath } from './parse/alert-slug.ts';
 export { type PageSource, type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';
 export { planRun, planRuns } from './plan/plan-run.ts';
-export { type RunOptions, runRunbooks } from './run/run.ts';
+export type { RunOptions } from './run/run.ts';

@@ -62,7 +62,7 @@ export const checkCodes = {
   'check/unverified-change': {
     severity: 'error',
     meaning: 'A step changes something, but no later step checks the result.',
-    fix: 'Below the step, add a read-only step with an `expect` block that shows the result.',
+    fix: 'Below the step, add a read-only step with an `expect` block that shows the result. In a section Verification, a test write with such a block counts too.',
   },
   'check/unseen-change': {
     severity: 'warning',
@@ -249,10 +249,17 @@ export const checkCodes = {
     meaning: 'The site cannot publish a runbook that the runner accepts. This never stops a run.',
     fix: 'Save it in `site.folder` as a `.md` file whose path has no leading underscore, and give it a `title`.',
   },
+  'check/untested': {
+    severity: 'warning',
+    meaning:
+      'In a project with scenarios, a page may change something, and has neither a scenario nor a fixture. Without a target, it does not run.',
+    fix: 'Add a scenario or a fixture. Mark steps that change nothing with `risk=read-only`. If a test may change the host that runs it, add `local: true` below `runbook:`.',
+  },
   'check/shared-section': {
     severity: 'error',
     meaning:
-      'The copy of a shared section differs from its source, or cannot be made. This never stops a run.',
+      'The copy of a shared section differs from its source, or cannot be made. If steps or tables differ, `run` and `mcp` refuse the page, and `guide` warns.',
+    isOverlooked: true,
     fix: 'Make your change in the source, then run `runbook check --fix` to update every copy.',
   },
 } as const satisfies Readonly<Record<string, DiagnosticKind>>;

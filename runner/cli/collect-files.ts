@@ -38,6 +38,11 @@ export function collectFolders(paths: readonly string[], cwd: string): readonly 
   });
 }
 
+/** The arguments that are folders or patterns. */
+export function listCollections(paths: readonly string[], cwd: string): readonly string[] {
+  return paths.filter((path) => kindOf(resolve(cwd, path)) !== 'file');
+}
+
 function isMagic(text: string): boolean {
   return /[*?[\]{}]/.test(text);
 }
@@ -86,7 +91,7 @@ function match(pattern: string, cwd: string): readonly string[] {
   );
 }
 
-function isLeftOut(folder: string): boolean {
+export function isLeftOut(folder: string): boolean {
   return (/^[_.]/.test(folder) && !/^\.+$/.test(folder)) || foreignFolders.has(folder);
 }
 

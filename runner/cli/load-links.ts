@@ -13,6 +13,9 @@ export class Links {
   /** By page, the files that its links mean. */
   readonly #targets = new Map<ReadFile, ReadonlyMap<string, ReadFile>>();
   readonly #checked = new Set<ReadFile>();
+  readonly #libraries = new Map<ReadFile, Library>();
+  /** Of all libraries. */
+  readonly #links = new Map<string, string>();
 
   constructor(files: PageFiles) {
     this.#files = files;
@@ -27,13 +30,20 @@ export class Links {
   /** Undefined for a page without a decision. Adds the mistakes in rows to the pages that have them. */
   async libraryOf(page: ReadFile): Promise<Library | undefined> {
     if (rowsOf(page.runbook).length === 0) return undefined;
+    const library = await this.#collectLibrary(page);
+    this.#libraries.set(page, library);
+    return library;
+  }
+
+  async #collectLibrary(page: ReadFile): Promise<Library> {
     const reached = new Set([page]);
-    const links = new Map<string, string>();
+    const links = this.#links;
     for (const from of reached) {
-      for (const [link, to] of await this.#targetsOf(from)) {
-        links.set(linkKey(from.runbook.file, link), to.runbook.file);
-        reached.add(to);
-      }
+      // Pages that lead to each other share one.
+      const known = this.#libraries.get(from);
+      if (known?.pages.has(page.runbook.file)) return known;
+      const targets = this.#targets.get(from) ?? (await this.#targetsOf(from));
+      for (const to of targets.values()) reached.add(to);
     }
     const pages = new Map([...reached].map(({ runbook }) => [runbook.file, runbook]));
     for (const file of reached) {
@@ -45,8 +55,6 @@ export class Links {
   }
 
   async #targetsOf(from: ReadFile): Promise<ReadonlyMap<string, ReadFile>> {
-    const known = this.#targets.get(from);
-    if (known !== undefined) return known;
     const targets = new Map<string, ReadFile>();
     for (const link of outgoingLinks(from.runbook)) {
       for (const path of linkCandidates(from.absolute, link)) {
@@ -54,6 +62,8 @@ export class Links {
         if (found !== undefined) targets.set(link, found);
       }
     }
+    for (const [link, to] of targets)
+      this.#links.set(linkKey(from.runbook.file, link), to.runbook.file);
     this.#targets.set(from, targets);
     return targets;
   }

@@ -1,13 +1,17 @@
 // Reads, parses and checks all pages with their fixtures, scenarios and linked pages before anything runs.
-import { sep } from 'node:path';
+
+import { dirname } from 'node:path';
+import type { Finding } from '../check/rule.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { checkLeaks, type ScenarioFiles } from '../plan/check-scenario.ts';
 import type { Library } from '../plan/library.ts';
 import type { PageFile } from './collect-files.ts';
+import { mapCoverage } from './coverage.ts';
 import { Links } from './load-links.ts';
 import { type FoundScenario, Scenarios } from './load-scenarios.ts';
 import { type LoadOptions, PageFiles, type ReadFile } from './page-files.ts';
+import { ScenarioFolders } from './scenario-folders.ts';
 
 export interface LoadedPage {
   readonly runbook: Runbook;
@@ -19,6 +23,8 @@ export interface LoadedPage {
   readonly scenarios?: readonly ScenarioFiles[];
   /** Whether only scenarios may test it, its own or those of pages that lead to it. Absent: it runs by itself. */
   readonly needsScenario?: boolean;
+  /** Why it must not run on this host. Absent: it may. */
+  readonly untested?: Finding;
 }
 
 export interface LoadedPages {
@@ -27,13 +33,17 @@ export interface LoadedPages {
   readonly diagnostics: readonly Diagnostic[];
   /** Content of these files, by the path used in diagnostics. */
   readonly sources: ReadonlyMap<string, string>;
+  /** Scenarios without a page that are not among `pages`, because the caller has named single files. Absent: none. */
+  readonly orphans?: readonly string[];
 }
 
 export interface PagesOptions extends LoadOptions {
   /** The pages will be followed on a live system, so their scenarios do not matter. Default false. */
   readonly isLive?: boolean;
-  /** Absolute paths that the caller has named. A scenario below one of them is reported even if it has no page. */
+  /** Absolute paths of the folders that were searched for pages. With any, a scenario without a page is an error. */
   readonly within?: readonly string[];
+  /** Absolute paths of the folders with the project's pages. Default: none. */
+  readonly project?: readonly string[];
 }
 
 /** A scenario among `files` stands for its page with only the scenarios that are named. */
@@ -53,36 +63,40 @@ export async function loadPages(
     const earlier = wanted.get(found?.page ?? file) ?? [];
     wanted.set(found?.page ?? file, found?.page && earlier !== 'all' ? [...earlier, found] : 'all');
   }
+  const { isLive = false, within = [] } = options;
+  const whole = [...wanted].flatMap(([{ runbook, absolute }, chosen]) =>
+    chosen === 'all' && runbook.runbook ? dirname(absolute) : [],
+  );
+  for (const folder of new Set(isLive ? [] : [...whole, ...within])) await scenarios.search(folder);
+  const byPage = Map.groupBy(scenarios.known, ({ page }) => page);
+  const coverage = await mapCoverage(scenarios.known, links);
+  const project = new ScenarioFolders(options.project);
   const pages: LoadedPage[] = [];
-  const tests = new Map<string, Set<FoundScenario>>();
   for (const [file, chosen] of wanted) {
-    const isTested = file.runbook.runbook !== undefined && options.isLive !== true;
-    const around = chosen === 'all' ? (isTested ? await scenarios.around(file) : []) : chosen;
-    await noteTests(around, links, tests);
-    const own = around.filter(({ page }) => page === file);
+    const own = chosen === 'all' ? (byPage.get(file) ?? []) : chosen;
     const [fixture, library] = [await links.fixtureOf(file), await links.libraryOf(file)];
-    const reaching = [...(tests.get(file.runbook.file) ?? [])];
     const isBare = file.runbook.runbook?.fixture === undefined;
-    if (isBare && reaching.length > 0) file.diagnostics.push(...checkLeaks(file.runbook, reaching));
+    const tests = isBare ? coverage.get(file.runbook.file) : undefined;
+    if (tests) file.diagnostics.push(...checkLeaks(file.runbook, tests));
+    const untested = isBare && !tests && !isLive && (await findUntested(file, library, project));
     pages.push({
       runbook: file.runbook,
       ...(fixture && { fixture }),
       ...(library && { library }),
       ...(own.length > 0 && { scenarios: own }),
-      ...((chosen !== 'all' || (isBare && reaching.length > 0)) && { needsScenario: true }),
+      ...((chosen !== 'all' || tests) && { needsScenario: true }),
+      ...(untested && { untested }),
     });
   }
-  const isWithin = ({ absolute }: ReadFile): boolean =>
-    (options.within ?? []).some((path) => absolute.startsWith(`${path}${sep}`));
-  for (const { file, page } of scenarios.known)
-    if (page === undefined && !wanted.has(file) && isWithin(file))
-      pages.push({ runbook: file.runbook });
-  const needed = new Set(pages.flatMap(filesOf));
+  const orphans = (byPage.get(undefined) ?? []).filter(({ file }) => !wanted.has(file));
+  if (within.length > 0) pages.push(...orphans.map(({ scenario }) => ({ runbook: scenario })));
+  const needed = collectNeededFiles(pages);
   const shown = read.all.filter(({ runbook }) => needed.has(runbook.file));
   return {
     pages,
     diagnostics: shown.flatMap(({ diagnostics }) => diagnostics.toSorted(byPlace)),
     sources: new Map(shown.map(({ runbook, source }) => [runbook.file, source])),
+    ...(within.length === 0 && { orphans: orphans.map(({ scenario }) => scenario.file) }),
   };
 }
 
@@ -98,19 +112,28 @@ export function filesOf({
   return [runbook, fixture, ...tests, ...linked].flatMap((page) => page?.file ?? []);
 }
 
-/** Adds each scenario to its page, and to the pages to which that one leads. */
-async function noteTests(
-  found: readonly FoundScenario[],
-  links: Links,
-  tests: Map<string, Set<FoundScenario>>,
-): Promise<void> {
-  for (const scenario of found) {
-    const { page } = scenario;
-    if (page === undefined || tests.get(page.runbook.file)?.has(scenario)) continue;
-    const library = await links.libraryOf(page);
-    for (const file of library?.pages.keys() ?? [page.runbook.file])
-      tests.set(file, (tests.get(file) ?? new Set()).add(scenario));
-  }
+/** `filesOf` for many pages, which may share a large library. */
+export function collectNeededFiles(pages: readonly LoadedPage[]): ReadonlySet<string> {
+  const files = new Set(pages.flatMap(({ library: _, ...page }) => filesOf(page)));
+  for (const page of new Map(pages.map((each) => [each.library, each])).values())
+    for (const file of filesOf(page)) files.add(file);
+  return files;
+}
+
+/** One line each. */
+export function describeOrphans({ orphans = [] }: LoadedPages): string {
+  return orphans
+    .map((file) => `note: a scenario has no page; \`runbook check ${file}\` says why\n`)
+    .join('');
+}
+
+async function findUntested(
+  { runbook: page, absolute }: ReadFile,
+  library: Library | undefined,
+  project: ScenarioFolders,
+): Promise<Finding | undefined> {
+  if (!page.runbook || page.runbook.local || !project.surround(absolute)) return undefined;
+  return (await import('./untested.ts')).checkUntestedPage(page, library);
 }
 
 function byPlace(a: Diagnostic, b: Diagnostic): number {

@@ -7,8 +7,7 @@ import { foldersUpwards } from '../plan/resolve-link.ts';
 import { collectFiles } from './collect-files.ts';
 import type { Links } from './load-links.ts';
 import { locator, type PageFiles, type ReadFile, readPage } from './page-files.ts';
-
-export const scenarioFolder = '_scenarios';
+import { scenarioFolder } from './scenario-folders.ts';
 
 export interface FoundScenario extends ScenarioFiles {
   readonly file: ReadFile;
@@ -19,10 +18,10 @@ export interface FoundScenario extends ScenarioFiles {
 export class Scenarios {
   readonly #files: PageFiles;
   readonly #links: Links;
-  readonly #byFolder = new Map<string, readonly ReadFile[]>();
+  readonly #searched = new Set<string>();
   readonly #found = new Map<ReadFile, FoundScenario>();
-  /** By folder, the text of every page below it. */
-  readonly #texts = new Map<string, ReadonlyMap<string, string>>();
+  /** By folder, the pages below it that have each word. */
+  readonly #words = new Map<string, ReadonlyMap<string, readonly string[]>>();
 
   constructor(files: PageFiles, links: Links) {
     this.#files = files;
@@ -34,13 +33,10 @@ export class Scenarios {
     return [...this.#found.values()];
   }
 
-  /** Those of any page. */
-  async around({ absolute }: ReadFile): Promise<readonly FoundScenario[]> {
-    const found: FoundScenario[] = [];
-    for (const folder of foldersUpwards(dirname(absolute)))
-      for (const file of await this.#in(join(folder, scenarioFolder)))
-        found.push(await this.of(file));
-    return found;
+  /** Adds those in and above the folder to `known`. */
+  async search(start: string): Promise<void> {
+    for (const folder of foldersUpwards(start))
+      for (const file of await this.#in(join(folder, scenarioFolder))) await this.of(file);
   }
 
   async of(file: ReadFile): Promise<FoundScenario> {
@@ -66,17 +62,23 @@ export class Scenarios {
   }
 
   async #in(folder: string): Promise<readonly ReadFile[]> {
-    const known = this.#byFolder.get(folder);
-    if (known !== undefined) return known;
+    if (this.#searched.has(folder)) return [];
+    this.#searched.add(folder);
     const files: ReadFile[] = [];
     for (const { absolute } of existsSync(folder) ? collectFiles([folder], folder) : [])
       files.push(await this.#files.open({ absolute, path: this.#files.display(absolute) }));
     // Such a folder may have a README, but a page with steps and without the key is a mistake.
-    const scenarios = files.filter(
-      ({ runbook }) => runbook.scenario ?? runbook.sections.some(({ title }) => title === 'Cause'),
+    return files.filter(
+      ({ runbook, source }) =>
+        runbook.scenario ??
+        runbook.sections.some(
+          ({ title }) =>
+            title === 'Cause' ||
+            (title === 'Outcome' &&
+              /^(?:```|~~~)(?:ba)?sh/m.test(source) &&
+              source.startsWith('---')),
+        ),
     );
-    this.#byFolder.set(folder, scenarios);
-    return scenarios;
   }
 
   async #pageOf(file: ReadFile): Promise<ReadFile | undefined> {
@@ -110,17 +112,25 @@ export class Scenarios {
   }
 
   async #listing(alert: string, root: string): Promise<readonly ReadFile[]> {
-    const read = ({ absolute }: { readonly absolute: string }) =>
-      [absolute, new TextDecoder().decode(readPage(absolute))] as const;
-    const texts = this.#texts.get(root) ?? new Map(collectFiles([root], root).map(read));
-    this.#texts.set(root, texts);
+    const words = this.#words.get(root) ?? indexWords(root);
+    this.#words.set(root, words);
     const pages: ReadFile[] = [];
-    for (const [absolute, text] of texts) {
-      const page = text.includes(alert) ? await this.#files.find(absolute) : undefined;
+    for (const absolute of words.get(alert) ?? []) {
+      const page = await this.#files.find(absolute);
       if (page?.runbook.runbook?.alerts.includes(alert)) pages.push(page);
     }
     return pages;
   }
+}
+
+function indexWords(root: string): ReadonlyMap<string, readonly string[]> {
+  const index = new Map<string, string[]>();
+  for (const { absolute } of collectFiles([root], root))
+    for (const word of new Set(new TextDecoder().decode(readPage(absolute)).match(/\w+/g))) {
+      if (!index.has(word)) index.set(word, []);
+      index.get(word)?.push(absolute);
+    }
+  return index;
 }
 
 /** The folder that has the `_scenarios` with this file; for a scenario elsewhere, its own. */

@@ -1,10 +1,10 @@
 // Loads config, files and pages; the first step of most commands.
 import { resolve } from 'node:path';
 import { UserError } from '../errors.ts';
-import { collectFiles } from './collect-files.ts';
+import { collectFiles, collectFolders, listCollections } from './collect-files.ts';
 import { type LoadedConfig, loadConfig } from './config.ts';
 import type { Io } from './io.ts';
-import { filesOf, type LoadedPage, type LoadedPages, loadPages } from './load-pages.ts';
+import { collectNeededFiles, type LoadedPage, type LoadedPages, loadPages } from './load-pages.ts';
 import { select, tagFilter } from './select.ts';
 import { resolveTarget } from './targets.ts';
 
@@ -19,6 +19,8 @@ export interface PageOptions {
   readonly target?: string;
   /** Whether the same holds, whatever the target is. Default: only on a target, also the default one. */
   readonly isLive?: boolean;
+  /** The caller's arguments, if the paths are the files that were found for them. */
+  readonly searched?: readonly string[];
 }
 
 export interface OpenedPages extends LoadedPages {
@@ -36,16 +38,25 @@ export async function openPages(
     typeof section === 'string' ? { title: section } : section,
   );
   const alerts = await knownAlerts(settings);
+  const collections = listCollections(options.searched ?? paths, io.cwd);
   const pages = await loadPages(files, {
     cwd: io.cwd,
     env: io.env,
     isLive: options.isLive ?? resolveTarget(options.target, settings.config) !== undefined,
-    within: paths.map((path) => resolve(io.cwd, path)),
+    within: collectFolders(collections, io.cwd),
+    project: settings.file
+      ? (settings.config.pages ?? ['.']).map((path) => resolve(settings.folder, path))
+      : collections.map((path) => resolve(io.cwd, path)),
     ...(template && { template }),
     ...(alerts && { alerts }),
     ...(settings.config.rules && { rules: settings.config.rules }),
   });
-  return { settings, ...pages };
+  // Comparing copies needs the Markdown parser, which a run of cached pages does not load otherwise.
+  if (![...pages.sources.values()].some((text) => /<!--\s*shared:/i.test(text)))
+    return { settings, ...pages };
+  const { findStaleCopies } = await import('./shared-sections.ts');
+  const stale = findStaleCopies(pages.sources, io.cwd, settings.config.rules);
+  return { settings, ...pages, diagnostics: [...pages.diagnostics, ...stale] };
 }
 
 async function knownAlerts({
@@ -61,7 +72,7 @@ async function knownAlerts({
 export function onlyTagged(opened: OpenedPages, { tag }: PageOptions): OpenedPages {
   if (tag === undefined) return opened;
   const pages = select(opened.pages, [tagFilter(tag, opened.pages, tagsOf)], 'page');
-  const files = new Set(pages.flatMap(filesOf));
+  const files = collectNeededFiles(pages);
   return {
     ...opened,
     pages,

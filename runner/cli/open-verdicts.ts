@@ -1,14 +1,18 @@
 // Connects a run with the store of verdicts in `.runbook/verdicts/`, beside the config file.
+
 import { rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { readInputFiles } from '../reuse/input-files.ts';
+import { dirname, join, relative, resolve } from 'node:path';
+import type { Plan } from '../model/plan.ts';
+import { foldersUpwards } from '../plan/resolve-link.ts';
+import { type InputFiles, readInputFiles, readTestFiles } from '../reuse/input-files.ts';
 import { routeKey, verdictKey } from '../reuse/key.ts';
 import { entryFile, entryText, readEntry, removeUnusedEntries } from '../reuse/store.ts';
 import type { VerdictStore } from '../run/reused-verdicts.ts';
 import { buildId } from './build-id.ts';
+import { identifyRun, verdictFolder } from './forget-passes.ts';
 import type { Io } from './io.ts';
 import type { PreparedRuns } from './prepare-runs.ts';
-import { stateFolder, writeState } from './state-folder.ts';
+import { writeState } from './state-folder.ts';
 import { version } from './version.ts';
 
 export interface OpenedVerdicts extends VerdictStore {
@@ -17,39 +21,29 @@ export interface OpenedVerdicts extends VerdictStore {
 }
 
 /** `isFresh`: finds nothing, but keeps the new verdicts. */
-export function openVerdicts(
-  { opened, env }: PreparedRuns,
-  isFresh: boolean,
-  io: Io,
-): OpenedVerdicts {
-  const { config, folder } = opened.settings;
-  const store = join(folder, stateFolder, 'verdicts');
-  const files = readInputFiles(config.inputs?.files ?? [], folder);
-  const names = [...(config.inputs?.env ?? []), ...Object.keys(config.env ?? {})];
-  const surroundings = {
-    fixed: [
-      [version, buildId, process.versions.node, process.platform, process.arch],
-      [relative(folder, io.cwd), config.path, files.hash, config.site?.examples],
-    ],
-    variables: names.map((name) => [name, env[name]] as const),
-  };
+export function openVerdicts(prepared: PreparedRuns, isFresh: boolean, io: Io): OpenedVerdicts {
+  const { folder } = prepared.opened.settings;
+  const store = join(folder, verdictFolder);
+  const keys = makeKeys(prepared, io.cwd);
   const notes = new Set<string>();
   return {
     find(plan) {
-      const key = isFresh ? undefined : verdictKey(plan, surroundings);
+      const key = isFresh ? undefined : keys.get(plan)?.key;
       const entry = key === undefined ? undefined : readEntry(store, key);
       return entry && entry.route === routeKey(plan, entry.report) ? entry.report : undefined;
     },
     keep(plan, report) {
-      const key = verdictKey(plan, surroundings);
+      const { key, inputs = [] } = keys.get(plan) ?? {};
       if (key === undefined) return;
       const file = entryFile(store, key);
       try {
         if (report === undefined) rmSync(file, { force: true });
-        else if (!files.haveChanged())
+        else if (!inputs.some(({ haveChanged }) => haveChanged()))
           writeState(folder, file, entryText(key, { route: routeKey(plan, report), report }));
         else
-          notes.add('a file of `inputs` changed during the run, so later verdicts were not kept');
+          notes.add(
+            'a file of `_fixtures`, `_scenarios` or `inputs` changed during the run, so later verdicts were not kept',
+          );
       } catch (error) {
         const { code = 'an error' } = error as NodeJS.ErrnoException;
         notes.add(`\`${relative(io.cwd, store)}\` could not be written (${code})`);
@@ -60,4 +54,39 @@ export function openVerdicts(
       for (const note of notes) await io.stderr.write(`note: ${note}\n`);
     },
   };
+}
+
+interface KeyedRun {
+  /** Undefined if its verdict must not be reused. */
+  readonly key: string | undefined;
+  readonly inputs: readonly InputFiles[];
+}
+
+/** Reads all files now, before a run can change them. */
+function makeKeys({ opened, env, plans }: PreparedRuns, cwd: string): ReadonlyMap<Plan, KeyedRun> {
+  const { config, folder } = opened.settings;
+  const declared = readInputFiles(config.inputs?.files ?? [], folder);
+  const names = [...(config.inputs?.env ?? []), ...Object.keys(config.env ?? {})];
+  const byFolder = new Map<string, InputFiles | undefined>();
+  const readOnce = (parent: string) => {
+    if (!byFolder.has(parent)) byFolder.set(parent, readTestFiles(parent));
+    return byFolder.get(parent) ?? [];
+  };
+  const makeKey = (plan: Plan): KeyedRun => {
+    const above = [plan.runbook, plan.scenario ?? plan.runbook].flatMap(({ file }) => [
+      ...foldersUpwards(dirname(resolve(cwd, file))),
+    ]);
+    const inputs = [declared, ...[...new Set(above)].flatMap(readOnce)];
+    const required = Object.keys(plan.fixture?.fixture?.requires ?? {});
+    const key = verdictKey(plan, {
+      fixed: [
+        [version, buildId, process.versions.node, process.platform, process.arch],
+        [relative(folder, cwd), config.path, inputs.map(({ hash }) => hash), config.site?.examples],
+      ],
+      variables: [...names, ...required].map((name) => [name, env[name]] as const),
+    });
+    const run = identifyRun({ ...plan, file: plan.runbook.file }, folder, cwd);
+    return { key: key && `${run}-${key}`, inputs };
+  };
+  return new Map(plans.map((plan) => [plan, makeKey(plan)]));
 }

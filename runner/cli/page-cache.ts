@@ -116,8 +116,8 @@ function keyText({ path, absolute, options }: PageKey): string {
   return JSON.stringify([path, absolute, options ?? null]);
 }
 
-/** Only for the file name. On a collision the stored key differs, and the page is just not cached. */
-function fnv1a(text: string): string {
+/** If file names collide, the stored key differs, and the page is just not cached. */
+export function fnv1a(text: string): string {
   let hash = 0xcbf29ce484222325n;
   for (let index = 0; index < text.length; index += 1) {
     hash = BigInt.asUintN(64, (hash ^ BigInt(text.charCodeAt(index))) * 0x100000001b3n);

@@ -10,7 +10,7 @@ import type { Runbook } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { buildId } from './build-id.ts';
 import type { PageFile } from './collect-files.ts';
-import { type CheckedPage, openPageCache, type PageCache } from './page-cache.ts';
+import { type CheckedPage, fnv1a, openPageCache, type PageCache } from './page-cache.ts';
 
 export interface LoadOptions {
   readonly cwd: string;
@@ -36,11 +36,13 @@ export interface ReadFile {
 export class PageFiles {
   readonly #options: LoadOptions;
   readonly #cache: PageCache | undefined;
+  readonly #alertsHash: string | undefined;
   /** By absolute path, in the order of reading. */
   readonly #read = new Map<string, ReadFile>();
 
   constructor(options: LoadOptions) {
     this.#options = options;
+    this.#alertsHash = options.alerts && fnv1a(JSON.stringify([...options.alerts].toSorted()));
     this.#cache = openPageCache({ env: options.env, buildId });
   }
 
@@ -69,7 +71,7 @@ export class PageFiles {
       ...(alerts && { alerts }),
       ...(severities && { rules: severities }),
     };
-    const settings = { template, alerts: alerts && [...alerts].toSorted(), severities };
+    const settings = { template, alerts: this.#alertsHash, severities };
     const key = { path, absolute, options: settings };
     // Every byte matters for the comparison, including byte order marks and invalid UTF-8.
     const text = Buffer.from(bytes).toString('latin1');

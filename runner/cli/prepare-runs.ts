@@ -1,4 +1,5 @@
 // Preparation shared by all commands that run pages.
+
 import { resolve } from 'node:path';
 import type { Plan } from '../model/plan.ts';
 import type { StepGate } from '../run/context.ts';
@@ -6,6 +7,7 @@ import { type Consent, enforcePolicy, policyGate, rejectUnusedApproval } from '.
 import { shellEnvironment } from './environment.ts';
 import { exitCodes } from './exit-code.ts';
 import { type Io, wantsColor } from './io.ts';
+import { describeOrphans } from './load-pages.ts';
 import { type OpenedPages, openPages, type PageOptions } from './open-pages.ts';
 import type { AllowedClass } from './policy.ts';
 import {
@@ -56,6 +58,7 @@ export async function prepareRuns(
   const target = resolveTarget(options.target, all.settings.config);
   const consent = consentOf(options);
   if (target === undefined) rejectUnusedApproval(consent);
+  if (all.orphans?.length) await io.stderr.write(describeOrphans(all));
   const split = options.keepsOthers === true ? splitWrongPages(all) : undefined;
   if (await refusePages(all, io, split !== undefined)) return exitCodes.usage;
   const opened = split?.rest ?? all;

@@ -47,9 +47,14 @@ export function refuseUndeclared(
   { param = {} }: { readonly param?: Readonly<Record<string, string>> },
   isLive = false,
 ): void {
+  if (Object.keys(param).length === 0) return;
+  const libraries = new Set(pages.flatMap(({ library }) => library ?? []));
   const setters = isLive ? pages.map(({ runbook }) => settersOf(runbook)) : [];
   const [name] = undeclaredParameters(
-    pages.flatMap(({ runbook, library }) => [runbook, ...(library?.pages.values() ?? [])]),
+    [
+      ...pages.map(({ runbook }) => runbook),
+      ...[...libraries].flatMap((each) => [...each.pages.values()]),
+    ],
     Object.keys(param).filter((given) => !setters.some((names) => names.has(given))),
   );
   if (name === undefined) return;
@@ -62,8 +67,10 @@ export function refuseUndeclared(
   );
 }
 
+export type Refusal = Pick<PlanProblem, 'message' | 'hint'>;
+
 /** Reports all problems at once, so that the caller can fix them in one go. */
-export function refuseProblems(problems: readonly PlanProblem[]): void {
+export function refuseProblems(problems: readonly Refusal[]): void {
   if (problems.length === 0) return;
   const messages = new Set(problems.map(({ message }) => message));
   const hints = new Set(problems.flatMap(({ hint }) => (hint === undefined ? [] : [hint])));

@@ -2,9 +2,7 @@
 import { NothingToDo, UserError } from '../errors.ts';
 import { listTags, type Plan, type PlannedTarget } from '../model/plan.ts';
 import { variantOf } from '../model/report.ts';
-import type { PlanProblem } from '../plan/parameters.ts';
 import type { PlanOptions } from '../plan/plan-run.ts';
-import { unsetVariables } from '../plan/unset-variables.ts';
 import { count } from '../report/format-time.ts';
 import { readAlerts } from './alert-labels.ts';
 import { agreedLabels, alertNotes } from './alert-values.ts';
@@ -13,7 +11,7 @@ import { planKey, readFailedRuns } from './last-run.ts';
 import { leftOutNotes } from './left-out.ts';
 import type { LoadedPage } from './load-pages.ts';
 import type { OpenedPages } from './open-pages.ts';
-import { planPage } from './plan-page.ts';
+import { type Candidate, completeRuns, outlineRuns } from './plan-page.ts';
 import {
   noBranch,
   refuseIdleRollback,
@@ -61,15 +59,10 @@ export interface PlanningOptions {
   readonly seed?: number;
 }
 
-interface Candidate {
-  readonly plan: Plan;
-  readonly problems: readonly PlanProblem[];
-}
-
 export interface SelectedRuns {
   /** In the order of the pages, with the main path of each page first. Empty for a shard without runbooks only. */
   readonly plans: readonly Plan[];
-  /** Pages without a value that they need; empty unless `keepsOthers`. */
+  /** Pages that are untested, or lack a value; empty unless `keepsOthers`. */
   readonly lacking: readonly WrongPage[];
 }
 
@@ -84,15 +77,10 @@ export async function selectRuns(
   const planning = planningOptions(opened, options, { target, io });
   refuseUndeclared(runbooks, options, target !== undefined);
   refuseIdleRollback(runbooks, options, target);
-  const candidates = runbooks.flatMap((page): readonly Candidate[] => {
-    const { plans, problems, scenarios } = planPage(page, planning);
-    return [
-      ...plans.map((plan) => ({ plan, problems: [...problems, ...unsetVariables(plan)] })),
-      ...scenarios.map((plan) => ({ plan, problems: [] })),
-    ];
-  });
+  const candidates = outlineRuns(runbooks, planning);
   if (candidates.length === 0) throw withoutScenario(runbooks);
-  const chosen = select(candidates, await filtersOf(options, candidates, io), 'run');
+  const filters = await filtersOf(options, candidates, io);
+  const chosen = completeRuns(select(candidates, filters, 'run'), planning);
   const { met: left, note } = meetRequirements(chosen, {
     ...io.env,
     ...opened.settings.config.env,

@@ -20,8 +20,9 @@ export function splitWrongPages(
   const errors = opened.diagnostics.filter(({ severity }) => severity === 'error');
   const wrong: WrongPage[] = [];
   const isRight = (page: LoadedPage): boolean => {
-    const files = filesOf(page);
-    const error = errors.find(({ file }) => files.includes(file));
+    if (errors.length === 0) return true;
+    const files = new Set(filesOf(page));
+    const error = errors.find(({ file }) => files.has(file));
     if (error === undefined) return true;
     const place = `${error.file === page.runbook.file ? '' : `${error.file} `}line ${error.span.line}`;
     wrong.push(wrongPage(page.runbook, `${error.message} (${place}, ${error.code})`));
@@ -34,7 +35,9 @@ export function splitWrongPages(
     );
     return [{ ...page, ...(right && { scenarios: right }) }];
   });
-  if (!rest.some(({ runbook }) => runbook.runbook !== undefined)) return undefined;
+  const canRun = ({ runbook, needsScenario, scenarios = [] }: LoadedPage): boolean =>
+    runbook.runbook !== undefined && (!needsScenario || scenarios.length > 0);
+  if (!rest.some(canRun)) return undefined;
   return { rest: { ...opened, pages: rest }, wrong };
 }
 

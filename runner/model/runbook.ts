@@ -120,6 +120,8 @@ export interface RunbookFacts {
   readonly aliases: readonly string[];
   /** Name of the fixture that starts and ends the target. */
   readonly fixture?: string;
+  /** In a project with scenarios: a test may change the host that runs it. Absent: no. */
+  readonly local?: boolean;
   /** Only blocks with the word `run` are steps. Absent: all shell blocks are. */
   readonly run?: 'marked';
   /** For `--tag`. Default: none. */

@@ -48,6 +48,8 @@ export const runbookFactsSchema = z
     ).default([]),
     /** Name of a document in the nearest `_fixtures` folder. Default: none, the local shell. */
     fixture: form(slug, 'expected the name of a fixture, such as `three-node`').optional(),
+    /** In a project with scenarios: a test may change the host that runs it. Default false. */
+    local: z.boolean({ error: 'expected `true` or `false`' }).exactOptional(),
     /** `marked`: only blocks with the word `run` are steps. Default `all`: every shell block is. */
     run: z.enum(['all', 'marked'], { error: 'expected `all` or `marked`' }).optional(),
     /** Selects the page for `--tag`. Default: none. */
@@ -108,6 +110,7 @@ export const runbookKeys: readonly string[] = [
   'alerts',
   'aliases',
   'fixture',
+  'local',
   'run',
   'tags',
   'parameters',

@@ -69,16 +69,16 @@ export function checkHandOver(
   ];
 }
 
-/** What the page takes from its tests, and an operator would not have. */
-export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): readonly Diagnostic[] {
-  const drill = drillSteps(page);
-  const steps = allSteps(page).filter((step) => !drill.includes(step));
-  const own = new Set([
-    ...(page.runbook?.parameters ?? []).map(({ name }) => name),
-    ...steps.flatMap(namesSetBy),
-    ...steps.flatMap(functionsOf),
-    ...tests.flatMap(({ fixture }) => fixture?.fixture?.exports ?? []),
-  ]);
+/** What tests have, by name, each with a file that provides it. */
+export interface TestNames {
+  readonly variables: ReadonlyMap<string, string>;
+  readonly functions: ReadonlyMap<string, string>;
+  readonly words: ReadonlyMap<string, string>;
+  /** An operator has these too. */
+  readonly exports: ReadonlySet<string>;
+}
+
+export function collectTestNames(tests: readonly ScenarioFiles[]): TestNames {
   const files = [
     ...new Set(tests.flatMap(({ scenario, fixture }) => [fixture ?? [], scenario].flat())),
   ];
@@ -94,12 +94,28 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
       (name) => [name, 'a test'] as const,
     ),
   ]);
-  const functions = new Map(providers(functionsOf).filter(([name]) => !own.has(name)));
   const words = new Map(
     files.flatMap(({ file, fixture }) =>
       (fixture?.private ?? []).map((word) => [word, file] as const),
     ),
   );
+  const exports = new Set(files.flatMap(({ fixture }) => fixture?.exports ?? []));
+  return { variables, functions: new Map(providers(functionsOf)), words, exports };
+}
+
+/** What the page takes from its tests, and an operator would not have. */
+export function checkLeaks(
+  page: Runbook,
+  { variables, functions, words, exports }: TestNames,
+): readonly Diagnostic[] {
+  const drill = drillSteps(page);
+  const steps = allSteps(page).filter((step) => !drill.includes(step));
+  const own = new Set([
+    ...(page.runbook?.parameters ?? []).map(({ name }) => name),
+    ...steps.flatMap(namesSetBy),
+    ...steps.flatMap(functionsOf),
+    ...exports,
+  ]);
   return steps.flatMap((step) => {
     const texts = [
       step.code,
@@ -109,7 +125,7 @@ export function checkLeaks(page: Runbook, tests: readonly ScenarioFiles[]): read
       ...namesNeededBy(step)
         .filter((name) => !own.has(name) && variables.has(name) && !isOwnLocal(name, step))
         .map((name) => [`$${name}`, variables.get(name)]),
-      ...[...functions].filter(([name]) => calls(step.code, name)),
+      ...[...functions].filter(([name]) => !own.has(name) && calls(step.code, name)),
       ...[...words].filter(([word]) => texts.some((text) => hasWords(text, word))),
     ];
     return leaks.map(([what, file]) =>
@@ -140,7 +156,7 @@ function functionsOf({ code }: Step): readonly string[] {
 /** Only where a command begins: a test's `restart` has nothing to do with `systemctl restart`. */
 function calls(code: string, name: string): boolean {
   const begin = '(?:^|[;&|({!`]|\\b(?:if|then|elif|else|while|until|do|time))[ \\t]*';
-  return new RegExp(`${begin}${name}(?![\\w=-])`, 'm').test(code);
+  return code.includes(name) && new RegExp(`${begin}${name}(?![\\w=-])`, 'm').test(code);
 }
 
 /** Set by `for`, `read`, or an option of jq. */

@@ -33,6 +33,15 @@ function referenceAddress(docs: string, code: string): string {
   return `${docs.replace(/\/$/, '')}/reference/errors/${code}/`;
 }
 
+/** The diagnostics of a file come together, and a rule file may have thousands. */
+let lastSplit = { source: '', lines: [''] };
+
+function splitSource(source: string): readonly string[] {
+  if (lastSplit.source !== source)
+    lastSplit = { source, lines: source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/) };
+  return lastSplit.lines;
+}
+
 interface Paint {
   readonly tone: (text: string) => string;
   readonly dim: (text: string) => string;
@@ -44,7 +53,7 @@ export function formatFrame(
   source: string,
   { tone, dim }: Paint,
 ): readonly string[] {
-  const lines = source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
+  const lines = splitSource(source);
   const first = Math.max(span.line - 1, 1);
   const last = Math.min(span.line + 1, lines.length);
   const width = String(last).length;

@@ -1,4 +1,4 @@
-// The files that the config declares as inputs of every run.
+// The files that runs depend on: those that the config declares, and those beside fixtures and scenarios.
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -16,8 +16,33 @@ export interface InputFiles {
 
 /** `patterns`: files, folders and patterns, relative to `folder`. Throws if one matches nothing, or cannot be read. */
 export function readInputFiles(patterns: readonly string[], folder: string): InputFiles {
+  return hashFiles(() => listFiles(patterns, folder), folder, 'of `inputs.files` in the config');
+}
+
+/**
+ * The files below `_fixtures` and `_scenarios` in `folder`; undefined if it has neither. Fixtures and scenarios
+ * themselves count only through the plans that have their steps.
+ */
+export function readTestFiles(folder: string): InputFiles | undefined {
+  const roots = ['_fixtures', '_scenarios'].map((name) => join(folder, name)).filter(existsSync);
+  if (roots.length === 0) return undefined;
+  const listAll = () => roots.flatMap((root) => filesAt(root, [])).toSorted();
+  const pages = new Set<string>();
+  const isPage = (file: string): boolean => {
+    if (
+      !pages.has(file) &&
+      /\.(?:mdx?|markdown)$/i.test(file) &&
+      /^(?:fixture|scenario):/m.test(readFileSync(file, 'utf8'))
+    )
+      pages.add(file);
+    return pages.has(file);
+  };
+  return hashFiles(() => listAll().filter((file) => !isPage(file)), folder, 'to reuse verdicts');
+}
+
+function hashFiles(list: () => readonly string[], folder: string, purpose: string): InputFiles {
   try {
-    const files = listFiles(patterns, folder);
+    const files = list();
     const before = versionOf(files);
     const hash = createHash('sha256');
     for (const file of files) {
@@ -28,7 +53,7 @@ export function readInputFiles(patterns: readonly string[], folder: string): Inp
     }
     const haveChanged = (): boolean => {
       try {
-        return versionOf(listFiles(patterns, folder)) !== before;
+        return versionOf(list()) !== before;
       } catch {
         return true;
       }
@@ -37,7 +62,7 @@ export function readInputFiles(patterns: readonly string[], folder: string): Inp
   } catch (error) {
     const { code, path } = error as NodeJS.ErrnoException;
     if (path === undefined) throw error;
-    throw new UserError(`Cannot read \`${path}\` of \`inputs.files\` in the config (${code})`);
+    throw new UserError(`Cannot read \`${path}\` ${purpose} (${code})`);
   }
 }
 

@@ -2,10 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { toDiagnostics } from '../../check/to-diagnostics.ts';
-import { collectFiles } from '../../cli/collect-files.ts';
 import type { OpenedPages } from '../../cli/open-pages.ts';
+import { compareShared } from '../../cli/shared-sections.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
-import { compareShared } from './shared-sections.ts';
 import { SiteLinks } from './site-links.ts';
 
 export function checkAcrossFiles(
@@ -14,19 +13,22 @@ export function checkAcrossFiles(
 ): readonly Diagnostic[] {
   const { site, rules = {} } = settings.config;
   const links = site && new SiteLinks(settings.folder, site);
-  return pages.flatMap(({ runbook: { file, runbook } }) => {
-    const [absolute, text] = [resolve(cwd, file), sources.get(file) ?? ''];
+  const named = new Map(pages.map((page) => [page.runbook.file, page]));
+  return [...sources].flatMap(([file, text]) => {
+    const [absolute, page] = [resolve(cwd, file), named.get(file)];
     const findings = [
       ...compareShared(absolute, text).findings,
-      ...(links?.check(absolute, text, runbook !== undefined) ?? []),
+      ...((page && links?.check(absolute, text, page.runbook.runbook !== undefined)) ?? []),
+      ...(page?.untested ? [page.untested] : []),
     ];
     return toDiagnostics(findings, file, rules);
   });
 }
 
 /** Returns the paths of the files that it has changed. */
-export function fixSharedSections(paths: readonly string[], cwd: string): readonly string[] {
-  return collectFiles(paths, cwd).flatMap(({ path, absolute }) => {
+export function fixSharedSections({ sources }: OpenedPages, cwd: string): readonly string[] {
+  return [...sources.keys()].flatMap((path) => {
+    const absolute = resolve(cwd, path);
     const bytes = readFileSync(absolute);
     const text = bytes.toString();
     const { fixed } = compareShared(absolute, text);

@@ -3,6 +3,7 @@
 import { relative, resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
+import { describeOrphans } from '../../cli/load-pages.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../cli/open-pages.ts';
 import {
   countSeverities,
@@ -32,9 +33,12 @@ export async function checkCommand(
   options: CheckCommandOptions,
   io: Io,
 ): Promise<number> {
-  for (const path of options.fix ? fixSharedSections(paths, io.cwd) : [])
-    await io.stderr.write(`Updated the shared sections of ${path}\n`);
-  const opened = await openPages(paths, { ...options, isLive: false }, io);
+  const open = () => openPages(paths, { ...options, isLive: false }, io);
+  const found = await open();
+  const fixed = options.fix ? fixSharedSections(found, io.cwd) : [];
+  for (const path of fixed) await io.stderr.write(`Updated the shared sections of ${path}\n`);
+  const opened = fixed.length > 0 ? await open() : found;
+  await io.stderr.write(describeOrphans(opened));
   if (opened.pages.length === 0) {
     throw new UserError('No `.md` file found in the given paths');
   }
@@ -43,7 +47,8 @@ export async function checkCommand(
   const alerts = checkAlerts(settings, io.cwd);
   const sources = new Map([...chosen.sources, ...alerts.sources]);
   const diagnostics = [
-    ...chosen.diagnostics,
+    // A run is more lenient about copies.
+    ...chosen.diagnostics.filter(({ code }) => code !== 'check/shared-section'),
     ...checkAcrossFiles(chosen, io.cwd),
     ...alerts.diagnostics,
   ];

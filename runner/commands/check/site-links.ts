@@ -28,6 +28,7 @@ export class SiteLinks {
     { readonly runbook: Runbook; readonly anchors: readonly string[] }
   >();
   readonly #byPath = new Map<string, string>();
+  #bySlug: ReadonlyMap<string, string> | undefined;
 
   /** `root`: the folder of the config file. */
   constructor(root: string, { folder, routes = [] }: SiteConfig) {
@@ -100,10 +101,13 @@ export class SiteLinks {
   #pageOfAlert(path: string): string | undefined {
     const slug = path.split('/').at(-2) ?? '';
     if (path !== runbookUrlPath(slug)) return undefined;
-    return [...this.#texts.keys()].find((file) => {
-      const { alerts = [], aliases = [] } = this.#parse(file).runbook.runbook ?? {};
-      return [...alerts, ...alerts.map(alertSlug), ...aliases].includes(slug);
-    });
+    this.#bySlug ??= new Map(
+      [...this.#texts.keys()].toReversed().flatMap((file) => {
+        const { alerts = [], aliases = [] } = this.#parse(file).runbook.runbook ?? {};
+        return [...alerts, ...alerts.map(alertSlug), ...aliases].map((name) => [name, file]);
+      }),
+    );
+    return this.#bySlug.get(slug);
   }
 
   #parse(file: string) {

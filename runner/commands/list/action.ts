@@ -40,11 +40,13 @@ export async function listCommand(
     await openPages(paths, { ...options, isLive: false }, io),
     options,
   );
+  const errors = Map.groupBy(
+    diagnostics.filter(({ severity }) => severity === 'error'),
+    ({ file }) => file,
+  );
   const listed = pages.map(({ runbook, scenarios = [] }) => {
     const files = scenarios.map(({ scenario }) => scenario.file);
-    const own = diagnostics.filter(
-      ({ file, severity }) => [runbook.file, ...files].includes(file) && severity === 'error',
-    );
+    const own = [runbook.file, ...files].flatMap((file) => errors.get(file) ?? []);
     return { ...describePage(runbook, own.length), ...(files.length > 0 && { scenarios: files }) };
   });
   if (options.json) {

@@ -87,7 +87,9 @@ export class Catalog {
     const files = new Set(filesOf(page));
     const wrong = opened.diagnostics.find(
       ({ file, severity, code }) =>
-        files.has(file) && severity === 'error' && !code.startsWith('check/'),
+        files.has(file) &&
+        severity === 'error' &&
+        (code === 'check/shared-section' || !code.startsWith('check/')),
     );
     if (wrong !== undefined)
       throw new UserError(

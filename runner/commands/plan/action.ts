@@ -79,6 +79,7 @@ export async function planCommand(
       decide: (step) => decide(step, policy, options.allow ?? []),
     }),
   );
+  if (page.untested) await io.stderr.write(`note: ${page.untested.message}\n`);
   // The plan is printed before the error, because it shows what the missing values are needed for.
   refuseProblems([...problems, ...plans.flatMap(unsetVariables)]);
   return exitCodes.pass;

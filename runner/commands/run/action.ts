@@ -2,6 +2,7 @@
 
 import { describeEnvironment } from '../../cli/environment.ts';
 import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
+import { forgetFailures } from '../../cli/forget-passes.ts';
 import { type Io, isLive } from '../../cli/io.ts';
 import { keepLastRun, planKey, readDurations } from '../../cli/last-run.ts';
 import type { OpenedVerdicts } from '../../cli/open-verdicts.ts';
@@ -44,6 +45,7 @@ export async function runCommand(
   const verdicts = await verdictsFor(prepared, options, io);
   const report = await runPlans({ ...prepared, verdicts }, choices, options, io);
   await verdicts?.close();
+  await forgetFailures(report.runbooks, prepared.opened, io);
   // A partial run is not recorded: `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);
   if (report.outcome === 'skip' && report.totals.runbooks === 0) {

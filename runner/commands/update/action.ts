@@ -1,6 +1,8 @@
 // `runbook update`: runs the pages and replaces samples that no longer match with the observed output.
+
 import { resolve } from 'node:path';
 import { exitCodes } from '../../cli/exit-code.ts';
+import { forgetFailures, forgetPasses } from '../../cli/forget-passes.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
@@ -71,18 +73,22 @@ export async function updateCommand(
 async function runAndSettle(
   plans: readonly Plan[],
   files: ReadonlyMap<string, FileUpdate>,
-  { env, gate }: PreparedRuns,
-  { signal }: Io,
+  { env, gate, opened }: PreparedRuns,
+  io: Io,
 ): Promise<readonly RunbookReport[]> {
   const maskers = new Set<Masker>();
   const met = new Set(plans.map(({ runbook }) => runbook.file));
-  const context = { env, signal, gate, onStep: () => undefined };
+  // The report of a step whose sample is replaced says that it passed.
+  let hasMismatch = false;
+  const context = { env, signal: io.signal, gate, onStep: () => undefined };
   const ran = await runPage(plans, context, async (tried) => {
+    hasMismatch ||= tried.verdict.outcome === 'fail';
     maskers.add(tried.masker);
     met.add(tried.phase.file);
     return (await files.get(tried.phase.file)?.settle(tried)) ?? { verdict: tried.verdict };
   });
   for (const path of met) files.get(path)?.ended(ran, maskers);
+  await (hasMismatch ? forgetPasses : forgetFailures)(ran.reports, opened, io);
   return ran.reports;
 }
 

@@ -1,5 +1,5 @@
 // `runbook watch`: reruns pages when they change, one round at a time.
-import { relative, resolve, sep } from 'node:path';
+import { relative } from 'node:path';
 import pc from 'picocolors';
 import { collectFiles } from '../../cli/collect-files.ts';
 import { loadConfig } from '../../cli/config.ts';
@@ -125,13 +125,9 @@ class Watch {
     const configVersion = configs.map((path) => this.#versions.get(path) ?? '').join();
     if (changes !== undefined) await this.#reportChanges(changes);
     const scenarios = findScenarios(pages, io.cwd);
-    // Those below a watched folder are named, so that one without a page is reported.
-    const named = scenarios.filter(({ absolute }) =>
-      paths.some((path) => absolute.startsWith(`${resolve(io.cwd, path)}${sep}`)),
-    );
     const opened = await openPages(
-      [...pages, ...(options.target === undefined ? named : [])].map(({ path }) => path),
-      { ...options, configVersion },
+      pages.map(({ path }) => path),
+      { ...options, configVersion, searched: paths },
       io,
     );
     const before = this.#dependents;

@@ -2,6 +2,7 @@
 
 import { enforcePolicy, policyGate } from '../../cli/enforce-policy.ts';
 import { describeEnvironment } from '../../cli/environment.ts';
+import { forgetFailures } from '../../cli/forget-passes.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { filesOf, type LoadedPage } from '../../cli/load-pages.ts';
 import { type OpenedPages, onlyTagged, type PageOptions } from '../../cli/open-pages.ts';
@@ -45,7 +46,8 @@ export function planRound(
 ): Round {
   const tagged = onlyTagged(opened, options);
   const bad = new Set(onlyErrors(tagged.diagnostics).map(({ file }) => file));
-  const isBroken = (page: LoadedPage): boolean => filesOf(page).some((file) => bad.has(file));
+  const isBroken = (page: LoadedPage): boolean =>
+    bad.size > 0 && filesOf(page).some((file) => bad.has(file));
   const all = tagged.pages.filter((page) => page.runbook.runbook !== undefined || isBroken(page));
   const dueOf = (page: LoadedPage): readonly string[] => {
     const { file } = page.runbook;
@@ -97,6 +99,7 @@ async function runGood(
   const target = resolveTarget(how.options.target, opened.settings.config);
   const selection = {
     files: new Set(good),
+    keepsOthers: true,
     ...(seed !== undefined && { seed }),
     ...(step !== undefined && { step }),
     ...(branch !== undefined && { branch }),
@@ -105,10 +108,11 @@ async function runGood(
     ...(drill !== undefined && { drill }),
     ...(rollback !== undefined && { rollback }),
   };
-  const { plans } = await selectRuns(opened, how.paths, selection, { target, io });
+  const { plans, lacking } = await selectRuns(opened, how.paths, selection, { target, io });
   if (target !== undefined && !(await enforcePolicy(plans, target, consentOf({}), io)))
     return undefined;
   const events = runRunbooks(plans, {
+    wrong: lacking,
     env: environmentOf(opened, io),
     gate: target && policyGate(target, consentOf({}), io),
     signal: io.signal,
@@ -117,5 +121,7 @@ async function runGood(
     ...(retry !== undefined && { retries: retry }),
     ...(bail !== undefined && { bail }),
   });
-  return await reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
+  const report = await reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
+  await forgetFailures(report.runbooks, opened, io);
+  return report;
 }

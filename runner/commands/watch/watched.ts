@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { collectFiles, collectFolders, type PageFile } from '../../cli/collect-files.ts';
 import { configFileNames } from '../../cli/config.ts';
-import { scenarioFolder } from '../../cli/load-scenarios.ts';
 import type { OpenedPages } from '../../cli/open-pages.ts';
+import { scenarioFolder } from '../../cli/scenario-folders.ts';
 import { isUserError } from '../../errors.ts';
 import type { Runbook } from '../../model/runbook.ts';
-import { outgoingLinks } from '../../plan/library.ts';
+import { type Library, outgoingLinks } from '../../plan/library.ts';
 import { resolveFixture } from '../../plan/resolve-fixture.ts';
 import { foldersUpwards, linkCandidates } from '../../plan/resolve-link.ts';
 
@@ -58,14 +58,12 @@ export async function findDependents(
   cwd: string,
 ): Promise<Dependents> {
   const dependents = new Map<string, Set<string>>();
+  const linked = new Map<Library, ReadonlySet<string>>();
   const note = (path: string, { file }: Runbook): void =>
     void dependents.set(path, (dependents.get(path) ?? new Set<string>()).add(file));
   for (const { runbook: page, library, scenarios = [] } of pages) {
-    for (const from of library?.pages.values() ?? []) {
-      const links = outgoingLinks(from);
-      for (const path of links.flatMap((link) => linkCandidates(resolve(cwd, from.file), link)))
-        if (path.startsWith(`${cwd}${sep}`) || existsSync(path)) note(path, page);
-    }
+    if (library && !linked.has(library)) linked.set(library, listLinkedPaths(library, cwd));
+    for (const path of (library && linked.get(library)) ?? []) note(path, page);
     for (const own of [page, ...scenarios.map(({ scenario }) => scenario)]) {
       note(resolve(cwd, own.file), own);
       const name = (own.runbook ?? own.scenario)?.fixture;
@@ -80,6 +78,13 @@ export async function findDependents(
     ...dependents,
     ...configs.map((file) => [file, 'all'] as const),
   ]);
+}
+
+function listLinkedPaths({ pages }: Library, cwd: string): ReadonlySet<string> {
+  const paths = [...pages.values()].flatMap((from) =>
+    outgoingLinks(from).flatMap((link) => linkCandidates(resolve(cwd, from.file), link)),
+  );
+  return new Set(paths.filter((path) => path.startsWith(`${cwd}${sep}`) || existsSync(path)));
 }
 
 /** All folders in which a relevant file can change. */
