@@ -1,10 +1,12 @@
 // `runbook drill`: runs the drills, judges them, and keeps their results for the site.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir, totalmem } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { loadConfig } from '../../cli/config.ts';
 import { type DrillResult, keepDrills, readDrills } from '../../cli/drill-results.ts';
 import { exitCodes } from '../../cli/exit-code.ts';
+import { forgetFailures } from '../../cli/forget-passes.ts';
 import type { Io } from '../../cli/io.ts';
 import { openPages, type PageOptions } from '../../cli/open-pages.ts';
 import { planPage } from '../../cli/plan-page.ts';
@@ -58,6 +60,7 @@ export async function drillCommand(
   // After all drills, so that a check does not slow one down.
   for (const drill of ran) {
     const { report } = drill;
+    await forgetFailures([report], opened, io);
     const { first } = spanOf(drill, expect(drill), report.scenario?.labels);
     const result = {
       ...judgeDrill(drill, expect(drill)),

@@ -2,6 +2,7 @@
 
 import { describeEnvironment } from '../../cli/environment.ts';
 import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
+import { forgetFailures } from '../../cli/forget-passes.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import type { Plan } from '../../model/plan.ts';
@@ -29,6 +30,7 @@ export async function vacuityCommand(
   if (typeof prepared === 'number') return prepared;
   const ledger = new Ledger();
   const report = await runAndExamine(prepared, ledger, options, io);
+  await forgetFailures(report.runbooks, prepared.opened, io);
   const document = toDocument(ledger, report);
   if (options.json) await io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   else {
