@@ -15,6 +15,11 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
     tests: ['test/runner/cli/policy-rules.test.ts'],
     minimumPercent: 95,
   },
+  reuse: {
+    sources: ['runner/reuse/key.ts'],
+    tests: ['test/runner/run/*-key.test.ts'],
+    minimumPercent: 90,
+  },
   masking: {
     sources: ['runner/mask/**/*.ts'],
     tests: ['test/runner/mask/*.test.ts'],
