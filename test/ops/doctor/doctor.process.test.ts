@@ -60,3 +60,18 @@ test('it says what another server answers, and never overwrites a bundle', async
   expect((await ops.run(words)).code).toBe(2);
   expect(await readFile(bundle, 'utf8')).toBe(written);
 });
+
+test('a bundle has no secret that stands in the place of a path', async () => {
+  const ops = await createOps();
+  onTestFinished(() => ops.dispose());
+  const secret = 'c0ffee42'.repeat(4);
+  const server = createServer((_, response) => response.writeHead(500).end(`open ${secret}`));
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const bundle = join(await scratchFolder(), 'bundle.json');
+  await ops.run(['doctor', '--nodes', url, '--bundle', bundle]);
+  const written = await readFile(bundle, 'utf8');
+  expect(written).not.toContain(secret);
+  expect(written).toContain('open [hidden]');
+});
