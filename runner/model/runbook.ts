@@ -160,6 +160,8 @@ export interface ScenarioFacts {
   readonly ends: 'mended' | 'escalated';
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
+  /** Why the Outcome may pass without the page. Absent: its control run must fail. */
+  readonly unchanged?: string;
   /** Where such an incident was reported. */
   readonly source?: string;
   /** For `--tag`, in addition to those of the page. */

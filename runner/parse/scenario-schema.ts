@@ -32,6 +32,7 @@ const shape = {
     .enum(['mended', 'escalated'], { error: 'expected `mended` or `escalated`' })
     .default('mended'),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
+  unchanged: form(/\S/, 'expected the reason why the page should change nothing').optional(),
   source: form(/\S/, 'expected where such an incident was reported').optional(),
   tags: z
     .array(form(slug, 'expected lower-case letters, digits and hyphens'), {
@@ -56,11 +57,12 @@ export const scenarioFactsSchema = z
       refuse('labels', 'expected `parameters`: only an alert has labels');
   })
   .transform(
-    ({ fixture, alert, page, source, ...frontMatter }): ScenarioFacts => ({
+    ({ fixture, alert, page, source, unchanged, ...frontMatter }): ScenarioFacts => ({
       ...frontMatter,
       ...(fixture !== undefined && { fixture }),
       ...(alert !== undefined && { alert }),
       ...(page !== undefined && { page }),
       ...(source !== undefined && { source }),
+      ...(unchanged !== undefined && { unchanged }),
     }),
   );

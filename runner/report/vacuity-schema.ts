@@ -18,6 +18,8 @@ export interface VacuityAssertion {
   readonly hint?: string;
 }
 
+export type VacuityControl = Readonly<z.infer<typeof control>>;
+
 export interface VacuityDocument {
   /** Format version. */
   readonly schema: 1;
@@ -39,6 +41,8 @@ export interface VacuityDocument {
     readonly reason?: string;
   }[];
   readonly assertions: readonly VacuityAssertion[];
+  readonly controlTotals?: Readonly<z.infer<typeof controlTotals>>;
+  readonly controls?: readonly VacuityControl[];
 }
 
 const counter = z.int().min(0);
@@ -77,12 +81,35 @@ const assertion = z.object({
   hint: z.string().describe('For vacuous: a suggested fix.').exactOptional(),
 });
 
+const control = z.object({
+  scenario: file,
+  file: z.string().describe('The page that was left out.'),
+  result: z
+    .enum(['can-fail', 'vacuous', 'not-examined', 'exempt'])
+    .describe(
+      'can-fail: the Outcome failed without the page, as it should. vacuous: it passed. not-examined: another step failed, or the Outcome gave no answer. exempt: nothing should change, so nothing was run.',
+    ),
+  reason: z.string().describe('The reason for the result, in human-readable form.'),
+  exemption: z.enum(['false-alarm', 'escalated', 'read-only', 'stated']).exactOptional(),
+  step: z.string().describe('The step of the Outcome that failed, or its first.').exactOptional(),
+  line: place.describe('For vacuous: the line of that step.').exactOptional(),
+  stderr: z.string().describe('Of the step that did not pass, truncated.').exactOptional(),
+  reused: z.literal(true).describe('The verdict is that of an earlier run.').exactOptional(),
+});
+
+const controlTotals = z.object({
+  canFail: counter,
+  vacuous: counter,
+  notExamined: counter,
+  exempt: counter,
+});
+
 export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   schema: z.literal(1).describe('Increases when a field is removed or changes its meaning.'),
   outcome: z
     .enum(['pass', 'fail', 'error'])
     .describe(
-      'pass: every assertion can fail. fail: an assertion is vacuous. error: an assertion could not be examined, or there were none.',
+      'pass: every assertion can fail. fail: an assertion or an Outcome is vacuous. error: one could not be examined, or there were none.',
     ),
   durationMs: z.number().min(0),
   totals: z
@@ -94,7 +121,7 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
       vacuous: counter,
       notExamined: counter,
     })
-    .describe('Zero assertions is an error, never a pass.'),
+    .describe('Zero assertions is an error, except with --only controls.'),
   runbooks: z.array(
     z.object({
       file,
@@ -107,4 +134,9 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   assertions: z
     .array(assertion)
     .describe('Each assertion once, even if it was part of several runs. Grouped by file.'),
+  controlTotals: controlTotals.describe('Absent without scenarios.').exactOptional(),
+  controls: z
+    .array(control)
+    .describe('For each scenario, its run without the page. Absent without scenarios.')
+    .exactOptional(),
 });

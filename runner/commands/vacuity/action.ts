@@ -1,23 +1,26 @@
-// `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail.
+// `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
+// checks for each scenario that its Outcome fails without the page.
 
 import { describeEnvironment } from '../../cli/environment.ts';
 import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
 import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
+import { NothingToDo } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunReport } from '../../model/report.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
 import { runRunbooks } from '../../run/run.ts';
-import { toDocument } from './document.ts';
+import { hasOutcome } from './control/plan-control.ts';
+import { type ControlOptions, runControls } from './control/run-controls.ts';
+import { addControls, toDocument, withoutAssertions } from './document.ts';
 import { Ledger } from './examine/ledger.ts';
 import { examineRun } from './examine-run.ts';
 import { formatFindings, formatRun } from './print-vacuity.ts';
 import { Progress } from './progress.ts';
 
-export interface VacuityCommandOptions extends PrepareOptions {
-  /** Default 1. */
-  readonly jobs?: number;
-  readonly json: boolean;
+export interface VacuityCommandOptions extends PrepareOptions, ControlOptions {
+  /** Default: both. */
+  readonly only?: 'assertions' | 'controls';
 }
 
 export async function vacuityCommand(
@@ -27,15 +30,25 @@ export async function vacuityCommand(
 ): Promise<number> {
   const prepared = await prepareRuns(paths, options, io);
   if (typeof prepared === 'number') return prepared;
+  const { only } = options;
+  if (only === 'controls' && !prepared.plans.some(hasOutcome))
+    throw new NothingToDo(
+      'No selected run has a scenario with an Outcome, so there is no control to run',
+      'name pages that have scenarios, without `--step` or `--target`',
+    );
   const ledger = new Ledger();
-  const report = await runAndExamine(prepared, ledger, options, io);
-  const document = toDocument(ledger, report);
+  const report = only === 'controls' ? undefined : await runAndExamine(prepared, ledger, options, io);
+  const start = performance.now();
+  const controls = only === 'assertions' || io.signal.aborted ? [] : await runControls(prepared, options, io);
+  const examined = report ? toDocument(ledger, report) : withoutAssertions;
+  const document = addControls(examined, controls, performance.now() - start);
   if (options.json) await io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   else {
     const color = wantsColor(io.stdout, io.env);
     await io.stdout.write(formatFindings(document, prepared.opened.sources, color));
   }
   if (io.signal.aborted) return exitCodes.interrupted;
+  if (report === undefined) return exitCodes[document.outcome];
   if (document.totals.assertions === 0)
     await io.stderr.write('No step has an assertion, so there was nothing to examine\n');
   const isWaiting = judgeRun(report, {}, false).code === exitCodes.handOver;

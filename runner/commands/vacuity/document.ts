@@ -1,6 +1,6 @@
 // The output of `runbook vacuity --json`.
 import type { RunReport } from '../../model/report.ts';
-import type { VacuityAssertion, VacuityDocument } from '../../report/vacuity-schema.ts';
+import type { VacuityAssertion, VacuityControl, VacuityDocument } from '../../report/vacuity-schema.ts';
 import type { AssertionFinding, Ledger } from './examine/ledger.ts';
 
 export function toDocument(ledger: Ledger, report: RunReport): VacuityDocument {
@@ -28,6 +28,40 @@ export function toDocument(ledger: Ledger, report: RunReport): VacuityDocument {
       ...(reason !== undefined && { reason }),
     })),
     assertions: findings.map(toAssertion),
+  };
+}
+
+/** What `--only controls` adds its results to. */
+export const withoutAssertions: VacuityDocument = {
+  schema: 1,
+  outcome: 'pass',
+  durationMs: 0,
+  totals: { runbooks: 0, steps: 0, assertions: 0, canFail: 0, vacuous: 0, notExamined: 0 },
+  runbooks: [],
+  assertions: [],
+};
+
+export function addControls(
+  document: VacuityDocument,
+  controls: readonly VacuityControl[],
+  durationMs: number,
+): VacuityDocument {
+  if (controls.length === 0) return document;
+  const countResults = (wanted: VacuityControl['result']): number =>
+    controls.filter(({ result }) => result === wanted).length;
+  const controlTotals = {
+    canFail: countResults('can-fail'),
+    vacuous: countResults('vacuous'),
+    notExamined: countResults('not-examined'),
+    exempt: countResults('exempt'),
+  };
+  const hasFailed = controlTotals.vacuous > 0 || document.outcome === 'fail';
+  return {
+    ...document,
+    outcome: hasFailed ? 'fail' : controlTotals.notExamined > 0 ? 'error' : document.outcome,
+    durationMs: document.durationMs + durationMs,
+    controlTotals,
+    controls,
   };
 }
 

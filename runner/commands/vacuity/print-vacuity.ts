@@ -8,6 +8,7 @@ import { planName, surroundings } from '../../report/name.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { shortenLine } from '../../report/shorten.ts';
 import type { VacuityAssertion, VacuityDocument } from '../../report/vacuity-schema.ts';
+import { formatControlFindings, formatControlTotals } from './control/print-controls.ts';
 import type { RunTally } from './examine-run.ts';
 
 /** Longest list of one kind. Further entries are only counted. */
@@ -40,7 +41,9 @@ export function formatFindings(
   const blocks = [
     ...vacuous.map((one) => formatVacuous(one, sources.get(one.file) ?? '', color)),
     ...formatUnknown(unknown, color),
-    formatLedger(document, color),
+    ...formatControlFindings(document.controls ?? [], color),
+    ...(document.controlTotals ? [formatControlTotals(document.controlTotals, color)] : []),
+    ...(document.totals.runbooks > 0 ? [formatLedger(document, color)] : []),
   ];
   return `\n${blocks.join('\n\n')}\n`;
 }
