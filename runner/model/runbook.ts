@@ -160,6 +160,8 @@ export interface ScenarioFacts {
   readonly ends: 'mended' | 'escalated';
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
+  /** Phrases that a step by hand must contain for *By hand* to act. Absent: it acts at the first such step. */
+  readonly asked?: readonly string[];
   /** Why the Outcome may pass without the page. Absent: its control run must fail. */
   readonly unchanged?: string;
   /** Where such an incident was reported. */

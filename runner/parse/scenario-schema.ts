@@ -18,6 +18,8 @@ const values = (example: string) =>
     )
     .default({});
 
+const phrases = 'expected words of the instruction, such as `[Switch on, $HIT]`';
+
 const shape = {
   fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
   with: values('NODE_COUNT: 5'),
@@ -32,6 +34,16 @@ const shape = {
     .enum(['mended', 'escalated'], { error: 'expected `mended` or `escalated`' })
     .default('mended'),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
+  asked: z
+    .union(
+      [
+        form(/\S/, phrases),
+        z.array(z.union([form(/\S/, phrases), z.number()])).min(1, { error: phrases }),
+      ],
+      { error: phrases },
+    )
+    .transform((given) => [given].flat().map(String))
+    .optional(),
   unchanged: form(/\S/, 'expected the reason why the page should change nothing').optional(),
   source: form(/\S/, 'expected where such an incident was reported').optional(),
   tags: z
@@ -57,12 +69,13 @@ export const scenarioFactsSchema = z
       refuse('labels', 'expected `parameters`: only an alert has labels');
   })
   .transform(
-    ({ fixture, alert, page, source, unchanged, ...frontMatter }): ScenarioFacts => ({
+    ({ fixture, alert, page, source, asked, unchanged, ...frontMatter }): ScenarioFacts => ({
       ...frontMatter,
       ...(fixture !== undefined && { fixture }),
       ...(alert !== undefined && { alert }),
       ...(page !== undefined && { page }),
       ...(source !== undefined && { source }),
+      ...(asked !== undefined && { asked }),
       ...(unchanged !== undefined && { unchanged }),
     }),
   );

@@ -1,5 +1,6 @@
 // Checks that a scenario and its page share nothing but an alert's labels and the page's parameters.
 import type { Diagnostic } from '../model/diagnostic.ts';
+import { listVariables } from '../model/instruction.ts';
 import { allSteps } from '../model/outline.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
@@ -54,6 +55,7 @@ export function checkHandOver(
           `Unexpected \`$${name}\`, expected a variable that the Cause sets or the fixture captures`,
         ),
       ),
+    ...checkAsked(scenario, set).map((message) => refuse('asked', message)),
     ...declared
       .filter(
         ({ name, default: given }) => given === undefined && !(name in frontMatter.parameters),
@@ -67,6 +69,20 @@ export function checkHandOver(
         );
       }),
   ];
+}
+
+/** `set`: the variables of the scenario's shell. */
+function checkAsked(scenario: Runbook, set: ReadonlySet<string>): readonly string[] {
+  const asked = scenario.scenario?.asked ?? [];
+  if (asked.length > 0 && scenarioSteps(scenario, 'By hand').length === 0)
+    return ['Unexpected `asked` without a stand-in, expected a step below `## By hand`'];
+  return asked
+    .flatMap(listVariables)
+    .filter((name) => !set.has(name))
+    .map(
+      (name) =>
+        `Unexpected \`$${name}\`, expected a variable that the Cause sets or the fixture captures`,
+    );
 }
 
 /** What the page takes from its tests, and an operator would not have. */

@@ -5,6 +5,7 @@ import { readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
 import { maskValues } from '../mask/mask-report.ts';
 import type { PlannedPhase } from '../model/plan.ts';
+import { judgeRequest } from './asked-by-hand.ts';
 import { NoShell } from './no-shell.ts';
 import type { RunState } from './run-state.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
@@ -66,7 +67,7 @@ async function take(
     run.finish(run.notRun(phase, step, 'skip', step.skipReason), visit);
     return held;
   }
-  if (step.isByHand) return takeByHand(run, visit);
+  if (step.isByHand) return takeByHand(run, visit, session);
   const shown = { ...visit, elements: maskValues(visit.elements, run.values.masker) };
   const refusal = phase.kind === 'steps' ? await run.context.gate?.(shown) : undefined;
   if (refusal !== undefined) {
@@ -80,8 +81,8 @@ async function take(
   return end;
 }
 
-/** In a scenario, its section *By hand* does what the person would. */
-async function takeByHand(run: RunState, visit: Visit): Promise<StepEnd> {
+/** In a scenario, its section *By hand* does what the person would, if the page has asked for that. */
+async function takeByHand(run: RunState, visit: Visit, page: Session | NoShell): Promise<StepEnd> {
   const { phase, step } = visit;
   const { scenario } = run.plan;
   if (scenario === undefined || scenario.standIn.length === 0 || run.hasStoodIn) {
@@ -92,7 +93,20 @@ async function takeByHand(run: RunState, visit: Visit): Promise<StepEnd> {
   }
   run.hasStoodIn = true;
   const standIn = { kind: 'stand-in', file: scenario.file, steps: scenario.standIn } as const;
-  const hasPassed = await runUnattended(run, standIn, await run.scenarioShell(standIn));
+  const shells = { page, scenario: await run.scenarioShell(standIn) };
+  const wrong = await judgeRequest({
+    instruction: step.code,
+    asked: scenario.facts.asked ?? [],
+    shells,
+  });
+  if (wrong !== undefined) {
+    run.finish(
+      { ...run.notRun(phase, step, 'error', wrong.reason), outcome: wrong.outcome },
+      visit,
+    );
+    return stopped;
+  }
+  const hasPassed = await runUnattended(run, standIn, shells.scenario);
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);

@@ -1,0 +1,49 @@
+// Whether a step by hand asks for what the stand-in of its scenario would do.
+import { readVariables } from '../execute/kept-variables.ts';
+import type { Session } from '../execute/session.ts';
+import { containsPhrase, fillVariables, listVariables } from '../model/instruction.ts';
+import { NoShell } from './no-shell.ts';
+
+export interface Request {
+  /** The text of the step, with the variables of the page. */
+  readonly instruction: string;
+  /** What it must contain, with the variables of the scenario. */
+  readonly asked: readonly string[];
+  readonly shells: Readonly<Record<'page' | 'scenario', Session | NoShell>>;
+}
+
+/** Undefined if the stand-in may act. The reason is not masked. */
+export async function judgeRequest({
+  instruction,
+  asked,
+  shells,
+}: Request): Promise<{ readonly outcome: 'fail' | 'error'; readonly reason: string } | undefined> {
+  if (asked.length === 0) return undefined;
+  const names = asked.flatMap(listVariables);
+  const known = await readValues(names, shells.scenario);
+  // An empty value would match any instruction.
+  const unset = names.find((name) => !known.get(name)?.trim());
+  if (unset !== undefined)
+    return { outcome: 'error', reason: `The scenario has no value for \`$${unset}\` of \`asked\`` };
+  const text = fillVariables(
+    instruction.trim().replaceAll(/\s+/g, ' '),
+    await readValues(listVariables(instruction), shells.page),
+  );
+  const missing = asked
+    .map((phrase) => fillVariables(phrase, known))
+    .filter((phrase) => !containsPhrase(text, phrase));
+  if (missing.length === 0) return undefined;
+  const expected = missing.map((phrase) => `"${phrase}"`).join(' and ');
+  return {
+    outcome: 'fail',
+    reason: `The scenario expects an instruction with ${expected}, but the page asked: "${text}"`,
+  };
+}
+
+async function readValues(
+  names: readonly string[],
+  shell: Session | NoShell,
+): Promise<ReadonlyMap<string, string>> {
+  const read = shell instanceof NoShell ? [] : await readVariables(names, shell);
+  return new Map([...read].map(([name, { value }]) => [name, value]));
+}
