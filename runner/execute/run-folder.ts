@@ -1,5 +1,13 @@
 // The temporary folder of one run, and the cleanup after runners that were killed.
-import { mkdirSync, readdirSync, rmSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { endProcesses, graceDefaultMs, signalProcess } from './process-group.ts';
@@ -79,7 +87,7 @@ export function ownRuns(parents: readonly string[] = temporaryPlaces()): readonl
   const prefix = ownPrefix();
   return parents.flatMap((parent) =>
     namesIn(parent)
-      .filter((name) => name.startsWith(prefix))
+      .filter((name) => name.startsWith(prefix) && !isKept(join(parent, name)))
       .map((name) => ({ path: join(parent, name), runId: name.slice(prefix.length) })),
   );
 }
@@ -98,8 +106,15 @@ function ownPrefix(): string {
   return `runbook-${pidNamespace()}-${process.pid}-${startedAt}-`;
 }
 
+/** With `--keep`, the script in a run's folder that ends its processes and removes the folder. No runner does that then. */
+export const endScript = 'end';
+
+export function isKept(path: string): boolean {
+  return existsSync(join(path, endScript));
+}
+
 export function removeRunFolder(folder: RunFolder): void {
-  rmSync(folder.path, { recursive: true, force: true });
+  if (!isKept(folder.path)) rmSync(folder.path, { recursive: true, force: true });
 }
 
 /**
@@ -116,7 +131,9 @@ export async function removeStaleRuns(
 }
 
 async function removeStaleIn(parent: string): Promise<number> {
-  const stale = namesIn(parent).filter((name) => isStale(parent, name));
+  const stale = namesIn(parent).filter(
+    (name) => isStale(parent, name) && !isKept(join(parent, name)),
+  );
   for (const name of stale) {
     const runId = namePattern.exec(name)?.[4] ?? '';
     const pids = findByEnvironment('RB_SESSION', runId);

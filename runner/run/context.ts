@@ -1,11 +1,13 @@
 // Input and output of one run of one page.
 
+import type { RunFolder } from '../execute/run-folder.ts';
 import type { RunEvent } from '../model/event.ts';
-import type { PlannedPhase } from '../model/plan.ts';
-import type { RunbookReport } from '../model/report.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
+import type { RunValues } from './values.ts';
 import type { Halt, Visit } from './walk.ts';
 
 /** Resolves to the reason why a step of the page may not run unasked, if there is one. */
@@ -13,6 +15,22 @@ export type StepGate = (visit: Visit) => Promise<string | undefined>;
 
 /** Must call `run`, which resolves to whether all steps have passed so far. */
 export type PhaseHook = (phase: PlannedPhase, run: () => Promise<boolean>) => Promise<void>;
+
+export interface EndingRun {
+  readonly plan: Plan;
+  readonly context: RunbookContext;
+  readonly values: RunValues;
+  readonly reports: readonly StepReport[];
+}
+
+/** Resolves to the reason why a Teardown is left for later, if it is. */
+export type TeardownHook = (at: {
+  readonly run: EndingRun;
+  readonly phase: PlannedPhase;
+  readonly folder: RunFolder;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly hasFailed: boolean;
+}) => Promise<string | undefined>;
 
 export interface RunbookContext {
   /** Environment variables of every shell. */
@@ -34,6 +52,8 @@ export interface RunbookContext {
   readonly gate?: StepGate;
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;
+  /** Asked before each Teardown. Default: all run. */
+  readonly deferTeardown?: TeardownHook | undefined;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */
   readonly settle?: AfterStepHook;
 }

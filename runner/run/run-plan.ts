@@ -1,7 +1,7 @@
 // Executes the plan of one runbook: fixture setup, steps, teardown, fixture teardown, and cleanup.
 
 import { endEscapedProcesses, noteBystanders } from '../execute/escaped-processes.ts';
-import { createRunFolder, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
+import { createRunFolder, isKept, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
 import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
@@ -52,7 +52,9 @@ class RunbookRun {
     context.emit({ kind: 'runbook-started', plan: maskPlan(plan, values.masker) });
     for (const phase of plan.phases) await this.#runPhase(phase);
     await this.close();
-    const notes = await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
+    const notes = isKept(this.#folder.path)
+      ? []
+      : await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
     const { ending, heldBack } = this.#state;
     const { outcome, ...concluded } = conclude(plan, reports, ending);
     const reason = [concluded.reason, ...notes].filter((text) => text !== undefined).join('; ');
@@ -153,6 +155,14 @@ class RunbookRun {
   /** Runs every step. If one ends its shell, the next one gets a new shell. */
   async #runTeardown(phase: PlannedPhase): Promise<void> {
     const state = this.#state;
+    const deferred = await state.context.deferTeardown?.({
+      ...{ run: state, phase, folder: this.#folder, labels: this.#labels },
+      hasFailed: isBad(conclude(state.plan, state.reports, state.ending)),
+    });
+    if (deferred !== undefined) {
+      for (const step of phase.steps) state.finish(state.notRun(phase, step, 'skip', deferred));
+      return;
+    }
     let session = await state.sessions.open(phase);
     for (const step of phase.steps) {
       session = await state.sessions.renewIfLost(phase, session);

@@ -7,7 +7,7 @@ import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, RunReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import type { AfterStepHook } from './after-step.ts';
-import type { PhaseHook, StepGate } from './context.ts';
+import type { PhaseHook, StepGate, TeardownHook } from './context.ts';
 import { createEventQueue } from './event-queue.ts';
 import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
@@ -56,6 +56,8 @@ export interface RunOptions {
   readonly keepsExamples?: boolean;
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;
+  /** Asked before each Teardown. Default: all run. */
+  readonly deferTeardown?: TeardownHook | undefined;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
@@ -176,6 +178,7 @@ async function runEach(
         keepGoing,
         emit: say,
         aroundPhase: options.aroundPhase,
+        deferTeardown: options.deferTeardown,
         ...(settle && { settle }),
         ...(gate && { gate }),
         ...(options.keepsOutput && { keepsOutput: true }),

@@ -10,6 +10,7 @@ import { openPages, type PageOptions } from '../../cli/open-pages.ts';
 import { planPage } from '../../cli/plan-page.ts';
 import { environmentOf, refusePages } from '../../cli/prepare-runs.ts';
 import { planningOptions } from '../../cli/select-runs.ts';
+import { Keeper } from '../../keep/keeper.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { runConcurrently } from '../../run/ordered-events.ts';
@@ -24,6 +25,7 @@ export interface DrillCommandOptions extends PageOptions {
   readonly repeat: number;
   readonly jobs?: number;
   readonly seed?: number;
+  readonly keep?: boolean;
   readonly json?: boolean;
 }
 
@@ -48,10 +50,11 @@ export async function drillCommand(
   const check = await loadChecks(settings, io.cwd);
   const folder = mkdtempSync(join(tmpdir(), 'drill-'));
   const expect = ({ alert }: { readonly alert: string }) => expectedOf(alert, config.drill);
+  const keeper = options.keep ? new Keeper() : undefined;
   const ran = await runAll(
     drills,
     expect,
-    { ...options, folder, env: environmentOf(opened, io) },
+    { ...options, folder, keeper, env: environmentOf(opened, io) },
     io,
   );
   const judged: DrillResult[] = [];
@@ -69,6 +72,7 @@ export async function drillCommand(
   const bad = judged.filter(({ problems }) => problems.length > 0).length;
   if (bad === 0 || io.signal.aborted) rmSync(folder, { recursive: true });
   else await io.stderr.write(`Reports and notifications are in ${folder}\n`);
+  if (keeper) await io.stderr.write(keeper.summarize(bad > 0));
   if (io.signal.aborted) return exitCodes.interrupted;
   const results = worstOf(judged);
   keepDrills(root, results);
@@ -100,6 +104,7 @@ async function runAll(
   const {
     repeat,
     env,
+    keeper,
     jobs = Math.min(4 * availableParallelism(), Math.ceil(totalmem() / 1.5e9)),
   } = options;
   const total = drills.length * repeat;
@@ -115,7 +120,7 @@ async function runAll(
   const runOne = async (drill: Drill): Promise<void> => {
     if (io.signal.aborted) return;
     const folder = mkdtempSync(join(options.folder, `${drill.alert}-`));
-    const observed = await runDrill(drill, expect(drill), { folder, env, inTurn }, io);
+    const observed = await runDrill(drill, expect(drill), { folder, env, keeper, inTurn }, io);
     ran.push({ ...observed, folder });
     const problems = safeLine(judgeDrill(observed, expect(drill)).problems.join('; '));
     await io.stderr.write(

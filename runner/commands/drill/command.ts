@@ -1,7 +1,7 @@
 // `runbook drill …`: arguments and help.
 import type { Command } from 'commander';
 import type { Io } from '../../cli/io.ts';
-import { seedOption } from '../options/run-options.ts';
+import { keepOption, seedOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import { wholeNumber } from '../options/values.ts';
 import type { DrillCommandOptions } from './action.ts';
@@ -28,6 +28,7 @@ export function addDrill(program: Command, io: Io, onExit: OnExit): void {
       wholeNumber(1),
     )
     .option(...seedOption)
+    .option(...keepOption)
     .option('--json', 'print the results as JSON')
     .option(...configOption)
     .addHelpText(
@@ -35,6 +36,7 @@ export function addDrill(program: Command, io: Io, onExit: OnExit): void {
       examples([
         ['runbook drill', 'every alert that has a scenario'],
         ['runbook drill DiskFull --repeat 3', 'one alert, three times'],
+        ['runbook drill DiskFull --keep', 'if it fails, leave its machines up'],
         ['runbook drill docs/_scenarios/full-disk.md', 'one scenario'],
       ]),
     )

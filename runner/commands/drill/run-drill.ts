@@ -5,12 +5,14 @@ import { describeEnvironment } from '../../cli/environment.ts';
 import type { Io } from '../../cli/io.ts';
 import { chosenReporters } from '../../cli/report-choices.ts';
 import { reportRun } from '../../cli/report-run.ts';
+import type { Keeper } from '../../keep/keeper.ts';
 import { drillVariable } from '../../model/scenario.ts';
 import { formatRoughTime } from '../../report/format-time.ts';
-import type { PhaseHook } from '../../run/context.ts';
+import type { PhaseHook, TeardownHook } from '../../run/context.ts';
+import { describeRun } from '../../run/describe-run.ts';
 import { runRunbooks } from '../../run/run.ts';
 import type { Expected } from './expected.ts';
-import { type Observed, spanOf } from './judge.ts';
+import { judgeDrill, type Observed, spanOf } from './judge.ts';
 import { readNotifications } from './notifications.ts';
 import type { Drill } from './select.ts';
 
@@ -18,6 +20,7 @@ export interface DrillContext {
   /** An empty folder for the report and the notifications. */
   readonly folder: string;
   readonly env: Readonly<Record<string, string>>;
+  readonly keeper: Keeper | undefined;
   /** A system takes every CPU while it starts, so fixtures take turns. */
   readonly inTurn: (work: () => Promise<unknown>) => Promise<unknown>;
 }
@@ -29,12 +32,22 @@ export async function runDrill(
   io: Io,
 ): Promise<Observed> {
   const { alert, plan, scenario } = drill;
-  const { folder, env } = context;
+  const { folder, env, keeper } = context;
   const { times, aroundPhase } = followAlert(drill, expected, context, io);
   const facts = { ...scenario.facts, with: { ...scenario.facts.with, [drillVariable]: folder } };
+  let isOnlyAlert = false;
+  const deferTeardown: TeardownHook | undefined =
+    keeper &&
+    (async (at) => {
+      const hasFailed = at.hasFailed || hasAlertFailed(at, { alert, times }, expected, folder);
+      const reason = await keeper.deferTeardown({ ...at, hasFailed });
+      isOnlyAlert = reason !== undefined && !at.hasFailed;
+      return reason;
+    });
   const events = runRunbooks([{ ...plan, scenario: { ...scenario, facts } }], {
     env,
     aroundPhase,
+    deferTeardown,
     signal: io.signal,
     environment: describeEnvironment(io),
   });
@@ -45,14 +58,32 @@ export async function runDrill(
     write: async (text: string) => void printed.push(text),
   };
   const choices = chosenReporters({ report: join(folder, 'report.json') }, io);
-  const [report] = (await reportRun(events, choices, { ...io, stdout })).runbooks;
-  if (report === undefined) throw new Error(`\`${scenario.file}\` has no report`);
+  const [ran] = (await reportRun(events, choices, { ...io, stdout })).runbooks;
+  if (ran === undefined) throw new Error(`\`${scenario.file}\` has no report`);
+  // The skipped Teardown says nothing about the page.
+  const report = isOnlyAlert ? { ...ran, outcome: 'pass' as const } : ran;
   if (report.outcome !== 'pass' && !io.signal.aborted) await io.stderr.write(printed.join(''));
   const read = readNotifications(folder);
   if (typeof read !== 'string') return { alert, report, times, notifications: read };
   const unjudged =
     report.outcome === 'error' ? report : { ...report, outcome: 'error' as const, reason: read };
   return { alert, report: unjudged, times, notifications: [] };
+}
+
+/** Judges the notifications of a run whose steps have passed, while its system is still up. */
+function hasAlertFailed(
+  { run, labels }: Parameters<TeardownHook>[0],
+  seen: Pick<Observed, 'alert' | 'times'>,
+  expected: Expected,
+  folder: string,
+): boolean {
+  const notifications = readNotifications(folder);
+  if (typeof notifications === 'string') return true;
+  const report = {
+    ...describeRun(run.plan, run.reports, labels),
+    ...{ outcome: 'pass' as const, startedAt: '', durationMs: 0, steps: run.reports },
+  };
+  return judgeDrill({ ...seen, notifications, report }, expected).problems.length > 0;
 }
 
 function followAlert(

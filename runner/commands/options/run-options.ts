@@ -37,6 +37,11 @@ export const seedOption = [
   wholeNumber(0),
 ] as const;
 
+export const keepOption = [
+  '--keep',
+  'leave the fixtures of the first three failed runs up, and print how to log in and how to end them',
+] as const;
+
 export function allowOption(): Option {
   return new Option(
     '--allow <class>',

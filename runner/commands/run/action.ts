@@ -25,6 +25,7 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly failOnFlaky?: boolean;
   readonly bail?: boolean;
   readonly keepGoing?: boolean;
+  readonly keep?: boolean;
   readonly reuse?: boolean;
   readonly fresh?: boolean;
 }
@@ -89,6 +90,9 @@ async function runPlans(
   // Reading a report takes longer than a short page. Only the order of parallel runs and the progress line need it.
   const isScheduled = plans.length > 1 && (isWatched || (jobs ?? 1) !== 1);
   const durations = isScheduled ? await readDurations(report, io) : undefined;
+  const keeper = options.keep
+    ? new (await import('../../keep/keeper.ts')).Keeper(retry)
+    : undefined;
   const events = runRunbooks(plans, {
     env,
     wrong,
@@ -102,8 +106,18 @@ async function runPlans(
     ...(verdicts !== undefined && { verdicts }),
     ...(isWatched && { progressEveryMs: 1_000 }),
     gate,
+    deferTeardown: keeper?.deferTeardown,
     keepsExamples: opened.settings.config.site?.examples === true,
     durationOf: (plan) => durations?.get(planKey(plan, io.cwd)),
   });
-  return await reportRun(events, choices, io);
+  let ended: RunReport | undefined;
+  try {
+    ended = await reportRun(events, choices, io);
+    return ended;
+  } finally {
+    if (keeper)
+      await io.stderr.write(
+        keeper.summarize(ended?.outcome === 'fail' || ended?.outcome === 'error'),
+      );
+  }
 }

@@ -2,7 +2,13 @@
 import type { Command } from 'commander';
 import type { Io } from '../../cli/io.ts';
 import { addReporting } from '../options/reporting.ts';
-import { addConsent, addCourse, addPlace, addSelection } from '../options/run-options.ts';
+import {
+  addConsent,
+  addCourse,
+  addPlace,
+  addSelection,
+  keepOption,
+} from '../options/run-options.ts';
 import { configOption, examples, type OnExit, pathsArgument } from '../options/shared.ts';
 import type { RunCommandOptions } from './action.ts';
 
@@ -15,6 +21,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       `${pathsArgument[1]}; without any, \`--alert\` finds its page, runs only the read-only steps, and prints the diagnosis as Markdown`,
     );
   addCourse(addConsent(addPlace(addSelection(command))))
+    .option(...keepOption)
     .option(
       '--reuse',
       'do not execute a run that has passed before, if nothing that it depends on has changed',
@@ -33,6 +40,7 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ['runbook run content --reuse', 'what has changed since it passed'],
         ['runbook run content/_scenarios/full-disk.md --seed 7', 'one scenario, on another system'],
         ['runbook run content --failed', 'what did not pass last time'],
+        ['runbook run content --failed --keep', 'the same, and leave what fails up for a look'],
         ['runbook run disk.md --target staging', 'on a target from the config'],
         ['runbook run disk.md --target staging --rollback', 'undo it there'],
         ['runbook run --alert payload.json', 'diagnose an alert, and change nothing'],

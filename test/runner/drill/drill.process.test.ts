@@ -64,3 +64,18 @@ test.for<[string, number, Partial<typeof usual>]>([
   expect(all).toContain(text);
   expect(exitCode).toBe(code);
 });
+
+test.for<[string[], Partial<typeof usual>]>([
+  [[], {}],
+  [['no notification arrived'], { cause: ':' }],
+  [['its end was not reported'], { outcome: ':' }],
+  [['the page did not pass'], { outcome: 'echo lost' }],
+])('with the problems %j, --keep keeps as many systems', async ([problems, changes]) => {
+  const { stdout, stderr } = await drill({ ...changes, args: ['--keep', '--json'] });
+  const ends = stderr.match(/(?<=end it: {2}).*/g) ?? [];
+  for (const end of ends) await execa('sh', ['-c', end]);
+  expect(JSON.parse(stdout).drills[0].problems).toEqual(
+    problems.map((text) => expect.stringContaining(text)),
+  );
+  expect(ends).toHaveLength(problems.length);
+});
