@@ -3,18 +3,25 @@ import { availableParallelism } from 'node:os';
 import { execa } from 'execa';
 
 /** Returns the runner's exit code. `hosts`: a value of `ENGRAM_TEST_HOSTS`. */
-export async function runPages(hosts: string, args: readonly string[]): Promise<number> {
+export async function runPages(
+  hosts: string,
+  args: readonly string[],
+  verb: 'run' | 'vacuity' = 'run',
+): Promise<number> {
   // On a terminal, Ctrl-C reaches the runner too. If this process ended first, the runner would skip its teardown.
   const stay = (): void => undefined;
   if (process.stdin.isTTY) process.on('SIGINT', stay);
   // `doctor` takes the processors in bursts, which `auto` does not foresee: more runs at a time only take longer.
-  const jobs = hosts === 'machines' ? `${availableParallelism()}` : 'auto';
+  const usual = hosts === 'machines' ? `${availableParallelism()}` : 'auto';
+  // A control mostly waits for its Outcome to give up.
+  const jobs = verb === 'vacuity' ? `${3 * availableParallelism()}` : usual;
+  // Machines serve one runbook after the other, and end with the runner. Kept ones must outlive it.
+  const reuse = args.includes('--keep') ? '' : 'ENGRAM_TEST_REUSE_WHILE=$$';
   const { exitCode } = await execa(
     'sh',
     [
-      // Machines serve one runbook after the other, and end with the runner.
-      ...['-c', 'ENGRAM_TEST_REUSE_WHILE=$$ exec "$@"', 'runbook'],
-      ...['runner/bin/runbook', 'run', '--jobs', jobs, '--reuse', ...args],
+      ...['-c', `${reuse} exec "$@"`, 'runbook'],
+      ...['runner/bin/runbook', verb, '--jobs', jobs, '--reuse', ...args],
     ],
     { env: { ENGRAM_TEST_HOSTS: hosts }, stdio: 'inherit', reject: false },
   );

@@ -23,8 +23,13 @@ async function verify(request: Request): Promise<number> {
   }
   for (const { count, advice } of lacking) say(`verify: leaving out ${count} ${advice}`);
   const startedAt = Date.now();
-  let code = await run([...leftOut.flatMap(({ tag }) => ['--skip-tag', tag]), ...args]);
+  const skipped = leftOut.flatMap(({ tag }) => ['--skip-tag', tag]);
+  let code = await run([...skipped, ...args], request.isControls ? 'vacuity' : 'run');
   if (![0, 1, 3].includes(code)) return code;
+  if (request.isControls) {
+    say(describeLeftOut(leftOut, selected.length));
+    return code;
+  }
   const report = readReportSince(options.report, startedAt);
   if (code === 0 && isStrict && report) code = judgeRetries(report);
   if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
@@ -74,6 +79,12 @@ async function verifyInContainer(args: readonly string[]): Promise<number> {
 
 const given = process.argv.slice(2);
 try {
+  const ownsCluster = given.includes('--kubernetes') && !process.env['RUNBOOK_KUBE_CONTEXT'];
+  if (given.includes('--keep') && (ownsCluster || given.includes('--container')))
+    throw new UserError(
+      "`--keep` cannot keep the container or the lab's Kubernetes, which end with this command",
+      'run on this host, or set RUNBOOK_KUBE_CONTEXT to a cluster of your own',
+    );
   if (given.includes('--help') || given.includes('-h')) process.stdout.write(usage);
   else if (given.includes('--container'))
     process.exitCode = await verifyInContainer(given.filter((word) => word !== '--container'));

@@ -31,11 +31,14 @@ jobs:
           - --part scenarios --shard 1/3
           - --part scenarios --shard 2/3
           - --part scenarios --shard 3/3
+          - --part controls --shard 1/2
+          - --part controls --shard 2/2
           - --part namespaces --part loopback
           - --part process
           - --part machines
           - --part proof
           - --part kubernetes
+          - --part kubernetes-controls
           - --part browser
           - --part mutants
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.

@@ -8,9 +8,10 @@ const say = (line: string): void => void process.stderr.write(`verify: ${line}\n
 /** Returns the runner's exit code, or 3 if there is no cluster. */
 export async function verifyOnKubernetes(
   args: readonly string[],
-  context?: string,
+  context: string | undefined,
+  verb: 'run' | 'vacuity',
 ): Promise<number> {
-  const command = ['runner/bin/runbook', 'run', '--tag', 'kubernetes', '--jobs', '4', ...args];
+  const command = ['runner/bin/runbook', verb, '--tag', 'kubernetes', '--jobs', '4', ...args];
   if (context) {
     say(`using the context ${context}`);
     return await run(command);

@@ -9,7 +9,7 @@ import type { Obstacle } from './left-out.ts';
 export interface Place {
   readonly obstacles: readonly Obstacle[];
   /** Returns the runner's exit code. */
-  readonly run: (args: readonly string[]) => Promise<number>;
+  readonly run: (args: readonly string[], verb: 'run' | 'vacuity') => Promise<number>;
 }
 
 const monitoring = ['prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'];
@@ -35,12 +35,12 @@ export async function chooseHosts(): Promise<Place> {
         advice: `for lack of Prometheus: install ${monitoring.join(', ')}`,
       });
   }
-  return { obstacles, run: (args) => runPages(hosts, args) };
+  return { obstacles, run: (args, verb) => runPages(hosts, args, verb) };
 }
 
 export async function chooseKubernetes(): Promise<Place> {
   const context = process.env['RUNBOOK_KUBE_CONTEXT'];
-  const run = (args: readonly string[]) => verifyOnKubernetes(args, context);
+  const run: Place['run'] = (args, verb) => verifyOnKubernetes(args, context, verb);
   if (context) {
     const advice = `for lack of the lab's own cluster: RUNBOOK_KUBE_CONTEXT is \`${context}\``;
     return { obstacles: [{ tag: 'kubernetes-lab', advice }], run };

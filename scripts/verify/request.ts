@@ -9,11 +9,12 @@ A scenario that has passed, and has not changed since, is not run again.
 
   PATH          pages, scenarios or folders (default: content)
   --container   run in one privileged Docker or Podman container, which gives you machines without root
+  --controls    run the scenarios without their pages, and expect each Outcome to fail; takes the options of vacuity
   --kubernetes  run the scenarios on Kubernetes instead, and then Compose
   --strict      fail if this system cannot run a scenario, or if an Outcome passes only after --retry
   --verbose     print every step, and list the steps and rows that no scenario reaches
 
-Other options, such as --fresh, --failed, --seed and --json, go to the runner: npm run -s runbook -- run --help
+Other options, such as --fresh, --failed, --keep, --seed and --json, go to the runner: npm run -s runbook -- run --help
 
 Examples:
   npm run verify -- content/operations/cluster-management/end-a-drain.md
@@ -27,6 +28,8 @@ export interface Request {
   /** For `runbook run`, with the paths. */
   readonly args: readonly string[];
   readonly isKubernetes: boolean;
+  /** Then `args` are for `runbook vacuity`. */
+  readonly isControls: boolean;
   readonly isStrict: boolean;
   readonly isShard: boolean;
   readonly namesPaths: boolean;
@@ -40,9 +43,13 @@ export const valueOptions = [
 
 export function parseRequest(given: readonly string[]): Request {
   const isKubernetes = given.includes('--kubernetes');
+  const isControls = given.includes('--controls');
+  const report = isKubernetes ? '.runbook/report.kubernetes.json' : '.runbook/report.json';
   const args = [
-    ...['--report', isKubernetes ? '.runbook/report.kubernetes.json' : '.runbook/report.json'],
-    ...given.filter((word) => !['--kubernetes', '--strict', '--verbose'].includes(word)),
+    ...(isControls ? ['--only=controls', '--reuse'] : ['--report', report]),
+    ...given.filter(
+      (word) => !['--kubernetes', '--controls', '--strict', '--verbose'].includes(word),
+    ),
   ];
   // Not strict: the runner reports mistakes in its options.
   const { values, positionals } = parseArgs({
@@ -60,6 +67,7 @@ export function parseRequest(given: readonly string[]): Request {
     ...('skip-tag' in values && { skipTag: read('skip-tag') }),
   };
   const choosesOutput =
+    isControls ||
     given.includes('--verbose') ||
     'json' in values ||
     read('reporter').some((name) => !name.includes(':'));
@@ -73,6 +81,7 @@ export function parseRequest(given: readonly string[]): Request {
       ...args,
     ],
     isKubernetes,
+    isControls,
     isStrict: given.includes('--strict'),
     isShard: 'shard' in values,
     namesPaths,

@@ -13,6 +13,9 @@ test('a copy of the etcd example passes its scenarios and drills, and builds its
   const { length } = readdirSync(join(folder, 'src/content/_scenarios'));
   await run('npm install --save-dev ./*.tgz');
   expect(await run('npm test')).toContain(`${length} of ${length} ended by the book`);
+  expect(await run('npx runbook vacuity src/content/docs --only controls --jobs 2')).toContain(
+    '✓ controls:',
+  );
   expect((await run('npm run drill')).match(/^Etcd\w+ .* passed$/gm)).toHaveLength(3);
   await run('npm run build');
   const built = (path: string) => readFileSync(join(folder, 'dist', path, 'index.html'), 'utf8');

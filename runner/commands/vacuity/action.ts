@@ -37,9 +37,11 @@ export async function vacuityCommand(
       'name pages that have scenarios, without `--step` or `--target`',
     );
   const ledger = new Ledger();
-  const report = only === 'controls' ? undefined : await runAndExamine(prepared, ledger, options, io);
+  const report =
+    only === 'controls' ? undefined : await runAndExamine(prepared, ledger, options, io);
   const start = performance.now();
-  const controls = only === 'assertions' || io.signal.aborted ? [] : await runControls(prepared, options, io);
+  const controls =
+    only === 'assertions' || io.signal.aborted ? [] : await runControls(prepared, options, io);
   const examined = report ? toDocument(ledger, report) : withoutAssertions;
   const document = addControls(examined, controls, performance.now() - start);
   if (options.json) await io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);

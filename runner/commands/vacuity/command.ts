@@ -16,7 +16,9 @@ import type { VacuityCommandOptions } from './action.ts';
 export function addVacuity(program: Command, io: Io, onExit: OnExit): void {
   const command = program
     .command('vacuity')
-    .description('run runbooks, and report every assertion that no output could make fail, and every scenario that passes without its page')
+    .description(
+      'run runbooks, and report every assertion that no output could make fail, and every scenario that passes without its page',
+    )
     .argument(...pathsArgument)
     .option(...tagOption)
     .option(...skipTagOption)
@@ -25,9 +27,15 @@ export function addVacuity(program: Command, io: Io, onExit: OnExit): void {
     .option(...jobsOption);
   addConsent(addPlace(command))
     .addOption(
-      new Option('--only <part>', 'only examine the assertions, or only run the scenarios without their pages').choices(['assertions', 'controls']),
+      new Option(
+        '--only <part>',
+        'only examine the assertions, or only run the scenarios without their pages',
+      ).choices(['assertions', 'controls']),
     )
-    .option('--reuse', 'do not repeat a good control run, if nothing that it depends on has changed')
+    .option(
+      '--reuse',
+      'do not repeat a good control run, if nothing that it depends on has changed',
+    )
     .option('--fresh', 'repeat every control run, even with `--reuse` or `reuse` in the config')
     .option('--json', 'print the result as JSON', false)
     .option(...configOption)

@@ -1,6 +1,10 @@
 // The output of `runbook vacuity --json`.
 import type { RunReport } from '../../model/report.ts';
-import type { VacuityAssertion, VacuityControl, VacuityDocument } from '../../report/vacuity-schema.ts';
+import type {
+  VacuityAssertion,
+  VacuityControl,
+  VacuityDocument,
+} from '../../report/vacuity-schema.ts';
 import type { AssertionFinding, Ledger } from './examine/ledger.ts';
 
 export function toDocument(ledger: Ledger, report: RunReport): VacuityDocument {

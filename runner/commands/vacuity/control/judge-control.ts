@@ -31,7 +31,12 @@ export function judgeControl({
   }
   const [failed] = bad;
   if (failed !== undefined) {
-    return { result: 'can-fail', reason: failed.reason ?? reason, step: failed.id, ...quoteErrors(failed) };
+    return {
+      result: 'can-fail',
+      reason: failed.reason ?? reason,
+      step: failed.id,
+      ...quoteErrors(failed),
+    };
   }
   const passed = steps.find(({ phase, outcome }) => phase === 'outcome' && outcome === 'pass');
   if (passed === undefined) return { result: 'not-examined', reason };

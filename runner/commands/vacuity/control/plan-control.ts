@@ -44,7 +44,7 @@ export function planControl({ route: _, ...plan }: ScenarioPlan): ScenarioPlan {
     ...plan,
     runbook,
     timeoutMs,
-    scenario: { ...plan.scenario, standIn: [] },
+    scenario: { ...plan.scenario, standIn: [], facts: { ...plan.scenario.facts, asked: [] } },
     phases: [
       ...plan.phases.filter(({ kind }) => before.includes(kind)),
       { kind: 'steps', file: runbook.file, steps: allSteps(runbook) },
@@ -66,7 +66,8 @@ true
 /** It keeps the tags, which the fixture may read. */
 function createIdlePage({ file, title, runbook }: Runbook): Pick<Plan, 'runbook' | 'timeoutMs'> {
   const { runbook: idle, diagnostics } = parseRunbook({ path: file, text: idleText });
-  if (idle.runbook === undefined || diagnostics.length > 0) throw new Error('The idle page is not a runbook');
+  if (idle.runbook === undefined || diagnostics.length > 0)
+    throw new Error('The idle page is not a runbook');
   return {
     runbook: { ...idle, title, runbook: { ...idle.runbook, tags: runbook?.tags ?? [] } },
     timeoutMs: idle.runbook.timeoutMs,
