@@ -65,6 +65,7 @@ export class Keeper {
         `Kept the system of ${name}`,
         `  log in:  ${formatCall(folder, 'login')}`,
         `  end it:  ${formatCall(folder, endScript)}`,
+        "  The background jobs of its steps have ended, and the fixture's own time limit still applies.",
       );
     } catch (error) {
       // Without its script, nobody could end the system later.
