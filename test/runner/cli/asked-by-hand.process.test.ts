@@ -36,7 +36,8 @@ test('a wrong request is shown beside what was expected, without secrets', async
     'with "db-1", but the page asked: "Switch on db-2. Open port 22."',
   );
   const files = {
-    'runbook.config.mjs': "export const config = { template: [], rules: { 'check/unverified-change': 'off' }, secrets: ['NODE'] };",
+    'runbook.config.mjs':
+      "export const config = { template: [], rules: { 'check/unverified-change': 'off' }, secrets: ['NODE'] };",
   };
   const { said } = await ask('hunter$((2000 + 2))', '$HIT', { files });
   expect(said).toContain('the page asked');
