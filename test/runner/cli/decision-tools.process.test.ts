@@ -95,7 +95,12 @@ describe('`update`', () => {
 
 describe('`vacuity`', () => {
   test('examines decisions, remedies, linked pages and Outcomes', async () => {
-    const ran = await (await library(both)).runbook('vacuity a.md --json');
+    const isUp = check('judge', '"$(cat state)"', 'up');
+    const { runbook } = await library({
+      '_scenarios/full.md': scenario('full', isUp),
+      '_scenarios/stop.md': scenario('stopped', isUp),
+    });
+    const ran = await runbook('vacuity a.md --json');
     const found = JSON.parse(ran.stdout).assertions.map(
       ({ step, kind }: never) => `${step} ${kind}`,
     );
