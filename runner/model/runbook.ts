@@ -170,6 +170,10 @@ export interface ScenarioFacts {
   readonly names?: readonly string[];
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
+  /** Phrases that a step by hand must contain for *By hand* to act. Absent: it acts at the first such step. */
+  readonly asked?: readonly string[];
+  /** Why the Outcome may pass without the page. Absent: its control run must fail. */
+  readonly unchanged?: string;
   /** Where such an incident was reported. */
   readonly source?: string;
   /** For `--tag`, in addition to those of the page. */

@@ -28,6 +28,8 @@ function readEnds(ends: z.infer<typeof shape.ends>): Pick<ScenarioFacts, 'ends' 
   return { ends: accepts.includes('fixed') ? 'mended' : 'escalated', accepts };
 }
 
+const phrases = 'expected words of the instruction, such as `[Switch on, $HIT]`';
+
 const shape = {
   fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
   with: values('NODE_COUNT: 5'),
@@ -50,6 +52,17 @@ const shape = {
     })
     .optional(),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
+  asked: z
+    .union(
+      [
+        form(/\S/, phrases),
+        z.array(z.union([form(/\S/, phrases), z.number()])).min(1, { error: phrases }),
+      ],
+      { error: phrases },
+    )
+    .transform((given) => [given].flat().map(String))
+    .optional(),
+  unchanged: form(/\S/, 'expected the reason why the page should change nothing').optional(),
   source: form(/\S/, 'expected where such an incident was reported').optional(),
   tags: z
     .array(form(slug, 'expected lower-case letters, digits and hyphens'), {
@@ -74,7 +87,7 @@ export const scenarioFactsSchema = z
       refuse('labels', 'expected `parameters`: only an alert has labels');
   })
   .transform(
-    ({ fixture, alert, page, source, names, ...frontMatter }): ScenarioFacts => ({
+    ({ fixture, alert, page, source, names, asked, unchanged, ...frontMatter }): ScenarioFacts => ({
       ...frontMatter,
       ...readEnds(frontMatter.ends),
       ...(names && { names }),
@@ -82,5 +95,7 @@ export const scenarioFactsSchema = z
       ...(alert !== undefined && { alert }),
       ...(page !== undefined && { page }),
       ...(source !== undefined && { source }),
+      ...(asked !== undefined && { asked }),
+      ...(unchanged !== undefined && { unchanged }),
     }),
   );

@@ -1,9 +1,11 @@
 // Input and output of one run of one page.
 
+import type { RunFolder } from '../execute/run-folder.ts';
+import type { RunValues } from './values.ts';
 import type { Change } from '../model/change.ts';
 import type { RunEvent } from '../model/event.ts';
-import type { PlannedPhase } from '../model/plan.ts';
-import type { RunbookReport } from '../model/report.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Halt } from '../walk/draft.ts';
 import type { Bindings, WalkState } from '../walk/state.ts';
 import type { AfterStepHook } from './after-step.ts';
@@ -28,6 +30,22 @@ export type StepGate = (visit: GateVisit) => Promise<string | undefined>;
 
 /** Must call `run`, which resolves to whether all steps have passed so far. */
 export type PhaseHook = (phase: PlannedPhase, run: () => Promise<boolean>) => Promise<void>;
+
+export interface EndingRun {
+  readonly plan: Plan;
+  readonly context: RunbookContext;
+  readonly values: RunValues;
+  readonly reports: readonly StepReport[];
+}
+
+/** Resolves to the reason why a Teardown is left for later, if it is. */
+export type TeardownHook = (at: {
+  readonly run: EndingRun;
+  readonly phase: PlannedPhase;
+  readonly folder: RunFolder;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly hasFailed: boolean;
+}) => Promise<string | undefined>;
 
 export interface RunbookContext {
   /** Environment variables of every shell. */
@@ -55,6 +73,8 @@ export interface RunbookContext {
   readonly gate?: StepGate;
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;
+  /** Asked before each Teardown. Default: all run. */
+  readonly deferTeardown?: TeardownHook | undefined;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */
   readonly settle?: AfterStepHook;
 }

@@ -6,6 +6,7 @@ import { mayChange, type PlannedPhase } from '../model/plan.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { StepResult } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
+import { judgeRequest } from './asked-by-hand.ts';
 import { NoShell } from './no-shell.ts';
 import type { RunState } from './run-state.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
@@ -109,7 +110,7 @@ async function take(
       ? await run.context.gate?.({ ...visit, values, replaced: [...replaced.keys()], read, mask })
       : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
-  if (step.isByHand) return takeByHand(run, visit);
+  if (step.isByHand) return takeByHand(run, visit, session);
   if (refusal !== undefined) {
     run.handOver('consent', refusal, visit);
     run.finish(run.notRun(phase, step, 'skip', refusal), visit);
@@ -143,8 +144,8 @@ async function findReplaced(
   );
 }
 
-/** In a scenario, its section *By hand* does what the person would. */
-async function takeByHand(run: RunState, visit: Visit): Promise<StepEnd> {
+/** In a scenario, its section *By hand* does what the person would, if the page has asked for that. */
+async function takeByHand(run: RunState, visit: Visit, page: Session | NoShell): Promise<StepEnd> {
   const { phase, step } = visit;
   const { scenario } = run.plan;
   if (scenario === undefined || scenario.standIn.length === 0 || run.hasStoodIn) {
@@ -155,7 +156,20 @@ async function takeByHand(run: RunState, visit: Visit): Promise<StepEnd> {
   }
   run.hasStoodIn = true;
   const standIn = { kind: 'stand-in', file: scenario.file, steps: scenario.standIn } as const;
-  const hasPassed = await runUnattended(run, standIn, await run.scenarioShell(standIn));
+  const shells = { page, scenario: await run.scenarioShell(standIn) };
+  const wrong = await judgeRequest({
+    instruction: step.code,
+    asked: scenario.facts.asked ?? [],
+    shells,
+  });
+  if (wrong !== undefined) {
+    run.finish(
+      { ...run.notRun(phase, step, 'error', wrong.reason), outcome: wrong.outcome },
+      visit,
+    );
+    return stopped;
+  }
+  const hasPassed = await runUnattended(run, standIn, shells.scenario);
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);
