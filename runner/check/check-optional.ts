@@ -5,6 +5,7 @@ import type { OptionalCode } from './optional-codes.ts';
 import { type Finding, splitLines } from './rule.ts';
 import { findHiddenState } from './rules/hidden-state.ts';
 import { findLongChanges } from './rules/long-change.ts';
+import { findMissingUndos } from './rules/missing-undo.ts';
 import { placeComments, type ShellCheckComments } from './rules/shellcheck.ts';
 import { applyOwnSilences } from './silences.ts';
 import { toDiagnostics } from './to-diagnostics.ts';
@@ -27,6 +28,7 @@ export function checkOptional(
 ): readonly Diagnostic[] {
   const lines = splitLines(source);
   const rules: Record<OptionalCode, (() => Iterable<Finding>) | undefined> = {
+    'check/missing-undo': () => findMissingUndos(runbook, lines),
     'check/long-change': () => findLongChanges(runbook, lines, settings.maxChangeLines),
     'check/hidden-state': () => findHiddenState(runbook, lines),
     'check/shellcheck': comments && (() => placeComments(runbook, lines, comments)),

@@ -4,6 +4,11 @@ import type { DiagnosticKind } from '../model/diagnostic.ts';
 const optional = 'Off unless `rules` in the config turns it on; it never stops a run.';
 
 export const optionalCodes = {
+  'check/missing-undo': {
+    severity: 'warning',
+    meaning: `A change has no undo, and does not say why. ${optional}`,
+    fix: 'Put a block `bash undo` below it, or give it `undo="unneeded: the reason"` or `undo="impossible: the reason"`.',
+  },
   'check/long-change': {
     severity: 'warning',
     meaning: `A step that changes something is too long to review during an incident. ${optional}`,

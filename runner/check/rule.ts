@@ -1,5 +1,6 @@
 // Input and output of a lint rule. A rule is one file in `rules/` and one line in `check-runbook.ts`.
 
+import { includeUndos } from '../model/outline.ts';
 import { drillSteps, inRunOrder, leavesBefore } from '../model/run-order.ts';
 import type { Runbook, Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
@@ -46,7 +47,7 @@ export function listReadersSteps(page: Runbook): readonly Step[] {
   if (page.runbook === undefined) return [];
   const drill = new Set(drillSteps(page));
   const teardown = inRunOrder(page.sections, 'teardown').flatMap(({ steps }) => steps);
-  return [...inOrder(page.sections), ...teardown].filter(
+  return includeUndos([...inOrder(page.sections), ...teardown]).filter(
     (step) => !drill.has(step) && step.skipReason === undefined && step.language !== 'text',
   );
 }

@@ -56,6 +56,9 @@ export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boo
   return `${lines.join('\n')}\n`;
 }
 
+/** Further levels of the tree are not indented, so that its size does not grow with the square of its depth. */
+const deepestIndent = 10;
+
 interface Tree {
   readonly route: Route | undefined;
   /** Keys of the courses that stand above. */
@@ -68,6 +71,7 @@ interface Tree {
 function formatSteps(
   { file, steps }: Pick<PlannedPhase, 'file' | 'steps'>,
   tree: Tree,
+  depth = 0,
 ): readonly string[] {
   const { route, shown, dim } = tree;
   return steps.flatMap((step) => [
@@ -83,7 +87,9 @@ function formatSteps(
       const notes = [way && afterwards[way.kind], key !== undefined && !course && 'shown above'];
       return [
         `    if ${safeLine(`${describeWhen(row)} → ${row.title}`)}  ${dim(notes.filter(Boolean).join('; '))}`.trimEnd(),
-        ...(course ? formatSteps(course, tree) : []).map((line) => `    ${line}`),
+        ...(course ? formatSteps(course, tree, depth + 1) : []).map((line) =>
+          depth < deepestIndent ? `    ${line}` : line,
+        ),
       ];
     }),
   ]);

@@ -42,7 +42,7 @@ export async function judgePasted(
     .flatMap(
       ({ unjudged, mismatches }) => unjudged ?? mismatches?.map(({ message }) => message) ?? [],
     )
-    .concat(conflicts);
+    .concat(conflicts, decided?.noAnswer ?? []);
   return problems.length > 0
     ? { problems, captured: {} }
     : { problems, captured: values, row: decided?.row };

@@ -3,9 +3,9 @@ import type { DecisionRow } from '../model/decision.ts';
 import type { Observation } from '../model/observation.ts';
 import { type Conditions, matchDecision } from './matchers/decision.ts';
 import type { MatchResult } from './matchers/match-result.ts';
-import { outputLines } from './matchers/output-lines.ts';
 import type { Variables } from './matchers/placeholder.ts';
-import { quoteValue } from './printable.ts';
+import { renderLines } from './matchers/shown-lines.ts';
+import { decode, quoteValue } from './printable.ts';
 
 /** Pasted output has only the streams. */
 type Seen = Pick<Observation, 'stdout' | 'stderr'> &
@@ -56,14 +56,14 @@ function findEvidence(
   exitCode: number | null | undefined,
 ): string | undefined {
   const { failed = [], pipeCodes = [], missing } = seen;
-  const output = outputLines(seen.stdout);
+  const output = renderLines(decode(seen.stdout));
   const codes = [
     exitCode ?? 0,
     missing?.exitCode ?? 0,
     ...failed.map((each) => each.exitCode),
     ...pipeCodes,
   ];
-  const said = outputLines(seen.stderr).find((line) => complaint.test(line));
+  const said = renderLines(decode(seen.stderr)).find((line) => complaint.test(line));
   const quoted = output.length <= 3 ? output.find((line) => ownComplaint.test(line)) : undefined;
   // A client may complain about one server, and then get its answer from another.
   const line = quoted ?? (codes.some(Boolean) || output.length === 0 ? said : undefined);
@@ -87,8 +87,8 @@ function isAboutOutput(
   );
   if (words.some((text) => namesFailure.test(text))) return true;
   const lines = [
-    ...outputLines(seen.stdout).filter((line) => !ownComplaint.test(line)),
-    ...outputLines(seen.stderr).filter((line) => !complaint.test(line)),
+    ...renderLines(decode(seen.stdout)).filter((line) => !ownComplaint.test(line)),
+    ...renderLines(decode(seen.stderr)).filter((line) => !complaint.test(line)),
   ];
   if (lines.length === 1 && /^\D*0\D*$/.test(lines[0] ?? '')) return false;
   const rest = { stdout: new TextEncoder().encode(lines.join('\n')), stderr: new Uint8Array() };

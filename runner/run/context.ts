@@ -1,7 +1,6 @@
 // Input and output of one run of one page.
 
 import type { RunFolder } from '../execute/run-folder.ts';
-import type { RunValues } from './values.ts';
 import type { Change } from '../model/change.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
@@ -11,6 +10,7 @@ import type { Bindings, WalkState } from '../walk/state.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
+import type { RunValues } from './values.ts';
 import type { Visit } from './visit.ts';
 
 export interface GateVisit extends Visit {

@@ -3,10 +3,12 @@ import type { OutsideValue } from '../check/taint/hazard.ts';
 import { classifyLabel, describeInjection, TaintTracker } from '../check/taint/tracker.ts';
 import { readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
+import { includeUndos } from '../model/outline.ts';
 import type { Parameter } from '../model/parameter.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
+import { listCaptures } from '../walk/program.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -17,13 +19,15 @@ export function listParameters({ runbook, route }: Plan): readonly Parameter[] {
 }
 
 /** Without those of fixtures and scenarios. */
-export function listPageSteps({ phases, route }: Plan): readonly Step[] {
+export function listPageSteps({ phases, route, undoneSteps = [] }: Plan): readonly Step[] {
   const own = phases.filter(({ kind }) => ownerOf(kind) === 'page');
-  return [...new Set([...own, ...routedSteps(route)].flatMap(({ steps }) => steps))];
-}
-
-function listCaptures({ captures, decision }: Step): readonly string[] {
-  return [...captures, ...(decision?.rows ?? []).flatMap((row) => row.captures)];
+  return [
+    ...new Set(
+      [...own, { steps: undoneSteps }, ...routedSteps(route)].flatMap(({ steps }) =>
+        includeUndos(steps),
+      ),
+    ),
+  ];
 }
 
 /** Labels that are known before the run are refused there, by `refuseLabelsAsCode`. */

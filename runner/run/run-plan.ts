@@ -156,8 +156,8 @@ class RunbookRun {
   async #runTeardown(phase: PlannedPhase): Promise<void> {
     const state = this.#state;
     const deferred = await state.context.deferTeardown?.({
-      ...{ run: state, phase, folder: this.#folder, labels: this.#labels },
-      hasFailed: isBad(conclude(state.plan, state.reports, state.ending)),
+      ...{ run: state, phase, folder: this.#folder, labels: this.#handed.labels },
+      hasFailed: isBad(concludeRun(state.plan, state.reports, state.ending, this.#handed.names)),
     });
     if (deferred !== undefined) {
       for (const step of phase.steps) state.finish(state.notRun(phase, step, 'skip', deferred));

@@ -1,5 +1,5 @@
 // Turns steps into scripts for ShellCheck, and its comments into findings in the page.
-import { allSteps } from '../../model/outline.ts';
+import { allSteps, includeUndos } from '../../model/outline.ts';
 import { placeholdersOf } from '../../model/placeholders.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
@@ -26,7 +26,7 @@ const unquotedCodes = [2086, 2206];
 
 export function listShellSteps(runbook: Runbook): readonly Step[] {
   if ((runbook.runbook ?? runbook.fixture ?? runbook.scenario) === undefined) return [];
-  return allSteps(runbook).filter(
+  return includeUndos(allSteps(runbook)).filter(
     ({ language, skipReason, isByHand }) =>
       language === 'shell' && skipReason === undefined && !isByHand,
   );

@@ -30,6 +30,7 @@ const guides = [
   'guides/expectations',
   'guides/branches-and-parameters',
   'guides/decisions',
+  'guides/undo',
   'guides/scenarios',
   'guides/labs',
   'guides/real-machines',

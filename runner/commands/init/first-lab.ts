@@ -91,7 +91,7 @@ ${fence('bash name=diagnose risk=read-only', isActive)}
 
 ### Start the service
 
-${fence('bash name=start risk=mutating', `ssh "$HOST" sudo systemctl start ${unit}`)}
+${fence('bash name=start risk=mutating undo="unneeded: the service is meant to run"', `ssh "$HOST" sudo systemctl start ${unit}`)}
 
 ## Verification
 

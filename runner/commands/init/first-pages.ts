@@ -65,6 +65,10 @@ mkdir -p "$LOGS/archive" && mv "$LOGS"/app.log.* "$LOGS/archive/"
 \`\`\`text expect
 \`\`\`
 
+\`\`\`bash undo
+mv -n "$LOGS"/archive/app.log.* "$LOGS/"
+\`\`\`
+
 ### Check that nothing was lost
 
 The archive contains as many logs as you counted, and the current log is still in its place.

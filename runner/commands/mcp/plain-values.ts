@@ -10,14 +10,14 @@ const address = /\[[\da-f:.]*:[\da-f:.]*\]/gi;
 const option = /(?:^| )-(?![\d.]+$)/;
 const secondShell = /\b(?:ssh|eval|xargs|su|watch)\b|sh\s+-\w*c\b/;
 
-export function refuseShellSyntax({ runbook, parameters, phases, route }: Plan): void {
+export function refuseShellSyntax({ runbook, parameters, phases, route, alert }: Plan): void {
   const steps = [...phases, ...routedSteps(route)].flatMap((part) => part.steps);
   const own = runbook.runbook?.parameters ?? [];
   const linked = Object.values(route?.courses ?? {})
     .flatMap((course) => course.parameters)
     .filter(({ name }) => !own.some((parameter) => parameter.name === name));
-  for (const { name, type, pattern, choices, default: usual } of [...own, ...linked]) {
-    const value = parameters[name];
+  for (const { name, label = '', type, pattern, choices, default: usual } of [...own, ...linked]) {
+    const value = parameters[name] ?? alert?.labels[label] ?? undefined;
     if (value === undefined || value === usual || type === 'secret') continue;
     if (pattern !== undefined || choices !== undefined) continue;
     const found = syntaxIn(

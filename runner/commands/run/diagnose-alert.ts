@@ -69,7 +69,8 @@ export async function diagnoseAlert(options: RunCommandOptions, io: Io): Promise
   });
   const report = await reportRun(events, choices, io);
   const [whole] = report.runbooks;
-  const run = whole && (await withholdNextStep(whole, plan, known.values));
+  const run =
+    whole && (await withholdNextStep(whole, plan, { ...known.values, ...known.next.values }));
   if (!isPrinted && run !== undefined) {
     const mask = (text: string): string => known.masker.mask(text);
     const { labels = {} } = planning;

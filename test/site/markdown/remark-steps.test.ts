@@ -2,12 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Code, Root } from 'mdast';
+import remarkGfm from 'remark-gfm';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { VFile } from 'vfile';
 import { expect, test } from 'vitest';
 import { fromFenceMeta } from '../../../starlight/markdown/fence-meta.ts';
 import { remarkSteps } from '../../../starlight/markdown/remark-steps.ts';
+import { change, page, table, undo } from '../../runner/walk/walk-pages.ts';
+import { scratchFolder } from '../../support/scratch.ts';
 
 const path = join(import.meta.dirname, '../support/sample/operations/node-care/every-kind.md.txt');
 
@@ -76,5 +79,27 @@ test('every step of the page has its group', () => {
     'step-sum',
     'step-quiet',
     'step-refused',
+  ]);
+});
+
+test('an undo is folded below its change with its values, and a decision is marked also below text', async () => {
+  const text = page(
+    `${change('raise $NODE', 'each=NODE')}${undo('lower $NODE')}Then decide:\n${table('nothing | Undo')}`,
+  );
+  const file = join(await scratchFolder({ 'a.md': text }), 'a.md');
+  const body = text.slice(text.indexOf('## Steps')).trim();
+  const tree = unified().use(remarkParse).use(remarkGfm).parse(body);
+  remarkSteps()(tree, new VFile({ path: file, value: body }));
+  const folded = { id: 'step-undo-raise', dataStep: expect.stringContaining('"name":"NODE"') };
+  expect(tree.children.slice(2)).toMatchObject([
+    {
+      children: [
+        { value: expect.stringMatching(/^<details><summary.*>Undo raise</) },
+        { data: { hProperties: folded } },
+        { value: '</details>' },
+      ],
+    },
+    { type: 'paragraph' },
+    { data: { hProperties: { dataDecides: 'raise' } } },
   ]);
 });

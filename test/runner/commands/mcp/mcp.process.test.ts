@@ -123,6 +123,7 @@ test('an alert leads to its page, and the steps to a verdict and a journal', asy
     'read_runbook',
     'start_runbook',
     'run_step',
+    'undo_changes',
     'skip_step',
     'end_run',
   ]);
