@@ -22,10 +22,10 @@ export function isBelow(heading: Heading, { span }: Pick<Step, 'span'>): boolean
 /** What a link to the heading runs: not the remedies further down in its section, nor what only a test runs. */
 export function stepsBelow(page: Runbook, heading: Heading): readonly Step[] {
   return inRunOrder(page.sections, 'body')
-    .flatMap(({ steps }) => steps)
+    .flatMap(({ steps }) => steps.filter((step) => isBelow(heading, step)))
     .filter((step) => {
       const remedy = step.remedy === undefined ? undefined : findHeading(page, step.remedy);
       const isDeeper = remedy !== undefined && remedy.line > heading.line;
-      return isBelow(heading, step) && !isDeeper && step.branch === undefined && !step.isDrillOnly;
+      return !isDeeper && step.branch === undefined && !step.isDrillOnly;
     });
 }
