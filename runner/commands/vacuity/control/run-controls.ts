@@ -1,12 +1,12 @@
 // Runs the control of each scenario that needs one, and has no stored verdict.
 import { describeEnvironment } from '../../../cli/environment.ts';
 import { type Io, wantsColor } from '../../../cli/io.ts';
+import { openVerdicts } from '../../../cli/open-verdicts.ts';
 import type { PreparedRuns } from '../../../cli/prepare-runs.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 import { runRunbooks } from '../../../run/run.ts';
 import { Progress } from '../progress.ts';
 import { judgeControl, requireAnswer } from './judge-control.ts';
-import { openControls } from './open-controls.ts';
 import { findExemption, hasOutcome, planControl, type ScenarioPlan } from './plan-control.ts';
 import { formatControl } from './print-controls.ts';
 
@@ -27,7 +27,10 @@ export async function runControls(
   const plans = prepared.plans.filter(hasOutcome);
   if (plans.length === 0) return [];
   const reuses = reuse ?? prepared.opened.settings.config.reuse;
-  const store = reuses ? openControls(prepared, fresh, io) : undefined;
+  const planned = new Map(plans.map((plan) => [plan, planControl(plan)]));
+  const store = reuses
+    ? openVerdicts({ ...prepared, plans: [...planned.values()] }, fresh, io)
+    : undefined;
   const progress = json ? undefined : new Progress(io);
   const controls: VacuityControl[] = [];
   const add = async (plan: ScenarioPlan, verdict: Omit<VacuityControl, 'scenario' | 'file'>) => {
@@ -36,9 +39,8 @@ export async function runControls(
     await progress?.print(formatControl(control, wantsColor(io.stdout, io.env)));
   };
   const left: ScenarioPlan[] = [];
-  for (const plan of plans) {
+  for (const [plan, control] of planned) {
     const exemption = findExemption(plan);
-    const control = planControl(plan);
     const kept = store?.find(control);
     if (exemption) await add(plan, { result: 'exempt', ...exemption });
     else if (kept) await add(plan, { ...judgeControl(kept), reused: true });

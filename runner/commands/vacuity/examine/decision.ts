@@ -12,9 +12,9 @@ export interface DecisionAssertion {
   readonly source: string;
 }
 
-/** One, or none: a table with nothing but `anything else` makes no claim about the output. */
+/** One, or none: a table with nothing but `anything else` and `no answer` makes no claim about the output. */
 export function decisionOf({ decision }: Step): readonly DecisionAssertion[] {
-  const first = decision?.rows.find(({ when }) => when.kind !== 'anything');
+  const first = decision?.rows.find(({ when }) => when.kind === 'lines' || when.kind === 'nothing');
   if (first === undefined) return [];
   return [{ expectation: { kind: 'decision' }, span: first.span, source: describeWhen(first) }];
 }
