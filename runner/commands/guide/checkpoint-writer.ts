@@ -1,4 +1,6 @@
 // What a journal needs to resume a walk anywhere, and to undo its changes.
+
+import { readArray } from '../../execute/bindings.ts';
 import { isChange } from '../../model/step-class.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import { mapBindings, mapState, type ValueMap } from '../../walk/saved-state.ts';
@@ -35,7 +37,9 @@ export class CheckpointWriter {
       Object.keys(scope?.shadowed ?? {}),
     );
     const hide: ValueMap = (name, value) =>
-      this.#computed.has(`${name}=${value}`) ? withheld : this.#hideSecret(name, value);
+      this.#computed.has(`${name}=${readArray(value)?.join(' ') ?? value}`)
+        ? withheld
+        : this.#hideSecret(name, value);
     const hideList: ValueMap = (name, value) =>
       this.#hideSecret(name, value) === value ? value : JSON.stringify([withheld]);
     const now = {

@@ -195,3 +195,16 @@ test('the guide changes no element with what a row captured for another', async 
   expect(await guide('--resume', 'y')).toContain('first set PID');
   expect(effects()).toEqual(['end 42']);
 });
+
+test.each(['$(cat limit)', '($(cat limit) more)'])(
+  'a checkpoint does not hold the computed value %s',
+  async (value) => {
+    const body = fence('bash risk=read-only', `NODE=${value}`) + note('stop', '$NODE', 'each=NODE');
+    const { guide, effects, journal } = await open(body, nodes, { limit: 'made-up-word' });
+    await guide('', 'y');
+    expect([effects(), readFileSync(journal(), 'utf8').includes('made-up')]).toEqual([
+      ['stop a'],
+      false,
+    ]);
+  },
+);
