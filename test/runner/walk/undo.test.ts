@@ -177,3 +177,27 @@ test('the changes of an earlier run are undone after Setup, past those without a
     [],
   ]);
 });
+
+test('a remedy without a change offers no undo of the changes before it', () => {
+  const { ran } = walkPages([diagnose(look('wait'))], {
+    shell,
+    prints: { ask: ['slow'] },
+    offersUndo: true,
+  });
+  expect(backs(ran)).toBe('');
+});
+
+test('a change whose undo was skipped can still be undone', () => {
+  const { state } = walkPages([set('one') + check('Undo')], {
+    shell,
+    prints: { check: ['bad'], 'undo-one': [skipped] },
+  });
+  expect(state.changes).toMatchObject([{ step: 'one' }]);
+});
+
+test('a row can undo, and then try a remedy', () => {
+  const body = `${set('one')}${check('Undo, then [fix](#fix)')}## Fix\n\n${change('fix')}`;
+  expect(walkPages([body], { shell, prints: { check: ['bad', ''] } }).ran).toMatch(
+    /back one \/, fix, check$/,
+  );
+});
