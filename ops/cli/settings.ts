@@ -8,12 +8,14 @@ import { Failure } from './failure.ts';
 /** The supported variables and their descriptions. */
 export const settings = {
   CLUSTER_NODES: 'nodes of the cluster: host, host:port or URL, separated by commas; one is enough',
+  ENGRAM_CLUSTER_ID: 'id of that cluster, which `config pin` saves; nodes of any other are refused',
   ENGRAM_API_KEY: 'API key for all requests',
   ENGRAM_API_KEY_FILE: 'file with the API key, instead of the key itself',
   ENGRAM_CA_FILE: 'CA certificates to verify the nodes, PEM; default: those of the system',
   ENGRAM_TLS_SERVER_NAME: 'the name in the certificates of all nodes, if they lack their addresses',
   ENGRAM_OPS_POD: 'on Kubernetes: run commands there, with kubectl; usually deployment/engram-ops',
   PROMETHEUS_URL: 'the Prometheus that watches the cluster, for `doctor`',
+  ENGRAM_NOTICES_FILE: 'TOML file with the notices of `doctor` that your team has accepted',
   ALERTMANAGER_URL: 'the Alertmanager that gets its alerts, for `alert`',
 } as const;
 

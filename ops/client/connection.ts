@@ -10,6 +10,8 @@ export type ConnectOptions = {
   /** Host, host:port or URL, separated by commas or spaces, of any cluster. */
   readonly nodes?: string | undefined;
   readonly json?: boolean;
+  /** The command changes nothing, and tells the clusters apart itself. */
+  readonly seesOtherClusters?: boolean;
 };
 
 export type ServingNode = {
@@ -50,6 +52,8 @@ export type Connection = {
   readonly requireNode: (id: string) => string;
   /** Variables with which `ssh` reaches the hosts. */
   readonly environment: NodeJS.ProcessEnv;
+  /** ENGRAM_CLUSTER_ID, unless `--nodes` or `--cluster` names other nodes than the configured ones. */
+  readonly clusterId?: string | undefined;
   /** If the nodes are pods, which have no ssh. */
   readonly statefulSet?: StatefulSet;
   readonly testCluster?: TestCluster;

@@ -47,8 +47,22 @@ export function isKnownAddress(url: string): boolean {
   return !/^http:\/\/[^/]+\.invalid(\/|$)/.test(url);
 }
 
+export type Guard = (request: Call, send: (request: Call) => Promise<Answer>) => Promise<Answer>;
+
+let guard: Guard | undefined;
+
+/** All later requests of this process to nodes go through it. */
+export function setGuard(next: Guard | undefined): void {
+  guard = next;
+}
+
 /** Resolves with the response, whatever its status. Rejects with NoAnswer if there is none in time. */
 export function call(options: Call): Promise<Answer> {
+  const isToNode = options.socketPath === undefined && !options.anonymous;
+  return guard && isToNode ? guard(options, sendRequest) : sendRequest(options);
+}
+
+function sendRequest(options: Call): Promise<Answer> {
   if (!isKnownAddress(options.url))
     return Promise.reject(new NoAnswer('no running node knows its address', false));
   const { promise, resolve, reject } = Promise.withResolvers<Answer>();

@@ -1,12 +1,14 @@
 // The one way in which commands reach a cluster.
 
 import { Failure } from '../cli/failure.ts';
+import { createClusterGuard } from '../client/cluster-guard.ts';
 import {
   type Connection,
   type ConnectOptions,
   namesRealCluster,
   type ServingNode,
 } from '../client/connection.ts';
+import { setGuard } from '../client/http.ts';
 import {
   membersOf,
   namedTargets,
@@ -20,7 +22,13 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   if (!namesRealCluster(options))
     return await (await import('./test-cluster.ts')).connectToTestCluster(options);
   const name = process.env['ENGRAM_STATEFULSET'];
-  return name ? await connectToPods(name, options.nodes) : connectToNodes(options.nodes);
+  const { CLUSTER_NODES: configured, ENGRAM_CLUSTER_ID: pinned } = process.env;
+  const clusterId = pinned && (!configured || options.nodes === configured) ? pinned : undefined;
+  setGuard(clusterId && !options.seesOtherClusters ? createClusterGuard(clusterId) : undefined);
+  const connection = name
+    ? await connectToPods(name, options.nodes)
+    : connectToNodes(options.nodes);
+  return { ...connection, clusterId };
 }
 
 /** A pod's address changes with every restart, so it is looked up each time. */

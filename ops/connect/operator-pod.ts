@@ -4,9 +4,10 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { Failure } from '../cli/failure.ts';
 import { runProgram } from '../cli/run-program.ts';
+import { quoteWord } from '../cli/shell-quote.ts';
 import { readTextFile } from '../cli/text-file.ts';
 
-const inputs = ['--baseline', '--workload'];
+const inputs = ['--baseline', '--workload', '--notices'];
 const outputs = ['--record', '--bundle'];
 const copyMs = 120_000;
 const started = 'engram-ops-started\n';
@@ -25,6 +26,9 @@ export async function runInPod(pod: string, given: readonly string[]): Promise<n
     const option = [...inputs, ...outputs].find((name) => word.startsWith(`${name}=`));
     return option === undefined ? [word] : [option, word.slice(option.length + 1)];
   });
+  const { ENGRAM_NOTICES_FILE: notices } = process.env;
+  if (notices && words[0] === 'doctor' && !words.includes('--notices'))
+    words.push('--notices', notices);
   const files = words.flatMap((here, at) => {
     const option = words[at - 1] ?? '';
     if (![...inputs, ...outputs].includes(option)) return [];
@@ -78,7 +82,9 @@ function follow(
   show: (text: string) => string,
 ): Promise<number> {
   const readsInput = words.includes('-');
-  const script = `echo >&2 ${started}${readsInput ? 'exec engram-ops "$@"' : untilInputEnds}`;
+  const { ENGRAM_CLUSTER_ID: id } = process.env;
+  const pin = id ? `export ENGRAM_CLUSTER_ID=${quoteWord(id)}\n` : '';
+  const script = `${pin}echo >&2 ${started}${readsInput ? 'exec engram-ops "$@"' : untilInputEnds}`;
   const child = spawn('kubectl', [...execArguments(pod, script), ...words], {
     stdio: [readsInput ? 'inherit' : 'pipe', 'pipe', 'pipe'],
   });

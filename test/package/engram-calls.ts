@@ -6,6 +6,7 @@ export const alone: readonly Call[] = [
     'engram-ops config set ENGRAM_CA_FILE /dev/null; engram-ops config show; engram-ops config unset ENGRAM_CA_FILE',
     '/dev/null',
   ],
+  ['engram-ops config pin', 'CLUSTER_NODES is not set', 2],
   ['engram-ops version check --from 0.1.0 --to 0.2.0', '0.2.0'],
   ['engram-ops train', 'need a checkout', 2],
   [

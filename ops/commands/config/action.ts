@@ -1,4 +1,6 @@
 // `config show`, `config set` and `config unset`.
+
+import { Failure } from '../../cli/failure.ts';
 import { print, printJson, table } from '../../cli/output.ts';
 import { readSettings, type SettingName, writeSetting } from '../../cli/settings.ts';
 import { readTextFile } from '../../cli/text-file.ts';
@@ -25,6 +27,10 @@ export function configShow(options: { readonly json?: boolean }): number {
 export function configSet(name: SettingName, value: string | undefined): number {
   // Read from stdin, because a key on the command line would end up in the shell's history.
   const text = value === '-' ? readTextFile('-', 'the value in').trim() : value;
+  if (name === 'ENGRAM_CLUSTER_ID' && text !== undefined && !/^[\w-]{9,}$/.test(text))
+    throw new Failure('usage', `Unexpected \`${text}\`, expected the whole id of a cluster`, {
+      hint: 'run `engram-ops config pin`, or see `sudo engram data --json` on a host',
+    });
   const file = writeSetting(process.env, name, text);
   print(`${name} is ${value === undefined ? 'no longer set' : 'set'} in ${file}`);
   return 0;

@@ -44,5 +44,13 @@ ${examples(['config set CLUSTER_NODES node-1,node-2,node-3', 'config show'])}`,
     .addArgument(name())
     .examples('config unset CLUSTER_NODES')
     .action(async (setting) => exit((await commands()).configSet(setting, undefined)));
+  group
+    .command('pin')
+    .description(
+      'Save the id of the cluster in CLUSTER_NODES, so that commands refuse any other. Exit code 1 if another id is set.',
+    )
+    .addOption(json())
+    .examples('config pin', 'config pin --json')
+    .action(async (options) => exit(await (await import('./pin.ts')).pinCluster(options)));
   return group;
 }

@@ -5,6 +5,7 @@ import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
+import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
 import { withoutSecrets } from './collect/read-service.ts';
 import type { Facts } from './facts.ts';
@@ -16,6 +17,7 @@ export type DoctorOptions = ConnectOptions & {
   readonly first?: boolean;
   readonly node?: string;
   readonly prometheus?: string;
+  readonly notices?: string;
   readonly bundle?: string;
 };
 
@@ -30,15 +32,22 @@ export async function doctor(options: DoctorOptions): Promise<number> {
       },
     );
   }
-  const connection = await connect(options);
+  const connection = await connect({ ...options, seesOtherClusters: true });
   const targets = await connection.targets('named');
-  const { environment, statefulSet } = connection;
-  const wanted = { targets, environment, prometheus: prometheusOf(options, connection) };
+  const { environment, statefulSet, clusterId: expectedCluster } = connection;
+  const wanted = {
+    targets,
+    environment,
+    expectedCluster,
+    prometheus: prometheusOf(options, connection),
+  };
   const memory: Memory = new Map();
-  const look = async (order: LookOrder): Promise<Facts> =>
-    statefulSet
-      ? (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
-      : collect({ ...wanted, order, memory });
+  const look = async (order: LookOrder): Promise<Facts> => ({
+    expectedCluster,
+    ...(statefulSet
+      ? await (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
+      : await collect({ ...wanted, order, memory })),
+  });
   const ask = (facts: Facts): Question => ({
     first: options.first ?? false,
     only: options.node === undefined ? undefined : idOf(options.node, facts),
@@ -46,10 +55,11 @@ export async function doctor(options: DoctorOptions): Promise<number> {
   const { facts, findings } = await lookUntilSure(look, ask, (line) => {
     if (options.first || !options.json) process.stderr.write(`${line}\n`);
   });
-  const report = reportOf(facts, findings, ask(facts).only);
+  const accepted = options.notices ? readAcceptances(options.notices) : [];
+  const report = acceptNotices(reportOf(facts, findings, ask(facts).only), accepted);
   const shown = options.first ? { ...report, findings: report.findings.slice(0, 1) } : report;
   if (options.json) printJson(shown);
-  else print(reportText(shown, report.findings.length));
+  else print(reportText(shown, report.findings.length, options.first));
   if (bundle !== undefined) {
     const { version } = packageFile;
     writeBundle(bundle, {

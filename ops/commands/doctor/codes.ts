@@ -26,6 +26,8 @@ type Meaning = {
 
 /** In the order in which they are printed: causes before their effects. */
 const table = {
+  'cluster-unexpected': {},
+  'cluster-ids-differ': {},
   'pod-absent': { explainsCrash: true },
   'pod-host-lost': { explainsCrash: true },
   'pod-unschedulable': { explainsCrash: true },

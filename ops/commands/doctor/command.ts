@@ -18,6 +18,11 @@ export function doctorCommand(exit: SetExitCode): OpsCommand {
         'PROMETHEUS_URL',
       ),
     )
+    .addOption(
+      new Option('--notices <file>', 'only count the notices that this TOML file accepts').env(
+        'ENGRAM_NOTICES_FILE',
+      ),
+    )
     .clusterOptions()
     .examples(
       'doctor',

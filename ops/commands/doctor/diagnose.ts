@@ -9,16 +9,23 @@ import { clusterFindings } from './findings/cluster.ts';
 import { configurationFindings } from './findings/configuration.ts';
 import { dataFindings } from './findings/data.ts';
 import { type Finding, finding } from './findings/finding.ts';
+import { dropStrangersViews, findStrangers, findUnclearIdentity } from './findings/identity.ts';
 import { monitoringFindings } from './findings/monitoring.ts';
 import { podFindings } from './findings/pods.ts';
 import { releaseFindings } from './findings/releases.ts';
 import { serviceFindings } from './findings/service.ts';
+import { compareSettings } from './findings/settings.ts';
 import { currentFailure, isInMaintenance, isRemoved, isStarting } from './findings/situation.ts';
 import { trafficFindings } from './findings/traffic.ts';
 
 const severities = ['critical', 'warning', 'notice'];
 
-export function diagnose(all: Facts): readonly Finding[] {
+export function diagnose(facts: Facts): readonly Finding[] {
+  const unclear = findUnclearIdentity(facts);
+  return unclear ? [unclear] : diagnoseCluster(dropStrangersViews(facts));
+}
+
+function diagnoseCluster(all: Facts): readonly Finding[] {
   const removed = all.nodes.filter((node) => isRemoved(node, all));
   const facts = { ...all, nodes: all.nodes.filter((node) => !removed.includes(node)) };
   const addresses = addressFindings(facts);
@@ -29,7 +36,9 @@ export function diagnose(all: Facts): readonly Finding[] {
     ...podFindings(facts),
     ...releaseFindings(facts),
     ...dataFindings(facts),
+    ...findStrangers(facts),
     ...configurationFindings(facts),
+    ...compareSettings(facts),
     ...certificateFindings(facts).filter((one) => !isMisleading(one)),
     ...addresses,
     ...clockFindings(facts),

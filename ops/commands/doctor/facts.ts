@@ -7,6 +7,8 @@ export type Facts = {
   readonly at: number;
   readonly nodes: readonly NodeFacts[];
   readonly cluster: ClusterFacts;
+  /** The id in the operator's configuration. */
+  readonly expectedCluster?: string | undefined;
   /** Null if no Prometheus is configured. */
   readonly monitoring: MonitoringFacts | null;
   readonly unchecked: readonly Unchecked[];
@@ -57,6 +59,7 @@ export type ApiFacts = {
   /** Why the node refuses the operator's key. */
   readonly keyRefusal: string | null;
   readonly members: readonly MemberFacts[] | null;
+  readonly clusterId?: string | null;
   readonly partition: Partition | null;
   /** The settings of the running process. */
   readonly settings: NodeSettings | null;

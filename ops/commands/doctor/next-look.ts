@@ -2,7 +2,7 @@
 // it short. Pure: from the looks so far to a report, or to the next look.
 import { meanings } from './codes.ts';
 import { type Facts, tooLate } from './facts.ts';
-import type { Finding } from './findings/finding.ts';
+import { type Finding, isDifference } from './findings/finding.ts';
 import { currentFailure, isSettling } from './findings/situation.ts';
 import { reportOf } from './report.ts';
 
@@ -40,7 +40,11 @@ export type Next = { readonly report: Diagnosis } | { readonly again: LookOrder 
 
 export function decideNextLook(earlier: readonly Look[], last: Look, question: Question): Next {
   const doubted = [
-    ...new Set(last.findings.flatMap(({ node, affects }) => [node ?? [], affects].flat())),
+    ...new Set(
+      last.findings
+        .filter((one) => !isDifference(one))
+        .flatMap(({ node, affects }) => [node ?? [], affects].flat()),
+    ),
   ];
   const again = (reason: LookOrder['reason'], timeoutMs = last.order.timeoutMs): Next => ({
     again: { reason, timeoutMs, doubted },
@@ -100,7 +104,8 @@ function mayBeRestart({ facts, findings }: Diagnosis): boolean {
   return isStopUnseen || facts.nodes.some((node) => isSettling(node, facts));
 }
 
-function followsRestart({ code }: Finding): boolean {
+function followsRestart({ code, severity }: Finding): boolean {
+  if (severity === 'notice') return false;
   const { passesAfter } = meanings[code];
   return passesAfter === 'restart' || passesAfter === 'look';
 }

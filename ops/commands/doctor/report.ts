@@ -3,7 +3,7 @@ import { visibleText } from '../../../cluster/contract/functions.ts';
 import { dim, green, red, yellow } from '../../cli/output.ts';
 import { linkOf } from './codes.ts';
 import type { Facts, Unchecked } from './facts.ts';
-import { type Finding, list } from './findings/finding.ts';
+import { type Finding, isDifference, list } from './findings/finding.ts';
 
 type Linked = Finding & { readonly link: string };
 
@@ -12,6 +12,8 @@ export type DoctorReport = {
   readonly nodes: readonly string[];
   readonly findings: readonly Linked[];
   readonly notices: readonly Linked[];
+  /** How many notices are left out because the team has accepted them. Absent: none. */
+  readonly accepted?: number;
   readonly not_checked: readonly Unchecked[];
   /** Nodes with findings that `--node` has left out. */
   readonly elsewhere: readonly string[];
@@ -34,33 +36,55 @@ export function reportOf(facts: Facts, all: readonly Finding[], only?: string): 
   };
 }
 
-/** `total`: the number of findings, if the report has only the first. */
+/** `total`: the number of findings, if the report has only the first. `isBrief`: differences are only counted. */
 export function reportText(
-  { nodes, findings, notices, not_checked, elsewhere }: DoctorReport,
+  { nodes, findings, notices, accepted, not_checked, elsewhere }: DoctorReport,
   total = findings.length,
+  isBrief = false,
 ): string {
   const all = total === 1 ? '1 finding' : `${total} findings`;
   const count = total > findings.length ? `The first of ${all}` : all;
   const subject = visibleText(list(nodes));
+  const differences = notices.filter(isDifference);
+  const planned = notices.filter((one) => !isDifference(one));
   const end = [
+    ...(isBrief && differences.length > 0
+      ? [`Notices: ${differences.length} (run without --first to see them)`]
+      : []),
+    ...(accepted ? [`Accepted notices: ${accepted}`] : []),
     ...uncheckedLines(not_checked),
     ...(elsewhere.length === 0
       ? []
       : [`Run without --node to see the findings on ${visibleText(list(elsewhere))}`]),
     findings.length === 0 ? green(`No problem found on ${subject}`) : `${count} on ${subject}`,
   ];
-  return [...[...findings, ...notices].map(block), end.join('\n')].join('\n\n');
+  return [
+    ...[...findings, ...planned].map(block),
+    ...(isBrief ? [] : differences.map(describeDifference)),
+    end.join('\n'),
+  ].join('\n\n');
 }
 
 const paints = { critical: red, warning: yellow, notice: dim } as const;
 
-function block({ code, severity, node, evidence, command, link }: Linked): string {
+/** Rows search the output for codes, so this has neither the code's hyphens nor its link. */
+function describeDifference({ code, node, object, evidence, command }: Finding): string {
+  const head = `Notice (${code.replaceAll('-', ' ')})  ${visibleText(node ?? 'cluster')}${describeObject(object)}`;
+  const lines = [...evidence, `See: ${command}`];
+  return [dim(head), ...lines.map((line) => `  ${visibleText(line)}`)].join('\n');
+}
+
+function describeObject(object: Finding['object']): string {
+  return object ? `  ${object.kind} ${visibleText(object.name)}` : '';
+}
+
+function block({ code, severity, node, object, evidence, command, link }: Linked): string {
   const lines = [
     ...evidence,
     `See: ${command}`,
     `${severity === 'notice' ? 'More' : 'Fix'}: ${link}`,
   ];
-  const head = `${paints[severity](code)}  ${visibleText(node ?? 'cluster')}  ${severity}`;
+  const head = `${paints[severity](code)}  ${visibleText(node ?? 'cluster')}  ${severity}${describeObject(object)}`;
   return [head, ...lines.map((line) => `  ${visibleText(line)}`)].join('\n');
 }
 

@@ -53,6 +53,8 @@ export type ClusterRecord = {
   readonly sandbox: SandboxRecord;
   /** API key of the operator; absent if the nodes require none. */
   readonly apiKey?: string;
+  /** Absent unless the supervisor has initialized the cluster. */
+  readonly clusterId?: string | undefined;
   /** Absent if nothing watches the cluster. */
   readonly monitoring?: MonitoringRecord;
   readonly hosts: readonly HostRecord[];

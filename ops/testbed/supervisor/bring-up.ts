@@ -42,6 +42,11 @@ export async function bringUp(cluster: Cluster, spec: ClusterSpec): Promise<read
   return (await describeCluster(cluster, false)).nodes;
 }
 
+/** Asks the node that has initialized the cluster. */
+export async function readClusterId([first]: readonly HostRecord[]): Promise<string | undefined> {
+  return (first && (await get(first.url, '/api/v1/cluster/members')).cluster_id) ?? undefined;
+}
+
 async function converge(
   hosts: readonly HostRecord[],
   nodes: readonly NodeHost[],

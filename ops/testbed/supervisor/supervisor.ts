@@ -7,7 +7,7 @@ import { gateway } from '../nodes/prepare.ts';
 import { clusterFiles } from '../state/layout.ts';
 import { writeRecord } from '../state/record.ts';
 import type { ClusterSpec } from '../state/spec.ts';
-import { bringUp } from './bring-up.ts';
+import { bringUp, readClusterId } from './bring-up.ts';
 import type { Ready } from './control-contract.ts';
 import { type Controlled, ControlServer } from './control-server.ts';
 
@@ -58,7 +58,8 @@ export class Supervisor implements Controlled {
       current.cluster = { ...current.cluster, record: { ...record, monitoring } };
     }
     const { record } = current.cluster;
-    current.cluster.onReady(record, note);
+    const clusterId = spec.start ? await readClusterId(record.hosts) : undefined;
+    current.cluster.onReady({ ...record, clusterId }, note);
     this.#enter('running', record.endsAt);
     return { event: 'ready', record, nodes };
   }

@@ -211,3 +211,17 @@ test('a rule on the source port of gossip explains a missing node that answers p
   host('db-d').network.dropping = ['udp sport 7946 drop'];
   expect(reports()).toEqual(['packet-filter db-d']);
 });
+
+test.each([
+  [undefined, ['cluster-ids-differ cluster']],
+  ['c0ffee00', ['data-of-another-cluster b', 'data-of-another-cluster c']],
+  ['neither', ['cluster-unexpected cluster']],
+])('the last real copy is not blamed for being outnumbered (pinned: %s)', (pinned, expected) => {
+  const { facts, host, reports } = cluster(['a', 'b', 'c']);
+  facts.expectedCluster = pinned;
+  for (const id of ['b', 'c']) {
+    host(id).data.cluster = 'empty';
+    host(id).configuration.secretChecksum = 'new';
+  }
+  expect(reports()).toEqual(expected);
+});

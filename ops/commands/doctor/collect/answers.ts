@@ -13,6 +13,7 @@ export const health = z.object({
 export const refusal = z.object({ error: z.object({ code: z.string(), message: z.string() }) });
 
 export const members = z.object({
+  cluster_id: z.string().nullish(),
   members: z.array(
     z.object({
       id: z.string(),

@@ -104,6 +104,7 @@ async function askViews(asking: Asking, id: string, draining: boolean): Promise<
         draining: member.draining ?? false,
         startedAt: Date.parse(member.started_at ?? '') || null,
       })) ?? null,
+    clusterId: members?.cluster_id ?? null,
     partition: partition && {
       majority: partition.is_majority,
       forced: partition.forced,

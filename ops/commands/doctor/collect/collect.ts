@@ -19,6 +19,7 @@ export type CollectOptions = {
   readonly targets: readonly Target[];
   readonly environment: NodeJS.ProcessEnv;
   readonly prometheus: string | undefined;
+  readonly expectedCluster?: string | undefined;
   readonly order: LookOrder;
   /** Read, and then updated. */
   readonly memory: Memory;
@@ -62,7 +63,7 @@ export async function collect(wanted: CollectOptions): Promise<Facts> {
   });
   const examination = { order, peers: peersOf(visits), salt: randomBytes(16).toString('hex') };
   const [cluster, examined] = await Promise.all([
-    askOne(visits, unchecked),
+    askOne(visits, unchecked, wanted.expectedCluster),
     Promise.all(visits.map((visit) => finish(visit, examination, memory))),
   ]);
   const restarted = await findRestarted(examined, visits);
@@ -150,8 +151,15 @@ async function finish(visit: Visit, examination: Examination, memory: Memory) {
 }
 
 /** Asks one node of the majority, because each of these questions makes it ask all the others. */
-async function askOne(visits: readonly Visit[], unchecked: Unchecked[]): Promise<ClusterFacts> {
-  const isAble = ({ api }: Visit) => api?.partition?.majority && api.health?.initialized;
+async function askOne(
+  visits: readonly Visit[],
+  unchecked: Unchecked[],
+  expected?: string,
+): Promise<ClusterFacts> {
+  const isAble = ({ api }: Visit) =>
+    api?.partition?.majority &&
+    api.health?.initialized &&
+    (!expected || (api.clusterId ?? expected) === expected);
   if (!visits.some(isAble)) await Promise.all(visits.map(({ answered }) => answered));
   const able = visits.filter(isAble);
   const chosen = able.find(({ api }) => !api?.health?.draining) ?? able[0];

@@ -5,7 +5,7 @@ import { duration, type Finding, finding, list, showHealth, showLog } from './fi
 import { drainedSince, isDrained, isInMaintenance, isStarting, responds } from './situation.ts';
 
 /** As in the alert. */
-const staleSeconds = 450;
+export const staleSeconds = 450;
 
 /** The last resort: a node that does not answer always has a finding. */
 export function silence(node: NodeFacts): readonly Finding[] {

@@ -2,19 +2,7 @@
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts, NodeSettings } from '../facts.ts';
 import { type Finding, finding, list, on } from './finding.ts';
-import { missedBy, oddOnes, ownLink, responds, settingsOf, untilRestart } from './situation.ts';
-
-/** Nodes that differ in one of these cannot work together. */
-const essentials: Readonly<Record<string, (settings: NodeSettings) => boolean>> = {
-  '`cluster.enabled`': ({ clustered }) => clustered,
-  TLS: ({ certificateFile }) => certificateFile !== null,
-  'The cluster secret': ({ secretFile }) => secretFile !== null,
-  Authentication: ({ keysFile }) => keysFile !== null,
-};
-
-/** Keys that describe the cluster, and not one host. */
-const shared =
-  /^(profile$|cluster\.(swim|gossip|replication|partition|rebalance)\.|router\.|consolidation\.|security\.rate_limit)/;
+import { missedBy, oddOnes, ownLink, responds, untilRestart } from './situation.ts';
 
 export function configurationFindings(facts: Facts): readonly Finding[] {
   return [
@@ -23,7 +11,6 @@ export function configurationFindings(facts: Facts): readonly Finding[] {
       ...notTried(node),
       ...notInEffect(node, facts),
     ]),
-    ...differences(facts),
     ...secrets(facts),
   ];
 }
@@ -100,44 +87,6 @@ function isSame(inFile: NodeSettings, used: NodeSettings): boolean {
       value === used[key as keyof NodeSettings] ||
       (value === null && (key === 'id' || key === 'advertised')),
   );
-}
-
-function differences({ nodes }: Facts): readonly Finding[] {
-  const grave = Object.entries(essentials).flatMap(([name, isOn]) =>
-    oddOnes(nodes, (node) => {
-      const settings = settingsOf(node);
-      return settings && (isOn(settings) ? 'enabled' : 'disabled');
-    }).map((odd) => ({ ...odd, name })),
-  );
-  const keys = new Set(nodes.flatMap(({ api }) => Object.keys(api.configuration ?? {})));
-  const slight = [...keys]
-    .filter((key) => shared.test(key))
-    .flatMap((key) =>
-      oddOnes(nodes, ({ api }) => api.configuration?.[key]).map((odd) => ({
-        ...odd,
-        name: `\`${key}\``,
-      })),
-    );
-  return nodes.flatMap((node) => {
-    const own = [...grave, ...slight].filter((odd) => odd.node === node);
-    if (own.length === 0) return [];
-    const isGrave = grave.some((odd) => odd.node === node);
-    return [
-      finding('config-differs', isGrave ? 'critical' : 'warning', node, {
-        evidence: own
-          .slice(0, 5)
-          .map(
-            (odd) => `${odd.name} is ${odd.value} here, and ${odd.usual} on ${list(odd.others)}`,
-          ),
-        command: on(
-          node,
-          'sudo',
-          'cat',
-          node.host?.configuration?.path ?? '/etc/engram/engram.toml',
-        ),
-      }),
-    ];
-  });
 }
 
 function secrets({ nodes }: Facts): readonly Finding[] {

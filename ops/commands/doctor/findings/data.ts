@@ -1,8 +1,8 @@
 // Findings about the data directory and its volume.
 import { matchesError } from '../codes.ts';
 import type { Data, Facts, NodeFacts, Volume } from '../facts.ts';
-import { type Finding, finding, list, on, showLog, size } from './finding.ts';
-import { currentFailure, isSettling, oddOnes } from './situation.ts';
+import { type Finding, finding, on, showLog, size } from './finding.ts';
+import { currentFailure, isSettling } from './situation.ts';
 
 /** As in the alert. */
 export const shortShare = 0.2;
@@ -14,21 +14,18 @@ const slowSyncMs = 250;
 const slowerThanOthers = 5;
 
 export function dataFindings(facts: Facts): readonly Finding[] {
-  return [
-    ...facts.nodes.flatMap((node) => {
-      const { data = null, volume = null } = node.host ?? {};
-      const mounting = mount(node, volume);
-      return [
-        ...mounting,
-        ...(volume === null ? [] : room(node, volume)),
-        // On a read-only or missing volume, nobody has access.
-        ...(data === null || mounting.length > 0 ? [] : access(node, data)),
-        ...content(node, data),
-        ...speed(node, facts),
-      ];
-    }),
-    ...foreignData(facts),
-  ];
+  return facts.nodes.flatMap((node) => {
+    const { data = null, volume = null } = node.host ?? {};
+    const mounting = mount(node, volume);
+    return [
+      ...mounting,
+      ...(volume === null ? [] : room(node, volume)),
+      // On a read-only or missing volume, nobody has access.
+      ...(data === null || mounting.length > 0 ? [] : access(node, data)),
+      ...content(node, data),
+      ...speed(node, facts),
+    ];
+  });
 }
 
 function mount(node: NodeFacts, volume: Volume | null): readonly Finding[] {
@@ -119,16 +116,6 @@ function content(node: NodeFacts, data: Data | null): readonly Finding[] {
   const error = currentFailure(node)?.error ?? '';
   if (!matchesError('log-damaged', error) || /EACCES|EPERM|EMFILE/.test(error)) return [];
   return [finding('log-damaged', 'critical', node, { evidence: [error], command: showLog(node) })];
-}
-
-function foreignData({ nodes }: Facts): readonly Finding[] {
-  return oddOnes(nodes, ({ host }) => host?.data?.cluster?.slice(0, 8)).map(
-    ({ node, value, usual, others }) =>
-      finding('data-of-another-cluster', 'critical', node, {
-        evidence: [`Its data belongs to cluster ${value}, that of ${list(others)} to ${usual}`],
-        command: on(node, 'sudo', 'engram', 'data'),
-      }),
-  );
 }
 
 function speed(node: NodeFacts, facts: Facts): readonly Finding[] {

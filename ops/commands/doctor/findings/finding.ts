@@ -1,16 +1,23 @@
 // A finding, and the words that findings share.
 import { quoteWord } from '../../../cli/shell-quote.ts';
-import type { Code } from '../codes.ts';
+import { type Code, meanings } from '../codes.ts';
 import type { NodeFacts } from '../facts.ts';
 
-/** `critical`: a node or the cluster does not serve as it should. `warning`: it still does. `notice`: planned work. */
+/** `critical`: a node or the cluster does not serve as it should. `warning`: it still does. `notice`: planned work, or a difference without a symptom. */
 export type Severity = 'critical' | 'warning' | 'notice';
+
+/** The one thing that is meant. Teams accept notices by its name, so that must not contain counters or times. */
+type FindingObject = {
+  readonly kind: 'rule' | 'route' | 'limit' | 'key' | 'file';
+  readonly name: string;
+};
 
 export type Finding = {
   readonly code: Code;
   readonly severity: Severity;
   /** Where to mend it; null for the whole cluster. */
   readonly node: string | null;
+  readonly object?: FindingObject;
   /** Other nodes whose trouble it explains. */
   readonly affects: readonly string[];
   readonly evidence: readonly string[];
@@ -22,6 +29,7 @@ type Details = {
   /** Undefined lines are left out. */
   readonly evidence: readonly (string | undefined)[];
   readonly command: string;
+  readonly object?: FindingObject | undefined;
   readonly affects?: readonly string[];
 };
 
@@ -29,10 +37,23 @@ export function finding(
   code: Code,
   severity: Severity,
   node: NodeFacts | null,
-  { evidence, command, affects = [] }: Details,
+  { evidence, command, object, affects = [] }: Details,
 ): Finding {
   const lines = evidence.filter((line) => line !== undefined);
-  return { code, severity, node: node?.id ?? null, affects, evidence: lines, command };
+  return {
+    code,
+    severity,
+    node: node?.id ?? null,
+    ...(object && { object }),
+    affects,
+    evidence: lines,
+    command,
+  };
+}
+
+/** A notice whose code would be a finding if there were a symptom. */
+export function isDifference({ code, severity }: Finding): boolean {
+  return severity === 'notice' && !meanings[code].notice;
 }
 
 /** The command line that runs these words on the node's host. They pass through two shells. */

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import type { Machine } from '../../../../lab/index.ts';
 import { clusterFiles, controlMountPath } from '../../state/layout.ts';
 import { type ClusterRecord, usesTls, writeRecord } from '../../state/record.ts';
-import { addMonitoring } from './operator.ts';
+import { addClusterId, addMonitoring } from './operator.ts';
 
 /** Where a test keeps files on the operator's machine that the operator is not to see. */
 const scenarioFolder = '/run/scenario';
@@ -29,6 +29,7 @@ export function publishControlMount(
   mkdirSync(notes);
   chmodSync(notes, 0o777);
   writeFileSync(hide, hideScript);
+  if (record.clusterId !== undefined) addClusterId(operator, record.clusterId);
   if (record.monitoring !== undefined) addMonitoring(operator, record.monitoring);
   writeRecord(controlMount, { ...record, phase: 'running' });
 }

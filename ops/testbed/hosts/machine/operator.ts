@@ -70,6 +70,10 @@ export function writeSettings(machine: Machine, { members, apiKey, ca, secrets }
   chownToOwner(join(machine.root, home));
 }
 
+export function addClusterId(machine: Machine, id: string): void {
+  appendFileSync(join(machine.root, settingsFile), `ENGRAM_CLUSTER_ID=${id}\n`);
+}
+
 /** Adds the addresses of the monitoring to the operator's settings. */
 export function addMonitoring(machine: Machine, monitoring: MonitoringRecord): void {
   const lines = `PROMETHEUS_URL=${monitoring.prometheus}\nALERTMANAGER_URL=${monitoring.alertmanager}\n`;

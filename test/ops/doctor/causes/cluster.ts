@@ -87,7 +87,15 @@ ${behind('node-2')}; on node-2 <<<'restart; served'; retry engram-ops node drain
     shows: /db-1, db-2, db-3/,
     make: `${each(three, `systemctl stop engram; rm -r /var/lib/engram/data; edit '/^node_id/s/node-/db-/'`)}
 ${each(three, 'restart')}`,
-    end: `retry engram-ops api POST /cluster/initialize --body '{}'`,
+    end: `retry engram-ops api POST /cluster/initialize --body '{}'
+engram-ops config unset ENGRAM_CLUSTER_ID; retry engram-ops config pin`,
+  },
+  {
+    name: 'the operator has pinned another cluster',
+    reports: ['cluster-unexpected cluster'],
+    shows: /ENGRAM_CLUSTER_ID is another-cluster/,
+    make: 'engram-ops config set ENGRAM_CLUSTER_ID another-cluster',
+    end: 'engram-ops config unset ENGRAM_CLUSTER_ID; engram-ops config pin',
   },
   {
     name: 'a node is stopped whose id is not the name of its host',

@@ -8,6 +8,15 @@ const volume = (options: string) =>
   `${keep}; mount -t tmpfs -o ${options} data ${data}; cp -a /root/data/. ${data}`;
 const unmount = `systemctl stop engram; cp -a ${data}/node.json ${data}/wal /root/data; umount -l ${data}; ${putBack}`;
 
+const earlierCluster = onHost(
+  'the data of a cluster that the host had before',
+  'data-of-another-cluster',
+  /belongs to cluster \w{8}, that of node-1, node-3 to/,
+  `${keep}; rm -r ${data}; edit 's/^enabled = true/enabled = false/'; restart
+until grep -qs '"cluster_id":"' ${data}/node.json; do :; done; restore`,
+  putBack,
+);
+
 export const dataCauses: readonly Cause[] = [
   onHost(
     'the data directory was copied as root',
@@ -74,14 +83,14 @@ rm ${data}/trace.log; restart`,
 ssh node-1 sudo tar -C ${data} -c node.json | ssh node-2 sudo tar -C ${data} -x
 on node-2 <<<restart`,
   },
-  onHost(
-    'the data of a cluster that the host had before',
-    'data-of-another-cluster',
-    /belongs to cluster \w{8}, that of node-1, node-3 to/,
-    `${keep}; rm -r ${data}; edit 's/^enabled = true/enabled = false/'; restart
-until grep -qs '"cluster_id":"' ${data}/node.json; do :; done; restore`,
-    putBack,
-  ),
+  earlierCluster,
+  {
+    name: 'two clusters, of which none is pinned',
+    reports: ['cluster-ids-differ cluster'],
+    shows: /is on node-1, node-3/,
+    make: `engram-ops config unset ENGRAM_CLUSTER_ID\n${earlierCluster.make}`,
+    end: `${earlierCluster.end}\nretry engram-ops config pin`,
+  },
   onHost(
     'bytes of the log were overwritten',
     'log-damaged',
