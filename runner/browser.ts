@@ -1,5 +1,6 @@
 // The entry point for code that runs in a browser: nothing behind it needs Node.
 export type { PastedStep, PastedVerdict } from './judge/judge-pasted.ts';
+export { listNames } from './model/aliases.ts';
 export type { Parameter } from './model/parameter.ts';
 export { wantedInstead } from './model/parameter-value.ts';
 

@@ -2,6 +2,7 @@
 
 import { unescape as decode } from 'node:querystring';
 import type { Finding } from '../check/rule.ts';
+import { listNames } from '../model/aliases.ts';
 import { oneOf } from '../model/one-of.ts';
 import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
 import { closestWord } from '../parse/closest-word.ts';
@@ -96,13 +97,13 @@ export class AlertLinks {
     if (page.runbook.file !== file) return `leads to another page, ${quoted(page)}`;
     if (anchor !== '' && !page.hasAnchor(anchor)) return `has the dead anchor \`#${anchor}\``;
     const lacking = page.runbook.runbook?.parameters.find(
-      ({ label = '', name }) =>
-        given.includes(label) && !keys.includes(label) && !keys.includes(name),
+      ({ label = '', name, aliases = [] }) =>
+        given.includes(label) && ![label, name, ...aliases].some((key) => keys.includes(key)),
     );
     if (lacking)
       return `does not fill in \`${lacking.name}\`: add \`${lacking.label}={{ $labels.${lacking.label} }}\` to its query`;
-    const labels = (page.runbook.runbook?.parameters ?? []).flatMap(({ label, name }) =>
-      label ? [label, name] : [],
+    const labels = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
+      each.label ? [each.label, ...listNames(each)] : [],
     );
     const isIdle =
       keys.length > 0 && labels.length > 0 && !keys.some((key) => labels.includes(key));
@@ -168,7 +169,7 @@ function* checkAnchorAndQuery(
     };
   }
   const known = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
-    [each.label ?? [], each.name].flat(),
+    [each.label ?? [], listNames(each)].flat(),
   );
   for (const key of keys.filter((each) => !known.includes(each)))
     yield {

@@ -87,9 +87,9 @@ function pagesFor(name: string, all: readonly Runbook[], folders: readonly strin
 /** As on the site, a key is the name of a parameter or its label. Anyone can write a link, so it sets no secret. */
 function valuesOf(query: URLSearchParams, { runbook }: Runbook): FoundPage['values'] {
   const values: Record<string, string> = {};
-  for (const { name, label = name, type } of runbook?.parameters ?? []) {
-    const key = query.has(name) ? name : label;
-    const [value, ...more] = new Set(query.getAll(key));
+  for (const { name, aliases = [], label = name, type } of runbook?.parameters ?? []) {
+    const [key = label, ...others] = [name, ...aliases].filter((each) => query.has(each));
+    const [value, ...more] = new Set([key, ...others].flatMap((each) => query.getAll(each)));
     if (more.length > 0)
       throw new UserError(
         `The link has ${more.length + 1} values of \`${key}\`, and \`${name}\` takes one`,

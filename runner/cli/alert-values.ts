@@ -1,5 +1,6 @@
 // Holds the labels of `--alert` against the parameters that take their values from them.
 import { UserError } from '../errors.ts';
+import { findValue } from '../model/aliases.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Runbook } from '../model/runbook.ts';
 import type { PlanOptions } from '../plan/plan-run.ts';
@@ -19,8 +20,10 @@ export function agreedLabels(
   const valuesOf = (label: string): readonly (string | undefined)[] => [
     ...new Set(alerts.map((labels) => (Object.hasOwn(labels, label) ? labels[label] : undefined))),
   ];
-  for (const { name, label, type } of pages.flatMap(({ runbook }) => runbook?.parameters ?? [])) {
-    const values = label === undefined || Object.hasOwn(given, name) ? [] : valuesOf(label);
+  for (const parameter of pages.flatMap(({ runbook }) => runbook?.parameters ?? [])) {
+    const { name, label, type } = parameter;
+    const values =
+      label === undefined || findValue(parameter, given) !== undefined ? [] : valuesOf(label);
     if (values.length < 2) continue;
     const shown = values
       .slice(0, shownValues)
@@ -47,8 +50,13 @@ export function alertNotes(plans: readonly Plan[], { labels, given = {} }: PlanO
     const { alertname } = labels;
     const alerts = runbook?.alerts ?? [];
     const isOther = alertname !== undefined && alerts.length > 0 && !alerts.includes(alertname);
-    const defaults = (runbook?.parameters ?? []).flatMap(({ name, label }) => {
-      if (label === undefined || Object.hasOwn(labels, label) || Object.hasOwn(given, name))
+    const defaults = (runbook?.parameters ?? []).flatMap((parameter) => {
+      const { name, label } = parameter;
+      if (
+        label === undefined ||
+        Object.hasOwn(labels, label) ||
+        findValue(parameter, given) !== undefined
+      )
         return [];
       const value = parameters[name];
       return value === undefined

@@ -1,6 +1,7 @@
 // Refuses a run before its first step if any step that it can reach would run a label as code.
 import { classifyLabel, describeInjection, TaintTracker } from '../check/taint/tracker.ts';
 import { UserError } from '../errors.ts';
+import { findValue, listNames } from '../model/aliases.ts';
 import type { Plan } from '../model/plan.ts';
 import type { ParameterSources } from '../plan/parameters.ts';
 import { listPageSteps, listParameters } from '../run/injection-guard.ts';
@@ -13,10 +14,11 @@ export function refuseLabelsAsCode(
 ): void {
   const outside = listParameters(plan).flatMap((parameter) => {
     const { name, label } = parameter;
-    if (Object.hasOwn(given, name) && !untrusted.includes(name)) return [];
+    const stated = findValue(parameter, given);
+    if (stated !== undefined && !listNames(parameter).some((key) => untrusted.includes(key)))
+      return [];
     const value =
-      given[name] ??
-      (label !== undefined && Object.hasOwn(labels, label) ? labels[label] : undefined);
+      stated ?? (label !== undefined && Object.hasOwn(labels, label) ? labels[label] : undefined);
     const origin = value === undefined ? undefined : classifyLabel(parameter, value);
     return value === undefined || origin === undefined ? [] : [{ name, value, origin }];
   });

@@ -11,8 +11,14 @@ export function includeUndos(steps: readonly Step[]): readonly Step[] {
   return steps.flatMap((step) => (step.undo ? [step, step.undo] : [step]));
 }
 
-export function findHeading({ headings = [] }: Runbook, anchor: string): Heading | undefined {
-  return headings.find((heading) => heading.anchor === anchor);
+export function findHeading(
+  { headings = [] }: Pick<Runbook, 'headings'>,
+  anchor: string,
+): Heading | undefined {
+  return (
+    headings.find((heading) => heading.anchor === anchor) ??
+    headings.find(({ formerAnchors }) => formerAnchors?.includes(anchor))
+  );
 }
 
 export function isBelow(heading: Heading, { span }: Pick<Step, 'span'>): boolean {

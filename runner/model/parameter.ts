@@ -4,6 +4,8 @@ import type { ValueType } from './expectation.ts';
 export interface Parameter {
   /** Name of the shell variable: upper-case letters, digits, `_`. */
   readonly name: string;
+  /** Other names under which a value is accepted, such as earlier ones. Default: none. */
+  readonly aliases?: readonly string[];
   /** Type of the value; `secret` is masked everywhere. Default `string`. */
   readonly type: ValueType;
   /** One sentence for the person who has to provide the value. */

@@ -32,6 +32,8 @@ export interface LinkedPage {
   readonly sha256: string;
   /** Their names. */
   readonly parameters: readonly string[];
+  /** Its parameters and captures that have aliases. Absent: none. */
+  readonly aliased?: readonly Parameter[];
   /** They run when the run first reaches the page, and again for other values of its parameters. */
   readonly setup: readonly Step[];
   readonly teardown: readonly Step[];

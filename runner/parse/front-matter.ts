@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
 import { parseDuration, parseWait } from './duration.ts';
-import { parametersSchema } from './parameter-schema.ts';
+import { captureAliasesSchema, parametersSchema } from './parameter-schema.ts';
 
 const sentence = (expected: string) =>
   z.string({ error: expected }).refine((text) => text.trim() !== '', { error: expected });
@@ -59,6 +59,8 @@ export const runbookFactsSchema = z
     ).default([]),
     /** Input values of the page. Default: none. */
     parameters: parametersSchema.default([]),
+    /** For captures that are not parameters, the other names under which a linking page may supply them. */
+    captureAliases: captureAliasesSchema.optional(),
     /** Time limit for all steps of a run. Default `10m`. */
     timeout: z
       .string({ error: 'expected a time such as `10m`, at most `24h`' })

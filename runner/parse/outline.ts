@@ -1,7 +1,7 @@
 // The headings of a page, and what they mean for the steps below them: loops, tabs, and remedies off the main path.
 import Slugger from 'github-slugger';
 import type { Loop } from '../model/decision.ts';
-import { isBelow } from '../model/outline.ts';
+import { findHeading, isBelow } from '../model/outline.ts';
 import type { Parameter } from '../model/parameter.ts';
 import type { Heading, Section, Step } from '../model/runbook.ts';
 import type { PageBlock } from './blocks.ts';
@@ -10,7 +10,10 @@ import { expectedLoop, readLoop } from './loop.ts';
 import { readTabs } from './tabs.ts';
 
 /** Anchors are those of GitHub and of most site generators. */
-export function readHeadings(blocks: readonly PageBlock[], lineCount: number): readonly Heading[] {
+export function readHeadings(
+  blocks: readonly PageBlock[],
+  lines: readonly string[],
+): readonly Heading[] {
   const slugger = new Slugger();
   const found = blocks.filter((block) => block.kind === 'heading');
   return found.map(({ title, depth, span: { line } }, index) => {
@@ -18,12 +21,37 @@ export function readHeadings(blocks: readonly PageBlock[], lineCount: number): r
     while ((found[after]?.depth ?? 0) > depth) after += 1;
     const next = found[after];
     const anchor = /\{#([^\s}]+)\}$/.exec(title)?.[1] ?? slugger.slug(title);
-    return { anchor, title, line, lastLine: next === undefined ? lineCount : next.span.line - 1 };
+    const formerAnchors = readAnchorsAbove(lines, line);
+    const lastLine = next === undefined ? lines.length : next.span.line - 1;
+    return { anchor, ...(formerAnchors.length > 0 && { formerAnchors }), title, line, lastLine };
   });
 }
 
+const anchorTag = /<a (?:id|name)=["']([^"'<>]+)["']><\/a>/g;
+
+function readAnchorsAbove(lines: readonly string[], line: number): readonly string[] {
+  let first = line - 1;
+  while (lines[first - 1]?.replaceAll(anchorTag, '').trim() === '') first -= 1;
+  return [
+    ...lines
+      .slice(first, line - 1)
+      .join('')
+      .matchAll(anchorTag),
+  ].map(([, id = '']) => id);
+}
+
+function updateAnchors(step: Step, headings: readonly Heading[]): Step {
+  if (step.decision === undefined) return step;
+  const rows = step.decision.rows.map((row) => {
+    const heading =
+      row.link?.page === '' && row.link.anchor && findHeading({ headings }, row.link.anchor);
+    return heading ? { ...row, link: { page: '', anchor: heading.anchor } } : row;
+  });
+  return { ...step, decision: { ...step.decision, rows } };
+}
+
 export function withOutline(
-  sections: readonly Section[],
+  written: readonly Section[],
   {
     headings,
     blocks,
@@ -35,6 +63,12 @@ export function withOutline(
   },
   report: Report,
 ): readonly Section[] {
+  const sections = headings.some(({ formerAnchors }) => formerAnchors)
+    ? written.map((section) => ({
+        ...section,
+        steps: section.steps.map((step) => updateAnchors(step, headings)),
+      }))
+    : written;
   const tabs = blocks.filter((block) => block.kind === 'tab');
   for (const { span } of tabs)
     if (sections.findLast(({ line }) => line < span.line)?.role === 'teardown')

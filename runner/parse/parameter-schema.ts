@@ -20,6 +20,14 @@ const value = z
   .union([z.string(), z.number(), z.boolean()], { error: 'expected a value, in quotes' })
   .transform(String);
 
+const expectedName = { error: 'expected the name of a variable of your own, such as `NODE_ID`' };
+const variable = z.string(expectedName).refine((name) => !nameProblem(name), expectedName);
+const aliasList = z.array(variable, { error: 'expected a list of names, such as `[HOST]`' });
+
+export const captureAliasesSchema = z.record(variable, aliasList, {
+  error: 'expected names of captures with their aliases, such as `NODE: [HOST]`',
+});
+
 const parameterSchema = z.strictObject(
   {
     /** Type of the value. Default `string`. */
@@ -47,6 +55,8 @@ const parameterSchema = z.strictObject(
       .string({ error: 'expected the name of an alert label' })
       .regex(/^[A-Za-z_]\w*$/, { error: 'expected the name of an alert label, such as `instance`' })
       .optional(),
+    /** Other names under which a value is accepted, such as earlier ones. Default: none. */
+    aliases: aliasList.optional(),
   },
   {
     error: ({ code }) =>
@@ -64,7 +74,14 @@ export const parametersSchema = z
     error: 'expected names of shell variables, each with `description` and `example`',
   })
   .superRefine((parameters, context) => {
+    const taken = new Set(Object.keys(parameters));
     for (const [name, declared] of Object.entries(parameters)) {
+      for (const [index, alias] of (declared.aliases ?? []).entries()) {
+        const message = 'expected a name that no parameter or other alias has';
+        if (taken.has(alias))
+          context.addIssue({ code: 'custom', path: [name, 'aliases', index], message });
+        taken.add(alias);
+      }
       const problem = nameProblem(name);
       if (problem !== undefined) {
         context.addIssue({ code: 'custom', path: [name], message: problem, params: { of: 'key' } });
@@ -103,7 +120,7 @@ function* valueProblems(
 }
 
 function toParameter([name, declared]: readonly [string, DeclaredParameter]): Parameter {
-  const { type, description, example, pattern, choices, label } = declared;
+  const { type, description, example, pattern, choices, label, aliases } = declared;
   return {
     name,
     type,
@@ -113,6 +130,7 @@ function toParameter([name, declared]: readonly [string, DeclaredParameter]): Pa
     example,
     ...(declared.default !== undefined && { default: declared.default }),
     ...(label !== undefined && { label }),
+    ...(aliases && { aliases }),
   };
 }
 

@@ -61,7 +61,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
     jqProblem,
   };
   const read = readSections(blocks, options, report);
-  const headings = readHeadings(blocks, source.lines.length);
+  const headings = readHeadings(blocks, source.lines);
   const outline = { headings, blocks, parameters: frontMatter.runbook?.parameters ?? [] };
   return {
     runbook: {

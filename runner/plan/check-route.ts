@@ -1,4 +1,6 @@
 // Checks where the rows of a page's decisions lead.
+
+import { listNames } from '../model/aliases.ts';
 import { type DecisionRow, describeWhen, isExternal } from '../model/decision.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
@@ -165,7 +167,7 @@ function lackingValue(page: Runbook, row: DecisionRow, library: Library): Text |
   ]);
   const lacking = to.course.parameters.find(
     (parameter) =>
-      !known.has(parameter.name) &&
+      !listNames(parameter).some((name) => known.has(name)) &&
       parameter.default === undefined &&
       !(parameter.label && page.runbook?.alerts.length),
   );

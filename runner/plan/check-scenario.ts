@@ -1,4 +1,6 @@
 // Checks that a scenario and its page share nothing but an alert's labels and the page's parameters.
+
+import { findValue, listNames } from '../model/aliases.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { listVariables } from '../model/instruction.ts';
 import { allSteps, includeUndos } from '../model/outline.ts';
@@ -43,7 +45,7 @@ export function checkHandOver(
   const key = frontMatter.alert === undefined ? 'page' : 'alert';
   return [
     ...Object.keys(frontMatter.parameters)
-      .filter((name) => !declared.some((parameter) => parameter.name === name))
+      .filter((name) => !declared.some((parameter) => listNames(parameter).includes(name)))
       .map((name) =>
         refuse('parameters', `Unexpected \`${name}\`, expected a parameter of \`${page.file}\``),
       ),
@@ -57,9 +59,7 @@ export function checkHandOver(
       ),
     ...checkAsked(scenario, set).map((message) => refuse('asked', message)),
     ...declared
-      .filter(
-        ({ name, default: given }) => given === undefined && !(name in frontMatter.parameters),
-      )
+      .filter((each) => (each.default ?? findValue(each, frontMatter.parameters)) === undefined)
       .filter(({ label }) => label === undefined || !(label in frontMatter.labels))
       .map(({ name, label }) => {
         const how = label && frontMatter.alert ? `the label \`${label}\`` : 'it in `parameters`';

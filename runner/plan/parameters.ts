@@ -1,4 +1,6 @@
 // Resolves and validates the values of a page's parameters.
+
+import { describeConflict, findValue, listAliasedCaptures, listNames } from '../model/aliases.ts';
 import type { Parameter } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
 import type { Plan } from '../model/plan.ts';
@@ -39,14 +41,15 @@ export function settleParameters(
   const problems: PlanProblem[] = [];
   for (const parameter of runbook.runbook?.parameters ?? []) {
     const { name } = parameter;
-    const fromFixture = captured.has(name);
+    const fromFixture = listNames(parameter).some((each) => captured.has(each));
     const value = givenValue(parameter, sources) ?? (fromFixture ? undefined : parameter.default);
     if (value === undefined) {
       if (!fromFixture) problems.push(missing(parameter, runbook.file));
       continue;
     }
     values[name] = value;
-    const message = refuseValue(parameter, value);
+    const message =
+      describeConflict(parameter, sources.given ?? {}) ?? refuseValue(parameter, value);
     if (message !== undefined)
       problems.push({ parameter: name, message, hint: whatItIs(parameter) });
   }
@@ -79,16 +82,19 @@ export function undeclaredParameters(
   names: readonly string[],
 ): readonly string[] {
   const declared = new Set(
-    runbooks.flatMap(({ runbook }) => (runbook?.parameters ?? []).map(({ name }) => name)),
+    runbooks.flatMap(({ runbook }) =>
+      [...(runbook?.parameters ?? []), ...listAliasedCaptures(runbook)].flatMap(listNames),
+    ),
   );
   return names.filter((name) => !declared.has(name));
 }
 
 function givenValue(
-  { name, label }: Parameter,
+  parameter: Parameter,
   { given = {}, labels = {} }: ParameterSources,
 ): string | undefined {
-  return ownValue(given, name) ?? (label === undefined ? undefined : ownValue(labels, label));
+  const { label } = parameter;
+  return findValue(parameter, given) ?? (label === undefined ? undefined : ownValue(labels, label));
 }
 
 function ownValue(values: Readonly<Record<string, string>>, name: string): string | undefined {

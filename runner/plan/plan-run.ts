@@ -1,4 +1,6 @@
 // Creates the plans of a page's runs from the runbook and its fixture.
+
+import { listAliasedCaptures, listNames, omitAliases, renameAliases } from '../model/aliases.ts';
 import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
 import { inRunOrder, isDrill, listRollbackPath } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
@@ -107,7 +109,7 @@ export function planRun(
     ...(route && { route }),
     ...selectAlertValues(page, route, options),
     parameters: {
-      ...givenForLinked(linked, options),
+      ...omitAliases(page.runbook.parameters, givenForLinked(linked, options)),
       ...(isLive && givenVariables(page, options)),
       ...settleParameters(runbook, around, options).values,
     },
@@ -135,7 +137,7 @@ function givenForLinked(
   linked: readonly Runbook[],
   { given = {} }: PlanOptions,
 ): Plan['parameters'] {
-  const names = linked.flatMap(({ runbook }) => runbook?.parameters ?? []).map(({ name }) => name);
+  const names = linked.flatMap(({ runbook }) => runbook?.parameters ?? []).flatMap(listNames);
   return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
 }
 
@@ -167,7 +169,8 @@ function courseOf(
 /** The caller may stand in for a step that is left out, and set its variables. */
 function givenVariables(page: Runbook, { given = {} }: PlanOptions): Plan['parameters'] {
   const setters = settersOf(page);
-  return Object.fromEntries(Object.entries(given).filter(([name]) => setters.has(name)));
+  const renamed = renameAliases(listAliasedCaptures(page.runbook), given);
+  return Object.fromEntries(Object.entries(renamed).filter(([name]) => setters.has(name)));
 }
 
 /** The page, without its drill if that does not run. */

@@ -1,5 +1,6 @@
 // Creates the plan of a scenario: its Cause, then the page as an operator follows it, then its Outcome.
 
+import { renameAliases } from '../model/aliases.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { Runbook } from '../model/runbook.ts';
@@ -48,7 +49,8 @@ export function planScenario(
     part('scenario-teardown', 'Teardown'),
     ...ofKind('fixture-teardown'),
   ];
-  const isGiven = ([name]: readonly [string, string]) => Object.hasOwn(options.given ?? {}, name);
+  const given = renameAliases(page.runbook?.parameters ?? [], options.given ?? {});
+  const isGiven = ([name]: readonly [string, string]) => Object.hasOwn(given, name);
   const plan: Plan = {
     ...own,
     phases: phases.filter((phase) => phase.steps.length > 0),

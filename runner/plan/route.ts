@@ -1,4 +1,6 @@
 // Works out where each row of each decision leads, as far as a run can get.
+
+import { listAliasedCaptures } from '../model/aliases.ts';
 import type { DecisionRow } from '../model/decision.ts';
 import { findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
 import {
@@ -10,7 +12,7 @@ import {
 } from '../model/route.ts';
 import { inRunOrder, rollbackSteps } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
-import { namesNeededBy } from '../model/step-variables.ts';
+import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { type Library, targetOf } from './library.ts';
 import { liveCourse } from './live-steps.ts';
 
@@ -47,10 +49,15 @@ export function planRoute(
 function describeLinked(page: Runbook): LinkedPage {
   const { title, sha256, runbook } = page;
   const parameters = (runbook?.parameters ?? []).map(({ name }) => name);
+  const aliased = [
+    ...(runbook?.parameters ?? []).filter(({ aliases }) => aliases),
+    ...listAliasedCaptures(runbook),
+  ];
   return {
     title,
     sha256,
     parameters,
+    ...(aliased.length > 0 && { aliased }),
     setup: stepsOf(page, 'setup'),
     teardown: ownCourse(page).teardown,
   };
@@ -100,7 +107,13 @@ export function leadOf(from: Runbook, row: DecisionRow, library: Library | undef
   const needed = new Set(
     includeUndos([...stepsOf(page, 'setup'), ...steps]).flatMap(namesNeededBy),
   );
-  const parameters = page.runbook.parameters.filter(({ name }) => !heading || needed.has(name));
+  const captures = listAliasedCaptures(page.runbook).filter(
+    ({ name }) => heading && needed.has(name) && !steps.flatMap(namesSetBy).includes(name),
+  );
+  const parameters = [
+    ...page.runbook.parameters.filter(({ name }) => !heading || needed.has(name)),
+    ...captures,
+  ];
   const course = { file: page.file, title: (heading ?? page).title, steps, parameters };
   const key = heading === undefined ? page.file : `${page.file}#${heading.anchor}`;
   const kind = action === 'continue' ? 'leave' : action;

@@ -45,9 +45,18 @@ export class InjectionGuard {
     const steps = listPageSteps(plan);
     const loops = steps.flatMap(({ each = [] }) => each).filter(({ only }) => only === undefined);
     this.#plan = plan;
-    this.#captures = new Set(steps.flatMap(listCaptures));
     this.#lists = new Map(loops.map(({ element, list }) => [element, list]));
     this.#labelled = listParameters(plan).filter(({ label }) => label !== undefined);
+    const captures = steps.flatMap(listCaptures);
+    const outside = new Set([
+      ...captures,
+      ...this.#lists.keys(),
+      ...this.#labelled.map(({ name }) => name),
+    ]);
+    const aliased = listParameters(plan).filter(({ aliases }) =>
+      aliases?.some((alias) => outside.has(alias)),
+    );
+    this.#captures = new Set([...captures, ...aliased.map(({ name }) => name)]);
     for (const [name, value] of Object.entries(plan.target?.env ?? {}))
       this.#tracker.set(name, value);
   }

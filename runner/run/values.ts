@@ -18,6 +18,7 @@ import {
   withhold,
 } from '../mask/unknown-secret.ts';
 import { nameSecrets, secretValues } from '../mask/unnamed-secrets.ts';
+import { describeConflict, findValue } from '../model/aliases.ts';
 import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import { isTeardown, listTags, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
@@ -237,8 +238,10 @@ export class RunValues {
     for (const parameter of parameters) {
       const { name } = parameter;
       if (Object.hasOwn(this.#plan.parameters, name)) continue;
-      const value = Object.hasOwn(captured, name) ? captured[name] : undefined;
-      const refused = value === undefined ? undefined : refuseValue(parameter, value);
+      const value = findValue(parameter, captured);
+      if (value === undefined) continue;
+      const refused = describeConflict(parameter, this.fixture) ?? refuseValue(parameter, value);
+      this.#captured.fixture = { [name]: value, ...this.fixture };
       if (refused !== undefined) this.#refusal ??= `${refused} (captured by the fixture)`;
     }
   }

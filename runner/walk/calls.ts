@@ -1,4 +1,6 @@
 // Calls the procedure that a row leads to, with its parameters, and leaves it again.
+
+import { describeConflict, listNames } from '../model/aliases.ts';
 import type { Parameter } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
 import type { LinkedPage } from '../model/route.ts';
@@ -7,7 +9,7 @@ import { namesSetBy } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { Draft } from './draft.ts';
 import { bind, endScope, isFree } from './scopes.ts';
-import type { Bindings, CallFrame, PageUse } from './state.ts';
+import type { Bindings, CallFrame, PageUse, Values } from './state.ts';
 
 /** Returns the reason why it cannot be called, if there is one. */
 export function pushCall(
@@ -19,7 +21,16 @@ export function pushCall(
   const { file, title, parameters } = program.getBody({ procedure, hasSetup: false });
   if (state.stack.some((frame) => frame.procedure === procedure))
     return `The pages lead in a circle: “${title}” is reached again before it has ended`;
-  const resolved = parameters.map((parameter) => resolveArgument(draft, parameter, file));
+  // A remedy further down may need what the row has captured under an alias.
+  const captured = draft.frame.findings.at(-1)?.captured ?? {};
+  const passed = (program.source.route?.pages[file]?.aliased ?? []).filter(
+    ({ name, aliases }) =>
+      !parameters.some((each) => each.name === name) &&
+      aliases?.some((alias) => captured[alias] && program.handed.has(alias)),
+  );
+  const resolved = [...parameters, ...passed].map((parameter) =>
+    resolveArgument(draft, parameter, file),
+  );
   const problem = resolved.find((each) => typeof each === 'string');
   if (problem !== undefined) return problem;
   const isLinked = file !== draft.file;
@@ -67,8 +78,12 @@ interface Argument {
 /** By name from the caller, else from the alert, else the default. A string is the reason why there is no value. */
 function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argument | string {
   const { name, label = '' } = parameter;
-  const origin = findOrigin(draft, name);
-  const given = origin === undefined ? null : draft.read(name);
+  const offered = readOffered(draft, parameter, file);
+  const conflict = describeConflict(parameter, offered);
+  if (conflict !== undefined) return `${conflict} (for \`${file}\`)`;
+  const [key = name] = Object.keys(offered);
+  const origin = findOrigin(draft, key);
+  const given = offered[key] ?? null;
   const { labels } = draft.state;
   const labelled = Object.hasOwn(labels, label) ? labels[label] : undefined;
   const choose = `; choose with \`--param ${name}=VALUE\``;
@@ -80,9 +95,29 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   if (value === undefined) return `\`${file}\` needs a value for \`${name}\``;
   const refused = refuseValue(parameter, value);
   if (refused !== undefined) return `${refused} (a parameter of \`${file}\`)`;
+  // Like a label, an alias gives the parameter a value only for this call.
+  if (key !== name) return { name, value, source: origin === 'default' ? origin : 'label' };
   return given === null
     ? { name, value, source: labelled === undefined ? 'default' : 'label' }
     : { name, value };
+}
+
+/** The caller's values for a parameter, by name or alias. Only the nearest count: the row's, then the calling page's. */
+function readOffered(draft: Draft, parameter: Parameter, file: string): Values {
+  const { state, frame } = draft;
+  const known = listNames(parameter).flatMap((name) => {
+    const value = findOrigin(draft, name) === undefined ? null : draft.read(name);
+    return value === null ? [] : [[name, value] as const];
+  });
+  const page = state.stack.findLast(({ isLinked }) => isLinked);
+  const ranks: readonly ((name: string) => boolean)[] = [
+    (name) => file === draft.file && name === parameter.name,
+    (name) => typeof frame.findings.at(-1)?.captured[name] === 'string',
+    (name) => Object.hasOwn(page?.shadowed ?? {}, name),
+    (name) => !state.results.includes(name),
+  ];
+  const nearest = ranks.map((isNear) => known.filter(([name]) => isNear(name)));
+  return Object.fromEntries(nearest.find((found) => found.length > 0) ?? known);
 }
 
 function findOrigin(

@@ -1,4 +1,6 @@
 // All the steps that a walk can reach, indexed once.
+
+import { listNames } from '../model/aliases.ts';
 import type { Change } from '../model/change.ts';
 import { type Procedure, type Route, routedSteps, stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
@@ -46,7 +48,7 @@ export class Program {
     this.written = new Set(all.flatMap(namesSetBy));
     this.handed = new Set(
       Object.values(route?.courses ?? {}).flatMap(({ parameters }) =>
-        parameters.map(({ name }) => name),
+        parameters.flatMap(listNames),
       ),
     );
     this.scoped = new Set([

@@ -15,10 +15,15 @@ export interface Incident {
 const hoursKept = 12;
 
 /** What was kept, unless it is of an earlier incident: too old, or about other values or labels than the link names. */
-export function readIncident(kept: string | null, link: Link, now: Date): Incident {
+export function readIncident(
+  kept: string | null,
+  link: Link,
+  now: Date,
+  renames: Values = {},
+): Incident {
   const { values, otherLabels } = link;
   const fresh = { values, done: {}, ...(otherLabels !== '' && { otherLabels }) };
-  const before = parse(kept);
+  const before = parse(kept, renames);
   if (before === undefined) return fresh;
   const { changedAt, ...incident } = before;
   const isOld = now.getTime() - Date.parse(changedAt) > hoursKept * 3_600_000;
@@ -39,13 +44,28 @@ interface Kept extends Incident {
   readonly changedAt: string;
 }
 
-function parse(text: string | null): Kept | undefined {
+/** `renames`: by old name, the current one. The old page may have used that for something else, so the old name wins. */
+function renameValues(values: Values, renames: Values): Values {
+  const entries = Object.entries(values);
+  const renamed = entries.flatMap(([name, value]) =>
+    renames[name] ? [[renames[name], value]] : [],
+  );
+  return Object.fromEntries([...entries.filter(([name]) => !renames[name]), ...renamed]);
+}
+
+function parse(text: string | null, renames: Values): Kept | undefined {
   try {
     const { values, done, changedAt, otherLabels, linked } = (JSON.parse(text ?? '') ??
       {}) as Partial<Kept>;
     const isWhole = values !== undefined && done !== undefined && changedAt !== undefined;
     return isWhole
-      ? { values, done, changedAt, ...(otherLabels && { otherLabels }), ...(linked && { linked }) }
+      ? {
+          values: renameValues(values, renames),
+          done,
+          changedAt,
+          ...(otherLabels && { otherLabels }),
+          ...(linked && { linked: renameValues(linked, renames) }),
+        }
       : undefined;
   } catch {
     return undefined;

@@ -27,6 +27,7 @@ export function showVerdict(
     result.append(element('p', {}, element('strong', {}, lead), ' ', ...rest));
   // A row may well be bad news, so it is not green.
   result.dataset['verdict'] = problems.length > 0 ? 'failed' : row ? '' : 'passed';
+  result.dataset['captures'] = row?.dataset['captures'] ?? '';
   if (problems.length > 0) say('Not as expected.', ...withCode(`${problems.join('. ')}.`));
   else if (row === undefined) say('Your output is as expected.');
   else {

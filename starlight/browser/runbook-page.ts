@@ -1,5 +1,7 @@
 // Makes a runbook page usable in an incident. Without this script the page says the same, and its commands use shell
 // variables that the reader sets.
+
+import { listNames } from '../../runner/browser.ts';
 import { startCommand } from './command.ts';
 import { all } from './dom.ts';
 import { parametersOf, startFields } from './fields.ts';
@@ -24,7 +26,7 @@ export function startRunbookPage(root: HTMLElement, name: string, paste?: typeof
   const handover = takeHandover();
   const link = linkOf(handover, parameters);
   const key = `runbook:${name}`;
-  let incident = readIncident(read(key), link, new Date());
+  let incident = readIncident(read(key), link, new Date(), listRenames(root, parameters));
   const watchers: ((values: Values) => void)[] = [];
   const change = (part: Partial<Incident>): void => {
     incident = { linked: link.values, ...incident, ...part };
@@ -64,15 +66,37 @@ export function startRunbookPage(root: HTMLElement, name: string, paste?: typeof
     const path = (target as Element).closest<HTMLAnchorElement>(
       ':is(.decision, .paste, .tree) a',
     )?.pathname;
-    if (path && path !== location.pathname) handOver({ path, values: page.get() });
+    const captures = readCaptures((target as Element).closest('[data-captures]'));
+    if (path && path !== location.pathname) handOver({ path, values: page.get(), captures });
   });
 }
 
+function readCaptures(row: Element | null): readonly string[] {
+  return row?.getAttribute('data-captures')?.split(' ') ?? [];
+}
+
+/** An alias that the page itself captures holds a value of its own. */
+function listRenames(root: ParentNode, parameters: readonly Parameter[]): Values {
+  const captured = all(root, '[data-captures]').flatMap(readCaptures);
+  return Object.fromEntries(
+    parameters.flatMap(({ name, aliases = [] }) =>
+      aliases.filter((alias) => !captured.includes(alias)).map((alias) => [alias, name]),
+    ),
+  );
+}
+
 /** With the alert, so that another alert of the same page begins a new incident. */
-function linkOf({ alert, values = {} }: Partial<Handover>, parameters: readonly Parameter[]): Link {
+function linkOf(
+  { alert, values = {}, captures = [] }: Partial<Handover>,
+  parameters: readonly Parameter[],
+): Link {
   const query = new URLSearchParams(location.search);
   if (alert) query.set('alertname', alert);
-  for (const { name } of parameters) if (values[name]) query.set(name, values[name]);
+  for (const names of parameters.map(listNames)) {
+    const captured = names.filter((name) => captures.includes(name));
+    for (const name of captured.length > 0 ? captured : names)
+      if (values[name]) query.set(name, values[name]);
+  }
   return readLink(query.toString(), parameters);
 }
 

@@ -14,6 +14,8 @@ export interface Handover {
   readonly path: string;
   readonly alert?: string;
   readonly values?: Values;
+  /** Those of the row that was followed. */
+  readonly captures?: readonly string[];
 }
 
 /** components/Redirect.astro writes it too. */

@@ -1,6 +1,6 @@
 // The values that the commands of a page need: where they come from, whether they can be right, and how they get into a
 // command. Nothing of this leaves the browser.
-import { type Parameter as Declared, wantedInstead } from '../../runner/browser.ts';
+import { type Parameter as Declared, listNames, wantedInstead } from '../../runner/browser.ts';
 import type { Need } from './step-data.ts';
 
 /** A value that the reader sets once for the whole page; a shell variable in its commands. */
@@ -25,13 +25,16 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
   const refusals: Record<string, string> = {};
   for (const parameter of parameters) {
     const { name, label = name } = parameter;
-    const key = given.has(name) ? name : label;
-    const [value, ...more] = new Set(given.getAll(key).map((each) => normalized(each, parameter)));
+    const [key = label, ...aliases] = listNames(parameter).filter((each) => given.has(each));
+    const keys = [key, ...aliases];
+    const [value, ...more] = new Set(
+      keys.flatMap((each) => given.getAll(each)).map((each) => normalized(each, parameter)),
+    );
     if (value === undefined) continue;
     const reason = more.length > 0 ? 'the link has several values for it' : flaw(value, parameter);
     if (reason === undefined) {
       values[name] = value;
-      others.delete(key);
+      for (const each of keys) others.delete(each);
     } else refusals[name] = `The link’s ${key} “${shortened(value)}” was not filled in: ${reason}.`;
   }
   others.sort();
@@ -61,7 +64,7 @@ function shortened(value: string): string {
   return value.length > 64 ? `${value.slice(0, 63)}…` : value;
 }
 
-/** The assignments that a command needs, so that it can be pasted into any shell: `FAILED=db-2`. */
+/** The assignments that a command needs, so that it can be pasted into any shell: `NODE=db-2`. */
 export function assignmentsFor(needs: readonly Need[], values: Values): readonly string[] {
   return needs.flatMap(({ name, isForCheck, isSetInShell }) => {
     const value = values[name];

@@ -5,8 +5,11 @@ import { sampleLine } from '../output/sample.ts';
 
 export function markDecision(table: Table, { rows }: Decision, step: string): void {
   table.data = { hProperties: { className: ['decision'], dataDecides: step } };
-  for (const [index, { when }] of rows.entries()) {
-    const cell = table.children[index + 1]?.children[0];
+  for (const [index, { when, captures }] of rows.entries()) {
+    const row = table.children[index + 1];
+    if (row && captures.length > 0)
+      row.data = { hProperties: { dataCaptures: captures.join(' ') } };
+    const cell = row?.children[0];
     if (cell === undefined || when.kind !== 'lines') continue;
     for (const [at, code] of cell.children.filter(({ type }) => type === 'inlineCode').entries())
       code.data = { hChildren: [{ type: 'raw', value: sampleLine(when.lines[at]?.pieces ?? []) }] };

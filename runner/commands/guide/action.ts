@@ -9,6 +9,7 @@ import { onlyOverlooked, printDiagnostics, summarize } from '../../cli/print-dia
 import { localTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
+import { renameAliases } from '../../model/aliases.ts';
 import { guidePage } from './guide-page.ts';
 import type { GuideCommandOptions } from './guide-request.ts';
 import { LeftAtStart } from './questions.ts';
@@ -24,14 +25,15 @@ export async function guideCommand(
   refuseContradictions(given);
   const { path, values } = await findPage(wanted, given, io);
   const isLive = given.fixture !== true;
-  const param = { ...values, ...given.param };
-  const fromLink = Object.keys(values).filter((name) => given.param?.[name] === undefined);
   // `--fixture` is the caller's choice of a place, so the default target does not apply.
-  const options = { ...given, param, fromLink, ...(!isLive && { target: localTarget }) };
-  const opened = await openPages([path], { ...options, isLive }, io);
+  const placed = { ...given, ...(!isLive && { target: localTarget }) };
+  const opened = await openPages([path], { ...placed, isLive }, io);
   if (await refusePage(opened, io)) return exitCodes.usage;
   const page = onlyPage(opened, path);
   const { runbook, fixture, library } = page;
+  const stated = renameAliases(runbook.runbook?.parameters ?? [], given.param ?? {});
+  const fromLink = Object.keys(values).filter((name) => stated[name] === undefined);
+  const options = { ...placed, param: { ...values, ...stated }, fromLink };
   refuseKind(page, path);
   if (!isLive) refusePractice(page, opened);
   if (options.rollback === true) refuseEmptyRollback(runbook);

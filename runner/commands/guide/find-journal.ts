@@ -10,6 +10,7 @@ import { safeLine } from '../../report/safe-lines.ts';
 import { readOuterValues } from './checkpoint-reader.ts';
 import { isSamePlace, journalsOf, openJournal, type StoredJournal } from './journal-file.ts';
 import { splitUndoRuns } from './page/changes.ts';
+import { renameParameters } from './page/renamed-parameters.ts';
 import { describeChanges, type Progress, readProgress } from './page/resume.ts';
 import { standingsOf } from './page/standing.ts';
 import { type Asking, askYesOrNo, LeftAtStart } from './questions.ts';
@@ -44,7 +45,7 @@ export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Foun
       '`--undo` undoes the rest; without `--resume`, the page starts over',
     );
   const stored = { path, entries: forward };
-  const progress = readOwnProgress(forward);
+  const progress = readOwnProgress(forward, runbook);
   const isOfRollback = progress.started.rollback === true;
   if (isOfRollback && !isRollback)
     throw new UserError(
@@ -86,7 +87,7 @@ export function findJournalToUndo(runbook: Runbook, { named, place }: Wanted, cw
       `No journal of \`${runbook.file}\` has a change to undo`,
       '`guide` and `mcp` keep journals; use `--journal FILE` for one in another folder',
     );
-  const progress = readOwnProgress(splitUndoRuns(stored.entries).forward);
+  const progress = readOwnProgress(splitUndoRuns(stored.entries).forward, runbook);
   if (progress.started.practice || basename(progress.started.page) !== basename(runbook.file))
     throw new UserError(
       `The journal \`${stored.path}\` is not of a real run of \`${runbook.file}\``,
@@ -96,12 +97,13 @@ export function findJournalToUndo(runbook: Runbook, { named, place }: Wanted, cw
   return { ...stored, progress, isUndone: false, ...(rolledBackIn && { rolledBackIn }) };
 }
 
-function readOwnProgress(entries: StoredJournal['entries']): Progress {
+function readOwnProgress(entries: StoredJournal['entries'], { runbook }: Runbook): Progress {
   const progress = readProgress(entries);
   const outer = Object.entries(readOuterValues(entries)).filter(
     ([name]) => Object.hasOwn(progress.variables, name) || progress.lost.variables.includes(name),
   );
-  return { ...progress, variables: { ...progress.variables, ...Object.fromEntries(outer) } };
+  const variables = { ...progress.variables, ...Object.fromEntries(outer) };
+  return renameParameters({ ...progress, variables }, entries, runbook?.parameters ?? []);
 }
 
 function rollbackSince(stored: StoredJournal, { file }: Runbook, cwd: string): string | undefined {

@@ -7,6 +7,7 @@ import { refuseUndeclared } from '../../cli/refuse-runs.ts';
 import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
+import { omitAliases } from '../../model/aliases.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { Runbook } from '../../model/runbook.ts';
@@ -44,7 +45,7 @@ export async function planGuide(
   );
   // What the caller says now wins over the journal; `acceptDifferences` then asks about it.
   const stated: Values = {
-    ...found?.progress.variables,
+    ...omitAliases(parameters, found?.progress.variables ?? {}),
     ...Object.fromEntries(fromAlert),
     ...base.given,
   };

@@ -8,6 +8,7 @@ import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
+import { findValue, listNames } from '../../model/aliases.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { planRun, withDrill } from '../../plan/plan-run.ts';
 import { refuseEmptyRollback } from '../guide/rollback.ts';
@@ -49,7 +50,7 @@ export class PageSessions {
       ...linked.flatMap((one) => one.runbook?.parameters ?? []),
     ];
     const secret = declared.find(
-      ({ name, type }) => type === 'secret' && Object.hasOwn(parameters, name),
+      (each) => each.type === 'secret' && findValue(each, parameters) !== undefined,
     );
     if (secret !== undefined)
       throw new UserError(
@@ -108,10 +109,13 @@ export class PageSessions {
 
   #secretsOf(parameters: OpenedPage['facts']['parameters']): Readonly<Record<string, string>> {
     return Object.fromEntries(
-      parameters.flatMap(({ name, type }) => {
-        const value = type === 'secret' ? this.#io.env[name] : undefined;
-        return value === undefined ? [] : [[name, value] as const];
-      }),
+      parameters
+        .filter(({ type }) => type === 'secret')
+        .flatMap(listNames)
+        .flatMap((name) => {
+          const value = this.#io.env[name];
+          return value === undefined ? [] : [[name, value] as const];
+        }),
     );
   }
 }

@@ -66,3 +66,18 @@ test('the notes have the page, the values, and the steps in the order in which t
 - 2026-03-01 03:12 UTC 1. Find the node (\`find\`)
 `);
 });
+
+test('a link and stored values may use an alias, but not for a second value', () => {
+  const parameters = [{ name: 'NODE', aliases: ['FAILED'] }];
+  const followed = readLink('?FAILED=a', parameters);
+  const time = new Date();
+  const stored = writeIncident(
+    { values: { FAILED: 'a', NODE: 'of-a-loop' }, done: { find: 'x' } },
+    time,
+  );
+  expect(readIncident(stored, followed, time, { FAILED: 'NODE' })).toEqual({
+    values: { NODE: 'a' },
+    done: { find: 'x' },
+  });
+  expect(readLink('?FAILED=a&NODE=b', parameters).refusals['NODE']).toContain('several values');
+});

@@ -34,8 +34,11 @@ test('the file with all runbooks works on its own', async ({ page }) => {
   await page.getByRole('link', { name: 'Handle an unplanned node failure' }).first().click();
   await expect(page.locator('#cluster-management-unplanned-node-failure')).toBeInViewport();
   const article = page.locator('#cluster-management-unplanned-node-failure');
-  await article.locator('.facts').getByLabel('FAILED').fill('db-7');
-  await expect(article.locator('.value-line').first()).toHaveText('FAILED=db-7');
+  await article
+    .locator('.facts')
+    .getByLabel(/\bNODE\b/)
+    .fill('db-7');
+  await expect(article.locator('.value-line').first()).toHaveText('NODE=db-7');
 });
 
 for (const trouble of ['answers 502', 'resets', 'hangs'] as const) {

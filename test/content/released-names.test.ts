@@ -1,0 +1,30 @@
+// Bookmarks, scripts and other teams' pages use the names in released-names.json. Add to that list; never remove from it.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { pagePath, parseRunbook } from '../../runner/index.ts';
+import { listAliasedCaptures, listNames } from '../../runner/model/aliases.ts';
+import { findHeading } from '../../runner/model/outline.ts';
+import { project } from '../site/support/project.ts';
+import released from './released-names.json' with { type: 'json' };
+
+const findMissing = (words: string, has: (word: string) => unknown) =>
+  words.split(' ').filter((word) => word !== '' && !has(word));
+
+test.each(Object.entries(released))('%s keeps its address, names and anchors', (path, old) => {
+  const text = readFileSync(join(project, path), 'utf8');
+  const { runbook: page } = parseRunbook({ path, text });
+  const { parameters = [], aliases = [], alerts = [] } = page.runbook ?? {};
+  const names = [...parameters, ...listAliasedCaptures(page.runbook)].flatMap(listNames);
+  const folder = path.startsWith('content/') ? 'content' : 'examples/etcd/src/content/docs';
+  expect(pagePath(folder, path, text)).toBe(old.address);
+  expect(findMissing(old.routes, (route) => [...alerts, ...aliases].includes(route))).toEqual([]);
+  expect(
+    findMissing(old.names, (name) => names.includes(name)),
+    'keep them in `aliases`',
+  ).toEqual([]);
+  expect(
+    findMissing(old.anchors, (anchor) => findHeading(page, anchor)),
+    'put <a id="…"></a> above the heading that replaces each',
+  ).toEqual([]);
+});
