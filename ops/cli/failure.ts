@@ -40,9 +40,20 @@ export class Failure extends Error {
   }
 }
 
+/** A change that was not made, for safety. Its message starts the output, so that a runbook can branch on it. */
+export class Refusal extends Failure {
+  constructor(
+    message: `${'refused' | 'put back'}: ${string}`,
+    more?: ConstructorParameters<typeof Failure>[2],
+  ) {
+    super('check-failed', message, more);
+  }
+}
+
 /** The failure as text for a terminal. */
 export function describeFailure(failure: Failure): string {
-  const lines = [`engram-ops: ${failure.message}`, ...failure.details.map((line) => `  ${line}`)];
+  const first = failure instanceof Refusal ? failure.message : `engram-ops: ${failure.message}`;
+  const lines = [first, ...failure.details.map((line) => `  ${line}`)];
   if (failure.hint !== undefined) lines.push(`hint: ${failure.hint}`);
   return `${lines.join('\n')}\n`;
 }

@@ -16,6 +16,9 @@ export const nodes = () =>
     'CLUSTER_NODES',
   );
 
+export const during = () =>
+  new Option('--during <why>', 'work under the maintenance mark with this reason');
+
 /** The options on the command line, without defaults. */
 export function givenOptions(command: Command): Readonly<Record<string, string>> {
   const all = Object.entries(command.opts());

@@ -10,12 +10,16 @@ export type ProcessResult = {
   readonly firstAt: number;
 };
 
-/** Kills the process after `deadline` milliseconds. `input` is written to stdin, which is empty by default. */
+/**
+ * Kills the process after `timeoutMs`. `input` is written to stdin, which is empty by default. Of a stream that contains
+ * `start`, only what follows counts as output.
+ */
 export function runProgram(
   args: readonly string[],
   environment: NodeJS.ProcessEnv,
   timeoutMs: number,
-  input = '',
+  input: string | Buffer = '',
+  start = '',
 ): Promise<ProcessResult> {
   const { promise, resolve } = Promise.withResolvers<ProcessResult>();
   const [program = '', ...rest] = args;
@@ -28,12 +32,14 @@ export function runProgram(
   // The program may exit without reading its input. Its exit code tells whether it succeeded.
   child.stdin.on('error', () => undefined);
   child.stdin.end(input);
+  const trim = (text: string): string =>
+    text.includes(start) ? text.slice(text.indexOf(start) + start.length) : text;
   let out = '';
   let err = '';
   let firstAt: number | undefined;
   child.stdout.setEncoding('utf8').on('data', (part: string) => {
-    firstAt ??= Date.now();
     out += part;
+    if (firstAt === undefined && out.includes(start) && trim(out) !== '') firstAt = Date.now();
   });
   child.stderr.setEncoding('utf8').on('data', (part: string) => (err += part));
   child.once('error', (error: NodeJS.ErrnoException) =>
@@ -43,6 +49,8 @@ export function runProgram(
   child.once('exit', () => {
     if (child.killed) for (const stream of [child.stdout, child.stderr]) stream.destroy();
   });
-  child.once('close', (code) => resolve({ code, out, err, firstAt: firstAt ?? Date.now() }));
+  child.once('close', (code) =>
+    resolve({ code, out: trim(out), err: trim(err), firstAt: firstAt ?? Date.now() }),
+  );
   return promise;
 }

@@ -2,9 +2,10 @@
 import { Failure } from '../cli/failure.ts';
 import { type ProcessResult, runProgram } from '../cli/run-program.ts';
 import { quoteWord } from '../cli/shell-quote.ts';
+import { announceStart, startLine } from './greeting.ts';
 
 /** Path of the node's configuration, as a shell expression for its host. */
-const config = `"\${ENGRAM_CONFIG:-/etc/engram/engram.toml}"`;
+export const configWord = `"\${ENGRAM_CONFIG:-/etc/engram/engram.toml}"`;
 /** Stopping and starting a service may take that long. */
 const hostMs = 5 * 60_000;
 
@@ -23,30 +24,65 @@ export function loginTo(host: string): readonly string[] {
   return ['ssh', '-o', 'BatchMode=yes', '-o', 'ConnectTimeout=5', host];
 }
 
+/** The exit code of ssh's own errors. */
+export const loginFailed = 255;
+
+export function adviseOnLogin(node: string): string {
+  return `\`ssh ${node}\` must work without a prompt; if the host has another name, add \`Host ${node}\` with its \`HostName\` to ~/.ssh/config`;
+}
+
+/** Runs a POSIX script. The result has nothing of what a successful login prints by itself. */
+export function runOverSsh(
+  host: string,
+  script: string,
+  environment: NodeJS.ProcessEnv,
+  timeoutMs: number,
+  input?: string | Buffer,
+): Promise<ProcessResult> {
+  return runProgram(
+    [...loginTo(host), announceStart(script)],
+    environment,
+    timeoutMs,
+    input,
+    startLine,
+  );
+}
+
+export function isHostName(word: string): boolean {
+  return /^\w[\w.@-]*$/.test(word);
+}
+
+export function requireHost(word: string): string {
+  if (isHostName(word)) return word;
+  throw new Failure('usage', `Unexpected node \`${word}\`, expected the name of a host`);
+}
+
 /** Hosts separated by commas or spaces. Refuses what ssh could take for an option. */
 export function parseHosts(text: string | undefined, option: string): readonly string[] {
   const hosts = text?.trim().split(/[\s,]+/) ?? [];
-  if (hosts.every((host) => /^\w[\w.@-]*$/.test(host))) return hosts;
+  if (hosts.every(isHostName)) return hosts;
   throw new Failure('usage', `Unexpected ${option} \`${text}\`, expected names of hosts`);
 }
 
 export function remoteOn(node: string, environment: NodeJS.ProcessEnv): Remote {
-  const login = loginTo(node);
   const run: Remote['run'] = (script, input) =>
-    runProgram([...login, script], environment, hostMs, input);
+    runOverSsh(node, script, environment, hostMs, input);
   const runOrThrow: Remote['runOrThrow'] = async (script, otherwise, input) => {
     const { code, out, err } = await run(script, input);
     if (code === 0) return out;
     throw new Failure('check-failed', `${node} ${otherwise}`, {
       details: `${out}${err}`.split('\n').filter((line) => line.trim() !== ''),
-      hint: `see \`ssh ${node} systemctl status engram\`; fix the cause and run the same command again: it continues from here`,
+      hint:
+        code === loginFailed
+          ? adviseOnLogin(node)
+          : `see \`ssh ${node} systemctl status engram\`; fix the cause and run the same command again: it continues from here`,
     });
   };
   return {
     run,
     runOrThrow,
     readConfig: async () => {
-      const text = await runOrThrow(`cat ${config}`, 'did not return its configuration');
+      const text = await runOrThrow(`cat ${configWord}`, 'did not return its configuration');
       // What was lost in decoding would be written to another host.
       if (!text.includes('\uFFFD') && !text.includes('\0')) return text;
       const found = text.includes('\0') ? 'UTF-16' : 'Latin-1 or another encoding';
@@ -66,7 +102,7 @@ mkdir -p "$(dirname "$1")"
 tee "$1.new" > /dev/null
 mv "$1.new" "$1"`;
       await runOrThrow(
-        `sudo sh -c ${quoteWord(script)} sh ${config}`,
+        `sudo sh -c ${quoteWord(script)} sh ${configWord}`,
         'did not accept its configuration',
         text,
       );

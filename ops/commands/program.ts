@@ -22,12 +22,14 @@ import { faultCommands } from './fault/command.ts';
 import { healthCommand } from './health/command.ts';
 import { historyCommands } from './history/command.ts';
 import { loadCommands } from './load/command.ts';
+import { maintenanceCommands } from './maintenance/command.ts';
 import { nodeCommands } from './node/command.ts';
 import { partitionCommands } from './partition/command.ts';
 import { preflightCommand } from './preflight/command.ts';
 import { balanceCommands, rebalanceCommands } from './rebalance/command.ts';
 import { replicationCommands } from './replication/command.ts';
 import { spacesCommands } from './spaces/command.ts';
+import { sshCommand } from './ssh/command.ts';
 import { swimCommands } from './swim/command.ts';
 import { trafficCommand } from './traffic/command.ts';
 import { upgradeCommands, versionCommands } from './upgrade/command.ts';
@@ -37,6 +39,8 @@ import { validateCommands } from './validate/command.ts';
 const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   cluster: clusterCommands,
   node: nodeCommands,
+  maintenance: maintenanceCommands,
+  ssh: sshCommand,
   fault: faultCommands,
   spaces: spacesCommands,
   rebalance: rebalanceCommands,

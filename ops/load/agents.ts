@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { Failure } from '../cli/failure.ts';
 import { print, printJson } from '../cli/output.ts';
 import { type Access, adoptAccess, currentAccess } from '../client/credentials.ts';
+import { announceStart, dropGreeting } from '../client/greeting.ts';
 import { loginTo } from '../client/ssh.ts';
 import { type Assignment, type GeneratorHooks, generate } from './generator.ts';
 import { type GeneratorResult, readGeneratorResults } from './generator-result.ts';
@@ -75,7 +76,7 @@ function startAgent(
   const [program = '', ...args] = loginTo(host);
   const timeout = Math.ceil(request.plan.warmUp + request.plan.duration + marginMs);
   // Detached: Ctrl-C must not end ssh before the agent has sent its part.
-  const child = spawn(program, [...args, agentCommand], {
+  const child = spawn(program, [...args, announceStart(agentCommand)], {
     env,
     detached: true,
     signal: AbortSignal.timeout(timeout),
@@ -83,12 +84,13 @@ function startAgent(
   const ready = Promise.withResolvers<void>();
   let output = '';
   let errors = '';
-  child.stderr.on('data', (text) => (errors += text));
+  const noteError = (text: string) => (errors += text);
+  child.stderr.pipe(dropGreeting(noteError)).on('data', noteError);
   child.on('error', (error) => (errors += error.message));
   // An agent that has ended is reported below.
   child.stdin.on('error', () => undefined);
   child.stdin.write(`${JSON.stringify(request)}\n`);
-  createInterface({ input: child.stdout }).on('line', (line) => {
+  createInterface({ input: child.stdout.pipe(dropGreeting(noteError)) }).on('line', (line) => {
     if (line === 'ready') ready.resolve();
     else if (/^progress \{.*\}$/.test(line)) onProgress(JSON.parse(line.slice('progress '.length)));
     else output += `${line}\n`;

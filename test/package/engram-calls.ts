@@ -113,6 +113,17 @@ export const inCluster: readonly Call[] = [
   ['engram-ops validate sign --by tester', 'signed by tester'],
   ['engram-ops validate verify', 'tester'],
   ['engram-ops node drain node-1 --retry; engram-ops node undrain node-1', 'node-1'],
+  ['engram-ops node address node-1; engram-ops ssh node-1 echo hello', 'hello'],
+  [
+    'engram-ops maintenance begin --all --why test; engram-ops maintenance list; engram-ops maintenance end --all --why test; engram-ops maintenance check --all',
+    'no maintenance found',
+  ],
+  [
+    'engram-ops node config set node-1 log.level warn; engram-ops node config get node-1 log.level; engram-ops node config revert node-1 log.level; engram-ops node config unset node-1 log.level',
+    'reverted',
+  ],
+  ['engram-ops node edit node-1 /etc/engram/notes --append text', 'changed'],
+  ['engram-ops node restart node-1', 'node-1 restarted'],
   ['engram-ops node add node-4', 'node-4'],
   [`engram-ops backup archive --destination ${backups}`, 'copied'],
   [

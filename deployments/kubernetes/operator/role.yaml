@@ -21,6 +21,14 @@ rules:
   - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [engram], verbs: [patch] }
   # upgrade run
   - { apiGroups: [""], resources: [pods], verbs: [delete] }
+  # maintenance
+  - { apiGroups: [""], resources: [configmaps], resourceNames: [engram-maintenance], verbs: [get, patch] }
+---
+# `engram-ops maintenance` keeps its marks in the annotations.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: engram-maintenance
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,5 +1,6 @@
 // Collects tool versions on the operator's host, and the facts of every node's host with one ssh login each.
 import { runProgram } from '../../cli/run-program.ts';
+import { runOverSsh } from '../../client/ssh.ts';
 import type { HostReport, OperatorFacts } from './checks.ts';
 import { hostScript, readHostFacts } from './host-facts.ts';
 
@@ -28,8 +29,7 @@ export async function askHost(
   environment: NodeJS.ProcessEnv,
 ): Promise<HostReport> {
   const before = Date.now();
-  const login = ['ssh', '-o', 'BatchMode=yes', '-o', 'ConnectTimeout=5', host.node];
-  const ran = await runProgram([...login, hostScript(peers, ports)], environment, hostTimeoutMs);
+  const ran = await runOverSsh(host.node, hostScript(peers, ports), environment, hostTimeoutMs);
   const facts = readHostFacts(ran.out, host.address);
   const last = ran.err.trim().split('\n').at(-1);
   return {

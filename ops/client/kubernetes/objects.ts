@@ -49,6 +49,10 @@ export const statefulSet = z.object({
   status: z.object({ updateRevision: text }),
 });
 
+export const annotated = z.object({
+  metadata: z.object({ resourceVersion: z.string(), annotations: labels }),
+});
+
 export const claim = z.object({ metadata });
 
 export const event = z.object({

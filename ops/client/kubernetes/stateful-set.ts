@@ -1,4 +1,5 @@
 // The StatefulSet whose pods are the nodes. A node's id is the name of its pod.
+import { Refusal } from '../../cli/failure.ts';
 import { ports } from '../ports.ts';
 import type { Target } from '../targets.ts';
 import { execIn, read, request } from './api.ts';
@@ -54,6 +55,30 @@ export class StatefulSet {
   async scale(replicas: number): Promise<void> {
     await request('PATCH', 'apis/apps/v1', `statefulsets/${this.name}/scale`, {
       spec: { replicas },
+    });
+  }
+
+  /** Marks are on a ConfigMap of their own: it outlives the pods, and the right to patch it allows nothing else. */
+  async readMark(
+    pod: string,
+  ): Promise<{ readonly text: string | undefined; readonly resourceVersion: string }> {
+    const { metadata } = await read(
+      'api/v1',
+      `configmaps/${this.name}-maintenance`,
+      objects.annotated,
+    );
+    return {
+      text: metadata.annotations[`maintenance.engram/${pod}`],
+      resourceVersion: metadata.resourceVersion,
+    };
+  }
+
+  async replaceMark(pod: string, from: string | undefined, to: string | null): Promise<void> {
+    const { text, resourceVersion } = await this.readMark(pod);
+    if (text !== from)
+      throw new Refusal(`refused: the mark of ${pod} was changed by somebody else just now`);
+    await request('PATCH', 'api/v1', `configmaps/${this.name}-maintenance`, {
+      metadata: { resourceVersion, annotations: { [`maintenance.engram/${pod}`]: to } },
     });
   }
 

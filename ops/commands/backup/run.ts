@@ -4,12 +4,12 @@ import { report, verdictOf } from '../../cli/check-list.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
-import { type ProcessResult, runProgram } from '../../cli/run-program.ts';
+import type { ProcessResult } from '../../cli/run-program.ts';
 import { quoteWord } from '../../cli/shell-quote.ts';
 import { waitFor } from '../../client/cluster-client.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { getPath, send } from '../../client/node-api.ts';
-import { loginTo } from '../../client/ssh.ts';
+import { runOverSsh } from '../../client/ssh.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
 
@@ -156,7 +156,7 @@ function runOn(node: string, command: string, connection: Connection): Promise<P
   const { statefulSet, environment } = connection;
   if (statefulSet) return statefulSet.exec(node, ['sh', '-c', command], carryMs);
   // Only `engram` runs as root, so that the user of a scheduled job needs no other sudo rights.
-  return runProgram([...loginTo(node), `sudo -n ${command}`], environment, carryMs);
+  return runOverSsh(node, `sudo -n ${command}`, environment, carryMs);
 }
 
 function failed(message: string, hint: string, output = ''): Failure {

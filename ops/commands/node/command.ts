@@ -1,6 +1,8 @@
 // `node …`: single nodes.
 import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { addNodeConfig, addNodeEdit } from './edit-command.ts';
 import { addNodeLife, addNodeList } from './membership-command.ts';
+import { addNodeRestart } from './restart/command.ts';
 
 const nodeVerbs = {
   start: 'start a node and wait until it serves',
@@ -29,5 +31,8 @@ export function nodeCommands(exit: SetExitCode): OpsCommand {
   }
   addNodeList(group, exit);
   addNodeLife(group, exit);
+  addNodeRestart(group);
+  addNodeConfig(group);
+  addNodeEdit(group);
   return group;
 }

@@ -4,11 +4,13 @@ import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson, table } from '../../cli/output.ts';
 import { type ClusterClient, clusterClient, waitFor } from '../../client/cluster-client.ts';
-import type { ConnectOptions } from '../../client/connection.ts';
+import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import { type DuringOption, respectMarks } from '../../client/maintenance/store.ts';
 import { retryConflicts } from '../../client/retry-conflicts.ts';
 import { connect } from '../../connect/connect.ts';
 
-export type NodeWaitOptions = ConnectOptions & { readonly wait?: boolean; readonly within: string };
+type ChangeOptions = ConnectOptions & DuringOption;
+export type NodeWaitOptions = ChangeOptions & { readonly wait?: boolean; readonly within: string };
 
 /** Time that a node that was just started has to become alive. */
 const returnMs = 10_000;
@@ -31,7 +33,7 @@ export async function nodeDrain(
   options: NodeWaitOptions & { readonly retry?: boolean },
 ): Promise<number> {
   const within = parseDuration(options.within, '--within');
-  const client = clusterClient(await connect(options));
+  const client = clusterClient(await connectToChange(node, options));
   const id = client.requireNode(node);
   const begin = () => client.send<'drainNode'>('POST', `/nodes/${id}/drain`);
   const { drain_id } = await (options.retry ? retryConflicts(begin, within) : begin());
@@ -55,8 +57,8 @@ export async function nodeDrain(
   return say(options, { node: id, ...last }, `${id} is drained and safe to stop`);
 }
 
-export async function nodeUndrain(node: string, options: ConnectOptions): Promise<number> {
-  const client = clusterClient(await connect(options));
+export async function nodeUndrain(node: string, options: ChangeOptions): Promise<number> {
+  const client = clusterClient(await connectToChange(node, options));
   const id = client.requireNode(node);
   const end = () => client.send<'undrainNode'>('POST', `/nodes/${id}/undrain`);
   const { status } = await retryConflicts(end, returnMs);
@@ -68,7 +70,7 @@ export async function nodeDecommission(
   options: NodeWaitOptions & { readonly cancel?: boolean },
 ): Promise<number> {
   const within = { ms: parseDuration(options.within, '--within'), text: options.within };
-  const client = clusterClient(await connect(options), node);
+  const client = clusterClient(await connectToChange(node, options), node);
   const id = client.requireNode(node);
   const path = `/nodes/${id}/decommission`;
   if (options.cancel) {
@@ -133,17 +135,17 @@ function notDecommissioned({ node_id: node, state, copies_remaining }: Decommiss
 
 export async function nodeShutdown(
   node: string,
-  options: ConnectOptions & { readonly force?: boolean },
+  options: ChangeOptions & { readonly force?: boolean },
 ): Promise<number> {
-  const client = clusterClient(await connect(options), node);
+  const client = clusterClient(await connectToChange(node, options), node);
   const id = client.requireNode(node);
   const query = options.force ? '?force=true' : '';
   await client.send<'shutdownNode'>('POST', `/nodes/${id}/shutdown${query}`);
   return say(options, { node: id, state: 'shutting_down' }, `${id} is shutting down`);
 }
 
-export async function nodeForget(node: string, options: ConnectOptions): Promise<number> {
-  const client = clusterClient(await connect(options), node);
+export async function nodeForget(node: string, options: ChangeOptions): Promise<number> {
+  const client = clusterClient(await connectToChange(node, options), node);
   const id = client.requireNode(node);
   const { nodes } = await client.send<'forgetNode'>('POST', `/nodes/${id}/forget`);
   return say(
@@ -151,6 +153,12 @@ export async function nodeForget(node: string, options: ConnectOptions): Promise
     { node: id, state: 'forgotten', nodes },
     `${id} is forgotten, ${nodes} nodes are left`,
   );
+}
+
+async function connectToChange(node: string, options: ChangeOptions): Promise<Connection> {
+  const connection = await connect(options);
+  await respectMarks(connection, [connection.requireNode(node)], options);
+  return connection;
 }
 
 function drainStatus(client: ClusterClient, id: string): Promise<DrainStatus> {

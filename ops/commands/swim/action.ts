@@ -1,10 +1,9 @@
 // `swim ping`: sends a real SWIM ping and waits for the ack, using the `engram` program, which implements the protocol.
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
-import { runProgram } from '../../cli/run-program.ts';
 import { quoteWord } from '../../cli/shell-quote.ts';
 import { ports } from '../../client/ports.ts';
-import { loginTo } from '../../client/ssh.ts';
+import { runOverSsh } from '../../client/ssh.ts';
 import { type Member, membersOf } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
 
@@ -56,10 +55,9 @@ async function pingFrom(
   host: string,
   { args, limitMs }: { readonly args: readonly string[]; readonly limitMs: number },
 ): Promise<number> {
-  const login = loginTo(host);
   // If the nodes share a secret, only root and the service user can read it.
   const command = ['sudo', ...args].map(quoteWord).join(' ');
-  const { code, out, err } = await runProgram([...login, command], process.env, limitMs);
+  const { code, out, err } = await runOverSsh(host, command, process.env, limitMs);
   process.stdout.write(out);
   process.stderr.write(err);
   if (code === 0 || code === 1) return code;

@@ -1,6 +1,6 @@
 // `upgrade …` and `version …`: rolling upgrades.
 import { Option } from 'commander';
-import { json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { during, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 export function upgradeCommands(exit: SetExitCode): OpsCommand {
   const group = new OpsCommand('upgrade')
@@ -61,6 +61,7 @@ function addRun(group: OpsCommand, exit: SetExitCode): void {
       '--finalize',
       'finalize the upgrade when all nodes have the release; this cannot be undone',
     )
+    .addOption(during())
     .clusterOptions()
     .examples('upgrade run --to 0.2.0', 'upgrade run --to 0.2.0 --within 10m --finalize')
     .action(async (options) => exit(await (await import('./run.ts')).upgradeRun(options)));

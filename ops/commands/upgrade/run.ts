@@ -1,9 +1,10 @@
 // `upgrade run`: a complete rolling upgrade, node by node, up to the decision to finalize it.
 import { findRelease, whyIncompatible } from '../../../cluster/contract/functions.ts';
 import { parseDuration } from '../../cli/duration.ts';
-import { Failure } from '../../cli/failure.ts';
+import { Failure, Refusal } from '../../cli/failure.ts';
 import { dim, print, printJson } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
+import { type DuringOption, respectMarks } from '../../client/maintenance/store.ts';
 import { get, post } from '../../client/node-api.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
@@ -11,11 +12,12 @@ import { PodUpgradeActions } from './pods.ts';
 import { runUpgrade, type UpgradeEvent } from './roll.ts';
 import { LiveUpgradeActions } from './steps.ts';
 
-export type UpgradeRunOptions = ConnectOptions & {
-  readonly to: string;
-  readonly within: string;
-  readonly finalize?: boolean;
-};
+export type UpgradeRunOptions = ConnectOptions &
+  DuringOption & {
+    readonly to: string;
+    readonly within: string;
+    readonly finalize?: boolean;
+  };
 
 /** Minutes that an operator should plan per node, including the pause after it. */
 const minutesPerNode = 6;
@@ -34,12 +36,13 @@ export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
   // Pods come back at other addresses.
   const current = async () => (await statefulSet?.targets()) ?? targets;
   await requireCompatible(targets, target);
-  const needs = { targets: current, environment, target, within };
+  const requireUnmarked = (nodes: readonly string[]) => respectMarks(connection, nodes, options);
+  const needs = { requireUnmarked, targets: current, environment, target, within };
   const steps = statefulSet
     ? new PodUpgradeActions(needs, statefulSet)
     : new LiveUpgradeActions(needs);
   const { replaced, started } = await runUpgrade(steps, target, onEvent).catch((error: unknown) => {
-    throw error instanceof Failure ? withWayOn(error) : error;
+    throw error instanceof Failure && !(error instanceof Refusal) ? withWayOn(error) : error;
   });
   const finalized = options.finalize === true && (await finalize(await current()));
   if (options.json) printJson({ target, started, replaced, finalized });

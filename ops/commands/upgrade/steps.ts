@@ -26,6 +26,8 @@ export type UpgradeNeeds = {
   readonly targets: () => Promise<readonly Target[]>;
   readonly environment: NodeJS.ProcessEnv;
   readonly target: string;
+  /** Rejects if one of the nodes is under somebody else's maintenance. */
+  readonly requireUnmarked: (nodes: readonly string[]) => Promise<void>;
   /** Timeout of each wait: in milliseconds, and as the operator wrote it. */
   readonly within: { readonly ms: number; readonly words: string };
 };
@@ -47,7 +49,9 @@ export class LiveUpgradeActions implements UpgradeActions {
       },
       { timeoutMs: calmMs, intervalMs: calmIntervalMs },
     );
-    return nodes ?? (await this.#lookOnce());
+    const seen = nodes ?? (await this.#lookOnce());
+    await this.#needs.requireUnmarked(seen.map(({ id }) => id));
+    return seen;
   }
 
   async start(node: string): Promise<void> {

@@ -1,10 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import {
-  renamed,
-  seedsOf,
-  withNode,
-  withSeeds,
-} from '../../../ops/commands/node/add/configuration.ts';
+import { findSeeds } from '../../../ops/client/edit/seeds.ts';
+import { renamed, withNode, withSeeds } from '../../../ops/commands/node/add/configuration.ts';
+
+const seedsOf = (text: string) => findSeeds(text)?.seeds ?? null;
 
 const running = `# node-1 of the shop's cluster
 [cluster]
@@ -35,7 +33,7 @@ describe('a seed list', () => {
     const changed = withSeeds(running, ['node-1:7946', 'node-2:7946']);
     expect(changed).toBe(running.replace('"node-10:7946"', '"node-2:7946"'));
     expect(withSeeds('seed_nodes = [\n  "a:1",\n]\nx = 1\n', ['a:1', 'b:1'])).toBe(
-      'seed_nodes = ["a:1", "b:1"]\nx = 1\n',
+      'seed_nodes = [\n  "a:1",\n  "b:1",\n]\nx = 1\n',
     );
   });
 

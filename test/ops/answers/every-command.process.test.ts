@@ -22,12 +22,16 @@ function leavesOf(command: Command, path: readonly string[]): (readonly [string,
   return command.commands.flatMap((child) => leavesOf(child, [...path, child.name()]));
 }
 
+/** They work over ssh, also while no server answers. */
+const onHosts = /^(maintenance|node (address|restart|config|edit))\b/;
+
 /** All commands that take the address of a server. `conformance` has tests of its own. */
 const commands = leavesOf(
   createProgram(() => {}),
   [],
 ).flatMap(([name, { options }]) =>
   name !== 'conformance' &&
+  !onHosts.test(name) &&
   options.some(({ envVar }) => envVar === 'CLUSTER_NODES' || envVar === 'ALERTMANAGER_URL')
     ? [name]
     : [],

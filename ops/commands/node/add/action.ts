@@ -5,12 +5,13 @@ import { Failure } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
 import type { ConnectOptions } from '../../../client/connection.ts';
 import { listedAddress } from '../../../client/hosts-file.ts';
+import { type DuringOption, respectMarks } from '../../../client/maintenance/store.ts';
 import { connect } from '../../../connect/connect.ts';
 import { PodAdditionActions } from './pods.ts';
 import { type Addition, type AdditionEvent, runAddition } from './run.ts';
 import { LiveAdditionActions } from './steps.ts';
 
-export type NodeAddOptions = ConnectOptions & { readonly within: string };
+export type NodeAddOptions = ConnectOptions & DuringOption & { readonly within: string };
 
 const limits = { minFree: 2 ** 30, maxSkew: 500 };
 
@@ -24,6 +25,9 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   };
   const connection = await connect(options);
   const targets = await connection.targets();
+  // The seed list of every member changes too.
+  const alive = (await connection.serving()).map(({ id }) => id);
+  await respectMarks(connection, [...new Set([node, ...alive])], options);
   const { environment, statefulSet } = connection;
   // On a test host that shares its network with others, only sockets bound to its own address count as in use.
   const hosts = connection.testCluster?.hosts;

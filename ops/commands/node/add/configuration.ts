@@ -1,29 +1,21 @@
 // Edits configuration files as text when a node is added, so that comments and order are kept. Pure functions.
+import { findSeeds } from '../../../client/edit/seeds.ts';
+import {
+  addElement,
+  readSource,
+  readValues,
+  removeElement,
+  setKey,
+} from '../../../client/edit/toml.ts';
 
-/** The seed list in effect: `seed_nodes`, or the older `addrs` in its own table. May span several lines. */
-const seedList = /^([ \t]*(?:[\w.]+\.)?(?:seed_nodes|addrs)[ \t]*=[ \t]*)\[([^\]]*)\]/m;
-
-/** The node's advertised address: its name, or the IP address of the host that the text was copied from. */
-const ownAddress = /^([ \t]*(?:[\w.]+\.)?advertise_addr[ \t]*=[ \t]*)["'][^"']*?(:\d+)?["']/gm;
-
-/** Returns the seeds in order, or null if the text has no seed list. */
-export function seedsOf(text: string): readonly string[] | null {
-  const list = seedList.exec(text)?.[2];
-  if (list === undefined) return null;
-  return [...list.matchAll(/"([^"]*)"|'([^']*)'/g)].map(
-    ([, double, single]) => double ?? single ?? '',
-  );
-}
-
-/** Replaces the seed list, on one line. Returns the text unchanged if it has these seeds already. */
+/** Adds and removes single seeds, so that the list keeps its form. */
 export function withSeeds(text: string, seeds: readonly string[]): string {
-  const now = seedsOf(text);
-  if (now === null || (now.length === seeds.length && now.every((seed, at) => seed === seeds[at])))
-    return text;
-  return text.replace(
-    seedList,
-    (_, key: string) => `${key}[${seeds.map((seed) => JSON.stringify(seed)).join(', ')}]`,
-  );
+  const list = findSeeds(text);
+  if (list === null) return text;
+  const added = seeds.reduce((all, seed) => addElement(all, list.key, seed), text);
+  return list.seeds
+    .filter((seed) => !seeds.includes(seed))
+    .reduce((all, seed) => removeElement(all, list.key, seed), added);
 }
 
 /** Appends the new node to the seeds, with the port of the first seed. Each entry is `host:port`. */
@@ -47,8 +39,19 @@ export function renamed(
 ): string {
   // `node-1` must not match inside `node-10` or `old-node-1`. Dots are the only regex metacharacters in a node id.
   const name = new RegExp(`(?<![\\w-])${from.replaceAll('.', '\\.')}(?![\\w-])`, 'g');
-  const own = text
-    .replace(name, to)
-    .replace(ownAddress, (_, key: string, port = '') => `${key}"${to}${port}"`);
+  const list = findSeeds(text);
+  // The seed list is set aside meanwhile, because its comments are about other nodes.
+  let own = (list === null ? text : setKey(text, list.key, '[]')).replace(
+    /^[ \t]*#.*/gm,
+    (comment) => comment.replace(name, to),
+  );
+  for (const [key, value] of readValues(text)) {
+    const source = readSource(text, key) ?? '';
+    if (key === list?.key) own = setKey(own, key, source);
+    else if (/(^|\.)advertise_addr$/.test(key))
+      own = setKey(own, key, JSON.stringify(`${to}${/:\d+$/.exec(String(value))?.[0] ?? ''}`));
+    else if (typeof value === 'string' || Array.isArray(value))
+      own = setKey(own, key, source.replace(name, to));
+  }
   return withSeeds(own, seeds);
 }

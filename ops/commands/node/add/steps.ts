@@ -8,12 +8,15 @@ import type { CheckResult } from '../../../cli/check-list.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { waitUntil } from '../../../cli/wait.ts';
 import { waitFor } from '../../../client/cluster-client.ts';
+import { editConfig } from '../../../client/edit/config.ts';
+import { findSeeds } from '../../../client/edit/seeds.ts';
+import { findSyntaxError } from '../../../client/edit/toml.ts';
 import { logCommand } from '../../../client/log-command.ts';
 import { getPath, send } from '../../../client/node-api.ts';
 import { ports } from '../../../client/ports.ts';
 import { type Remote, remoteOn } from '../../../client/ssh.ts';
 import { answering, type Target } from '../../../client/targets.ts';
-import { renamed, seedsOf, withNode, withSeeds } from './configuration.ts';
+import { renamed, withNode } from './configuration.ts';
 import type { AdditionActions, Share } from './run.ts';
 
 const clusterPath = '/api/v1/cluster';
@@ -65,7 +68,7 @@ export class LiveAdditionActions implements AdditionActions {
     const { node } = this.#needs;
     const [pattern] = await this.#others();
     const text = await remoteOn(pattern, this.#needs.environment).readConfig();
-    const seeds = withNode(requireSeeds(pattern, text), node, ports.swim);
+    const seeds = withNode(requireSeeds(pattern, text).seeds, node, ports.swim);
     await this.#host.writeConfig(renamed(text, { from: pattern, to: node, seeds }));
   }
 
@@ -101,11 +104,17 @@ export class LiveAdditionActions implements AdditionActions {
     const { node, environment } = this.#needs;
     const changed: string[] = [];
     for (const other of await this.#others()) {
-      const host = remoteOn(other, environment);
-      const text = await host.readConfig();
-      const added = withSeeds(text, withNode(requireSeeds(other, text), node, ports.swim));
-      if (added === text) continue;
-      await host.writeConfig(added);
+      const { key, seeds } = requireSeeds(other, await remoteOn(other, environment).readConfig());
+      const add = withNode(seeds, node, ports.swim)[seeds.length];
+      if (add === undefined) continue;
+      // The node may have been removed by hand since it was last added.
+      const { warnings } = await editConfig(
+        { node: other, environment },
+        key,
+        { add },
+        { again: true },
+      );
+      for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
       changed.push(other);
     }
     return changed;
@@ -222,8 +231,11 @@ function failuresOf(checks: readonly CheckResult[]): readonly string[] {
     .map(({ name, detail }) => `${name}: ${detail}`);
 }
 
-function requireSeeds(node: string, text: string): readonly string[] {
-  const seeds = seedsOf(text);
+function requireSeeds(node: string, text: string): NonNullable<ReturnType<typeof findSeeds>> {
+  const error = findSyntaxError(text);
+  if (error !== null)
+    throw new Failure('check-failed', `The configuration of ${node} is not valid TOML: ${error}`);
+  const seeds = findSeeds(text);
   if (seeds !== null) return seeds;
   throw new Failure('check-failed', `The configuration of ${node} has no list \`seed_nodes\``, {
     hint: 'add it to `[cluster.discovery]`, with all nodes; you do not need to restart the node',

@@ -1,0 +1,184 @@
+// One edit of a text file on a host, which can be previewed, repeated and reverted.
+import { isUtf8 } from 'node:buffer';
+import { dirname } from 'node:path';
+import { Refusal } from '../../cli/failure.ts';
+import { quoteWord } from '../../cli/shell-quote.ts';
+import { type Host, readHostFile, replaceHostFile, runOnHost } from '../host-file.ts';
+import { openHistory, type PastEdit } from './history.ts';
+import { EditConflict, findManagedHeader, listChanges } from './lines.ts';
+
+export type Edit = {
+  /** The key; empty for a line. */
+  readonly subject: string;
+  /** Equal for the very same edit. */
+  readonly id: string;
+  readonly mayCreate?: boolean;
+  /** Returns the same text if there is nothing to do. May throw an EditConflict. */
+  apply(text: string): string;
+  /** Whether the subject is the same in both texts. Default: it is whenever the edit applies to both. */
+  isSame?(left: string, right: string): boolean;
+  /** Throws if the new text must not be installed. Returns warnings. */
+  validate?(before: string, after: string): Promise<readonly string[]>;
+};
+
+export type Reversal = {
+  readonly subject: string;
+  /** Default: the latest edit of the subject. */
+  readonly id?: string | undefined;
+  /** Null if the subject has changed since. */
+  apply(before: string, after: string, current: string): string | null;
+};
+
+export type EditOptions = { readonly dryRun?: boolean; readonly again?: boolean };
+export type Edited = {
+  readonly changed: boolean;
+  readonly diff: readonly string[];
+  readonly warnings: readonly string[];
+};
+
+const unchanged: Edited = { changed: false, diff: [], warnings: [] };
+const dayMs = 86_400_000;
+const bytesMax = 2 ** 20;
+
+async function openFile(host: Host, path: string) {
+  const [{ bytes, hasFolder }, history] = await Promise.all([
+    readHostFile(host, path),
+    openHistory(host, path),
+  ]);
+  const name = `${path} on ${host.node}`;
+  if (bytes !== null && (bytes.includes(0) || bytes.length > bytesMax))
+    throw new Refusal(`refused: ${name} is binary, UTF-16, or larger than 1 MiB`, {
+      hint: 'edit it by hand',
+    });
+  // Latin-1 keeps every byte of any other encoding.
+  const encoding = bytes === null || isUtf8(bytes) ? 'utf8' : 'latin1';
+  const whole = bytes?.toString(encoding);
+  const byteOrderMark = whole?.startsWith('\uFEFF') ? '\uFEFF' : '';
+  const text = whole?.slice(byteOrderMark.length) ?? null;
+  const edits = history.edits.filter(({ state, before }) => state !== 'begun' || before !== text);
+  const write = (next: string | null) =>
+    replaceHostFile(
+      host,
+      path,
+      bytes,
+      next === null ? null : Buffer.from(byteOrderMark + next, encoding),
+    );
+  return { name, text, hasFolder, history, edits, write };
+}
+
+function tryEdit(edit: Edit, text: string): string | EditConflict {
+  try {
+    return edit.apply(text);
+  } catch (error) {
+    if (error instanceof EditConflict) return error;
+    throw error;
+  }
+}
+
+function isRecent({ at }: PastEdit): boolean {
+  return Date.now() - Date.parse(at) < dayMs;
+}
+
+/** Throws if the same edit was made lately, and was undone by something other than a revert or a later edit. */
+function refusePutBack(name: string, edit: Edit, text: string, edits: readonly PastEdit[]): void {
+  const made = edits.filter(
+    (one) => one.state === 'made' && isRecent(one) && one.before !== one.after,
+  );
+  const same = made.findLast(({ id }) => id === edit.id);
+  if (same === undefined || edit.isSame?.(same.before ?? '', text) === false) return;
+  const isIn = (version: string) => tryEdit(edit, version) === version;
+  if (
+    made.slice(made.indexOf(same)).some(({ before, after }) => isIn(before ?? '') && !isIn(after))
+  )
+    return;
+  throw new Refusal(`put back: ${name} got this edit at ${same.at}, and has the old text again`, {
+    details: warnIfManaged(name, text),
+    hint: 'pause the configuration management of this host and fix the file at its source; then repeat the edit with --again',
+  });
+}
+
+function warnIfManaged(name: string, text: string): readonly string[] {
+  const header = findManagedHeader(text);
+  return header === undefined
+    ? []
+    : [`${name} is managed by a tool, so make the change at its source too: ${header}`];
+}
+
+export async function editFile(
+  host: Host,
+  path: string,
+  edit: Edit,
+  options: EditOptions,
+): Promise<Edited> {
+  const { name, text, hasFolder, history, edits, write } = await openFile(host, path);
+  if (text === null && !edit.mayCreate) throw new Refusal(`refused: ${name} does not exist`);
+  const before = text ?? '';
+  const after = tryEdit(edit, before);
+  if (after instanceof EditConflict)
+    throw new Refusal(`refused: ${name} ${after.message}`, {
+      hint: `see \`engram-ops ssh ${host.node} sudo cat -n ${quoteWord(path)}\``,
+    });
+  const { subject, id } = edit;
+  const record = (state: PastEdit['state']) =>
+    history.save([
+      ...edits,
+      {
+        at: new Date().toISOString(),
+        subject,
+        id,
+        before: text,
+        after,
+        hadFolder: hasFolder,
+        state,
+      },
+    ]);
+  if (after === before) {
+    // The revert that follows an edit without effect must not hit an unrelated one.
+    const open = edits.filter((one) => one.subject === subject && one.state !== 'reverted');
+    if (!options.dryRun && open.length > 0 && open.every((one) => one.id !== id))
+      await record('made');
+    return unchanged;
+  }
+  if (!options.again) refusePutBack(name, edit, before, edits);
+  const warnings = [
+    ...warnIfManaged(name, before),
+    ...((await edit.validate?.(before, after)) ?? []),
+  ];
+  if (!options.dryRun) {
+    await record('begun');
+    await write(after);
+    await record('made');
+  }
+  return { changed: true, diff: listChanges(before, after), warnings };
+}
+
+export async function revertFile(
+  host: Host,
+  path: string,
+  reversal: Reversal,
+  options: EditOptions,
+): Promise<Edited> {
+  const { name, text, history, edits, write } = await openFile(host, path);
+  const own = edits.filter(
+    ({ subject, id }) => subject === reversal.subject && id === (reversal.id ?? id),
+  );
+  const last = own.findLast(({ state }) => state !== 'reverted');
+  // One revert too many must not reach the work of another day.
+  if (last === undefined || (last !== own.at(-1) && !isRecent(last))) return unchanged;
+  const reverted = reversal.apply(last.before ?? '', last.after, text ?? '');
+  if (reverted === null)
+    throw new Refusal(`refused: ${name} has changed since the edit of ${last.at}`, {
+      details: listChanges(last.before ?? '', last.after),
+      hint: `find out who changed it; the earlier text is in ${history.path}`,
+    });
+  const next = reverted === '' && (last.before === null || text === null) ? null : reverted;
+  if (!options.dryRun) {
+    if (next !== text) await write(next);
+    // Fails, as it should, if others have put files there.
+    if (next === null && !last.hadFolder)
+      await runOnHost(host, `sudo -n rmdir ${quoteWord(dirname(path))}`);
+    const isUndone = (one: PastEdit) => one.id === last.id && one.before === last.before;
+    await history.save(edits.map((one) => (isUndone(one) ? { ...one, state: 'reverted' } : one)));
+  }
+  return { changed: next !== text, diff: listChanges(text ?? '', reverted), warnings: [] };
+}

@@ -1,0 +1,95 @@
+// Changes one line of a text, and takes a change back while keeping later ones. Pure functions.
+import { diffArrays } from 'diff';
+
+/** Why a text cannot be edited. The message continues "FILE on NODE". */
+export class EditConflict extends Error {}
+
+/** With their line breaks. */
+function splitLines(text: string): string[] {
+  return text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+}
+
+function trimBreak(line: string): string {
+  return line.replace(/\r?\n$/, '');
+}
+
+function hasLines(text: string, lines: string): boolean {
+  return `\n${text.replaceAll('\r\n', '\n')}\n`.includes(`\n${lines}\n`);
+}
+
+function matchBreaks(text: string, lines: string): string {
+  return lines.replace(/\r?\n/g, /\r?\n/.exec(text)?.[0] ?? '\n');
+}
+
+export function replaceLine(text: string, line: string, replacement: string): string {
+  const lines = splitLines(text);
+  const found = lines.flatMap((one, at) => (trimBreak(one) === line ? [at + 1] : []));
+  if (hasLines(text, replacement) && (found.length === 0 || hasLines(replacement, line)))
+    return text;
+  if (found.length === 0) throw new EditConflict(`has no line ${JSON.stringify(line)}`);
+  if (found.length > 1)
+    throw new EditConflict(`has that line ${found.length} times: lines ${found.join(', ')}`);
+  return lines
+    .map((one) =>
+      trimBreak(one) === line ? matchBreaks(text, replacement) + one.slice(line.length) : one,
+    )
+    .join('');
+}
+
+export function appendLines(text: string, lines: string): string {
+  if (hasLines(text, lines)) return text;
+  return text + matchBreaks(text, `${/[^\n]$/.test(text) ? '\n' : ''}${lines}\n`);
+}
+
+function compareLines(from: string, to: string) {
+  return diffArrays(splitLines(from), splitLines(to), {
+    comparator: (left, right) => trimBreak(left) === trimBreak(right),
+  });
+}
+
+/** Only the changed lines: their neighbours may hold secrets. */
+export function listChanges(from: string, to: string): readonly string[] {
+  return compareLines(from, to).flatMap(({ added, removed, value }) =>
+    added || removed ? value.map((line) => `${added ? '+' : '-'}${trimBreak(line)}`) : [],
+  );
+}
+
+/** For each line of `from`, its index in `to`, or -1. */
+function traceLines(from: string, to: string): readonly number[] {
+  let at = 0;
+  return compareLines(from, to).flatMap(({ added, removed, value }) => {
+    const places = value.map(() => (removed ? -1 : at++));
+    return added ? [] : places;
+  });
+}
+
+/** `current` without the change from `before` to `after`. Null if a line of that change has changed since. */
+export function revertLines(before: string, after: string, current: string): string | null {
+  if (current === after || current === before) return before;
+  const places = traceLines(after, current);
+  // Slot 0 is for what goes above the first line.
+  const slots = ['', ...splitLines(current)];
+  let [at, slot] = [0, 0];
+  for (const { added, removed, value } of compareLines(after, before)) {
+    if (added) {
+      slots[slot] += matchBreaks(current, `${value.map(trimBreak).join('\n')}\n`);
+      continue;
+    }
+    const own = places.slice(at, at + value.length);
+    at += value.length;
+    if (removed && own.includes(-1)) return null;
+    for (const place of removed ? own : []) slots[place + 1] = '';
+    slot = own.reduce((last, place) => Math.max(last, place + 1), slot);
+  }
+  return slots.join('');
+}
+
+/** The comment at the top of a file that says that a tool writes it. */
+export function findManagedHeader(text: string): string | undefined {
+  const sign =
+    /\b(puppet|chef|ansible|salt(stack)?|cloud-init|managed by|do not (edit|modify))(\b|_)/i;
+  return text
+    .split('\n', 15)
+    .find((line) => /^\s*(#|;|\/\/)/.test(line) && sign.test(line))
+    ?.trim();
+}

@@ -1,0 +1,34 @@
+// The mark of maintenance: who works on a node, why, and until when. Pure functions.
+import { visibleText } from '../../../cluster/contract/functions.ts';
+
+export const markPath = '/etc/engram/maintenance.json';
+
+export type Mark = {
+  readonly who: string;
+  /** Identifies the mark, because colleagues may share an account. */
+  readonly why: string;
+  /** ISO 8601. */
+  readonly until: string;
+  /** All that were marked together, which a stopped cluster cannot list. */
+  readonly nodes: readonly string[];
+};
+
+/** Null if the text is not a mark. */
+export function parseMark(text: string): Mark | null {
+  try {
+    const { who, why, until, nodes = [] } = JSON.parse(text.trim());
+    const isValid =
+      Array.isArray(nodes) && [who, why, until, ...nodes].every((one) => typeof one === 'string');
+    return isValid && !Number.isNaN(Date.parse(until)) ? { who, why, until, nodes } : null;
+  } catch {
+    return null;
+  }
+}
+
+export function hasExpired({ until }: Mark, now: number): boolean {
+  return Date.parse(until) <= now;
+}
+
+export function describeMark(node: string, { who, why, until }: Mark): string {
+  return visibleText(`${node} by ${who} until ${until}: ${why}`);
+}

@@ -1,0 +1,143 @@
+// `node restart`.
+import { parseDuration } from '../../../cli/duration.ts';
+import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
+import { print, printJson } from '../../../cli/output.ts';
+import { waitUntil } from '../../../cli/wait.ts';
+import type { ConnectOptions } from '../../../client/connection.ts';
+import { listConfigErrors, selectTextErrors } from '../../../client/edit/config.ts';
+import { configPath, readHostFile } from '../../../client/host-file.ts';
+import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
+import { connect } from '../../../connect/connect.ts';
+import { assessRestart, type Permission, type Subject } from './assess.ts';
+import { awaitComeback } from './comeback.ts';
+import { type OwnDrain, openDrain } from './drain.ts';
+import { explainAbsence, readService, restartService } from './service.ts';
+import { findAlive, type Look, lookAtCluster } from './views.ts';
+
+type Options = ConnectOptions &
+  DuringOption & {
+    readonly reboot?: boolean;
+    readonly dryRun?: boolean;
+    readonly wait: boolean;
+    readonly within?: string;
+  };
+type Plan = Permission & { readonly look: Look };
+type Restart = Subject & { readonly options: Options; readonly notes: string[] };
+
+/** Under load, a copy is behind or a node is suspect for a moment. */
+const calmMs = 4_000;
+/** With `--no-wait`, for the sake of a drain that an earlier call has left. */
+const briefMs = 20_000;
+
+export async function restartNode(name: string, options: Options): Promise<void> {
+  const { reboot = false, dryRun = false, during } = options;
+  const withinMs = parseDuration(options.within ?? (reboot ? '15m' : '2m'), '--within');
+  const connection = await connect(options);
+  const node = connection.requireNode(name);
+  if (connection.statefulSet)
+    throw new Failure('usage', `${node} is a pod, which has no service to restart`, {
+      hint: 'follow the runbook `restart-pods`',
+    });
+  const restart: Restart = {
+    node,
+    connection,
+    environment: connection.environment,
+    during,
+    options,
+    notes: [],
+  };
+  const [{ enabled, bootId }, marks] = await Promise.all([
+    readService(restart),
+    readMarks(connection, [node]),
+  ]);
+  refuseMarked(marks, during);
+  if (enabled.startsWith('masked') || (reboot && enabled === 'disabled'))
+    throw new Refusal(`refused: the service of ${node} is ${enabled}, so it would not come back`, {
+      hint: 'find out who did that, and why, before you change it',
+    });
+  const plan = await requirePermission(restart);
+  if (options.wait && plan.look.views.some((view) => view.node === node))
+    await requireValidConfig(restart);
+  if (!dryRun) await runRestart(restart, plan, withinMs, reboot ? bootId : null);
+  const { notes } = restart;
+  if (options.json) printJson({ node, restarted: !dryRun, reboot, reason: plan.reason, notes });
+  else print(dryRun ? `${node} can be restarted: ${plan.reason}` : `${node} restarted`);
+  for (const note of new Set(notes)) process.stderr.write(`note: ${note}\n`);
+}
+
+async function requirePermission(subject: Subject): Promise<Plan> {
+  const targets = await subject.connection.targets('named');
+  let plan: Plan | undefined;
+  let refusal: Refusal | undefined;
+  const isPermitted = async (): Promise<boolean> => {
+    const look = await lookAtCluster(targets);
+    const verdict = await assessRestart(subject, look);
+    if (verdict instanceof Refusal) refusal = verdict;
+    else plan = { ...verdict, look };
+    return plan !== undefined;
+  };
+  await waitUntil(isPermitted, { timeoutMs: calmMs, intervalMs: 1_000 });
+  if (plan === undefined) throw refusal;
+  return plan;
+}
+
+/** Other errors do not count, because the unit's variables may name other files. */
+async function requireValidConfig(subject: Subject): Promise<void> {
+  const { bytes } = await readHostFile(subject, configPath);
+  const details = selectTextErrors(await listConfigErrors(subject, String(bytes ?? '')));
+  if (details.length === 0) return;
+  throw new Refusal(
+    `refused: ${subject.node} is running, and would not start with its configuration`,
+    { details, hint: 'fix it with `engram-ops node config`' },
+  );
+}
+
+/** Returns whether the program has started. If the restart is not ordered, the drain ends again. */
+async function drainAndRestart(
+  restart: Restart,
+  { witness }: Plan,
+  drain: OwnDrain,
+): Promise<boolean> {
+  const { node, options, notes } = restart;
+  try {
+    if (witness && findAlive(witness, node)?.draining && !drain.isOpen())
+      notes.push(`${node} was drained before, and stays drained`);
+    if (witness && options.wait) {
+      // A sick node may be unable to drain, and the others elect new primaries without it.
+      await drain.begin(witness.url).catch((error: unknown) => {
+        if (error instanceof Failure && error.code === 'FORBIDDEN') throw error;
+        notes.push(`${node} could not be drained first: ${describeReason(error)}`);
+      });
+      // Meanwhile another node may have failed, or a colleague may have begun to restart one.
+      await requirePermission(restart);
+    }
+    return await restartService(restart, options.reboot === true);
+  } catch (error) {
+    if (witness) await drain.end(witness.url).catch(describeReason);
+    throw error;
+  }
+}
+
+async function runRestart(
+  restart: Restart,
+  plan: Plan,
+  withinMs: number,
+  oldBoot: string | null,
+): Promise<void> {
+  const { node, options, notes } = restart;
+  const drain = await openDrain(restart, notes);
+  const hasStarted = await drainAndRestart(restart, plan, drain);
+  const finish = async (timeoutMs: number): Promise<void> => {
+    if (!hasStarted) throw await explainAbsence(restart, 'its service did not start');
+    const { url, lacks } = await awaitComeback(restart, plan.look, timeoutMs, oldBoot);
+    if (lacks !== undefined) notes.push(`${node}: ${lacks}`);
+    if (url !== undefined) await drain.end(url);
+  };
+  if (options.wait) await finish(withinMs);
+  else if (drain.isOpen() || !hasStarted)
+    await finish(briefMs).catch((error: unknown) => notes.push(describeReason(error)));
+  if (drain.isOpen())
+    notes.push(
+      `${node} is still drained; the next \`engram-ops node restart ${node}\` ends that drain`,
+    );
+}

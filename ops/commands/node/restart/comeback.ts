@@ -1,0 +1,78 @@
+// Waits for a restarted node.
+import { formatDuration } from '../../../cli/duration.ts';
+import { describeReason } from '../../../cli/failure.ts';
+import { waitUntil } from '../../../cli/wait.ts';
+import type { Host } from '../../../client/host-file.ts';
+import { isMajority } from './majority.ts';
+import { explainAbsence, readService } from './service.ts';
+import {
+  findAlive,
+  hasExpiredCertificate,
+  type Look,
+  lookAtCluster,
+  readGroups,
+  selectMajority,
+} from './views.ts';
+
+/** `lacks`: what is still missing. `isBest`: the node itself can do no more about it. `url`: of a node that answers. */
+type Progress = { readonly lacks?: string; readonly isBest?: boolean; readonly url?: string };
+
+/** Time for a node that has just started to find the others. */
+const joinMs = 4_000;
+
+async function readProgress(node: string, before: Look): Promise<Progress> {
+  const look = await lookAtCluster([...before.views, ...before.silent]);
+  const own = look.views.find((view) => view.node === node);
+  const [witness] = selectMajority(look, node);
+  if (own && (!witness || look.silent.some(hasExpiredCertificate))) {
+    const hadMajority = selectMajority(before, node).length > 0;
+    return {
+      url: own.url,
+      isBest: witness !== undefined || !hadMajority,
+      lacks: 'it runs, but the other nodes cannot confirm that it has caught up',
+    };
+  }
+  if (!witness) {
+    const lacks = look.silent.find((one) => one.node === node)?.reason ?? 'it does not answer';
+    return { lacks, isBest: /answered 40[13]/.test(lacks) };
+  }
+  const start = findAlive(witness, node)?.started_at;
+  const wasHeard = before.views.some((view) => view.node === node);
+  const isOld = before.views.some((view) => findAlive(view, node)?.started_at === start);
+  if (start === undefined || isOld) return { lacks: 'the others do not see it' };
+  if (own ? !own.partition.is_majority : wasHeard) return { lacks: 'it does not serve' };
+  const groups = await readGroups(witness).catch(describeReason);
+  if (typeof groups === 'string') return { lacks: groups };
+  const behind = groups.find(
+    ({ holders, unreachable, lagging }) =>
+      [...unreachable, ...lagging].includes(node) &&
+      isMajority(holders.filter((id) => findAlive(witness, id)).length, holders.length),
+  );
+  return behind ? { lacks: `it has not caught up with ${behind.name}` } : { url: witness.url };
+}
+
+/** Throws as soon as the service has exited again. `oldBoot`: the id of the boot that has to end first. */
+export async function awaitComeback(
+  host: Host,
+  before: Look,
+  timeoutMs: number,
+  oldBoot: string | null,
+): Promise<Progress> {
+  let progress: Progress = { lacks: 'its host is not up again' };
+  let restarts: number | undefined;
+  let bestSince: number | undefined;
+  const isBack = async (): Promise<boolean> => {
+    const service = await readService(host).catch(describeReason);
+    if (typeof service === 'string' || service.bootId === oldBoot) return false;
+    if (oldBoot === null || !service.isBooting) {
+      restarts ??= service.restarts;
+      if (service.isDown || service.restarts > restarts)
+        throw await explainAbsence(host, 'its service has exited');
+    }
+    progress = await readProgress(host.node, before);
+    bestSince = progress.isBest ? (bestSince ?? Date.now()) : undefined;
+    return progress.lacks === undefined || Date.now() - (bestSince ?? Infinity) > joinMs;
+  };
+  if (await waitUntil(isBack, { timeoutMs, intervalMs: 500 })) return progress;
+  throw await explainAbsence(host, `after ${formatDuration(timeoutMs)}, ${progress.lacks}`);
+}

@@ -1,0 +1,21 @@
+import { during, type OpsCommand } from '../../../cli/options.ts';
+
+export function addNodeRestart(group: OpsCommand): void {
+  group
+    .command('restart')
+    .description(
+      'Restart a node over ssh: drain it, restart its service, wait until it has caught up, and undrain it. Exit code 1 if that would cost a majority, if the node is under maintenance, or if it does not come back.',
+    )
+    .argument('<node>', 'such as node-2')
+    .option('--reboot', 'reboot the whole host')
+    .option('--dry-run', 'only say whether the node can be restarted now')
+    .option('--no-wait', 'for a node that may not come back: neither drain it nor wait for it')
+    .option(
+      '--within <duration>',
+      'give up waiting after this time; default: 2m, or 15m with --reboot',
+    )
+    .addOption(during())
+    .clusterOptions()
+    .examples('node restart node-2 --dry-run', "node restart node-2 --reboot --during 'new kernel'")
+    .action(async (node, options) => (await import('./action.ts')).restartNode(node, options));
+}

@@ -1,0 +1,76 @@
+// The node's service, through ssh and systemd.
+import { visibleText } from '../../../../cluster/contract/functions.ts';
+import { Failure } from '../../../cli/failure.ts';
+import { quoteWord } from '../../../cli/shell-quote.ts';
+import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
+import { logCommand } from '../../../client/log-command.ts';
+import { loginFailed, remoteOn, runOverSsh } from '../../../client/ssh.ts';
+
+export type Service = {
+  readonly isDown: boolean;
+  readonly isFrozen: boolean;
+  readonly isBooting: boolean;
+  /** As `systemctl is-enabled` prints it. */
+  readonly enabled: string;
+  readonly bootId: string;
+  readonly restarts: number;
+};
+
+const lookMs = 15_000;
+const lookScript = `echo "active=$(systemctl is-active engram)"
+echo "enabled=$(systemctl is-enabled engram)"
+echo "system=$(systemctl is-system-running)"
+echo "boot=$(cat /proc/sys/kernel/random/boot_id)"
+systemctl show engram -p FreezerState -p NRestarts
+echo "process=$(grep '^State:' "/proc/$(systemctl show engram -p MainPID --value)/status")"`;
+
+/** `url`: of a node that is silent. It counts as frozen if it accepts a connection from its own host and stays silent. */
+export async function readService(host: Host, url?: string): Promise<Service> {
+  const probe =
+    url === undefined
+      ? ''
+      : `echo "probe=$(curl -s --noproxy '*' -m 4 -o /dev/null -w '%{time_connect}' ${quoteWord(`${url}/health/alive`)}; echo " $?")"`;
+  const ran = await runOverSsh(host.node, `${lookScript}\n${probe}`, host.environment, lookMs);
+  const out = requireSuccess(host, ran, 'look at the service');
+  return {
+    isDown: /^active=(inactive|failed|activating|deactivating)$/m.test(out),
+    isFrozen: /^(FreezerState=frozen|process=State:\s+T|probe=\S*[1-9]\S* 28$)/m.test(out),
+    isBooting: /^system=(initializing|starting)$/m.test(out),
+    enabled: /^enabled=(.*)/m.exec(out)?.[1] ?? '',
+    bootId: /^boot=(.*)/m.exec(out)?.[1] ?? '',
+    restarts: Number(/^NRestarts=(\d+)/m.exec(out)?.[1] ?? 0),
+  };
+}
+
+const notStarted = 47;
+
+/** False if systemd could not start the program. */
+export async function restartService(host: Host, isReboot: boolean): Promise<boolean> {
+  const script = `sudo -n systemctl thaw engram 2> /dev/null
+sudo -n systemctl daemon-reload || exit
+sudo -n systemctl reset-failed engram 2> /dev/null
+echo ordered
+sudo -n systemctl ${isReboot ? 'reboot' : `restart engram || exit ${notStarted}`}`;
+  const ran = await remoteOn(host.node, host.environment).run(script);
+  if (ran.code === notStarted) {
+    process.stderr.write(ran.err);
+    return false;
+  }
+  const isCutByReboot =
+    isReboot && (ran.code ?? loginFailed) === loginFailed && ran.out.includes('ordered');
+  if (!isCutByReboot)
+    requireSuccess(host, ran, isReboot ? 'order a reboot' : 'restart the service');
+  return true;
+}
+
+/** With the end of the service's log. */
+export async function explainAbsence(host: Host, why: string): Promise<Failure> {
+  const { out } = await runOnHost(host, 'sudo -n journalctl -u engram -n 30 -o cat --no-pager');
+  const lines = out
+    .split('\n')
+    .filter((line) => line !== '' && !/"level":"(info|debug)"/i.test(line));
+  return new Failure('check-failed', `${host.node} did not come back: ${why}`, {
+    details: lines.slice(-8).map((line) => visibleText(line)),
+    hint: `see \`${logCommand(host.node, 50)}\`; fix the cause and run the same command again, which also ends its drain`,
+  });
+}

@@ -1,0 +1,105 @@
+// How each node that answers sees the cluster.
+import type { ResponseOf } from '../../../../cluster/contract.ts';
+import { describeReason } from '../../../cli/failure.ts';
+import { isKnownAddress } from '../../../client/http.ts';
+import { get, getText } from '../../../client/node-api.ts';
+import type { Member, Target } from '../../../client/targets.ts';
+import type { Group } from './majority.ts';
+
+export type View = Target & {
+  readonly isInitialized: boolean;
+  readonly members: readonly Member[];
+  readonly partition: ResponseOf<'getPartitionStatus'>;
+};
+export type Silence = Target & { readonly reason: string };
+export type Look = { readonly views: readonly View[]; readonly silent: readonly Silence[] };
+
+const answerMs = 3_000;
+
+async function askNode({ node, url }: Target): Promise<View | Silence> {
+  const ask = async <Body>(path: string): Promise<Body> =>
+    JSON.parse(await getText(url, `/api/v1/cluster/${path}`, answerMs));
+  try {
+    const [{ members }, partition] = await Promise.all([
+      ask<ResponseOf<'getMembers'>>('members'),
+      ask<View['partition']>('partition/status'),
+    ]);
+    const { initialized: isInitialized } = await get(url, '/health');
+    return {
+      isInitialized,
+      node: members.find(({ local }) => local)?.id ?? node,
+      url,
+      members,
+      partition,
+    };
+  } catch (error) {
+    return { node: node.replace(/^\w+:\/\/|:\d+\/?$/g, ''), url, reason: describeReason(error) };
+  }
+}
+
+/** Asks the targets, and then the members that they know besides. */
+export async function lookAtCluster(targets: readonly Target[]): Promise<Look> {
+  const first = await Promise.all(targets.map(askNode));
+  const answered = first.filter((one) => 'members' in one);
+  const unheard = new Map(
+    answered
+      .flatMap(({ members }) => members)
+      .filter(
+        ({ id, http_address }) =>
+          isKnownAddress(http_address) && !answered.some(({ node }) => node === id),
+      )
+      .map(({ id, http_address }) => [http_address, id]),
+  );
+  const more = [...unheard].filter(([url]) => !first.some((one) => one.url === url));
+  const all = [...first, ...(await Promise.all(more.map(([url, node]) => askNode({ node, url }))))];
+  const views = all.filter((one) => 'members' in one);
+  const silent = all
+    .filter((one) => 'reason' in one)
+    .map((one) => ({ ...one, node: unheard.get(one.url) ?? one.node }));
+  return { views, silent: silent.filter((one) => !views.some(({ node }) => node === one.node)) };
+}
+
+/** The views with a majority of a cluster that the node is in; its own comes last. */
+export function selectMajority({ views }: Look, node: string): readonly View[] {
+  return views
+    .filter(
+      ({ partition, members, isInitialized }) =>
+        isInitialized && partition.is_majority && members.some(({ id }) => id === node),
+    )
+    .sort((left, right) => Number(left.node === node) - Number(right.node === node));
+}
+
+export function findAlive({ members }: View, node: string): Member | undefined {
+  return members.find(({ id, state }) => id === node && state === 'alive');
+}
+
+export function hasExpiredCertificate({ reason }: Silence): boolean {
+  return reason.includes('certificate has expired');
+}
+
+/** The catalog and all spaces. */
+export async function readGroups({ url, partition }: View): Promise<readonly Group[]> {
+  const [{ spaces }, { missing }] = await Promise.all([
+    get(url, '/api/v1/cluster/spaces'),
+    get(url, '/api/v1/cluster/replication/status'),
+  ]);
+  const away = partition.members.filter(({ state }) => state !== 'alive').map(({ id }) => id);
+  const listMissing = (space: string, why: string) =>
+    missing.flatMap(({ space_id, reason, node_id }) =>
+      space_id === space && reason === why ? (node_id ?? []) : [],
+    );
+  return [
+    {
+      name: 'the catalog',
+      holders: partition.members.map(({ id }) => id),
+      unreachable: away,
+      lagging: [],
+    },
+    ...spaces.map(({ id, primary_node, replicas }) => ({
+      name: `the space ${id}`,
+      holders: primary_node === null ? replicas : [primary_node, ...replicas],
+      unreachable: [...away, ...listMissing(id, 'unreachable')],
+      lagging: listMissing(id, 'lagging'),
+    })),
+  ];
+}
