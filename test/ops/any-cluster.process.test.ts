@@ -1,5 +1,5 @@
 // Commands about a cluster that nobody here keeps: someone names one of its nodes, as on an operator's host.
-import { readFile, stat } from 'node:fs/promises';
+import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createOps, type Ops } from './support/ops.ts';
@@ -13,7 +13,11 @@ beforeAll(async () => {
   const up = ['cluster', 'up', '--isolation', 'loopback', '--profile', 'fast', '--json'];
   const { nodes } = await keeper.json<{ nodes: { url: string }[] }>(up);
   settings = join(keeper.home, '..', `${keeper.home.split('/').at(-1)}-settings`);
-  operator = await createOps({ XDG_CONFIG_HOME: settings });
+  // This operator has the API only.
+  await mkdir(settings);
+  await writeFile(join(settings, 'ssh'), '#!/bin/sh\nexit 255\n', { mode: 0o755 });
+  const PATH = `${settings}:${process.env['PATH']}`;
+  operator = await createOps({ XDG_CONFIG_HOME: settings, PATH });
   const set = ['config', 'set', 'CLUSTER_NODES', nodes[1]?.url ?? ''];
   expect(await operator.run(set)).toMatchObject({ code: 0 });
 });
