@@ -93,6 +93,7 @@ test('the documented commands exist', () => {
     'engram-ops config show',
     'engram-ops config set',
     'engram-ops config unset',
+    'engram-ops config pin',
     'engram-ops partition status',
     'engram-ops partition check-recovery',
     'engram-ops diagnostics',
