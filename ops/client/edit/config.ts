@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Refusal } from '../../cli/failure.ts';
 import { configPath, type Host, requireSuccess, runOnHost } from '../host-file.ts';
+import { configWord } from '../ssh.ts';
 import { type Edit, type Edited, type EditOptions, editFile, revertFile } from './file.ts';
 import { EditConflict, revertLines } from './lines.ts';
 import {
@@ -42,16 +43,17 @@ function hasSameValue(key: string, left: string, right: string): boolean {
   return isDeepStrictEqual(readValues(left).get(key), readValues(right).get(key));
 }
 
-/** What `engram config check` on the host says against this text. Nothing is written there. */
+/** What `engram config check` on the host says against this text. */
 export async function listConfigErrors(host: Host, text: string): Promise<readonly string[]> {
-  // The stdin of a login may be a socket, which cannot be opened by name.
-  const ran = await runOnHost(
-    host,
-    'cat | sudo -n engram config check --no-host --config /dev/stdin',
-    text,
-  );
+  const script = `draft=$(dirname ${configWord})/.engram-ops-check-$$
+trap 'sudo -n rm -f "$draft"' EXIT
+trap 'exit 3' HUP INT TERM PIPE
+sudo -n install -m 600 /dev/null "$draft" && sudo -n tee "$draft" > /dev/null || exit 3
+sudo -n engram config check --no-host --config "$draft"`;
+  const ran = await runOnHost(host, script, text);
+  const said = ran.err.replace(/\/\S*\.engram-ops-check-\d+/g, configPath);
   if ((ran.code === 1 || ran.code === 2) && !/^sudo: (?!unable to resolve)/m.test(ran.err))
-    return ran.err.replaceAll('/dev/stdin', configPath).trim().split('\n');
+    return said.trim().split('\n');
   requireSuccess(host, ran, 'run `engram config check`');
   return [];
 }

@@ -82,9 +82,14 @@ async function requirePermission(subject: Subject): Promise<Plan> {
 }
 
 /** Other errors do not count, because the unit's variables may name other files. */
-async function requireValidConfig(subject: Subject): Promise<void> {
+async function requireValidConfig(subject: Restart): Promise<void> {
   const { bytes } = await readHostFile(subject, configPath);
-  const details = selectTextErrors(await listConfigErrors(subject, String(bytes ?? '')));
+  // A disk that is full or read-only prevents the check, and must not prevent the restart.
+  const errors = await listConfigErrors(subject, String(bytes ?? '')).catch((error: unknown) => {
+    subject.notes.push(describeReason(error));
+    return [];
+  });
+  const details = selectTextErrors(errors);
   if (details.length === 0) return;
   throw new Refusal(
     `refused: ${subject.node} is running, and would not start with its configuration`,
