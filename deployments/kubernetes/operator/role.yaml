@@ -22,7 +22,12 @@ rules:
   # upgrade run
   - { apiGroups: [""], resources: [pods], verbs: [delete] }
   # maintenance
-  - { apiGroups: [""], resources: [configmaps], resourceNames: [engram-maintenance], verbs: [get, patch] }
+  - {
+      apiGroups: [""],
+      resources: [configmaps],
+      resourceNames: [engram-maintenance],
+      verbs: [get, patch],
+    }
 ---
 # `engram-ops maintenance` keeps its marks in the annotations.
 apiVersion: v1
