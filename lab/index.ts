@@ -1,4 +1,6 @@
 // The only entry point of the lab: machines, faults that act from outside, and monitoring, for any system.
+
+export { createRecorder, type LabState } from './audit/recorder.ts';
 export { startKubernetes } from './containers/kubernetes.ts';
 export { whyNoContainers } from './containers/programs.ts';
 export { type Sandbox, startSandbox } from './containers/sandbox.ts';
@@ -7,6 +9,8 @@ export { PacketFilter } from './faults/packet-filter.ts';
 export { serveAsRelay } from './faults/relay.ts';
 export { Relays } from './faults/relays.ts';
 export { Throttle } from './faults/throttle.ts';
+export { type Furnishing, finishFurnishing, furnishDisk, noGreeting } from './lived-in/furnish.ts';
+export { drawHabits, type Firewall, firewallPackages } from './lived-in/habits.ts';
 export { scriptPath } from './location.ts';
 export {
   authorizeKey,
@@ -26,6 +30,7 @@ export { describeUnfitFolder, isOnOverlay } from './machines/disk-folder.ts';
 export { findInotifyShortage } from './machines/inotify.ts';
 export { Machine } from './machines/machine.ts';
 export { createBridge } from './machines/network.ts';
+export { providePackages } from './machines/packages.ts';
 export { probeMachines } from './machines/probe.ts';
 export { prepareReset } from './machines/reset.ts';
 export { followUnit, startScript } from './machines/unit.ts';

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 export function scriptPath(
   name: string,
-  folder: 'machines' | 'containers' | 'outer' | 'bin' = 'machines',
+  folder: 'machines' | 'containers' | 'outer' | 'bin' | 'audit' | 'lived-in' = 'machines',
 ): string {
   return fileURLToPath(new URL(`../lab/${folder}/${name}`, import.meta.url));
 }

@@ -1,6 +1,7 @@
 // `runbook-lab prepare`: builds the layers that a lab lacks.
 import { mkdirSync } from 'node:fs';
 import type { LabPlan } from '../file/plan.ts';
+import { firewallPackages } from '../lived-in/habits.ts';
 import { provideDebian } from '../machines/debian.ts';
 import { providePackages } from '../machines/packages.ts';
 import { probeMachines } from '../machines/probe.ts';
@@ -22,9 +23,19 @@ export async function prepare({ hosts }: LabPlan): Promise<LabSpec['layers']> {
     printStage(stage ?? 'building the Debian image; this happens once and takes about two minutes'),
   );
   const layers: Record<string, readonly string[]> = {};
-  for (const { name, packages } of hosts)
-    layers[name] = await providePackages(debian, packages, () =>
+  const provide = (packages: readonly string[]) =>
+    providePackages(debian, packages, () =>
       printStage(`installing ${packages.join(', ')}; this happens once`),
     );
+  // Another seed needs other firewalls.
+  if (hosts.some(({ furnishing }) => furnishing))
+    await Promise.all(Object.values(firewallPackages).map(provide));
+  for (const { name, packages, furnishing } of hosts)
+    layers[name] = [
+      ...new Set([
+        ...(await provide(packages)).slice(0, -1),
+        ...(await provide(firewallPackages[furnishing?.firewall ?? 'none'])),
+      ]),
+    ];
   return layers;
 }

@@ -29,12 +29,13 @@ export function defineProgram(program: Command, args: readonly string[]): void {
     );
   addStarting(program);
   addRunning(program, args);
-  addFault(program, async (_, lab) => {
-    const { code, stdout, stderr } = await askSupervisor(selectLab(lab).name, args);
-    process.stdout.write(stdout);
-    process.stderr.write(stderr);
-    process.exitCode = code;
-  });
+  addFault(program, (_, lab) => forwardToLab(lab, args));
+  program
+    .command('record')
+    .description("print the state of all hosts as JSON, for a fixture's audit")
+    .addOption(labOption())
+    .addHelpText('after', examples('record > before.json'))
+    .action(({ lab }: Shared) => forwardToLab(lab, ['record']));
   // Listed for the help. The launcher runs it, because it must work without a bundle.
   program.command(
     'container',
@@ -46,6 +47,13 @@ export function defineProgram(program: Command, args: readonly string[]): void {
   program
     .command('relay', { hidden: true })
     .action(() => serveAsRelay().then(() => process.exit()));
+}
+
+async function forwardToLab(lab: string | undefined, args: readonly string[]): Promise<void> {
+  const { code, stdout, stderr } = await askSupervisor(selectLab(lab).name, args);
+  process.stdout.write(stdout);
+  process.stderr.write(stderr);
+  process.exitCode = code;
 }
 
 function addStarting(program: Command): void {

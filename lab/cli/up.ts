@@ -126,5 +126,6 @@ export function describeLab({ name, file, seed, endsAt, hosts }: LabRecord) {
     hosts,
     shell: shellLine([login(operatorHost)]),
     scenarioShell: shellLine([scenarioShell]),
+    record: shellLine([...labProgram, 'record', '--lab', name]),
   };
 }

@@ -1,4 +1,6 @@
 // What a lab consists of once its file has been read and its hosts drawn. Plain data, which the supervisor gets as JSON.
+
+import type { Furnishing } from '../lived-in/furnish.ts';
 import type { Service } from './schema.ts';
 
 export type Variables = Readonly<Record<string, string>>;
@@ -16,6 +18,8 @@ export type PlannedHost = {
   readonly files: readonly PlannedFile[];
   readonly setup: string | undefined;
   readonly service: Service | undefined;
+  /** Absent: the host is bare. */
+  readonly furnishing?: Furnishing;
   readonly variables: Variables;
 };
 

@@ -1,8 +1,11 @@
 // Reads a lab file, and the files that it names, into a plan.
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Furnishing } from '../lived-in/furnish.ts';
+import { drawHabits, type Habits } from '../lived-in/habits.ts';
 import { LabError } from '../system/error.ts';
 import { drawNames, shuffle } from './draw.ts';
+import { unitOf } from './host.ts';
 import { monitoringFiles } from './monitoring-files.ts';
 import {
   addressOf,
@@ -40,7 +43,7 @@ export function readLab(path: string, options: ReadOptions = {}): LabPlan {
   const hosts: PlannedHost[] = [];
   const add = (
     at: KeyPath,
-    { packages, files, setup, service }: Contents & { readonly service?: Service | undefined },
+    { packages, files, setup, service, livedIn }: Contents & Partial<LabFile['hosts'][string]>,
     more: readonly PlannedFile[] = [],
   ): void => {
     const group = String(at.at(-1));
@@ -59,6 +62,9 @@ export function readLab(path: string, options: ReadOptions = {}): LabPlan {
         setup,
         service,
         variables,
+        ...(livedIn && {
+          furnishing: planFurnishing(file, service, drawHabits(options.seed, name)),
+        }),
         files: [...more, ...read],
       });
     }
@@ -73,6 +79,25 @@ export function readLab(path: string, options: ReadOptions = {}): LabPlan {
     );
   const variables = { ...lists('LAB_HOSTS'), ...lists('LAB_SHUFFLED', options.seed) };
   return { hosts, ready: file.ready, variables };
+}
+
+/** The ports of all groups are open, because a spare host may become a member. */
+function planFurnishing(
+  { hosts, monitoring }: LabFile,
+  service: Service | undefined,
+  habits: Habits,
+): Furnishing {
+  const served = Object.values(hosts).flatMap((group) => group.service?.ports ?? []);
+  const scraped = Object.values(monitoring?.targets ?? {})
+    .flat()
+    .map((target) => Number(target.split(':')[1]));
+  return {
+    ...habits,
+    unit: service && unitOf(service),
+    tcp: [...new Set([...served, ...scraped])],
+    udp: [],
+    volume: service?.data,
+  };
 }
 
 function open(path: string): YamlFile {

@@ -46,6 +46,12 @@ const group = z
       .optional()
       .describe('Fixed host names, instead of `count`.'),
     ...contents,
+    livedIn: z
+      .boolean()
+      .default(false)
+      .describe(
+        'Adds a firewall, a neighbouring service and other things that a page must leave alone.',
+      ),
     service: service.optional().describe('What the faults act on.'),
   })
   .refine((each) => each.count === undefined || each.names === undefined, {

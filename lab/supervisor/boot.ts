@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { cleanEnvironment, type Host, unitOf } from '../file/host.ts';
 import { gateway, operatorHost, type PlannedFile, sharedFolder } from '../file/plan.ts';
 import type { Service } from '../file/schema.ts';
+import { finishFurnishing, furnishDisk } from '../lived-in/furnish.ts';
 import { authorizeKey, createKey, type SshKey, writeHostNames } from '../machines/access.ts';
 import { groupOf } from '../machines/control-groups.ts';
 import { allowReboots } from '../machines/debian.ts';
@@ -41,9 +42,13 @@ export async function bootHosts(spec: LabSpec): Promise<readonly Host[]> {
     await host.machine.mount(layers[host.name] ?? []);
     writeHostNames(host.machine, machines);
     await install(host, key);
+    if (host.furnishing) await furnishDisk(host.machine, host.furnishing);
     await host.machine.boot();
   }
   await Promise.all(machines.map((machine) => machine.up()));
+  await Promise.all(
+    hosts.map(({ machine, furnishing }) => furnishing && finishFurnishing(machine, furnishing)),
+  );
   return hosts;
 }
 

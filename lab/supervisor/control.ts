@@ -1,9 +1,10 @@
-// The socket of a running lab. It takes the arguments of `runbook-lab fault`, from the real host or from a scenario.
+// The socket of a running lab. It takes the arguments of `runbook-lab fault` and `record`, from the real host or from a scenario.
 import { once } from 'node:events';
 import { chmodSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { json, text } from 'node:stream/consumers';
+import type { LabState } from '../audit/recorder.ts';
 import { addFault } from '../faults/command.ts';
 import type { Faults } from '../faults/faults.ts';
 import { scriptPath } from '../location.ts';
@@ -18,12 +19,16 @@ function socketOf(lab: string): string {
   return `/proc/self/fd/${openSync(labFiles(lab).control, 'r')}/socket`;
 }
 
-export async function serveControl(lab: string, faults: Faults): Promise<void> {
+export async function serveControl(
+  lab: string,
+  faults: Faults,
+  record: () => Promise<LabState>,
+): Promise<void> {
   const client = readFileSync(scriptPath('control-client.sh'));
   writeFileSync(join(labFiles(lab).control, 'runbook-lab'), client, { mode: 0o755 });
   const server = createServer((incoming, response) => {
     text(incoming)
-      .then((body) => answer(body.split('\0').slice(0, -1), faults))
+      .then((body) => answer(body.split('\0').slice(0, -1), faults, record))
       .then(
         (result) => response.end(JSON.stringify(result)),
         () => response.destroy(),
@@ -35,7 +40,11 @@ export async function serveControl(lab: string, faults: Faults): Promise<void> {
   chmodSync(path, 0o666);
 }
 
-async function answer(args: readonly string[], faults: Faults): Promise<Answer> {
+async function answer(
+  args: readonly string[],
+  faults: Faults,
+  record: () => Promise<LabState>,
+): Promise<Answer> {
   const result = { code: 0, stdout: '', stderr: '' };
   const writeOut = (more: string): void => {
     result.stdout += more;
@@ -43,9 +52,12 @@ async function answer(args: readonly string[], faults: Faults): Promise<Answer> 
   const writeErr = (more: string): void => {
     result.stderr += more;
   };
-  result.code = await runCommandLine(args, { writeOut, writeErr }, (program) =>
-    addFault(program, async (work) => writeOut(await work(faults))),
-  );
+  result.code = await runCommandLine(args, { writeOut, writeErr }, (program) => {
+    addFault(program, async (work) => writeOut(await work(faults)));
+    program
+      .command('record', { hidden: true })
+      .action(async () => writeOut(`${JSON.stringify(await record())}\n`));
+  });
   return result;
 }
 

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { assignments, cleanEnvironment } from '../file/host.ts';
 import { operatorHost } from '../file/plan.ts';
+import { noGreeting } from '../lived-in/furnish.ts';
 import type { Machine } from '../machines/machine.ts';
 import { labFiles } from '../state/labs.ts';
 import { shellLine } from '../system/quote.ts';
@@ -45,7 +46,7 @@ export function writeLogins(machine: Machine, { record, plan }: LabSpec): void {
   write(files.login(machine.name), [...(isOperator ? hidden : []), ...asUser]);
   if (isOperator)
     write(files.scenarioShell, [
-      ...[...asUser, 'env', ...assignments(plan.variables)],
+      ...[...asUser, 'env', noGreeting, ...assignments(plan.variables)],
       ...after(`PATH=${controlMount}:$PATH`),
     ]);
 }

@@ -1,7 +1,10 @@
 // Runs inside the namespaces of a lab: reads its spec from stdin, brings it up, and serves it until its time is over.
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { createRecorder } from '../audit/recorder.ts';
 import { Faults } from '../faults/faults.ts';
+import { sharedFolder } from '../file/plan.ts';
+import { labFiles } from '../state/labs.ts';
 import { LabError } from '../system/error.ts';
 import { bootHosts } from './boot.ts';
 import { serveControl } from './control.ts';
@@ -26,7 +29,12 @@ export async function supervise(): Promise<void> {
     say({ stage: `booting ${spec.plan.hosts.length} machines` });
     const hosts = await bootHosts(spec);
     hasBooted = true;
-    await serveControl(spec.record.name, new Faults(hosts));
+    const share = { folder: labFiles(spec.record.name).shared, mount: sharedFolder };
+    const record = createRecorder(
+      hosts.map(({ machine }) => machine),
+      share,
+    );
+    await serveControl(spec.record.name, new Faults(hosts), record);
     await setUpHosts(hosts, spec, (stage) => say({ stage }));
     detach();
     say({ isUp: true });

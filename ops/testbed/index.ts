@@ -13,6 +13,7 @@ export {
 } from './faults/fault.ts';
 export { kindOf } from './hosts/kinds.ts';
 export { provideBase, whyNoMachines } from './hosts/machine/base.ts';
+export { provideExtraLayers } from './hosts/machine/lived-in.ts';
 export { whyNoPacketFilter } from './hosts/namespace/probe.ts';
 export { makeSecrets } from './nodes/secrets.ts';
 export { plainOperatorPrefix } from './sandbox/plain-operator.ts';

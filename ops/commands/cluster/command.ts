@@ -55,6 +55,7 @@ function upCommand(): OpsCommand {
         .env('ENGRAM_ISOLATION'),
     );
   return withHostOptions(command)
+    .addOption(livedInOption())
     .addOption(json())
     .examples(
       'cluster up --nodes 3',
@@ -68,6 +69,13 @@ function upCommand(): OpsCommand {
       'cluster up --monitoring',
     )
     .action(async (options) => (await import('./up.ts')).clusterUp(options));
+}
+
+function livedInOption(): Option {
+  return new Option(
+    '--lived-in [firewall]',
+    'machines get a default-deny firewall, a neighbouring service, and settings of their own; by default, the seed chooses a firewall for each',
+  ).choices(['nftables', 'iptables', 'ufw', 'none']);
 }
 
 /** Options about what the hosts have, and what is around them. */

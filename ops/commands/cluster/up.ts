@@ -11,6 +11,7 @@ import {
   type ClusterSpec,
   checkClusterName,
   claimCluster,
+  clusterFiles,
   createHome,
   type Installed,
   type Isolation,
@@ -22,6 +23,7 @@ import {
   type Profile,
   plainOperatorPrefix,
   provideBase,
+  provideExtraLayers,
   type Ready,
   readRelease,
   reuseIdleMachines,
@@ -38,6 +40,7 @@ export type UpOptions = WorldOptions & {
   /** Takes precedence over `isolation`, the older option, which does not support machines. */
   readonly hosts?: keyof typeof isolationOf | 'auto';
   readonly isolation: Isolation | 'auto';
+  readonly livedIn?: true | NonNullable<ClusterSpec['livedIn']>['firewall'];
   readonly keys?: boolean;
   readonly tls?: boolean;
   readonly monitoring?: boolean;
@@ -85,12 +88,13 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   const world = fitToHosts(drawn, options, isolation);
   const monitoring = readMonitoring(options, isolation);
   const base = isolation === 'machine' ? await provideBase() : undefined;
+  const livedIn = await prepareLivedIn(options, world, base);
   const secrets = options.keys ? await makeSecrets() : undefined;
   const { profile, start, tls = false } = options;
-  // Monitoring runs in the supervisor until that ends, and installing Engram changes too much for a reset.
-  const isReusable = base !== undefined && installed === 'all' && !monitoring;
+  // Monitoring runs in the supervisor until that ends, and an installation or a neighbour changes too much for a reset.
+  const isReusable = base !== undefined && installed === 'all' && !monitoring && !livedIn;
   const owner = isReusable ? options.reuseWhile : undefined;
-  const hostsAre = { version, start, base, secrets, tls, installed, monitoring, owner };
+  const hostsAre = { version, start, base, secrets, tls, installed, monitoring, owner, livedIn };
   const { nodes, spares, spaces, dataVolume } = world;
   const { folder, ready } = await startCluster(home, options.name, (name) => ({
     ...hostsAre,
@@ -110,6 +114,23 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   if (isolation === 'loopback') process.stderr.write(loopbackWarning);
   if (options.json) printJson(asJson(ready, world, folder, started));
   else print(asText(ready, world, started));
+}
+
+async function prepareLivedIn(
+  { livedIn }: UpOptions,
+  { seed }: World,
+  base: ClusterSpec['base'],
+): Promise<ClusterSpec['livedIn']> {
+  if (livedIn === undefined) return undefined;
+  if (base === undefined)
+    throw new Failure('could-not', 'Only machines can be lived in', {
+      hint: 'add `--hosts machines`, or omit --lived-in',
+    });
+  return {
+    seed,
+    firewall: livedIn === true ? undefined : livedIn,
+    layers: await provideExtraLayers(base),
+  };
 }
 
 function fitToHosts(world: World, { dataVolume }: UpOptions, isolation: Isolation): World {
@@ -218,6 +239,19 @@ function asJson({ record, nodes }: Ready, world: World, folder: string, started:
     profile: record.profile,
     shell: line(operatorPrefix(record, folder, directory)),
     operator_shell: line(plainOperatorPrefix(record, folder, { directory, members: world.nodes })),
+    record:
+      record.isolation === 'machine'
+        ? line([
+            'curl',
+            '-sS',
+            '--fail-with-body',
+            '--noproxy',
+            '*',
+            '--unix-socket',
+            clusterFiles(folder).control,
+            'http://localhost/record',
+          ])
+        : '',
     seed: world.seed ?? null,
     nodes: record.hosts.map(({ id, url }) => {
       const pid = outsidePid(record, nodes.find((node) => node.id === id)?.pid);

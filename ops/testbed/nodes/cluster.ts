@@ -1,5 +1,5 @@
 // What the three kinds of hosts have in common. The rest of the testbed asks only through these interfaces.
-import type { Machine } from '../../../lab/index.ts';
+import type { LabState, Machine } from '../../../lab/index.ts';
 import type { ClusterRecord } from '../state/record.ts';
 import type { ClusterSpec } from '../state/spec.ts';
 import type { NamedFiles } from './node-config.ts';
@@ -38,6 +38,8 @@ export type Cluster = {
   remove(): Promise<void>;
   /** Absent if hosts cannot be switched off and on. */
   readonly machineOf?: (id: string) => Machine | undefined;
+  /** For the audit. Absent if the hosts have no disks of their own. */
+  readonly recordHosts?: () => Promise<LabState>;
   /** Absent if the hosts serve one cluster only. */
   readonly recycling?: {
     /** Resolves to undefined if all is as it was after the boot, otherwise to the first difference. */

@@ -89,3 +89,24 @@ faults = true
 faults_file = ${JSON.stringify(faults)}
 `;
 }
+
+/** The same file after years in an editor: comments, on most hosts a list of several lines, and settings of this host. */
+export function formatByHand(config: string, number: number): string {
+  const spreadList = (_: string, seeds: string): string =>
+    [
+      'seed_nodes = [',
+      ...seeds.split(', ').map((seed, index) => `    ${seed},   # rack ${index + 1}`),
+      ']',
+    ].join('\n');
+  const text = config
+    .replace('[cluster]\n', '# Ask the storage team before you change this table.\n[cluster]\n')
+    .replace(
+      /^http_bind = .*/m,
+      `$&   # the load balancer has its own address\nnames = [ 'kv${number % 90}.example' ]`,
+    )
+    .replace(
+      /^data_root = .*/m,
+      `$&\n  checkpoint_bytes   = ${32 + (number % 3) * 8}_000_000  # measured on this disk`,
+    );
+  return number % 3 === 0 ? text : text.replace(/^seed_nodes = \[(.*)\]$/m, spreadList);
+}

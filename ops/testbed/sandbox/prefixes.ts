@@ -1,5 +1,6 @@
 // Command prefixes that run something in a cluster's sandbox, as its operator, or on a node's host.
 
+import { noGreeting } from '../../../lab/index.ts';
 import { kindOf } from '../hosts/kinds.ts';
 import { asOperator } from '../hosts/machine/operator.ts';
 import { nsenter } from '../nodes/enter-script.ts';
@@ -31,6 +32,7 @@ export function operatorPrefix(
   return [
     ...machine,
     ...asOperator,
+    noGreeting,
     // Only commands about test clusters need it.
     `ENGRAM_OPS_HOME=${controlMountPath}`,
   ];

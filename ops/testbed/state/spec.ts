@@ -1,4 +1,6 @@
 // What `cluster up` asks of a supervisor.
+
+import type { Firewall } from '../../../lab/index.ts';
 import type { ClusterRecord } from './record.ts';
 
 /** Initial state of the machines: Engram installed but not configured, only an operator's account, or a bare Debian. */
@@ -29,6 +31,16 @@ export type ClusterSpec = {
   readonly spaces: readonly string[];
   /** On machines, `/var/lib/engram` is a volume of its own. */
   readonly dataVolume: boolean;
+  /** Absent: the hosts are bare. Only for machines. */
+  readonly livedIn?: LivedIn | undefined;
+};
+
+export type LivedIn = {
+  readonly seed: number | undefined;
+  /** Undefined: the seed chooses one for each host. */
+  readonly firewall: Firewall | undefined;
+  /** Further layers, for each firewall and for the operator. */
+  readonly layers: Readonly<Record<string, readonly string[]>>;
 };
 
 /** Both layers, the upper one first, as overlayfs expects them. */

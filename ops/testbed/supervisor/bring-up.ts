@@ -1,10 +1,11 @@
 // Starts the nodes of a cluster, waits for membership, initializes the cluster and creates spaces.
 import { writeFileSync } from 'node:fs';
+import { drawHabits } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import { get, post } from '../../client/node-api.ts';
 import type { Cluster } from '../nodes/cluster.ts';
-import { namedFiles, nodeConfig } from '../nodes/node-config.ts';
+import { formatByHand, namedFiles, nodeConfig } from '../nodes/node-config.ts';
 import type { NodeHost } from '../nodes/node-host.ts';
 import { readLogSince } from '../nodes/node-log.ts';
 import { nodeFiles } from '../state/layout.ts';
@@ -30,7 +31,9 @@ export async function bringUp(cluster: Cluster, spec: ClusterSpec): Promise<read
         isKeyed: spec.secrets !== undefined,
         tls: spec.tls ?? false,
       });
-      writeFileSync(files.config, nodeConfig(cluster.record.profile, members, host, named));
+      const config = nodeConfig(cluster.record.profile, members, host, named);
+      const habits = spec.livedIn && drawHabits(spec.livedIn.seed, host.id);
+      writeFileSync(files.config, habits ? formatByHand(config, habits.number) : config);
     }
     const starts = await Promise.allSettled(nodes.map((host) => host.start()));
     const failed = starts.find((start) => start.status === 'rejected');

@@ -3,7 +3,7 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { json } from 'node:stream/consumers';
-import type { Machine } from '../../../lab/index.ts';
+import type { LabState, Machine } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { answerFaults, type FaultAnswer } from '../faults/answer.ts';
 import type { FaultRegistry } from '../faults/registry.ts';
@@ -33,7 +33,7 @@ export interface Controlled {
   reuse(spec: ClusterSpec): Promise<Ready>;
 }
 
-type Result = ClusterStatus | Done | FaultAnswer | Ready;
+type Result = ClusterStatus | Done | FaultAnswer | Ready | LabState;
 
 export class ControlServer {
   readonly #controlled: Controlled;
@@ -79,6 +79,7 @@ export class ControlServer {
     if (method === 'POST' && resource === 'end') return this.#end(id);
     if (method === 'POST' && resource === 'reuse')
       return this.#reuse((await json(request)) as ClusterSpec, response);
+    if (resource === 'record' && cluster.recordHosts) return cluster.recordHosts();
     if (resource === 'faults') return answerFaults(faults, request, id);
     const host = cluster.hosts.find((candidate) => candidate.id === id);
     if (resource !== 'nodes' || host === undefined)

@@ -8,6 +8,8 @@ import {
   createBridge,
   createKey,
   detachVolume,
+  finishFurnishing,
+  furnishDisk,
   type GroupOwner,
   groupOf,
   Machine,
@@ -23,15 +25,22 @@ import { NodeHost } from '../../nodes/node-host.ts';
 import { gateway } from '../../nodes/prepare.ts';
 import { clusterFiles, controlMountPath, nodeFiles, programs } from '../../state/layout.ts';
 import type { ClusterRecord } from '../../state/record.ts';
-import type { Base, ClusterSpec, Installed } from '../../state/spec.ts';
+import type { Base, ClusterSpec, Installed, LivedIn } from '../../state/spec.ts';
 import { provideArchive } from './base.ts';
 import { filesWithNames, linkMachine, writeKnownHosts } from './identity.ts';
-import { configOnMachine, dataOnMachine, dataVolume, linkNodeFiles } from './node-files.ts';
+import { planFurnishing, writeSshNames } from './lived-in.ts';
+import {
+  configOnMachine,
+  dataOnMachine,
+  dataVolume,
+  linkNodeFiles,
+  provideVolume,
+} from './node-files.ts';
 import { asOperator, bringArchive, writeFirstLoginKey, writeOperator } from './operator.ts';
 import { UnitLauncher } from './unit-launcher.ts';
 
 /** A folder that all machines share, like a network share. */
-const sharedFolder = '/mnt/backups';
+export const sharedFolder = '/mnt/backups';
 
 const rootPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -57,6 +66,8 @@ export type MachineSetOptions = {
   readonly installed: Installed;
   /** Undefined if the machines are not to be used again. */
   readonly owner: string | undefined;
+  readonly dataVolume: boolean;
+  readonly livedIn?: LivedIn | undefined;
 };
 
 /** Boots all machines. Resolves when all of them accept logins. */
@@ -92,15 +103,7 @@ export async function createMachines(options: MachineSetOptions): Promise<{
     address: gateway.replace(/\d+$/, String(operatorHost)),
     shared: [share, `${files.controlMount}:${controlMountPath}/${record.name}`],
   });
-  const key = await createKey(folder);
-  const all = [...nodes, operator];
-  for (const machine of all) {
-    await install(machine, key, options);
-    writeHostNames(machine, all);
-    if (machine === operator && options.installed !== 'nothing') writeKnownHosts(operator, nodes);
-    await machine.boot();
-  }
-  await Promise.all(all.map((machine) => machine.up()));
+  await bootMachines(nodes, operator, options);
   const sandbox = {
     ...record.sandbox,
     operator: { pid: operator.leader, network: namespaceOf('net', operator.leader) },
@@ -109,13 +112,54 @@ export async function createMachines(options: MachineSetOptions): Promise<{
   return { record: { ...record, sandbox }, machines: { nodes, operator, reset } };
 }
 
+async function bootMachines(
+  nodes: readonly Machine[],
+  operator: Machine,
+  options: MachineSetOptions,
+): Promise<void> {
+  const { folder, installed, livedIn } = options;
+  const key = await createKey(folder);
+  const all = [...nodes, operator];
+  const furnishings = nodes.map(
+    ({ name }) => livedIn && planFurnishing(livedIn, name, options.dataVolume),
+  );
+  for (const [index, machine] of all.entries()) {
+    const furnishing = furnishings[index];
+    await install(
+      machine,
+      key,
+      livedIn?.layers[furnishing?.firewall ?? operatorName] ?? [],
+      options,
+    );
+    writeHostNames(machine, all);
+    if (furnishing) {
+      await provideVolume(machine, options, folder);
+      await furnishDisk(machine, furnishing);
+    }
+    await machine.boot();
+  }
+  if (installed !== 'nothing') writeKnownHosts(operator, nodes);
+  if (installed !== 'nothing' && livedIn) writeSshNames(operator, nodes);
+  await Promise.all(
+    all.map(async (machine, index) => {
+      await machine.up();
+      if (furnishings[index]) await finishFurnishing(machine, furnishings[index]);
+    }),
+  );
+}
+
 /** Mounts the machine's disk, and writes what it has at its first boot. */
-async function install(machine: Machine, key: SshKey, options: MachineSetOptions): Promise<void> {
+async function install(
+  machine: Machine,
+  key: SshKey,
+  packages: readonly string[],
+  options: MachineSetOptions,
+): Promise<void> {
   const { folder, base, version, installed } = options;
-  const [, debian] = base;
+  const [engram, debian] = base;
   const isOperator = machine.name === operatorName;
   const isReady = installed === 'all' || (installed === 'operator' && isOperator);
-  await machine.mount(isReady ? base : [debian]);
+  await machine.mount([...(isReady ? [engram] : []), ...packages, debian]);
   machine.write('etc/machine-id', '');
   allowReboots(machine);
   // The account that the documentation page for the operator's host creates.

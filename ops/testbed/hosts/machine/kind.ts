@@ -1,6 +1,11 @@
 // Hosts as Debian machines of the lab, with the shipped unit. Only this kind proves a page.
 import { join } from 'node:path';
-import { removeGroups, removeOldGroups, scriptPath } from '../../../../lab/index.ts';
+import {
+  createRecorder,
+  removeGroups,
+  removeOldGroups,
+  scriptPath,
+} from '../../../../lab/index.ts';
 import type { Cluster, HostKind } from '../../nodes/cluster.ts';
 import { nsenter, sandboxFlags } from '../../nodes/enter-script.ts';
 import { operatorEnvironment } from '../../nodes/environment.ts';
@@ -11,7 +16,7 @@ import {
   prepareCluster,
   removeHosts,
 } from '../../nodes/prepare.ts';
-import { programs } from '../../state/layout.ts';
+import { clusterFiles, programs } from '../../state/layout.ts';
 import type { ClusterRecord } from '../../state/record.ts';
 import type { ClusterSpec } from '../../state/spec.ts';
 import { whyNoMachines } from './base.ts';
@@ -22,6 +27,7 @@ import {
   groupOwnerOf,
   type MachineSet,
   removeMachines,
+  sharedFolder,
 } from './create.ts';
 import { renameMachines } from './identity.ts';
 import { enableUnit, filesOnMachine, serviceUser } from './node-files.ts';
@@ -89,6 +95,10 @@ async function clusterOn(
       await removeHosts(hosts);
       await removeMachines(machines, record);
     },
+    recordHosts: createRecorder([...machines.nodes, machines.operator], {
+      folder: clusterFiles(folder).share,
+      mount: sharedFolder,
+    }),
     machineOf: (id) => machines.nodes.find(({ name }) => name === id),
     ...(reset && { recycling: { reset: () => reset(spec), reuse } }),
   };

@@ -1,8 +1,9 @@
 // Links the files of a node on its machine to the paths that the supervisor uses for all kinds of hosts.
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { DataVolume } from '../../../../lab/index.ts';
+import { attachVolume, type DataVolume, type Machine } from '../../../../lab/index.ts';
 import { nodeFiles } from '../../state/layout.ts';
+import type { ClusterSpec } from '../../state/spec.ts';
 
 /** The documented data directory. */
 export const dataOnMachine = '/var/lib/engram/data';
@@ -56,4 +57,18 @@ export function enableUnit(folder: string, id: string): void {
   const wanted = join(units, 'multi-user.target.wants');
   mkdirSync(wanted, { recursive: true });
   symlinkSync('/etc/systemd/system/engram.service', join(wanted, 'engram.service'));
+}
+
+/** Attaches the data volume, if the cluster is to have one. */
+export async function provideVolume(
+  machine: Machine,
+  spec: Pick<ClusterSpec, 'dataVolume' | 'installed'>,
+  folder: string,
+): Promise<void> {
+  if (spec.dataVolume)
+    await attachVolume(
+      machine,
+      dataVolume,
+      spec.installed === 'all' ? serviceUser(folder, machine.name) : [0, 0],
+    );
 }

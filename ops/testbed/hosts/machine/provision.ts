@@ -1,14 +1,13 @@
 // Writes what depends on the spec to machines with Engram: volumes, the current release, the operator's settings, no faults.
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { attachVolume } from '../../../../lab/index.ts';
 import { writeFaultsFile } from '../../nodes/faults-file.ts';
 import { secretsOfCluster } from '../../nodes/secrets.ts';
 import { clusterFiles } from '../../state/layout.ts';
 import { type ClusterRecord, usesTls } from '../../state/record.ts';
 import type { ClusterSpec } from '../../state/spec.ts';
 import type { MachineSet } from './create.ts';
-import { dataVolume, serviceUser } from './node-files.ts';
+import { provideVolume } from './node-files.ts';
 import { writeSettings } from './operator.ts';
 
 export async function provision(
@@ -16,13 +15,8 @@ export async function provision(
   spec: ClusterSpec,
   { record, folder }: { readonly record: ClusterRecord; readonly folder: string },
 ): Promise<void> {
-  if (spec.dataVolume)
-    for (const machine of nodes)
-      await attachVolume(
-        machine,
-        dataVolume,
-        spec.installed === 'all' ? serviceUser(folder, machine.name) : [0, 0],
-      );
+  // Lived-in machines have it since their boot, for the neighbour.
+  if (!spec.livedIn) for (const machine of nodes) await provideVolume(machine, spec, folder);
   if (spec.installed === 'nothing') return;
   const withEngram = spec.installed === 'all' ? nodes : [];
   for (const { root } of [...withEngram, operator])
