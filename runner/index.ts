@@ -58,3 +58,4 @@ export { type RunOptions, runRunbooks } from './run/run.ts';
 
 /** All diagnostics with their descriptions. The reference pages are generated from them. */
 export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnosticKinds;
+export { describeChanges } from './model/describe-changes.ts';

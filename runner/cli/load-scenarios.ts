@@ -74,6 +74,7 @@ export class Scenarios {
         runbook.sections.some(
           ({ title }) =>
             title === 'Cause' ||
+            title === 'Bystanders' ||
             (title === 'Outcome' &&
               /^(?:```|~~~)(?:ba)?sh/m.test(source) &&
               source.startsWith('---')),

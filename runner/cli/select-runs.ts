@@ -6,6 +6,7 @@ import type { PlanOptions } from '../plan/plan-run.ts';
 import { count } from '../report/format-time.ts';
 import { readAlerts } from './alert-labels.ts';
 import { agreedLabels, alertNotes } from './alert-values.ts';
+import { refuseIdleProofs } from './idle-proofs.ts';
 import type { Io } from './io.ts';
 import { planKey, readFailedRuns } from './last-run.ts';
 import { leftOutNotes } from './left-out.ts';
@@ -58,6 +59,8 @@ export interface PlanningOptions {
   readonly rollback?: boolean;
   /** From which fixtures and scenarios draw what may vary. */
   readonly seed?: number;
+  /** What scenarios prove besides their Outcome. */
+  readonly prove?: Plan['proofs'];
 }
 
 export interface SelectedRuns {
@@ -95,6 +98,7 @@ export async function selectRuns(
     options.step === undefined || plans.length === 0
       ? plans
       : [limitToOneStep(plans, options.step)];
+  if (options.prove) refuseIdleProofs(options.prove, limited);
   for (const plan of limited) refuseLabelsAsCode(plan, planning);
   const notes = note + leftOutNotes(limited) + alertNotes(limited, planning);
   if (notes !== '') await io.stderr.write(notes);
@@ -114,13 +118,14 @@ function lackingPages(candidates: readonly Candidate[]): readonly WrongPage[] {
 /** Options for the planning phase from config, target and caller. */
 export function planningOptions(
   { settings, pages }: OpenedPages,
-  { param = {}, alert, drill, rollback, seed }: PlanningOptions,
+  { param = {}, alert, drill, rollback, seed, prove }: PlanningOptions,
   { target, io }: { readonly target: ResolvedTarget | undefined; readonly io: Io },
 ): PlanOptions {
   const runbooks = pages.map(({ runbook }) => runbook);
   return {
     given: param,
     seed,
+    proofs: prove,
     ...(alert !== undefined && agreedLabels(readAlerts(alert, io), runbooks, param)),
     ...(drill && { drill }),
     ...(rollback && { rollback }),

@@ -34,6 +34,14 @@ export function maskStepReport(report: StepReport, masker: Masker): StepReport {
     title: mask(title),
     ...(each && { each: maskValues(each, masker) }),
     ...(row && { row: { ...row, when: mask(row.when), action: mask(row.action) } }),
+    ...(report.changed && {
+      changed: report.changed.map((change) => ({
+        ...change,
+        host: mask(change.host),
+        object: mask(change.object),
+        diff: change.diff.map(mask),
+      })),
+    }),
     ...(report.warnings && { warnings: report.warnings.map(mask) }),
     ...(code === undefined ? {} : { code: mask(code) }),
     ...(stdout === undefined ? {} : { stdout: mask(stdout) }),

@@ -1,3 +1,4 @@
+import type { Proof } from './audit.ts';
 import type { Route } from './route.ts';
 import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 import { classOf, isChange } from './step-class.ts';
@@ -30,6 +31,8 @@ export interface PlannedPhase {
   /** The Markdown file that contains the steps. */
   readonly file: string;
   readonly steps: readonly Step[];
+  /** `bystanders` come before the Cause itself, and `reboot` after the Outcome itself. */
+  readonly part?: 'bystanders' | 'reboot';
   /** For the Teardown of a linked page that was used several times: the parameters of this use. */
   readonly elements?: Readonly<Record<string, string>>;
 }
@@ -58,6 +61,8 @@ export interface Plan {
   readonly route?: Route;
   /** The trouble that the page is run against. Absent: none but that of its own drill. */
   readonly scenario?: PlannedScenario;
+  /** What the scenario proves besides its Outcome. Absent: nothing. */
+  readonly proofs?: readonly Proof[];
   /** The caller's seed, and the one that this run draws from. Absent: it draws nothing. */
   readonly seed?: { readonly given: number; readonly own: number };
   /** Values of parameters known before the run. Captures of the fixture are added later. */

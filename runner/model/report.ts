@@ -1,3 +1,4 @@
+import type { AuditedChange, Proof } from './audit.ts';
 import type { Estimate } from './estimate.ts';
 import type { PhaseKind } from './plan.ts';
 import type { Mismatch, Outcome } from './verdict.ts';
@@ -29,6 +30,8 @@ export interface StepReport {
   readonly row?: RowReport;
   /** It was not executed: a person did it, or the stand-in of a scenario. */
   readonly byHand?: true;
+  /** What the audit saw it change. Absent: it is read-only, or there was no audit. */
+  readonly changed?: readonly AuditedChange[];
   /** What went wrong although the step passed, one sentence each. With them comes `stderr`. Absent: nothing. */
   readonly warnings?: readonly string[];
   /** The executed commands. Only for steps that did not pass. */
@@ -115,6 +118,8 @@ export interface RunbookReport {
   readonly scenario?: ScenarioReport;
   /** The `--seed` that repeats the run. Absent: it drew nothing. */
   readonly seed?: number;
+  /** The `--prove` that repeats the run. Absent: none. */
+  readonly proofs?: readonly Proof[];
   /** Other pages that its decisions led to, with their hashes. Absent: none. */
   readonly linked?: Readonly<Record<string, string>>;
   readonly handOver?: HandOver;

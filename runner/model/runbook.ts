@@ -1,3 +1,4 @@
+import type { AuditFacts } from './audit.ts';
 import type { Decision, Loop } from './decision.ts';
 import type { Expectation } from './expectation.ts';
 import type { Parameter } from './parameter.ts';
@@ -80,6 +81,8 @@ export interface Step {
   readonly undo?: Step;
   /** Why the change has no such block. */
   readonly noUndo?: { readonly kind: 'unneeded' | 'impossible'; readonly reason: string };
+  /** What it changes besides the system's own state, for the audit. May refer to variables. Absent: nothing. */
+  readonly changes?: readonly string[];
   /** Contains at least the exit code. */
   readonly expectations: readonly Expectation[];
   /** Shell variables that the expectations capture, in order. */
@@ -146,6 +149,8 @@ export interface FixtureFacts {
   readonly shell?: string;
   /** The same for the shell of a scenario, which may do more than an operator. Absent: the local shell. */
   readonly scenarioShell?: string;
+  /** Absent: nothing watches what a page changes. */
+  readonly audit?: AuditFacts;
   /** The captures that a page gets in a scenario, because an operator's shell has them too. Absent: none. */
   readonly exports?: readonly string[];
   /** Commands and names that only a test has, and that `check` therefore refuses in a page. Absent: none. */
@@ -178,6 +183,8 @@ export interface ScenarioFacts {
   readonly asked?: readonly string[];
   /** Why the Outcome may pass without the page. Absent: its control run must fail. */
   readonly unchanged?: string;
+  /** What its Cause or its bystanders keep changing, for the audit. Absent: nothing. */
+  readonly volatile?: readonly string[];
   /** Where such an incident was reported. */
   readonly source?: string;
   /** For `--tag`, in addition to those of the page. */

@@ -2,6 +2,7 @@ import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 
 /** The level-2 headings of a scenario that have steps. */
 export const scenarioSections = [
+  'Bystanders',
   'Cause',
   'By hand',
   'Always',
@@ -17,7 +18,7 @@ export const afterCause = 'After each cause';
 
 export function scenarioSteps(
   { sections }: Runbook,
-  title: (typeof scenarioSections)[number] | typeof beforeEach | typeof afterCause,
+  title: (typeof scenarioSections)[number] | typeof beforeEach | typeof afterCause | 'Reboot',
 ): readonly Step[] {
   return sections.flatMap((section) => (section.title === title ? section.steps : []));
 }
@@ -58,3 +59,6 @@ export const drillVariable = 'RUNBOOK_DRILL';
 
 /** The folder of the fixture, for the files beside it. */
 export const fixturesVariable = 'RUNBOOK_FIXTURES';
+
+/** In the fixture's section *Reboot*: the hosts on which the audit saw the page change something, one on each line. */
+export const changedHostsVariable = 'RUNBOOK_CHANGED_HOSTS';

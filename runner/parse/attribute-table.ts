@@ -1,4 +1,6 @@
 // All attributes of steps, with their parsers and descriptions for error messages.
+
+import { expectedObject, isNarrow } from '../model/audit.ts';
 import type { Condition } from '../model/expectation.ts';
 import type { Step } from '../model/runbook.ts';
 import { readCondition } from './condition.ts';
@@ -59,6 +61,10 @@ export const attributes = {
   before: slug('list-nodes'),
   each: { accepts: (value) => readLoop(value) !== undefined, expected: expectedLoop },
   by: { accepts: (value) => value === 'hand', expected: '`hand`', choices: ['hand'] },
+  changes: {
+    accepts: (value) => value.trim().split(/\s+/).every(isNarrow),
+    expected: expectedObject,
+  },
   undo: {
     accepts: (value) => readNoUndo(value) !== undefined,
     expected: '`undo="unneeded: the reason"` or `undo="impossible: the reason"`',

@@ -45,6 +45,7 @@ export interface StepAttributes {
   readonly branch?: NonNullable<Step['branch']>;
   readonly loop?: Omit<Loop, 'scope'>;
   readonly isByHand: boolean;
+  readonly changes: Step['changes'];
   readonly noUndo: Step['noUndo'];
   /** Positions of the values; for attributes without a value, of the word. */
   readonly spans: ReadonlyMap<AttributeName | FlagName, SourceSpan>;
@@ -81,6 +82,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
       branch: { name: branch, ...(before !== undefined && { leavesBefore: before }) },
     }),
     ...(loop && { loop }),
+    changes: text('changes')?.trim().split(/\s+/),
     noUndo: readNoUndo(text('undo') ?? ''),
     isByHand: words.has('by'),
     spans: new Map(

@@ -1,6 +1,7 @@
 // The schema of the front matter, for the runner and for sites that publish the same pages. Messages complete the
 // sentence *Unexpected X, …*.
 import * as z from 'zod';
+import { expectedObject, isNarrow } from '../model/audit.ts';
 import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
 import { parseDuration, parseWait } from './duration.ts';
 import { captureAliasesSchema, parametersSchema } from './parameter-schema.ts';
@@ -81,6 +82,13 @@ export const runbookFactsSchema = z
 const variable = (example: string) =>
   form(/^[A-Z][A-Z0-9_]*$/, `expected the name of a variable, such as \`${example}\``);
 
+export const objectsSchema = list(
+  z
+    .string({ error: `expected ${expectedObject}` })
+    .refine(isNarrow, { error: `expected ${expectedObject}` }),
+  'expected a list, such as `[/var/lib/db/, unit:db.service]`',
+);
+
 /** The `fixture:` key. Unknown keys are errors. */
 export const fixtureFactsSchema = z
   .strictObject({
@@ -88,6 +96,17 @@ export const fixtureFactsSchema = z
     shell: variable('TARGET_SHELL').exactOptional(),
     /** The same for the shell of a scenario. Default: the local shell. */
     scenarioShell: variable('TEST_SHELL').exactOptional(),
+    /** Compares all hosts before and after each change of a page. Default: no. */
+    audit: z
+      .strictObject(
+        {
+          record: variable('RECORD'),
+          own: objectsSchema.default([]),
+          volatile: objectsSchema.default([]),
+        },
+        { error: 'expected `record`, and perhaps `own` and `volatile`' },
+      )
+      .exactOptional(),
     /** The captures that a page gets in a scenario. Default: none. */
     exports: list(variable('DATABASE_URL'), 'expected a list of variables').exactOptional(),
     /** Environment variables without which its runs are left out, each with what to do about it. Default: none. */
@@ -124,4 +143,5 @@ export const fixtureKeys: readonly string[] = [
   'exports',
   'private',
   'requires',
+  'audit',
 ];

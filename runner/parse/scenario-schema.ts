@@ -1,6 +1,7 @@
 // The schema of the `scenario:` key. Messages complete the sentence *Unexpected X, …*.
 import * as z from 'zod';
 import type { ScenarioFacts } from '../model/runbook.ts';
+import { objectsSchema } from './front-matter.ts';
 
 const form = (pattern: RegExp, expected: string) =>
   z.string({ error: expected }).regex(pattern, { error: expected });
@@ -63,6 +64,7 @@ const shape = {
     .transform((given) => [given].flat().map(String))
     .optional(),
   unchanged: form(/\S/, 'expected the reason why the page should change nothing').optional(),
+  volatile: objectsSchema.exactOptional(),
   source: form(/\S/, 'expected where such an incident was reported').optional(),
   tags: z
     .array(form(slug, 'expected lower-case letters, digits and hyphens'), {

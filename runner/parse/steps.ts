@@ -225,6 +225,7 @@ export class StepReader {
       ...(skipReason !== undefined && { skipReason }),
       ...(attributes.isByHand && { isByHand: true }),
       ...(attributes.loop && { each: [{ ...attributes.loop, scope: id }] }),
+      ...(attributes.changes && { changes: attributes.changes }),
       ...(attributes.noUndo && { noUndo: attributes.noUndo }),
       captures: [],
       ...own(id),

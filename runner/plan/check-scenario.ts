@@ -34,6 +34,7 @@ export function checkHandOver(
   const declared = page.runbook?.parameters ?? [];
   const refuse = (key: string, message: string) => ({ key, message });
   const causing = [
+    ...scenarioSteps(scenario, 'Bystanders'),
     ...scenarioSteps(scenario, 'Cause'),
     ...(fixture ? scenarioSteps(fixture, beforeEach) : []),
   ];

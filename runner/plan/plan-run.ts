@@ -39,6 +39,8 @@ export interface PlanOptions {
   readonly library?: Library | undefined;
   /** From which fixtures and scenarios draw what may vary. Default 1. */
   readonly seed?: number | undefined;
+  /** What scenarios prove besides their Outcome. Default: nothing. */
+  readonly proofs?: Plan['proofs'];
 }
 
 export interface PlannedRuns {

@@ -36,6 +36,7 @@ export function planScenario(
   const phases = [
     ...ofKind('fixture-setup'),
     ...shared(beforeEach),
+    { ...part('cause', 'Bystanders'), part: 'bystanders' as const },
     part('cause', 'Cause'),
     ...shared(afterCause),
     ...ofKind('steps'),
@@ -46,6 +47,7 @@ export function planScenario(
     part('always', 'Always'),
     part('mitigation', 'Mitigation'),
     part('outcome', 'Outcome'),
+    ...planReboot(fixture, options),
     part('scenario-teardown', 'Teardown'),
     ...ofKind('fixture-teardown'),
   ];
@@ -54,10 +56,26 @@ export function planScenario(
   const plan: Plan = {
     ...own,
     phases: phases.filter((phase) => phase.steps.length > 0),
+    ...(options.proofs && { proofs: options.proofs }),
     // The others are settled after the Cause.
     parameters: Object.fromEntries(Object.entries(own.parameters).filter(isGiven)),
     secrets: secretNames(scenario, undefined, own.secrets),
     scenario: { file, title, sha256, facts, standIn: scenarioSteps(scenario, 'By hand') },
   };
   return withSeed(plan, [scenario, fixture ?? []].flat().flatMap(allSteps), options.seed);
+}
+
+function planReboot(
+  fixture: Runbook | undefined,
+  { proofs }: PlanOptions,
+): readonly PlannedPhase[] {
+  if (fixture === undefined || !proofs?.includes('reboot')) return [];
+  return [
+    {
+      kind: 'outcome',
+      part: 'reboot',
+      file: fixture.file,
+      steps: scenarioSteps(fixture, 'Reboot'),
+    },
+  ];
 }

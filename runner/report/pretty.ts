@@ -1,5 +1,6 @@
 // The default reporter for people: a line per finished step, details of each failure, and a summary.
 import pc from 'picocolors';
+import { describeChanges } from '../model/describe-changes.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
@@ -17,6 +18,7 @@ import {
 import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
+import { shortenLine } from './shorten.ts';
 import { formatRow, formatTrouble, type Paint } from './step-trouble.ts';
 import { formatSummary, mark, markOf } from './summary.ts';
 import { formatProgress, type ProgressEvent, TerminalLines } from './terminal-lines.ts';
@@ -143,7 +145,12 @@ class Lines {
       `    ${text}`.trimEnd(),
     );
     const line = `  ${mark(report.outcome, this.#paint)} ${this.#name(report)}  ${end}`;
-    yield this.#out.print([line, ...formatRow(report, this.#paint), ...trouble].join('\n'));
+    const changed = describeChanges(report.changed ?? []).map((text) =>
+      dim(`    ${shortenLine(safeLine(text))}`),
+    );
+    yield this.#out.print(
+      [line, ...changed, ...formatRow(report, this.#paint), ...trouble].join('\n'),
+    );
     // Separates the next step from these details.
     this.#out.gap = trouble.length > 0;
   }

@@ -1,5 +1,6 @@
 // The schema of reports, for programs that read them. Its descriptions are published as part of the JSON Schema.
 import * as z from 'zod';
+import { proofs } from '../model/audit.ts';
 import { phaseKinds } from '../model/plan.ts';
 import type { RunReport } from '../model/report.ts';
 import { runEnds } from '../model/report.ts';
@@ -76,6 +77,17 @@ const step = z.object({
   byHand: z
     .literal(true)
     .describe('Present if a person did it, or the stand-in of a scenario.')
+    .exactOptional(),
+  changed: z
+    .array(
+      z.object({
+        host: z.string(),
+        object: z.string(),
+        kind: z.enum(['reversal', 'own', 'declared', 'harm']),
+        diff: z.array(z.string()),
+      }),
+    )
+    .describe('What the audit saw it change, shortened.')
     .exactOptional(),
   warnings: z
     .array(z.string())
@@ -186,6 +198,7 @@ export const runbookReportSchema = z.object({
       'Steps, and elements of loops, that the run passed by because of a row, a failure or an empty list.',
     )
     .exactOptional(),
+  proofs: z.array(z.enum(proofs)).describe('The --prove that repeats the run.').exactOptional(),
   seed: counter
     .describe('Present if the run drew its system: the `--seed` that repeats it.')
     .exactOptional(),

@@ -88,7 +88,7 @@ export function unprovedLines(
 
 /** For each run that drew its system and did not pass. */
 export function repeatCommands({ runbooks }: RunReport): readonly string[] {
-  return runbooks.flatMap(({ outcome, seed, scenario, file, branch }) => {
+  return runbooks.flatMap(({ outcome, seed, scenario, file, branch, proofs }) => {
     if (seed === undefined || outcome === 'pass' || outcome === 'skip') return [];
     const path = (scenario?.file ?? file).replace(
       /^.*[^\w./-].*$/s,
@@ -96,7 +96,7 @@ export function repeatCommands({ runbooks }: RunReport): readonly string[] {
     );
     return [
       safeLine(
-        `runbook run ${path}${branch === undefined ? '' : ` --branch ${branch}`} --seed ${seed}`,
+        `runbook run ${path}${branch === undefined ? '' : ` --branch ${branch}`} --seed ${seed}${proofs ? ` --prove ${proofs.join()}` : ''}`,
       ),
     ];
   });

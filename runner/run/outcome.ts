@@ -42,11 +42,12 @@ export function reasonToSkip(
 
 /** Mitigation judges a hand-over. The Outcome judges a fix, or the hand-over if the scenario expects no fix. */
 export function appliesToEnd(
-  { kind }: PlannedPhase,
+  { kind, part }: PlannedPhase,
   { scenario }: Plan,
   ending: Ending | undefined,
 ): boolean {
   const isHandedOver = ending?.handOver !== undefined;
+  if (part === 'reboot') return !isHandedOver;
   if (kind === 'mitigation') return isHandedOver;
   return !(kind === 'outcome' && isHandedOver && scenario?.facts.accepts?.includes('fixed'));
 }

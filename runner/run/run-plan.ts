@@ -6,6 +6,7 @@ import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts'
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import { concludeAudit, recordBefore } from './audited.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
@@ -14,6 +15,7 @@ import { LedShell } from './led-shell.ts';
 import { forEachUse } from './linked-teardown.ts';
 import { NoShell } from './no-shell.ts';
 import { appliesToEnd, conclude, concludeRun, isBad, reasonToSkip } from './outcome.ts';
+import { proveReboot } from './prove-reboot.ts';
 import { RunState } from './run-state.ts';
 import { type HandedValues, valuesForPage } from './scenario-values.ts';
 import type { RanStep, RunStepOptions, StepController } from './step-controller.ts';
@@ -51,8 +53,11 @@ class RunbookRun {
     const startedAt = timestamp();
     const start = performance.now();
     context.emit({ kind: 'runbook-started', plan: maskPlan(plan, values.masker) });
-    for (const phase of plan.phases)
+    const lastOfPage = plan.phases.findLast(({ kind }) => ownerOf(kind) === 'page');
+    for (const phase of plan.phases) {
       await forEachUse(this.#state, phase, (use) => this.#runPhase(use));
+      if (phase === lastOfPage) await concludeAudit(this.#state);
+    }
     await this.close();
     const notes = isKept(this.#folder.path)
       ? []
@@ -67,6 +72,7 @@ class RunbookRun {
       ...(reason === '' ? {} : { reason }),
       ...(ending?.handOver && { handOver: ending.handOver }),
       ...(end && { end }),
+      ...(plan.proofs && { proofs: plan.proofs }),
       ...(omissions.length > 0 && { leftOut: omissions }),
       startedAt,
       durationMs: performance.now() - start,
@@ -107,6 +113,7 @@ class RunbookRun {
     const problem = phase.kind === 'steps' ? await this.#handValues(phase) : undefined;
     if (problem !== undefined) return leave('error', problem);
     if (phase.kind === 'fixture-setup') this.#hasSetUpStarted = true;
+    await recordBefore(state, phase);
     const run = () => this.#runSteps(phase).then(() => !reports.some(isBad));
     await (state.context.aroundPhase?.(phase, run) ?? run());
     if (phase.kind === 'fixture-setup') this.#noteFacts();
@@ -114,9 +121,9 @@ class RunbookRun {
 
   #noteFacts(): void {
     const { plan, values } = this.#state;
-    const { shell, scenarioShell } = plan.fixture?.fixture ?? {};
+    const { shell, scenarioShell, audit } = plan.fixture?.fixture ?? {};
     const captured = Object.entries(values.fixture).filter(
-      ([name]) => name !== shell && name !== scenarioShell,
+      ([name]) => ![shell, scenarioShell, audit?.record].includes(name),
     );
     if (captured.length > 0)
       this.#captured = { facts: maskValues(Object.fromEntries(captured), values.masker) };
@@ -145,11 +152,21 @@ class RunbookRun {
     const session = await (owner === 'scenario'
       ? state.scenarioShell(phase)
       : state.sessions.open(phase));
-    await runUnattended(state, phase, session);
+    if (phase.part === 'reboot') await proveReboot(state, phase, session);
+    else await runUnattended(state, phase, session);
+    if (
+      phase.kind === 'outcome' &&
+      phase !== state.plan.phases.findLast(({ kind }) => kind === 'outcome')
+    )
+      return;
     // The shells of the fixture and the Cause stay open, because their background processes must go on.
     if (phase.kind !== 'steps' && phase.kind !== 'outcome') return;
     await state.checkJobs();
     if (!(session instanceof NoShell)) await state.sessions.close(session);
+    if (!state.isAbandoned) return;
+    state.isAbandoned = false;
+    state.values.resetPage(this.#handed.parameters);
+    await this.#runSteps(phase);
   }
 
   /** Runs every step. If one ends its shell, the next one gets a new shell. */

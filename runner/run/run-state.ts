@@ -1,5 +1,6 @@
 // What one run of a plan has done so far, and the operations on single steps that all its phases share.
 
+import type { Audit } from '../audit/audit.ts';
 import type { RunFolder } from '../execute/run-folder.ts';
 import type { Session } from '../execute/session.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
@@ -48,6 +49,12 @@ export class RunState {
   doubted: Step | undefined;
   /** A scenario stands in for one step by hand. */
   hasStoodIn = false;
+  /** From the first record on. */
+  audit: Audit | undefined;
+  /** The changes that `--prove` has dealt with. */
+  readonly proved = new Set<string>();
+  /** `--prove again` has interrupted the page. */
+  isAbandoned = false;
   #scenarioShell: Session | NoShell | undefined;
 
   constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {

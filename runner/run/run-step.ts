@@ -2,6 +2,7 @@
 import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { executeStep } from '../execute/execute-step.ts';
 import { readVariables } from '../execute/kept-variables.ts';
+import { quoteForBash } from '../execute/quote.ts';
 import type { Session } from '../execute/session.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { drillSteps } from '../model/run-order.ts';
@@ -47,9 +48,15 @@ export async function runInShell(
   const variables = values.of(phase);
   const refusal = await values.guard.refuse(phase, step, variables, session);
   if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
-  const executed = await executeStep(step, {
+  const inShell = chooseShell(plan, phase, step);
+  const executed = await executeStep(inShell, {
     session,
-    judge: (judged, observation) => values.judge(phase, judged, last.note(observation)),
+    judge: (judged, observation) =>
+      values.judge(
+        phase,
+        inShell === step ? judged : { ...judged, code: step.code },
+        last.note(observation),
+      ),
     onBackground: (job) => jobs.add(job, phase, session),
     runbookLimit: options.runbookLimit,
     signal: options.signal,
@@ -111,4 +118,10 @@ async function keepVariables(
   if (!isNeeded || step.language !== 'shell' || step.background !== undefined) return;
   const names = assignedNames(step.code).filter((name) => !isReservedVariable(name));
   values.keep(phase, await readVariables(names, session));
+}
+
+/** A new zsh for each step has only the parameters and captures, like the terminal of a reader. */
+function chooseShell(plan: Plan, phase: PlannedPhase, step: Step): Step {
+  const isZsh = plan.proofs?.includes('zsh') && phase.kind === 'steps' && step.language === 'shell';
+  return isZsh ? { ...step, code: `zsh -f -o pipefail -c ${quoteForBash(step.code)}` } : step;
 }

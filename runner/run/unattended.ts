@@ -7,7 +7,9 @@ import { usedNames } from '../model/used-names.ts';
 import type { StepResult } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
 import { judgeRequest } from './asked-by-hand.ts';
+import { auditStep } from './audited.ts';
 import { NoShell } from './no-shell.ts';
+import { proveUndo, shouldInterrupt } from './proofs.ts';
 import type { RunState } from './run-state.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
 import type { Visit } from './visit.ts';
@@ -117,9 +119,18 @@ async function take(
     return stopped;
   }
   const limits = { signal: run.context.signal, runbookLimit: limit };
-  const { report, ...end } = await run.execute(phase, step, session, limits);
+  const { report: plain, ...end } = await run.execute(phase, step, session, limits);
+  const report = await auditStep(run, step, plain, read);
   const warnings = [...(report.warnings ?? []), ...[...replaced.values()].map(mask)];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
+  if (!end.hasHeld) return end;
+  const undone = await proveUndo(run, visit, end.row, async (undo) => {
+    const ran = await run.execute(phase, undo, session, limits);
+    run.finish(ran.report, visit);
+    return ran;
+  });
+  if (undone !== undefined) return undone.hasHeld ? take(run, visit, shell) : undone;
+  run.isAbandoned = shouldInterrupt(run, visit);
   return end;
 }
 
@@ -169,7 +180,9 @@ async function takeByHand(run: RunState, visit: Visit, page: Session | NoShell):
     );
     return stopped;
   }
+  await run.audit?.recordChanges();
   const hasPassed = await runUnattended(run, standIn, shells.scenario);
+  await run.audit?.record();
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);

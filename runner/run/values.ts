@@ -120,6 +120,13 @@ export class RunValues {
       this.#checkParameters(captured);
   }
 
+  /** Leaves the page with these values alone, as in a new terminal. */
+  resetPage(parameters: Values): void {
+    this.#captured.page = parameters;
+    this.#kept.page = new Map();
+    this.#bound.clear();
+  }
+
   /** Follows a loop, a linked page or an undo. Null removes the variable. */
   bind(
     phase: PlannedPhase,

@@ -56,6 +56,7 @@ export async function walk(run: RunState, phase: PlannedPhase, executor: Executo
       ...placeInPhase(position, phase),
       walk: run.pageWalk && phase.kind === 'teardown' ? run.pageWalk : { program, state },
     });
+    if (run.isAbandoned) return;
   }
 }
 

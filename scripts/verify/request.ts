@@ -14,7 +14,7 @@ A scenario that has passed, and has not changed since, is not run again.
   --strict      fail if this system cannot run a scenario, or if an Outcome passes only after --retry
   --verbose     print every step, and list the steps and rows that no scenario reaches
 
-Other options, such as --fresh, --failed, --keep, --seed and --json, go to the runner: npm run -s runbook -- run --help
+Other options, such as --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
 
 Examples:
   npm run verify -- content/operations/cluster-management/end-a-drain.md
@@ -38,7 +38,7 @@ export interface Request {
 /** The options of `runbook run` that take a value, which must not be mistaken for a path. */
 export const valueOptions = [
   ...['tag', 'skip-tag', 'step', 'branch', 'shard', 'param', 'alert', 'target', 'seed'],
-  ...['allow', 'confirm', 'jobs', 'retry', 'reporter', 'report', 'config'],
+  ...['allow', 'confirm', 'jobs', 'retry', 'reporter', 'report', 'config', 'prove'],
 ];
 
 export function parseRequest(given: readonly string[]): Request {

@@ -1,6 +1,6 @@
 // Chooses, for each step of a page, one output that it really had.
 import { normalize } from 'node:path/posix';
-import type { RunReport } from '../../runner/index.ts';
+import { describeChanges, type RunReport } from '../../runner/index.ts';
 import type { Example } from '../output/example.ts';
 
 /**
@@ -25,7 +25,12 @@ export function stepExamples(
   const examples = new Map<string, Example>();
   for (const { id, example, each, row, ...step } of runs.flatMap(({ steps }) => steps)) {
     if (example === undefined || normalize(step.file) !== file || examples.has(id)) continue;
-    examples.set(id, { ...example, values: { ...example.values, ...each }, row: row?.index });
+    examples.set(id, {
+      ...example,
+      values: { ...example.values, ...each },
+      row: row?.index,
+      changes: step.changed && describeChanges(step.changed),
+    });
   }
   return examples;
 }

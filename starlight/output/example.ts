@@ -15,6 +15,8 @@ export interface Example {
   readonly values: Readonly<Record<string, string>>;
   /** Index of the row of the decision that fitted. */
   readonly row?: number | undefined;
+  /** What the audit saw the step change, as a diff. Undefined: there was no audit. */
+  readonly changes?: readonly string[] | undefined;
 }
 
 /** Longer output keeps its first lines, its last one, and those that are marked. */

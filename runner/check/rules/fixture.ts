@@ -17,18 +17,22 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Finding> {
         'Unexpected fixture without a step in Setup, expected a step that brings the target up',
     };
   }
-  const { shell } = frontMatter;
-  if (shell !== undefined && !setup.some((step) => step.captures.includes(shell))) {
-    const line = lines.findIndex((text) => /^\s+shell:/.test(text)) + 1;
+  for (const [key, name, what] of [
+    ['shell', frontMatter.shell, 'command prefix'],
+    ['record', frontMatter.audit?.record, 'command'],
+  ]) {
+    if (name === undefined || setup.some((step) => step.captures.includes(name))) continue;
+    const line = lines.findIndex((text) => new RegExp(`^\\s+${key}:`).test(text)) + 1;
     yield {
       code: 'check/fixture-shell',
       span: lineSpan(lines, Math.max(line, 1)),
-      message: `Unexpected \`shell: ${shell}\`, expected a variable that a step of Setup captures`,
-      hint: `write \`<${shell}>\` where the output of Setup shows the command prefix`,
+      message: `Unexpected \`${key}: ${name}\`, expected a variable that a step of Setup captures`,
+      hint: `write \`<${name}>\` where the output of Setup shows the ${what}`,
     };
   }
   for (const section of sections.filter(
-    ({ role, title }) => role === 'body' && ![beforeEach, afterCause, 'Always'].includes(title),
+    ({ role, title }) =>
+      role === 'body' && ![beforeEach, afterCause, 'Always', 'Reboot'].includes(title),
   )) {
     for (const step of section.steps) {
       yield {

@@ -108,14 +108,14 @@ function followAlert(
       await pause(200);
     }
   };
-  const aroundPhase: PhaseHook = async ({ kind, file }, run) => {
+  const aroundPhase: PhaseHook = async ({ kind, file, part }, run) => {
     if (kind === 'fixture-setup') {
       await inTurn(run);
       times.causeAt = Date.now();
       times.faultAt = times.causeAt;
       return;
     }
-    const isCause = kind === 'cause' && file === scenario.file;
+    const isCause = kind === 'cause' && !part && file === scenario.file;
     if (isCause) times.causeAt = Date.now();
     if (kind === 'steps' && times.arrivedAt === 0) {
       // Only the fixture can tell that a heartbeat is overdue.

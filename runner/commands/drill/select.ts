@@ -41,6 +41,6 @@ export function selectDrills(
 function isMendedFault({ plan, scenario }: Drill): boolean {
   return (
     scenario.facts.ends === 'mended' &&
-    plan.phases.some(({ kind, file }) => kind === 'cause' && file === scenario.file)
+    plan.phases.some(({ kind, file, part }) => kind === 'cause' && !part && file === scenario.file)
   );
 }

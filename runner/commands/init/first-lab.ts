@@ -33,6 +33,7 @@ hosts:
     count: [2, 3]
     packages: [${unit}]
     service: { unit: ${unit}, ports: [9100] }
+    # livedIn: true # adds a firewall and a neighbour, which your pages must leave alone
 
 ready: for host in $LAB_HOSTS_APP; do curl -fsS "$host:9100" > /dev/null; done
 
@@ -46,14 +47,21 @@ monitoring:
 const fixture = `---
 title: The lab
 description: Debian machines from lab.yml, with names drawn from the seed.
-fixture: { shell: OPERATOR_SHELL, scenarioShell: SCENARIO_SHELL, private: [runbook-lab] }
+fixture:
+  shell: OPERATOR_SHELL
+  scenarioShell: SCENARIO_SHELL
+  private: [runbook-lab]
+  audit:
+    record: RECORD
+    own: ['unit:${unit}.service']
+    volatile: [/var/lib/prometheus/]
 ---
 
 ## Setup
 
 ${fence('bash name=start-lab risk=mutating timeout=10m', 'runbook-lab up "$RUNBOOK_FIXTURES/lab.yml" --seed "$RUNBOOK_SEED" --json')}
 
-${fence('json expect', '{ "lab": "<LAB word>", "isolation": "<ISOLATION word>", "shell": "<OPERATOR_SHELL string>", "scenarioShell": "<SCENARIO_SHELL string>" }')}
+${fence('json expect', '{ "lab": "<LAB word>", "isolation": "<ISOLATION word>", "shell": "<OPERATOR_SHELL string>", "scenarioShell": "<SCENARIO_SHELL string>", "record": "<RECORD string>" }')}
 
 ## Teardown
 

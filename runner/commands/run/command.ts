@@ -1,6 +1,7 @@
 // `runbook run …`: arguments and help.
-import type { Command } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import type { Io } from '../../cli/io.ts';
+import { type Proof, proofs } from '../../model/audit.ts';
 import { addReporting } from '../options/reporting.ts';
 import {
   addConsent,
@@ -22,6 +23,11 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
     );
   addCourse(addConsent(addPlace(addSelection(command))))
     .option(...keepOption)
+    .option(
+      '--prove <list>',
+      'in scenarios, also prove: `undo` of each change, that a fix survives a `reboot`, that the page can start `again` after each change, that each step works in a new `zsh`',
+      readProofs,
+    )
     .option(
       '--reuse',
       'do not execute a run that has passed before, if nothing that it depends on has changed',
@@ -61,4 +67,11 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       const { runCommand } = await import('./action.ts');
       onExit(await runCommand(paths, options, io));
     });
+}
+
+function readProofs(text: string, earlier: readonly Proof[] = []): readonly Proof[] {
+  const given = new Set([...earlier, ...text.split(',')]);
+  const known = proofs.filter((proof) => given.has(proof));
+  if (known.length === given.size) return known;
+  throw new InvalidArgumentError(`Expected some of ${proofs.join(',')}.`);
 }

@@ -24,7 +24,9 @@ export function findExemption({
   if (facts.unchanged !== undefined) return { exemption: 'stated', reason: facts.unchanged };
   if (facts.ends === 'escalated')
     return { exemption: 'escalated', reason: 'The page should stop and escalate' };
-  const hasCause = phases.some((phase) => phase.kind === 'cause' && phase.file === file);
+  const hasCause = phases.some(
+    (phase) => phase.kind === 'cause' && phase.file === file && !phase.part,
+  );
   if (facts.alert !== undefined && !hasCause)
     return { exemption: 'false-alarm', reason: 'An alert without a Cause is a false alarm' };
   const own = phases.filter(({ kind }) => kind === 'steps' || kind === 'teardown');

@@ -16,6 +16,7 @@ operator:
 hosts:
   etcd: &member
     count: [3, 5]
+    livedIn: true
     packages: [etcd-server, etcd-client]
     files: { /etc/default/etcd: etcd.env }
     setup: |

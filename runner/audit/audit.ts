@@ -1,0 +1,129 @@
+// The audit of one run: takes records with the fixture's command, and attributes their differences.
+import { execa } from 'execa';
+import { type AuditedChange, type AuditFacts, createMatcher, isNarrow } from '../model/audit.ts';
+import { classifyChange, listNotLasting, listNotUndone } from './judge.ts';
+import {
+  compareRecords,
+  type Difference,
+  formatDiff,
+  recordSchema,
+  type SystemRecord,
+} from './record.ts';
+
+export interface Recording {
+  readonly command: string;
+  readonly env: Readonly<Record<string, string>>;
+  readonly signal: AbortSignal;
+}
+
+const nothing: SystemRecord = { format: 1, hosts: {} };
+
+function describeChange(change: Difference, kind: AuditedChange['kind'] = 'harm'): AuditedChange {
+  return { host: change.host, object: change.object, kind, diff: formatDiff(change) };
+}
+
+export class Audit {
+  /** Why a record could not be taken. The audit has no verdict then. */
+  problem: string | undefined;
+  /** All that the page has changed, in order. */
+  readonly changes: AuditedChange[] = [];
+  readonly #recording: Recording;
+  readonly #isOwn: (object: string) => boolean;
+  readonly #isVolatile: (object: string) => boolean;
+  /** Of all steps so far, because an effect may come late. */
+  readonly #declared: string[] = [];
+  #healthy = nothing;
+  #caused = nothing;
+  #previous = nothing;
+  #latest = nothing;
+
+  constructor({ own, volatile }: AuditFacts, recording: Recording) {
+    const matches = createMatcher(volatile);
+    this.#recording = recording;
+    this.#isOwn = createMatcher([...own, ...volatile]);
+    // Who owns such a folder is still of interest.
+    this.#isVolatile = (object) =>
+      matches(object) && !volatile.some((each) => each === object && each.endsWith('/'));
+  }
+
+  get hostsOff(): readonly string[] {
+    return Object.entries(this.#latest.hosts).flatMap(([name, { isOff }]) => (isOff ? name : []));
+  }
+
+  async recordHealthy(): Promise<void> {
+    this.#healthy = await this.record();
+  }
+
+  async recordCaused(): Promise<void> {
+    this.#caused = await this.record();
+    if (this.#healthy === nothing) this.#healthy = this.#caused;
+  }
+
+  /** What has changed since the last record is the page's doing. A variable cannot widen a declaration. */
+  async recordChanges(declared: readonly string[] = []): Promise<readonly AuditedChange[]> {
+    this.#declared.push(...declared.filter(isNarrow));
+    const entitlement = {
+      healthy: this.#healthy,
+      caused: this.#caused,
+      isOwn: this.#isOwn,
+      isDeclared: createMatcher(this.#declared),
+    };
+    const changes = this.#compare(this.#latest, await this.record()).map((each) =>
+      describeChange(each, classifyChange(each, entitlement)),
+    );
+    for (const change of changes) this.changes.push(change);
+    return changes;
+  }
+
+  /** After the undo of the latest change. Returns what is not as it was before that change. */
+  async recordUndo(): Promise<readonly AuditedChange[]> {
+    const [before, changed] = [this.#previous, this.#latest];
+    return listNotUndone(this.#compare(before, await this.record()), changed, this.#isOwn).map(
+      (each) => describeChange(each),
+    );
+  }
+
+  /** After a reboot. Returns the page's changes that have not lasted. */
+  async recordReboot(): Promise<readonly AuditedChange[]> {
+    const changes = this.#compare(this.#caused, this.#latest).filter(
+      ({ object }) => !this.#isOwn(object),
+    );
+    return listNotLasting(changes, this.#healthy, await this.record()).map((each) =>
+      describeChange(each),
+    );
+  }
+
+  /** Blames nobody for what has changed. */
+  async record(): Promise<SystemRecord> {
+    this.#previous = this.#latest;
+    if (this.problem !== undefined) return this.#latest;
+    const read = await takeRecord(this.#recording);
+    if (typeof read === 'string') this.problem = read;
+    else this.#latest = read;
+    return this.#latest;
+  }
+
+  #compare(older: SystemRecord, newer: SystemRecord): readonly Difference[] {
+    return this.problem === undefined
+      ? compareRecords(older, newer).filter(({ object }) => !this.#isVolatile(object))
+      : [];
+  }
+}
+
+/** A string is the reason why there is none. */
+async function takeRecord({ command, env, signal }: Recording): Promise<SystemRecord | string> {
+  const { failed, stdout, stderr, shortMessage } = await execa('sh', ['-c', command], {
+    ...{ env, cancelSignal: signal, timeout: 120_000, stdin: 'ignore', reject: false },
+  });
+  if (failed)
+    return `The command for a record failed: ${`${stdout.slice(0, 500)} ${stderr}`.trim() || shortMessage}`;
+  try {
+    const { data, error } = recordSchema.safeParse(JSON.parse(stdout));
+    return (
+      data ??
+      `Unexpected \`${error?.issues[0]?.path.join('.')}\` in a record: ${error?.issues[0]?.message}`
+    );
+  } catch {
+    return 'Unexpected output of the command for a record, expected JSON';
+  }
+}

@@ -1,0 +1,97 @@
+// Connects the audit to the run of a scenario, and reports its verdicts as steps.
+import { maskStepReport } from '../mask/mask-report.ts';
+import type { AuditedChange } from '../model/audit.ts';
+import { describeChanges, shortenChanges } from '../model/describe-changes.ts';
+import type { PlannedPhase } from '../model/plan.ts';
+import type { StepReport } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
+import { expandValues, referencedNames } from '../model/scenario.ts';
+import { classOf } from '../model/step-class.ts';
+import type { RunState } from './run-state.ts';
+import type { Executor } from './walk.ts';
+
+/** Before a phase that runs. A control run has no page to judge, and in an exercise a person acts. */
+export async function recordBefore(
+  run: RunState,
+  { kind, file, part }: PlannedPhase,
+): Promise<void> {
+  const { plan, context, values } = run;
+  const facts = plan.fixture?.fixture?.audit;
+  const command = facts && values.fixture[facts.record];
+  const isCause = kind === 'cause' && file === plan.scenario?.file && part === undefined;
+  const isJudged =
+    plan.scenario && !context.lead && plan.phases.some((each) => each.kind === 'steps');
+  if (!command || !isJudged || !(isCause || kind === 'steps')) return;
+  const { Audit } = await import('../audit/audit.ts');
+  const volatile = [...facts.volatile, ...(plan.scenario?.facts.volatile ?? [])];
+  run.audit ??= new Audit(
+    { ...facts, volatile },
+    { command, env: context.env, signal: context.signal },
+  );
+  await (isCause ? run.audit.recordHealthy() : run.audit.recordCaused());
+}
+
+/** Adds what a step of the page has changed. What a read-only step changes shows in the next record. */
+export async function auditStep(
+  run: RunState,
+  step: Step,
+  report: StepReport,
+  read: Executor['read'],
+): Promise<StepReport> {
+  if (run.audit === undefined || report.phase !== 'steps' || classOf(step) === 'read-only')
+    return report;
+  const { changes: names = [] } = step;
+  const known = Object.entries(await read(referencedNames({ labels: {}, parameters: {}, names })));
+  const variables = new Map(known.map(([name, value]) => [name, value ?? '']));
+  const declared = names.flatMap((name) => Object.values(expandValues({ name }, variables)));
+  const changed = shortenChanges(await run.audit.recordChanges(declared));
+  return run.audit.problem === undefined
+    ? maskStepReport({ ...report, changed }, run.values.masker)
+    : report;
+}
+
+/** After the page's Teardown, however the page has ended. */
+export async function concludeAudit(run: RunState): Promise<void> {
+  const { audit, pageWalk, context } = run;
+  if (audit === undefined || pageWalk === undefined || context.signal.aborted) return;
+  const start = performance.now();
+  await audit.recordChanges();
+  const harm = audit.changes.filter(({ kind }) => kind === 'harm');
+  const culprit = run.reports.find(({ changed }) => changed?.some(({ kind }) => kind === 'harm'));
+  const who = culprit ? `\`${culprit.id}\` (${culprit.file}:${culprit.line})` : 'The page';
+  const reason = `${who} changed more than the Cause, the system's own state and its \`changes=\` account for`;
+  reportCheck(run, { id: 'audit', phase: 'always', start, reason }, harm);
+}
+
+/** Fails if there are `faults`. */
+export function reportCheck(
+  run: RunState,
+  {
+    id,
+    phase,
+    start,
+    reason,
+  }: Pick<StepReport, 'id' | 'phase'> & { readonly start: number; readonly reason: string },
+  faults: readonly AuditedChange[],
+): void {
+  const { problem, hostsOff = [] } = run.audit ?? {};
+  const [first] = faults;
+  const report: StepReport = {
+    ...{ id, phase, line: 1, file: run.plan.fixture?.file ?? '' },
+    title: hostsOff.length > 0 ? `Audit (off, and not seen: ${hostsOff.join(', ')})` : 'Audit',
+    ...{
+      outcome: 'pass',
+      assertions: 1,
+      durationMs: performance.now() - start,
+      mismatches: [],
+      attempts: [],
+    },
+    ...(problem !== undefined && { outcome: 'error', assertions: 0, reason: problem }),
+    ...(first && {
+      outcome: 'fail',
+      reason: `${reason}: ${first.object} on ${first.host}`,
+      stdout: describeChanges(shortenChanges(faults)).join('\n'),
+    }),
+  };
+  run.finish(maskStepReport(report, run.values.masker));
+}

@@ -1,0 +1,49 @@
+// What `--prove` does with the steps of a page: undoes and repeats a change, or interrupts the page.
+import type { Proof } from '../model/audit.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
+import { isChange } from '../model/step-class.ts';
+import { reportCheck } from './audited.ts';
+import type { RunState } from './run-state.ts';
+import type { StepEnd } from './stop-rule.ts';
+import type { Visit } from './visit.ts';
+
+function isAsked(proof: Proof, { proofs }: Plan, { kind }: PlannedPhase): boolean {
+  return kind === 'steps' && proofs?.includes(proof) === true;
+}
+
+function isFirstTime({ proved }: RunState, ...key: readonly unknown[]): boolean {
+  return proved.size < proved.add(JSON.stringify(key)).size;
+}
+
+/** After a change that has passed. Resolves to the end of its undo, or to undefined if none is due. */
+export async function proveUndo(
+  run: RunState,
+  { phase, step: { id, undo, decision } }: Visit,
+  row: number | undefined,
+  execute: (undo: Step) => Promise<StepEnd>,
+): Promise<StepEnd | undefined> {
+  // Such a row says that the change was refused, or undoes it itself.
+  const { action, undoes } = decision?.rows[row ?? -1] ?? {};
+  if (!isAsked('undo', run.plan, phase) || !undo || undo.isByHand || action === 'stop' || undoes)
+    return undefined;
+  if (!isFirstTime(run, 'undo', phase.file, id)) return undefined;
+  const end = await execute(undo);
+  const start = performance.now();
+  const remains = end.hasHeld ? await run.audit?.recordUndo() : undefined;
+  if (remains === undefined) return end;
+  const reason = `After its undo, not all is as it was before \`${id}\``;
+  reportCheck(run, { id: `audit-${undo.id}`, phase: 'steps', start, reason }, remains);
+  return remains.length === 0 ? end : { ...end, hasHeld: false, goesOn: false };
+}
+
+/** Whether the page is to be abandoned after this step, and started from the top: once for each change and element. */
+export function shouldInterrupt(run: RunState, { phase, step, elements, undoes }: Visit): boolean {
+  const isDue =
+    isAsked('again', run.plan, phase) &&
+    isChange(step) &&
+    !step.isByHand &&
+    !undoes &&
+    !step.skipReason;
+  return isDue && isFirstTime(run, 'again', phase.file, step.id, elements);
+}
