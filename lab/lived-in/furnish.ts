@@ -1,6 +1,9 @@
 // Makes a machine look lived in, so that a remedy that is too wide has something to harm.
-import { readFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { copyFileSync, existsSync, readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
 import { scriptPath } from '../location.ts';
+import { hashOf } from '../machines/debian.ts';
 import type { Machine } from '../machines/machine.ts';
 import { run } from '../system/run.ts';
 import type { Habits } from './habits.ts';
@@ -59,11 +62,20 @@ export async function finishFurnishing(
   if (firewall !== 'ufw') return;
   const allow = (protocol: string) => (port: number) =>
     `allow proto ${protocol} from ${networkOf(machine)}.0/25 to any port ${port}`;
-  for (const command of [
-    'allow 22,8480/tcp',
-    ...tcp.map(allow('tcp')),
-    ...udp.map(allow('udp')),
-    '--force enable',
-  ])
-    await run(machine.enter(['/usr/sbin/ufw', ...command.split(' ')]));
+  const rules = ['allow 22,8480/tcp', ...tcp.map(allow('tcp')), ...udp.map(allow('udp'))];
+  const ufw = (command: string) => run(machine.enter(['/usr/sbin/ufw', ...command.split(' ')]));
+  // Each call takes a third of a second, so what it has written is kept beside its layer.
+  const layer = machine.layers.findLast((each) => existsSync(join(each, 'usr/sbin/ufw')));
+  const [kept, saved] = [
+    `${layer}.rules-${hashOf(rules.join())}`,
+    join(machine.root, 'etc/ufw/user.rules'),
+  ];
+  if (existsSync(kept)) copyFileSync(kept, saved);
+  else {
+    for (const rule of rules) await ufw(rule);
+    const draft = `${kept}.${randomUUID()}`;
+    copyFileSync(saved, draft);
+    renameSync(draft, kept);
+  }
+  await ufw('--force enable');
 }
