@@ -189,7 +189,8 @@ function shaping(node: NodeFacts, blocked: readonly Broken[]): readonly Finding[
   const cut = blocked.flatMap(({ from, to }) => (from === node ? [to] : to === node ? [from] : []));
   const affects = [...new Set(cut.map(({ id }) => id))];
   return [
-    finding('traffic-shaped', affects.length > 0 ? 'critical' : 'warning', node, {
+    finding('traffic-shaped', affects.length > 0 ? 'critical' : 'notice', node, {
+      object: { kind: 'rule', name: `qdisc of ${name}` },
       evidence: [`Traffic that leaves ${name} is delayed or throttled: ${rule}`],
       affects,
       command: on(node, 'sudo', 'tc', 'qdisc', 'show', 'dev', name),
