@@ -5,6 +5,12 @@ import type { RunbookConfig } from './runner/index.ts';
 export const config: RunbookConfig = {
   path: ['ops/bin'],
   pages: ['content'],
+  rules: {
+    'check/missing-undo': 'error',
+    'check/long-change': 'error',
+    'check/hidden-state': 'error',
+    'check/shellcheck': 'warning',
+  },
   alerts: {
     rules: ['deployments/prometheus/*-alerts.yml'],
     folder: 'content',

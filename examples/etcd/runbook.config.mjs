@@ -4,6 +4,12 @@ export const config = {
   pages: [folder],
   template: ['When to use', 'Steps', 'Verification', 'Escalate'],
   site: { folder, examples: true },
+  rules: {
+    'check/missing-undo': 'error',
+    'check/long-change': 'error',
+    'check/hidden-state': 'error',
+    'check/shellcheck': 'warning',
+  },
   alerts: {
     rules: ['monitoring/rules.yml'],
     folder,

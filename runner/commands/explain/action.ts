@@ -32,6 +32,7 @@ const guides = [
   'guides/decisions',
   'guides/undo',
   'guides/scenarios',
+  'guides/audit',
   'guides/labs',
   'guides/real-machines',
   'guides/drills',
