@@ -165,6 +165,7 @@ class RunbookRun {
     if (!(session instanceof NoShell)) await state.sessions.close(session);
     if (!state.isAbandoned) return;
     state.isAbandoned = false;
+    state.hasStoodIn = false;
     state.values.resetPage(this.#handed.parameters);
     await this.#runSteps(phase);
   }
