@@ -29,6 +29,30 @@ deploy() {
     --param CPU=50m --param MEMORY=512Mi
 }
 
+# Another team's objects, for the audit to watch. They cost nothing, because the pod never gets its volume.
+add_neighbour() {
+  kubectl create -f - <<'END'
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: data-billing-0 }
+spec: { storageClassName: billing, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: billing }
+spec: { podSelector: { matchLabels: { app: billing } }, ingress: [{ ports: [{ port: 5432 }] }] }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: billing-0, labels: { app: billing, restore: nightly } }
+spec:
+  securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: data-billing-0 } }]
+  containers:
+    - { name: billing, image: localhost/billing, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }
+END
+}
+
 # The client has its own pod. It starts anew every 20 s, to learn the addresses of new pods.
 start_client() {
   local script='until engram-ops spaces create notes; do sleep 1; done
