@@ -1,5 +1,5 @@
 operator:
-  packages: [etcd-client]
+  packages: [etcd-client, zsh]
   setup: |
     cd /mnt/shared
     issue() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj "/CN=$1" -keyout "$1.key" -out "$1.pem" "${@:2}"; }
