@@ -107,7 +107,8 @@ export default defineConfig({
           hookTimeout: 90 * 60_000,
           // Namespaces and loopback clusters mostly wait.
           maxConcurrency:
-            availableParallelism() * (process.env['TEST_PART'] === 'scenarios' ? 1 : 3),
+            availableParallelism() *
+            (/^(?:scenarios|remedies|interruptions)$/.test(`${process.env['TEST_PART']}`) ? 1 : 3),
         },
       },
     ],

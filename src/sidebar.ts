@@ -21,7 +21,9 @@ const first = `index-of-issues decision-trees fix-a-finding escalation
   unplanned-node-failure crash-loop majority-lost space-without-quorum replace-a-failed-node add-a-node remove-a-node
   disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
   point-in-time-recovery snapshot-and-export rolling-upgrade operator-host install-on-a-host fresh-three-node-cluster
-  how-engram-works write-a-runbook runbook-format expectations decisions scenarios`.split(/\s+/);
+  how-engram-works write-a-runbook runbook-format expectations decisions undo scenarios audit`.split(
+  /\s+/,
+);
 
 export function sidebar(root: string) {
   const rank = (id: string): number =>

@@ -31,6 +31,10 @@ jobs:
           - --part scenarios --shard 1/3
           - --part scenarios --shard 2/3
           - --part scenarios --shard 3/3
+          - --part remedies --shard 1/3
+          - --part remedies --shard 2/3
+          - --part remedies --shard 3/3
+          - --part interruptions
           - --part controls --shard 1/2
           - --part controls --shard 2/2
           - --part namespaces --part loopback

@@ -16,6 +16,3 @@ echo '== shaping'
     [ "${device##*/}" = default ] || printf '%s show dev %s\n' class "${device##*/}" filter "${device##*/}"
   done
 } | tc -batch -
-echo '== sysctl'
-cd /proc/sys
-grep -s '' net/core/* net/ipv4/ip_* net/ipv4/tcp_* net/ipv4/udp_* net/ipv4/conf/all/* || true

@@ -3,7 +3,7 @@ import type { Objects } from './files.ts';
 
 const counters =
   /^\d+: |@\S+(?=:)| qdisc .*|\\.*| linkdown| refcnt \d+| direct_packets_stat \d+| expires \w+|,?LOWER_UP|NO-CARRIER,?|(?<=^qdisc \w+) 8\w{3}:/g;
-const automatic = /table local|^fe80::|^qdisc noqueue|tcp_fastopen_key/;
+const automatic = /table local|^fe80::|^qdisc noqueue/;
 
 export function parseNetwork(output: string): Objects {
   const parts = output.split(/^== /m).slice(1);

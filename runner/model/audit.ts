@@ -31,7 +31,7 @@ const settings = [
   'neighbours',
   'interfaces',
   'shaping',
-  'sysctl',
+
   'accounts',
 ];
 const accountFiles = /^\/etc\/(?:passwd|group|g?shadow|sub[ug]id)$/;
@@ -49,7 +49,7 @@ export function isNarrow(pattern: string): boolean {
     part.includes('*') && part.replaceAll(/\*(?:\.\w+$)?/g, '').length < 3;
   return (
     /^(?:[/$]|\w+:.)/.test(pattern) &&
-    !sharedFolder.test(pattern) &&
+    !sharedFolder.test(pattern.replaceAll('*', '')) &&
     !pattern.split(/[/:]/).some(isWide)
   );
 }

@@ -73,7 +73,7 @@ export function expectGreen(
   expect(outcome).toBe('pass');
   expect(totals).toMatchObject({ failed: 0, errored: 0 });
   // A page that rightly stops leaves its other steps out.
-  const mended = runbooks.filter(({ scenario }) => scenario?.ends !== 'escalated');
+  const mended = runbooks.filter(({ handOver }) => handOver === undefined);
   expect(mended.flatMap(({ steps }) => steps).filter((step) => step.outcome === 'skip')).toEqual(
     [],
   );

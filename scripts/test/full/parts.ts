@@ -53,6 +53,12 @@ export const parts: readonly Part[] = [
   { name: 'checks', list: () => checks.map(({ name }) => name), run: runChecks, isByName: true },
   defineFiles('unit'),
   defineScenarios('scenarios', 'best-hosts', (tags) => !tags.includes('kubernetes')),
+  defineScenarios('remedies', 'proofs', (tags) => !tags.includes('kubernetes')),
+  defineScenarios(
+    'interruptions',
+    'proofs',
+    (tags) => tags.includes('interruptible') && !tags.includes('kubernetes'),
+  ),
   defineScenarios('controls', 'controls', (tags) => !tags.includes('kubernetes')),
   defineScenarios('namespaces', 'other-hosts', runsAnywhere),
   defineScenarios('loopback', 'other-hosts', runsAnywhere),
