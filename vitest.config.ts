@@ -15,7 +15,7 @@ const onMachines = [
   'test/{examples,lab}/*.process.test.ts',
   'test/package/engram.process.test.ts',
   'test/ops/doctor/causes.process.test.ts',
-  'test/content/{healthy-cluster,machines}.process.test.ts',
+  'test/content/{false-alarms,healthy-cluster,machines}.process.test.ts',
 ];
 /** The runner uses the whole machine for them, so nothing runs beside. They come early: they find the most. */
 const runbooks = 'test/content/{runbooks,one-scenario}.process.test.ts';
