@@ -1,6 +1,6 @@
 - id: R19
   where: content/operations/distributed-deployment/single-node-to-distributed.md
-  step: keep-configuration
+  step: write-configuration
   how: Each procedure has its risk, duration, prerequisites and rollback in its front matter, which the format demands, and its failure modes, verification and troubleshooting on the page.
 - id: R5
   where: content/operations/distributed-deployment/single-node-to-distributed.md
