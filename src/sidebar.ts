@@ -20,7 +20,8 @@ export const operationLabels: Readonly<Record<string, string>> = {
 const first = `index-of-issues decision-trees fix-a-finding escalation
   unplanned-node-failure crash-loop majority-lost space-without-quorum replace-a-failed-node add-a-node remove-a-node
   disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
-  point-in-time-recovery snapshot-and-export rolling-upgrade operator-host install-on-a-host fresh-three-node-cluster
+  point-in-time-recovery snapshot-and-export rolling-upgrade roll-back-before-finalize reboot-all-hosts
+  operator-host install-on-a-host fresh-three-node-cluster
   how-engram-works write-a-runbook runbook-format expectations decisions undo scenarios audit`.split(
   /\s+/,
 );

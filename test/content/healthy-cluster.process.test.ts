@@ -28,8 +28,8 @@ const needParameters = [
     'operator-host',
   ],
 ];
-/** One overloads the cluster and kills nodes for an hour, and the other changes its secret, as they say. */
-const meantToChange = ['declare-a-cluster-ready', 'replace-the-cluster-secret'];
+/** One overloads the cluster and kills nodes for an hour, one changes its secret, and one reboots, as they say. */
+const meantToChange = ['declare-a-cluster-ready', 'replace-the-cluster-secret', 'reboot-all-hosts'];
 
 /** Parameters get their examples, except those that name something outside the cluster. */
 const ofThisCluster: Readonly<Record<string, string>> = {

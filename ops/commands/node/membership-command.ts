@@ -41,8 +41,13 @@ export function addNodeLife(group: OpsCommand, exit: SetExitCode): void {
     'Add a host as a node: check and configure it, start the node, wait for its share of the copies, and add it to the seed lists.',
   )
     .option('--within <duration>', 'maximum time for each wait', '10m')
+    .option('--replaces <node>', 'allow this one node to be down, and start no rebalance')
     .addOption(during())
-    .examples('node add node-4', 'node add node-4 --within 30m --json')
+    .examples(
+      'node add node-4',
+      'node add node-4 --replaces node-2',
+      'node add node-4 --within 30m --json',
+    )
     .action(async (node, options) =>
       exit(await (await import('./add/action.ts')).nodeAdd(node, options)),
     );

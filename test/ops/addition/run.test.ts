@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { type AdditionActions, runAddition } from '../../../ops/commands/node/add/run.ts';
+import {
+  type AdditionActions,
+  checkReplacement,
+  runAddition,
+} from '../../../ops/commands/node/add/run.ts';
 
 type State = Awaited<ReturnType<AdditionActions['memberState']>>;
 
@@ -82,5 +86,18 @@ test.each(['dead', 'left'] as const)(
     host.state = state;
     await expect(add(host)).rejects.toThrow(`it is \`${state}\``);
     expect(host.log).toEqual([]);
+  },
+);
+
+test.for([
+  ['dead alive alive', true, 'db-0', []],
+  ['alive alive alive', true, 'db-0', ['db-0 is alive']],
+  ['dead alive alive', true, 'db-9', ['db-9 is not a member', 'db-0 is dead']],
+  ['dead left alive', false, 'db-0', ['the cluster has no majority', 'db-1 is left']],
+] as const)(
+  'only the one lost node of a majority is replaced: %s, %s, %s',
+  ([states, is_majority, lost, problems]) => {
+    const members = states.split(' ').map((state, at) => ({ id: `db-${at}`, state }));
+    expect(checkReplacement({ is_majority, members }, lost)).toEqual(problems);
   },
 );

@@ -83,7 +83,7 @@
 - id: 5h
   where: content/operations/rolling-upgrades/rolling-upgrade.md
   step: swap
-  how: systemctl stop returns when the unit has ended; no process is looked for by name.
+  how: systemctl restart waits until the unit has ended; no process is looked for by name.
 - id: 5i
   where: content/operations/rolling-upgrades/rolling-upgrade.md
   step: finalize

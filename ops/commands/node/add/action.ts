@@ -11,7 +11,8 @@ import { PodAdditionActions } from './pods.ts';
 import { type Addition, type AdditionEvent, runAddition } from './run.ts';
 import { LiveAdditionActions } from './steps.ts';
 
-export type NodeAddOptions = ConnectOptions & DuringOption & { readonly within: string };
+export type NodeAddOptions = ConnectOptions &
+  DuringOption & { readonly within: string; readonly replaces?: string };
 
 const limits = { minFree: 2 ** 30, maxSkew: 500 };
 
@@ -19,12 +20,13 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   // The name is used as a word in remote shell commands and as a node id.
   if (!/^[A-Za-z0-9][\w.-]*$/.test(node))
     throw new Failure('usage', `Unexpected node \`${node}\`, expected the name of a host`);
+  const { replaces } = options;
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
   const onEvent = (event: AdditionEvent): void => {
-    if (!options.json) print(sentenceOf(event, node));
+    if (!options.json) print(sentenceOf(event, node, replaces));
   };
   const connection = await connect(options);
-  const targets = await connection.targets();
+  const targets = (await connection.targets()).filter((target) => target.node !== replaces);
   // The seed list of every member changes too.
   const alive = (await connection.serving()).map(({ id }) => id);
   await respectMarks(connection, [...new Set([node, ...alive])], options);
@@ -32,7 +34,7 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   // On a test host that shares its network with others, only sockets bound to its own address count as in use.
   const hosts = connection.testCluster?.hosts;
   const address = hosts ? hosts.find(({ id }) => id === node)?.address : listedAddress(node);
-  const needs = { node, address, targets, environment, within, limits };
+  const needs = { node, replaces, address, targets, environment, within, limits };
   const steps = statefulSet
     ? new PodAdditionActions(needs, statefulSet)
     : new LiveAdditionActions(needs);
@@ -45,10 +47,10 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   return 0;
 }
 
-function sentenceOf(event: AdditionEvent, node: string): string {
+function sentenceOf(event: AdditionEvent, node: string, replaces?: string): string {
   switch (event) {
     case 'checked':
-      return `The cluster is healthy, and ${node} is ready and empty`;
+      return `${replaces ? `Only ${replaces} is down` : 'The cluster is healthy'}, and ${node} is ready and empty`;
     case 'configured':
       return `${node} is configured`;
     case 'started':

@@ -62,3 +62,23 @@ export async function runAddition(
   const share = await steps.awaitShare();
   return { joined, share, seedsChanged: await steps.spreadSeed() };
 }
+
+type Partition = {
+  readonly is_majority: boolean;
+  readonly members: readonly { readonly id: string; readonly state: string }[];
+};
+
+/** Why a new node cannot take the place of `lost` now. Empty if it can. */
+export function checkReplacement(
+  { is_majority, members }: Partition,
+  lost: string,
+): readonly string[] {
+  const state = members.find(({ id }) => id === lost)?.state ?? 'not a member';
+  return [
+    ...(is_majority ? [] : ['the cluster has no majority']),
+    ...(state === 'alive' || state === 'not a member' ? [`${lost} is ${state}`] : []),
+    ...members
+      .filter((one) => one.id !== lost && one.state !== 'alive')
+      .map((one) => `${one.id} is ${one.state}`),
+  ];
+}

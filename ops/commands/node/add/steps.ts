@@ -17,7 +17,7 @@ import { ports } from '../../../client/ports.ts';
 import { type Remote, remoteOn } from '../../../client/ssh.ts';
 import { answering, type Target } from '../../../client/targets.ts';
 import { renamed, withNode } from './configuration.ts';
-import type { AdditionActions, Share } from './run.ts';
+import { type AdditionActions, checkReplacement, type Share } from './run.ts';
 
 const clusterPath = '/api/v1/cluster';
 /** Time that an unhealthy cluster has to recover before it counts as a problem. */
@@ -29,6 +29,8 @@ const lookForData = `folder=\${ENGRAM_DATA_DIR:-/var/lib/engram/data}
 
 export type AdditionNeeds = {
   readonly node: string;
+  /** A lost node, whose copies a repair will create afterwards. */
+  readonly replaces?: string | undefined;
   /** Address of the host; undefined if only its name is known. */
   readonly address: string | undefined;
   readonly targets: readonly Target[];
@@ -93,8 +95,10 @@ export class LiveAdditionActions implements AdditionActions {
   }
 
   async awaitShare(): Promise<Share> {
-    const { rebalance_id: id } = await this.#order<'rebalance'>('/rebalance');
-    if (id !== null) await this.#awaitRebalance(id);
+    if (this.#needs.replaces === undefined) {
+      const { rebalance_id: id } = await this.#order<'rebalance'>('/rebalance');
+      if (id !== null) await this.#awaitRebalance(id);
+    }
     const held = await this.#get<'getNode'>(`/nodes/${this.#needs.node}`);
     const primaries = held.primary_spaces.length;
     return { copies: primaries + held.replica_spaces.length, primaries };
@@ -122,6 +126,9 @@ export class LiveAdditionActions implements AdditionActions {
 
   /** Failed health checks of the cluster. Polls for a while, since the cluster may still recover. */
   async #sicknesses(): Promise<readonly string[]> {
+    const { replaces } = this.#needs;
+    if (replaces !== undefined)
+      return checkReplacement(await this.#get<'getPartitionStatus'>('/partition/status'), replaces);
     let wrong: readonly string[] = [];
     await waitUntil(
       async () => {
