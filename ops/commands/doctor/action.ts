@@ -14,6 +14,7 @@ import type { LookOrder, Question } from './next-look.ts';
 import { reportOf, reportText } from './report.ts';
 
 export type DoctorOptions = ConnectOptions & {
+  readonly during?: string;
   readonly first?: boolean;
   readonly node?: string;
   readonly prometheus?: string;
@@ -44,6 +45,7 @@ export async function doctor(options: DoctorOptions): Promise<number> {
   const memory: Memory = new Map();
   const look = async (order: LookOrder): Promise<Facts> => ({
     expectedCluster,
+    during: options.during,
     ...(statefulSet
       ? await (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
       : await collect({ ...wanted, order, memory })),

@@ -96,6 +96,8 @@ const table = {
   'disk-slow': {},
   'traffic-shaped': {},
   'mtu-differs': {},
+  // After the causes on other nodes, and before the effects of the work.
+  'under-maintenance': {},
   'majority-lost': { passesAfter: 'outage' },
   'space-without-quorum': { passesAfter: 'outage' },
   'node-missing': { passesAfter: 'restart' },

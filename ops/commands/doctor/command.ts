@@ -1,6 +1,6 @@
 // `doctor`: the first command of an incident.
 import { Option } from 'commander';
-import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { during, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 export function doctorCommand(exit: SetExitCode): OpsCommand {
   return new OpsCommand('doctor')
@@ -23,6 +23,7 @@ export function doctorCommand(exit: SetExitCode): OpsCommand {
         'ENGRAM_NOTICES_FILE',
       ),
     )
+    .addOption(during())
     .clusterOptions()
     .examples(
       'doctor',

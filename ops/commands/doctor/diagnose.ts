@@ -7,9 +7,11 @@ import { certificateFindings } from './findings/certificates.ts';
 import { clockFindings } from './findings/clocks.ts';
 import { clusterFindings } from './findings/cluster.ts';
 import { configurationFindings } from './findings/configuration.ts';
+import { addCorrection } from './findings/corrections.ts';
 import { dataFindings } from './findings/data.ts';
 import { type Finding, finding } from './findings/finding.ts';
 import { dropStrangersViews, findStrangers, findUnclearIdentity } from './findings/identity.ts';
+import { foldMarked } from './findings/maintenance.ts';
 import { monitoringFindings } from './findings/monitoring.ts';
 import { podFindings } from './findings/pods.ts';
 import { releaseFindings } from './findings/releases.ts';
@@ -61,12 +63,13 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
   // A node that the others miss refuses the probes too.
   const missed = nodesOf(effects.filter(({ code }) => code === 'node-missing'));
   const unable = isDown ? facts.nodes.map(({ id }) => id) : [...explained, ...missed];
-  return [
-    ...known,
+  const found = [
+    ...known.map((one) => addCorrection(one, facts)),
     ...effects,
     ...monitoringFindings(facts, new Set(unable)),
     ...removed.map(removal),
-  ].sort(
+  ];
+  return foldMarked(found, facts).toSorted(
     (a, b) =>
       severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
       codes.indexOf(a.code) - codes.indexOf(b.code),
@@ -84,7 +87,8 @@ function nodesOf(findings: readonly Finding[]): ReadonlySet<string> {
 
 function isPlannedStop({ code, node: id }: Finding, facts: Facts): boolean {
   const node = facts.nodes.find((other) => other.id === id);
-  return code === 'service-stopped' && node !== undefined && isInMaintenance(node, facts);
+  const isStop = ['service-stopped', 'service-masked', 'service-disabled'].includes(code);
+  return isStop && node !== undefined && isInMaintenance(node, facts);
 }
 
 /** Drained, and between its stop and its start. One that hangs is not. */

@@ -1,5 +1,6 @@
 // What `doctor` knows about a cluster: plain data without secrets, and without the terms of a service manager, so that
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
+import type { Mark } from '../../client/maintenance/mark.ts';
 import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
 import type { PodFacts } from './pod-facts.ts';
 
@@ -9,6 +10,8 @@ export type Facts = {
   readonly cluster: ClusterFacts;
   /** The id in the operator's configuration. */
   readonly expectedCluster?: string | undefined;
+  /** The reason of the operator's own maintenance. */
+  readonly during?: string | undefined;
   /** Null if no Prometheus is configured. */
   readonly monitoring: MonitoringFacts | null;
   readonly unchecked: readonly Unchecked[];
@@ -36,6 +39,8 @@ export type NodeFacts = {
   readonly api: ApiFacts;
   readonly host: HostFacts | null;
   readonly pod?: PodFacts;
+  /** Of maintenance. It may have expired. */
+  readonly mark?: Mark | 'damaged' | undefined;
   /** Why there are no facts of the host. */
   readonly loginFailure: LoginFailure | null;
 };
@@ -151,6 +156,17 @@ export type Service = {
   readonly limits: Readonly<Record<Limit, number | null>>;
   /** Files that change the shipped definition. */
   readonly overrides: readonly string[];
+  /** Later ones override earlier ones. */
+  readonly directives?: readonly Directive[];
+  /** The limits that the running process is at. */
+  readonly reached?: readonly Limit[];
+};
+
+/** `line` is null if it may hold a secret, or continues on the next. */
+export type Directive = {
+  readonly file: string;
+  readonly name: string;
+  readonly line: string | null;
 };
 
 /** `cpus` as a share of one; memory and sizes in bytes. */
@@ -162,6 +178,8 @@ export type Exit = {
   readonly agoMs: number;
   /** Such as `status=1/FAILURE`. */
   readonly status: string;
+  /** Such as `watchdog`. */
+  readonly result?: string;
   /** The node did not choose to end: a signal or a bug. */
   readonly crashed: boolean;
   readonly outOfMemory: boolean;

@@ -23,7 +23,9 @@ export type DoctorReport = {
 export function reportOf(facts: Facts, all: readonly Finding[], only?: string): DoctorReport {
   const concerns = ({ node, affects = [] }: { node: string | null; affects?: readonly string[] }) =>
     only === undefined || node === null || node === only || affects.includes(only);
-  const shown = all.filter(concerns).map((one) => ({ ...one, link: linkOf(one.code) }));
+  const shown = putMarkFirst(all, only)
+    .filter(concerns)
+    .map((one) => ({ ...one, link: linkOf(one.code) }));
   const findings = shown.filter(({ severity }) => severity !== 'notice');
   const hidden = all.filter((one) => !concerns(one) && one.severity !== 'notice');
   return {
@@ -34,6 +36,14 @@ export function reportOf(facts: Facts, all: readonly Finding[], only?: string): 
     not_checked: facts.unchecked.filter(concerns),
     elsewhere: [...new Set(hidden.flatMap(({ node }) => node ?? []))],
   };
+}
+
+/** Who asks about one node is about to work on it, so its mark is a finding even if it is healthy. */
+function putMarkFirst(all: readonly Finding[], only: string | undefined): readonly Finding[] {
+  const mark = all.find(({ code, node }) => code === 'under-maintenance' && node === only);
+  if (mark === undefined) return all;
+  const severity = mark.severity === 'notice' ? 'warning' : mark.severity;
+  return [{ ...mark, severity }, ...all.filter((one) => one !== mark)];
 }
 
 /** `total`: the number of findings, if the report has only the first. `isBrief`: differences are only counted. */
@@ -78,9 +88,20 @@ function describeObject(object: Finding['object']): string {
   return object ? `  ${object.kind} ${visibleText(object.name)}` : '';
 }
 
-function block({ code, severity, node, object, evidence, command, link }: Linked): string {
+function block({
+  code,
+  severity,
+  node,
+  object,
+  suggestion,
+  evidence,
+  command,
+  link,
+}: Linked): string {
   const lines = [
-    ...evidence,
+    // Evidence quotes logs, which must not pass for a suggestion.
+    ...evidence.map((line) => line.replaceAll('Suggestion', 'suggestion')),
+    ...(suggestion ? [`Suggestion for ${node}: ${suggestion}`] : []),
     `See: ${command}`,
     `${severity === 'notice' ? 'More' : 'Fix'}: ${link}`,
   ];

@@ -2,6 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { waitUntil } from '../../../cli/wait.ts';
+import { parseMark } from '../../../client/maintenance/mark.ts';
 import type { Target } from '../../../client/targets.ts';
 import type { ClusterFacts } from '../cluster-facts.ts';
 import { type Facts, type NodeFacts, tooLate, type Unchecked } from '../facts.ts';
@@ -140,11 +141,13 @@ async function finish(visit: Visit, examination: Examination, memory: Memory) {
   if (api.health !== null && !examination.peers.some(({ id }) => id === api.health?.id))
     visit.gaps.push({ what: 'the incoming traffic', why: tooLate.ports });
   const reading: Reading = { api, atMs: visit.begunMs };
+  const mark = isIn ? arrival.sections.get('mark') : undefined;
   const facts: Omit<NodeFacts, 'id'> = {
     url: visit.asking.url,
     login: `ssh ${visit.login.host}`,
     api: { ...api, syncMs: await watchSyncs(visit.asking, reading, before?.reading) },
     host: examined?.host ?? null,
+    mark: mark?.code === 0 ? (parseMark(mark.lines.join('')) ?? 'damaged') : undefined,
     loginFailure: isIn ? null : arrival,
   };
   return { visit, facts, reading, answers: examined?.answers };

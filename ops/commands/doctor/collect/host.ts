@@ -88,7 +88,7 @@ export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
       ran.code === null || /timed out|No route|unreachable|Could not resolve/.test(text);
     return { kind: isAway ? 'unreachable' : 'denied', text };
   }
-  if (['user', 'unit', 'path'].some((name) => !sections.has(name)))
+  if (['user', 'unit', 'path', 'mark'].some((name) => !sections.has(name)))
     return { kind: 'denied', text: tooLate.answer };
   const service = readService(sections, now);
   if (service === null)

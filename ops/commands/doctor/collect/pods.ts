@@ -1,6 +1,7 @@
 // Collects the facts of a cluster on Kubernetes: from its API, and from the nodes that run.
 import { describeReason } from '../../../cli/failure.ts';
 import { podTarget, type StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
+import { parseMark } from '../../../client/maintenance/mark.ts';
 import type { Facts, NodeFacts, Unchecked } from '../facts.ts';
 import { askCluster, askNode, askSyncTime, unknownCluster } from './api.ts';
 import type { CollectOptions } from './collect.ts';
@@ -50,7 +51,8 @@ export async function collectPods(
     });
     const peers = api.health === null ? [] : answering.filter((other) => other !== own);
     const hasLog = facts.state === 'running' || facts.state === 'ended';
-    const [unreached, log] = await Promise.all([
+    const [mark, unreached, log] = await Promise.all([
+      readMark(set, node, miss),
       set.unreachedFrom(node, peers, left()),
       hasLog
         ? set.log(node, 150).catch((error) => miss({ what: 'the log', why: describeReason(error) }))
@@ -58,7 +60,7 @@ export async function collectPods(
     ]);
     if (typeof unreached === 'string') miss({ what: 'the UDP connections', why: unreached });
     return {
-      ...{ id: node, url, login: `kubectl exec ${node} --`, host: null, loginFailure: null },
+      ...{ id: node, url, login: `kubectl exec ${node} --`, host: null, loginFailure: null, mark },
       api: { ...api, syncMs: await askSyncTime(own, api) },
       pod: {
         ...facts,
@@ -80,4 +82,18 @@ export async function collectPods(
     Promise.all(visits.map(finish)),
   ]);
   return { at: Date.now(), nodes, cluster, monitoring: await monitoring, unchecked };
+}
+
+async function readMark(
+  set: StatefulSet,
+  node: string,
+  miss: (gap: Gap) => void,
+): Promise<NodeFacts['mark']> {
+  try {
+    const { text } = await set.readMark(node);
+    return text === undefined ? undefined : (parseMark(text) ?? 'damaged');
+  } catch (error) {
+    miss({ what: 'the mark of maintenance', why: describeReason(error) });
+    return undefined;
+  }
 }

@@ -1,5 +1,6 @@
 // From what systemd and its journal say to the facts of a service. Pure functions.
 import type { Exit, Service } from '../facts.ts';
+import { readDirectives, readReachedLimits } from './directives.ts';
 import { linesOf, type Sections } from './sections.ts';
 
 export type Unit = Readonly<Record<string, string>>;
@@ -50,6 +51,8 @@ export function readService(sections: Sections, now: number): Service | null {
       tasks: limit('TasksMax'),
       cpus: quota === undefined ? null : Number(quota) / (quotaUnit === 'ms' ? 1_000 : 1),
     },
+    directives: readDirectives(sections, withoutSecrets),
+    reached: readReachedLimits(sections, limit('LimitNOFILESoft')),
     overrides: (unit['DropInPaths'] ?? '').split(' ').filter((path) => path !== ''),
   };
 }
@@ -96,6 +99,7 @@ function readExits(sections: Sections, now: number): readonly Exit[] {
         at,
         agoMs: now - at,
         status: status ?? result,
+        result,
         crashed:
           // systemd has ended it, even if it then left in good order.
           /^(timeout|watchdog)$/.test(result) ||

@@ -1,14 +1,16 @@
 // The commands that `doctor` runs on a host with systemd. All only read. No secret leaves the host.
 import { isIP } from 'node:net';
 import { quoteWord } from '../../../cli/shell-quote.ts';
+import { markPath } from '../../../client/maintenance/mark.ts';
 import type { NodeSettings } from '../facts.ts';
 import { shortShare } from '../findings/data.ts';
 import { withPort } from '../findings/traffic.ts';
+import { directiveCommands } from './directives.ts';
 import { type NodeVariables, nodeVariables } from './settings.ts';
 
 const properties = [
   'LoadState,ActiveState,SubState,UnitFileState,Result,NeedDaemonReload,FreezerState,MainPID,NRestarts,User',
-  'ExecStart,DropInPaths,LimitNOFILESoft,LimitASSoft,LimitFSIZESoft,MemoryMax,MemoryHigh,TasksMax,CPUQuotaPerSecUSec',
+  'ExecStart,FragmentPath,DropInPaths,LimitNOFILESoft,LimitASSoft,LimitFSIZESoft,MemoryMax,MemoryHigh,TasksMax,CPUQuotaPerSecUSec',
 ].join();
 
 /** Asks systemd once. The unit's variables may hold secrets, so they are kept apart from what is printed. */
@@ -40,6 +42,8 @@ export const firstCommands = {
 { printf '%s\\n' "$VARIABLES" | tr ' ' '\\n'
 printf %s "$FILES" | while read -r file _; do cat "$file"; echo; done
 } | tr -d '"\\r'"'" | grep -E '^(${nodeVariables.join('|')})=' || true`,
+  ...directiveCommands,
+  mark: `cat ${markPath}`,
   path: 'echo "$CONFIG"',
   config: 'base64 "$CONFIG"',
   log: 'journalctl -q -u engram -n 150 -o short-unix --no-hostname',

@@ -48,7 +48,9 @@ function mount(node: NodeFacts, volume: Volume | null): readonly Finding[] {
   if (!matchesError('data-directory-read-only', currentFailure(node)?.error ?? '')) return [];
   return [
     finding('data-directory-read-only', 'critical', node, {
-      evidence: ['The volume is writable, but the unit does not let the service write there'],
+      evidence: [
+        `The volume is writable, but the unit does not let the service write ${node.host?.data ? `to ${node.host.data.path}` : 'there'}`,
+      ],
       command: on(node, 'systemctl', 'show', 'engram', '-p', 'StateDirectory,ReadWritePaths'),
     }),
   ];

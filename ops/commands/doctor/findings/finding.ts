@@ -8,7 +8,7 @@ export type Severity = 'critical' | 'warning' | 'notice';
 
 /** The one thing that is meant. Teams accept notices by its name, so that must not contain counters or times. */
 type FindingObject = {
-  readonly kind: 'rule' | 'route' | 'limit' | 'key' | 'file';
+  readonly kind: 'rule' | 'route' | 'limit' | 'directive' | 'signal' | 'key' | 'file';
   readonly name: string;
 };
 
@@ -18,6 +18,8 @@ export type Finding = {
   /** Where to mend it; null for the whole cluster. */
   readonly node: string | null;
   readonly object?: FindingObject;
+  /** The smallest edit that should end it. Rows of pages match its wording. */
+  readonly suggestion?: string;
   /** Other nodes whose trouble it explains. */
   readonly affects: readonly string[];
   readonly evidence: readonly string[];
@@ -30,6 +32,7 @@ type Details = {
   readonly evidence: readonly (string | undefined)[];
   readonly command: string;
   readonly object?: FindingObject | undefined;
+  readonly suggestion?: string | undefined;
   readonly affects?: readonly string[];
 };
 
@@ -37,7 +40,7 @@ export function finding(
   code: Code,
   severity: Severity,
   node: NodeFacts | null,
-  { evidence, command, object, affects = [] }: Details,
+  { evidence, command, object, suggestion, affects = [] }: Details,
 ): Finding {
   const lines = evidence.filter((line) => line !== undefined);
   return {
@@ -45,6 +48,7 @@ export function finding(
     severity,
     node: node?.id ?? null,
     ...(object && { object }),
+    ...(suggestion && { suggestion }),
     affects,
     evidence: lines,
     command,

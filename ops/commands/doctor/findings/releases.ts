@@ -14,6 +14,13 @@ export function releaseFindings(facts: Facts): readonly Finding[] {
   ];
 }
 
+/** It has failed, and not with one of its own messages about its host. */
+function hasFaultyCode(node: NodeFacts): boolean {
+  const failure = currentFailure(node);
+  if (failure === undefined || /9\/KILL/.test(failure.status)) return false;
+  return failure.error === null || /^\w*Error\b|this is a bug/.test(failure.error);
+}
+
 function program(node: NodeFacts): readonly Finding[] {
   const { path, version, failure, altered } = node.host?.program ?? {};
   if (path === undefined) return [];
@@ -32,9 +39,10 @@ function program(node: NodeFacts): readonly Finding[] {
       `${folder}/SHA256SUMS`,
     );
     // A change that lets the program run explains nothing yet. A truncated script exits with 0, and prints nothing.
-    const isBroken = failure || version === null || currentFailure(node);
-    const severity = isBroken ? untilRestart(node) : 'warning';
-    found.push(finding('release-damaged', severity, node, { evidence, command }));
+    const isBroken = failure || version === null || hasFaultyCode(node);
+    const severity = isBroken ? untilRestart(node) : 'notice';
+    const object = { kind: 'file', name: list(altered) } as const;
+    found.push(finding('release-damaged', severity, node, { object, evidence, command }));
   }
   if (failure) {
     const user = node.host?.service.user ?? 'root';
@@ -73,7 +81,7 @@ function builds({ nodes }: Facts): readonly Finding[] {
       nodes.filter((node) => kind !== null && kindOf(node) === kind),
       ({ host }) => host?.program?.checksum,
     ).map(({ node, others }) =>
-      finding('release-differs', 'warning', node, {
+      finding('release-differs', hasFaultyCode(node) ? 'warning' : 'notice', node, {
         evidence: [
           `Its release ${node.host?.program?.version} has other checksums than that on ${list(others)}`,
         ],

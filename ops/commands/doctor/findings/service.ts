@@ -1,20 +1,12 @@
 // Findings about the service and its process.
-import type { Limit, NodeFacts, Service } from '../facts.ts';
-import { duration, type Finding, finding, on, showLog, size } from './finding.ts';
+import type { Exit, NodeFacts, Service } from '../facts.ts';
+import { blameExit } from './directives.ts';
+import { duration, type Finding, finding, on, showLog } from './finding.ts';
+import { blameLimit, findLowLimits } from './limits.ts';
 import { currentFailure, responds, untilRestart } from './situation.ts';
 
 /** A node that has run for this long is over its crashes. */
 const recoveredMs = 5 * 60_000;
-
-/** Below these, a node with few clients and little data already suffers. */
-const least: Readonly<Record<Limit, readonly [number, (value: number) => string]>> = {
-  openFiles: [4_096, (value) => `${value} open files`],
-  memory: [256 * 2 ** 20, (value) => `${size(value)} of memory`],
-  addressSpace: [16 * 2 ** 30, (value) => `${size(value)} of address space`],
-  fileSize: [2 ** 30, (value) => `files of ${size(value)}`],
-  tasks: [32, (value) => `${value} threads`],
-  cpus: [0.5, (value) => `${Math.round(value * 100)} % of one CPU`],
-};
 
 export function serviceFindings(node: NodeFacts): readonly Finding[] {
   const service = node.host?.service;
@@ -42,11 +34,15 @@ function state(node: NodeFacts, service: Service): readonly Finding[] {
   ];
 }
 
-function failures(node: NodeFacts, service: Service): readonly Finding[] {
+function findLastFailure(node: NodeFacts, service: Service): Exit | undefined {
   const current = currentFailure(node);
   const crashes = service.exits.filter(({ crashed }) => crashed);
   const isRelapsing = crashes.length >= 2 && (service.upMs ?? recoveredMs) < recoveredMs;
-  const last = current ?? (isRelapsing ? crashes.at(-1) : undefined);
+  return current ?? (isRelapsing ? crashes.at(-1) : undefined);
+}
+
+function failures(node: NodeFacts, service: Service): readonly Finding[] {
+  const last = findLastFailure(node, service);
   if (last === undefined && service.state !== 'failing') return [];
   const times = service.exits.length === 1 ? 'once' : `${service.exits.length} times`;
   const evidence = [
@@ -56,26 +52,16 @@ function failures(node: NodeFacts, service: Service): readonly Finding[] {
     last?.error ? `Last error: ${last.error}` : undefined,
   ];
   const code = last?.outOfMemory ? 'out-of-memory' : 'service-crashing';
-  return [finding(code, untilRestart(node), node, { evidence, command: showLog(node) })];
+  const limit = last?.result === 'oom-kill' ? 'memory' : 'addressSpace';
+  const named = last && blameExit(service, last);
+  const blame = last?.outOfMemory && !named?.object ? blameLimit(service, limit, last) : named;
+  return [finding(code, untilRestart(node), node, { ...blame, evidence, command: showLog(node) })];
 }
 
 function definition(node: NodeFacts, service: Service): readonly Finding[] {
   if (service.state === 'missing' || service.state === 'masked') return [];
-  const found: Finding[] = [];
+  const found = [...findLowLimits(node, service, findLastFailure(node, service))];
   const command = on(node, 'systemctl', 'cat', 'engram');
-  const tight = Object.entries(least).flatMap(([name, [needed, describe]]) => {
-    const value = service.limits[name as Limit];
-    return value !== null && value < needed ? [describe(value)] : [];
-  });
-  if (tight.length > 0) {
-    const evidence = [
-      `The service is limited to ${tight.join(' and ')}`,
-      ...service.overrides.map((path) => `Drop-in: ${path}`),
-    ];
-    // A stopped service has not met its limits.
-    const severity = service.state === 'stopped' ? 'warning' : untilRestart(node);
-    found.push(finding('service-limited', severity, node, { evidence, command }));
-  }
   if (service.startsAtBoot === false) {
     const evidence = ['The node will not start when its host boots'];
     const shown = on(node, 'systemctl', 'is-enabled', 'engram');
@@ -83,7 +69,9 @@ function definition(node: NodeFacts, service: Service): readonly Finding[] {
   }
   if (service.outdated) {
     const evidence = ['The unit was changed on disk, and systemd still uses the old one'];
-    found.push(finding('unit-not-reloaded', 'warning', node, { evidence, command }));
+    // A reload would put somebody's unfinished edit into effect.
+    const severity = responds(node) ? 'notice' : 'warning';
+    found.push(finding('unit-not-reloaded', severity, node, { evidence, command }));
   }
   return found;
 }

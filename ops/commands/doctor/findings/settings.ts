@@ -2,7 +2,7 @@
 import type { Facts, NodeFacts, NodeSettings } from '../facts.ts';
 import { staleSeconds } from './answers.ts';
 import { duration, type Finding, finding, list, on, type Severity } from './finding.ts';
-import { type Odd, oddOnes, settingsOf } from './situation.ts';
+import { missedBy, type Odd, oddOnes, settingsOf } from './situation.ts';
 
 /** Nodes that differ in one of these cannot work together, or do not serve the same clients. */
 const essentials: readonly (readonly [
@@ -45,7 +45,8 @@ function readSeconds(text: string): number {
   );
 }
 
-export function compareSettings({ nodes }: Facts): readonly Finding[] {
+export function compareSettings(facts: Facts): readonly Finding[] {
+  const { nodes } = facts;
   const grave = essentials.flatMap(([key, title, isOn]) =>
     oddOnes(nodes, (node) => {
       const settings = settingsOf(node);
@@ -64,7 +65,25 @@ export function compareSettings({ nodes }: Facts): readonly Finding[] {
         ]);
       }),
     );
-  return [...grave, ...slight];
+  return [...grave, ...compareGossipPorts(facts), ...slight];
+}
+
+/** Firewalls know only the usual port. */
+function compareGossipPorts(facts: Facts): readonly Finding[] {
+  const links = facts.nodes.flatMap(({ host }) => host?.network?.links ?? []);
+  return oddOnes(facts.nodes, ({ api }) => api.settings?.swimPort.toString())
+    .filter(({ others }) => others.length > 1)
+    .filter(
+      ({ node }) =>
+        missedBy(node, facts).length > 0 ||
+        links.some(({ to, udp }) => to === node.id && udp === false),
+    )
+    .map((odd) =>
+      reportKey(odd.node, 'cluster.network.swim_bind', 'critical', [
+        describeOdd('The gossip port', odd),
+        'Other nodes do not reach it',
+      ]),
+    );
 }
 
 function describeOdd(title: string, { value, usual, others }: Odd<string>): string {

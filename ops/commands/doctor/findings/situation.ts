@@ -1,4 +1,5 @@
 // What follows from the facts about a node, for several kinds of findings.
+import { hasExpired } from '../../../client/maintenance/mark.ts';
 import type { Exit, Facts, Link, NodeFacts, NodeSettings } from '../facts.ts';
 import type { Severity } from './finding.ts';
 
@@ -57,8 +58,19 @@ export function isDrained(node: NodeFacts, { nodes }: Facts): boolean {
   return nodes.some(({ api }) => api.members?.some((m) => m.id === node.id && m.draining));
 }
 
-/** An operator has drained it not long ago, so it may stop and start. */
+/** Somebody else's, and still valid. For a host that is off, the marks that were set together with its own tell. */
+export function findMark(node: NodeFacts, { nodes, at, during }: Facts): NodeFacts['mark'] {
+  const shared = nodes.flatMap(({ mark }) =>
+    mark !== 'damaged' && mark?.nodes.includes(node.id) ? [mark] : [],
+  );
+  return (node.loginFailure ? shared : [node.mark]).find(
+    (mark) => mark === 'damaged' || (mark && mark.why !== during && !hasExpired(mark, at)),
+  );
+}
+
+/** An operator has marked it, or drained it not long ago, so it may stop and start. */
 export function isInMaintenance(node: NodeFacts, facts: Facts): boolean {
+  if (findMark(node, facts) !== undefined) return true;
   return isDrained(node, facts) && facts.at - (drainedSince(node) ?? facts.at) < plannedMs;
 }
 
