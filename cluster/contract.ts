@@ -183,3 +183,14 @@ export type RequestInputOf<Name extends EndpointName> = Endpoints[Name]['request
 
 /** Documented ports. */
 export const defaultPorts = { http: 7432, swim: 7946 } as const;
+
+// The key file, which `engram-ops key` edits on the hosts.
+export {
+  formatKeyFile,
+  isRevoked,
+  type KeyRow,
+  parseKeyFile,
+  revokeRow,
+} from './security/key-file.ts';
+export { parseKeyText } from './security/key-text.ts';
+export { generateKey, type KeyRights } from './security/new-key.ts';

@@ -86,7 +86,7 @@ const comparisonMs = 10_000;
 export async function startNode(config: NodeConfig, deps: NodeDeps): Promise<RunningNode> {
   const { clock, disk, edges, logger, onFatal } = deps;
   let answering = refuseRequests(config.nodeId);
-  const security = await openSecurity(config, { clock, logger });
+  const security = await openSecurity(config, { clock, disk, logger });
   const http = await edges.serve({
     ...config.http,
     tls: security.tls,

@@ -1,18 +1,18 @@
 /** `engram key create|list|revoke`: works on the file, which running nodes follow. */
 
-import { randomBytes, randomInt } from 'node:crypto';
 import { StartError, sentenceOf } from '../errors.ts';
 import { readPrivateFile, replacePrivateFile } from '../io/private-file.ts';
 import { visibleText } from '../model/visible-text.ts';
 import {
   emptyKeyFile,
   formatKeyFile,
+  isRevoked,
   type KeyFile,
   type KeyRow,
   parseKeyFile,
+  revokeRow,
 } from '../security/key-file.ts';
-import { hashSecret } from '../security/key-hash.ts';
-import { formatKeyText, newKeyText } from '../security/key-text.ts';
+import { generateKey, type KeyRights } from '../security/new-key.ts';
 import type { KeyOrder, KeyWork } from './key-arguments.ts';
 
 export type KeyOutput = {
@@ -28,14 +28,14 @@ export async function runKeyCommand(work: KeyWork, wallMs: number): Promise<KeyO
     case 'create':
       return await create(work, wallMs);
     case 'list': {
-      const { keys } = await readKeys(work.file);
+      const keys = (await readKeys(work.file)).keys.filter((row) => !isRevoked(row));
       const shown = keys.map(withoutHash);
       return { text: work.json ? toJson(shown) : table(keys, wallMs) };
     }
     case 'revoke': {
       const file = await readKeys(work.file);
-      const keys = file.keys.filter(({ id }) => id !== work.id);
-      if (keys.length === file.keys.length) {
+      const keys = file.keys.map((row) => (row.id === work.id ? revokeRow(row, wallMs) : row));
+      if (!file.keys.some((row) => row.id === work.id && !isRevoked(row))) {
         throw new StartError(`Unexpected key id \`${work.id}\`, expected one from the file.`, {
           hint: 'list them with `engram key list`',
         });
@@ -53,29 +53,20 @@ async function create(
   wallMs: number,
 ): Promise<KeyOutput> {
   const file = await readKeys(path, { mayBeMissing: true });
-  const text = newKeyText((bound) => randomInt(bound));
-  const row = await toRow(text, order, wallMs);
+  const { key, row } = await generateKey(toRights(order, wallMs), wallMs);
   await write(path, { ...file, keys: [...file.keys, row] });
-  const key = formatKeyText(text);
   return {
     text: json ? toJson({ key, ...withoutHash(row) }) : `${key}\n`,
     note: 'Save this key now. Only its hash is stored, so it cannot be shown again.\n',
   };
 }
 
-async function toRow(
-  { id, secret }: ReturnType<typeof newKeyText>,
-  order: KeyOrder,
-  wallMs: number,
-): Promise<KeyRow> {
+function toRights(order: KeyOrder, wallMs: number): KeyRights {
   const { validForMs, perSecond } = order;
   return {
-    id,
     name: order.name,
-    hash: await hashSecret(secret, randomBytes(16)),
     scopes: [...order.scopes],
     spaces: order.spaces === null ? null : [...order.spaces],
-    created_at: new Date(wallMs).toISOString(),
     expires_at: validForMs === null ? null : new Date(wallMs + validForMs).toISOString(),
     rate_limit:
       perSecond === null

@@ -30,6 +30,9 @@ export async function replacePrivateFile(path: string, text: string): Promise<vo
   const beside = `${path}.${process.pid}.new`;
   const file = await open(beside, 'w', 0o600);
   try {
+    // A node must still be able to read what root has changed.
+    const old = process.getuid?.() === 0 ? await stat(path).catch(() => null) : null;
+    if (old !== null) await file.chown(old.uid, old.gid);
     await file.writeFile(text);
     await file.sync();
   } finally {

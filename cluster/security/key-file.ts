@@ -60,3 +60,18 @@ export function parseKeyFile(text: string): KeyFileResult {
 export function formatKeyFile(file: KeyFile): string {
   return `${JSON.stringify(file, null, 2)}\n`;
 }
+
+/**
+ * A revoked key keeps its row, so that a merge can tell it from a new one. No secret has this hash. Older releases
+ * refuse a file with a further field, but read this row, and refuse the key.
+ */
+const revokedHash = `scrypt$2$1$1$revoked-revoked-$${'A'.repeat(43)}`;
+
+export function isRevoked({ hash }: KeyRow): boolean {
+  return hash === revokedHash;
+}
+
+export function revokeRow(row: KeyRow, wallMs: number): KeyRow {
+  if (isRevoked(row)) return row;
+  return { ...row, hash: revokedHash, expires_at: new Date(wallMs).toISOString() };
+}

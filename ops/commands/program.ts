@@ -21,6 +21,7 @@ import { doctorCommand } from './doctor/command.ts';
 import { faultCommands } from './fault/command.ts';
 import { healthCommand } from './health/command.ts';
 import { historyCommands } from './history/command.ts';
+import { keyCommands } from './key/command.ts';
 import { loadCommands } from './load/command.ts';
 import { maintenanceCommands } from './maintenance/command.ts';
 import { nodeCommands } from './node/command.ts';
@@ -48,6 +49,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   capacity: capacityCommands,
   replication: replicationCommands,
   backup: backupCommands,
+  key: keyCommands,
   preflight: preflightCommand,
   health: healthCommand,
   doctor: doctorCommand,

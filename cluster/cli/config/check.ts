@@ -4,6 +4,7 @@ import { loadConfig, type NodeConfig } from '../../config.ts';
 import { StartError, sentenceOf } from '../../errors.ts';
 import { createSystemClock } from '../../io/clock.ts';
 import { createSilentLogger } from '../../io/logger.ts';
+import { createSystemDisk } from '../../io/system-disk.ts';
 import { findRelease, newestRelease } from '../../model/release.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { TlsFiles } from '../../node/secret-files.ts';
@@ -22,7 +23,11 @@ export async function runConfigCheck(
   const checks = isWanted ? await import('./host.ts') : null;
   const host = checks !== null && (unit === null || becomeUser(unit));
   const config = await loadConfig({ path, env: { ...env, ...unit?.env }, flags: {} });
-  const edges = { clock: createSystemClock(), logger: createSilentLogger() };
+  const edges = {
+    clock: createSystemClock(),
+    disk: createSystemDisk(),
+    logger: createSilentLogger(),
+  };
   const { tls } = await openSecurity(config, edges);
   if (tls !== null && config.tls !== null) await checkCertificate(tls, config.tls.certFile, wallMs);
   const release = findRelease(env['ENGRAM_RELEASE'] ?? newestRelease.version);

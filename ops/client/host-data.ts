@@ -1,0 +1,59 @@
+// What a host says about its node, whether that runs or not, and with any release.
+import { Failure, Refusal } from '../cli/failure.ts';
+import { quoteWord } from '../cli/shell-quote.ts';
+import { findSyntaxError, readValues } from './edit/toml.ts';
+import { configPath, type Host, requireSuccess, runOnHost } from './host-file.ts';
+import { configWord } from './ssh.ts';
+
+/** Runs a POSIX script with `words` as `$1`, `$2`, …, and returns its output. */
+export async function runAsRoot(
+  host: Host,
+  what: string,
+  script: string,
+  words: readonly string[],
+  input?: string,
+): Promise<string> {
+  const command = ['sudo', '-n', 'sh', '-ec', script, 'sh', ...words].map(quoteWord).join(' ');
+  return requireSuccess(host, await runOnHost(host, command, input), what);
+}
+
+export type HostSettings = {
+  readonly dataRoot: string;
+  /** By dotted key. `variable`: the one that overrides it in the unit. */
+  readonly find: (key: string, variable?: string) => string | undefined;
+};
+
+export async function readHostSettings(host: Host): Promise<HostSettings> {
+  const script = `systemctl show engram -p Environment --value 2> /dev/null | tr ' ' '\\n' |
+  grep -E '^ENGRAM_[A-Z_]+_(DIR|FILE|PATH|ADDR)=' | tr '\\n' ' '; echo; sudo -n cat ${configWord}`;
+  const out = requireSuccess(host, await runOnHost(host, script), `read ${configPath}`);
+  const [unit = '', ...lines] = out.split('\n');
+  const text = lines.join('\n');
+  if (findSyntaxError(text) !== null)
+    throw new Failure('could-not', `${configPath} on ${host.node} is not valid TOML`, {
+      hint: 'run `engram-ops doctor`',
+    });
+  const values = readValues(text);
+  const find: HostSettings['find'] = (key, variable) =>
+    (variable && new RegExp(`\\b${variable}=(\\S+)`).exec(unit)?.[1]) ??
+    (values.has(key) ? String(values.get(key)) : undefined);
+  const dataRoot = find('persistence.data_root', 'ENGRAM_DATA_DIR') ?? '/var/lib/engram/data';
+  return { find, dataRoot: dataRoot.replace(/^~\//, '/var/lib/engram/') };
+}
+
+/** Empty for a file that is missing or damaged. */
+export function parseFields(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...JSON.parse(text) };
+  } catch {
+    return {};
+  }
+}
+
+/** ssh reaches a host whatever cluster it is in. `found`: the id in its data directory. */
+export function requireOwnCluster(node: string, found: unknown, wanted: string | undefined): void {
+  if (wanted === undefined || typeof found !== 'string' || found === wanted) return;
+  throw new Refusal(`refused: ${node} has the data of cluster ${found}, and yours is ${wanted}`, {
+    hint: 'check `engram-ops config show`; if the host was rebuilt and its data is not needed, move that aside',
+  });
+}
