@@ -5,6 +5,13 @@ const release = '/opt/engram/current';
 
 export const serviceCauses: readonly Cause[] = [
   onHost('`systemctl stop`', 'service-stopped', /has not failed/, 'systemctl stop engram'),
+  {
+    name: 'a colleague has marked and stopped a node',
+    reports: ['under-maintenance node-2'],
+    shows: /node-2 by .* until .*: disk/,
+    make: "engram-ops maintenance begin node-2 --why disk; on node-2 <<<'systemctl stop engram'",
+    end: 'engram-ops maintenance end node-2 --why disk; on node-2 <<<restore',
+  },
   inPassing(
     '`systemctl disable`',
     'service-disabled',
