@@ -2,6 +2,9 @@
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
 import type { Mark } from '../../client/maintenance/mark.ts';
 import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
+import type { Block } from './network/blocks.ts';
+import type { Route } from './network/routes.ts';
+import type { Limiter } from './network/shaping.ts';
 import type { PodFacts } from './pod-facts.ts';
 
 export type Facts = {
@@ -249,6 +252,8 @@ export type Network = {
   readonly listeners: readonly Listener[];
   /** Rules of the packet filter that drop or reject. */
   readonly dropping: readonly string[];
+  /** The cluster's packets that a rule stops. Undefined if that is not known. */
+  readonly blocks?: readonly Block[] | undefined;
   /** The addresses of the cluster's names on this host; empty if a name does not resolve. */
   readonly names: Readonly<Record<string, readonly string[]>>;
   /** To every node that runs, itself included. */
@@ -258,6 +263,7 @@ export type Network = {
 export type Interface = {
   readonly name: string;
   readonly address: string;
+  readonly hardware?: string | undefined;
   readonly mtu: number | null;
   /** A queueing discipline that delays, drops or throttles. */
   readonly shaping: string | null;
@@ -282,6 +288,11 @@ export type Link = {
   readonly noRoute: string | null;
   /** The interface by which the route leaves the host. */
   readonly device?: string | null;
+  readonly route?: Route | undefined;
+  /** A static entry for the address, as the words after `ip neighbour add`. */
+  readonly neighbour?: string | undefined;
+  readonly limiter?: Limiter | undefined;
+  readonly connectMs?: number;
   /** `small-only`: a small request is answered, and one that fills its packets is not. */
   readonly tcp: 'answered' | 'connected' | 'untrusted' | 'small-only' | 'blocked' | null;
   readonly udp: boolean | null;

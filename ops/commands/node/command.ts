@@ -1,5 +1,6 @@
 // `node …`: single nodes.
 import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { addAllowPeers } from './allow-peers/command.ts';
 import { addNodeConfig, addNodeEdit } from './edit-command.ts';
 import { addNodeLife, addNodeList } from './membership-command.ts';
 import { addNodeRestart } from './restart/command.ts';
@@ -34,5 +35,6 @@ export function nodeCommands(exit: SetExitCode): OpsCommand {
   addNodeRestart(group);
   addNodeConfig(group);
   addNodeEdit(group);
+  addAllowPeers(group);
   return group;
 }

@@ -49,7 +49,8 @@ export type Examination = {
 
 export type Gap = Omit<Unchecked, 'node'>;
 
-const asRootIfAllowed = `sh -c 'if sudo -n sh -s </dev/null 2>/dev/null; then exec sudo -n sh -s; else exec sh -s; fi'`;
+/** sudo drops the addresses of the login, so their section comes first. */
+const asRootIfAllowed = `sh -c 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0; if sudo -n sh -s </dev/null 2>/dev/null; then exec sudo -n sh -s; else exec sh -s; fi'`;
 
 /** What is not known if a command fails or takes too long. */
 const subjects: Readonly<Record<string, string>> = {

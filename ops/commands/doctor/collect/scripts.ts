@@ -50,7 +50,12 @@ printf %s "$FILES" | while read -r file _; do cat "$file"; echo; done
   exits: 'journalctl -q UNIT=engram.service -n 100 -o short-unix --no-hostname',
   addresses: 'ip -o address',
   devices: 'ip -o link',
-  shaping: 'tc qdisc show',
+  shaping: `all=$(tc -s qdisc show) || exit
+echo "$all"
+echo "$all" | while read -r _ type _ _ device place _; do
+  case $type:$place in htb:root | prio:root) echo "device $device"; tc -s class show dev "$device"; tc filter show dev "$device" ;; esac
+done`,
+  neighbours: 'ip neighbour show nud permanent',
   // Marks the service's own: its process may come or go at this moment.
   sockets: `all=$(ss -Hlntup) || exit
 echo "$all" | while read -r line; do
@@ -206,7 +211,14 @@ wait`;
     ...(settings.clustered && peers.length > 0 ? [['udp', udp]] : []),
     ...[...names].map((name) => [`name:${name}`, `getent ahosts ${quoteWord(name)}`]),
     ...peers.flatMap((peer, index) => [
-      ...(isIP(peer.address) ? [[`route:${index}`, `ip route get ${peer.address}`]] : []),
+      ...(isIP(peer.address)
+        ? [
+            [
+              `route:${index}`,
+              `ip route get ${peer.address}; ip -${isIP(peer.address)} route show table all match ${peer.address}`,
+            ],
+          ]
+        : []),
       [`tcp:${index}`, connectCommand(peer, settings.authorityFile)],
     ]),
   ]);

@@ -60,6 +60,16 @@ function addressesOf({ host }: NodeFacts): readonly string[] {
     .filter((a) => !isLoopback(a));
 }
 
+/** Pages read this line. Of several addresses, only one that the cluster knows the host by is certain. */
+function adviseAddress(name: string, owner: NodeFacts, nodes: Facts['nodes'], restarts = false) {
+  const own = addressesOf(owner);
+  const known = nodes.flatMap(({ host }) => host?.network?.names[name] ?? []);
+  const address = [ownLink(owner)?.address, ...known, ...(own.length === 1 ? own : [])].find(
+    (one) => own.includes(one ?? ''),
+  );
+  return address && `The name ${name} should be ${address} (restart: ${restarts ? 'yes' : 'no'})`;
+}
+
 function advertised(node: NodeFacts, { names }: Network, facts: Facts): readonly Finding[] {
   const settings = settingsOf(node);
   const name = settings?.advertised ?? null;
@@ -67,7 +77,10 @@ function advertised(node: NodeFacts, { names }: Network, facts: Facts): readonly
   const command = on(node, 'getent', 'ahosts', name);
   const [resolved] = isIP(name) ? [name] : (names[name] ?? [null]);
   if (resolved === undefined) {
-    const evidence = [`Its host cannot resolve ${name}, the name that the node advertises`];
+    const evidence = [
+      `Its host cannot resolve ${name}, the name that the node advertises`,
+      adviseAddress(name, node, facts.nodes, !responds(node)),
+    ];
     return [finding('name-unresolved', untilRestart(node), node, { evidence, command })];
   }
   const own = addressesOf(node);
@@ -85,7 +98,10 @@ function advertised(node: NodeFacts, { names }: Network, facts: Facts): readonly
     (responds(node) ||
       (missedBy(node, facts).length > 0 && node.host?.service.state === 'failing'));
   if (!isIP(name) && isAlien(resolved) && (isLoopback(resolved ?? '') || isLost)) {
-    const evidence = [`On its host, ${name} is ${resolved}; the host has ${list(own)}`];
+    const evidence = [
+      `On its host, ${name} is ${resolved}; the host has ${list(own)}`,
+      adviseAddress(name, node, facts.nodes, isAlien(address)),
+    ];
     const severity = isAlien(address) ? 'critical' : 'warning';
     return [finding('name-wrong-address', severity, node, { evidence, command })];
   }
@@ -124,7 +140,10 @@ function seeds(node: NodeFacts, { names }: Network, { nodes }: Facts): readonly 
       ? []
       : [
           finding(code, 'warning', node, {
-            evidence,
+            evidence: [
+              ...evidence,
+              ...entries.map(({ name, peer }) => adviseAddress(name, peer, nodes)),
+            ],
             command: on(node, 'getent', 'ahosts', ...entries.map(({ name }) => name)),
           }),
         ];

@@ -2,7 +2,6 @@
 import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list } from './finding.ts';
 import { isInMaintenance, isSettling, missedBy, startedAt } from './situation.ts';
-import { filtered, filtersGossip } from './traffic.ts';
 
 /** Above what a busy replica has for a moment. */
 const lagSeconds = 5;
@@ -58,7 +57,6 @@ function missing(node: NodeFacts, facts: Facts): readonly Finding[] {
   });
   if (by.length === 0 || isInMaintenance(node, facts)) return [];
   const missed = `It should be there, and is missed by ${list(by)}`;
-  if (filtersGossip(node)) return [filtered(node, [missed], [])];
   return [
     finding('node-missing', 'critical', node, {
       evidence: [missed],

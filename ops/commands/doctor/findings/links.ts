@@ -43,3 +43,15 @@ export function blame(
     open = open.filter((link) => !worst.own.includes(link));
   }
 }
+
+export function groupBy<Item>(
+  items: readonly Item[],
+  readKey: (item: Item) => string,
+): readonly (readonly [Item, ...Item[]])[] {
+  const groups = new Map<string, readonly [Item, ...Item[]]>();
+  for (const item of items) {
+    const group = groups.get(readKey(item));
+    groups.set(readKey(item), group ? [...group, item] : [item]);
+  }
+  return [...groups.values()];
+}

@@ -1,6 +1,6 @@
 // What follows from the facts about a node, for several kinds of findings.
 import { hasExpired } from '../../../client/maintenance/mark.ts';
-import type { Exit, Facts, Link, NodeFacts, NodeSettings } from '../facts.ts';
+import type { Exit, Facts, Interface, Link, NodeFacts, NodeSettings } from '../facts.ts';
 import type { Severity } from './finding.ts';
 
 /** As in the alerts: after this time a drain or an upgrade is no longer planned work. */
@@ -22,6 +22,10 @@ export function responds(node: NodeFacts): boolean {
 
 export function ownLink({ id, host }: NodeFacts): Link | undefined {
   return host?.network?.links.find(({ to }) => to === id);
+}
+
+export function clusterInterface(node: NodeFacts): Interface | undefined {
+  return node.host?.network?.interfaces.find(({ address }) => address === ownLink(node)?.address);
 }
 
 /** For what keeps a node from starting: a node that responds is safe until its next start. */

@@ -1,10 +1,13 @@
 // Findings about traffic between the hosts: routes, packet filters, and what slows it down.
-import type { Facts, Interface, NodeFacts } from '../facts.ts';
+import type { Facts, NodeFacts } from '../facts.ts';
+import { type Block, describeRule } from '../network/blocks.ts';
 import { listensOnLoopback } from './addresses.ts';
 import { hasStaleSecret } from './configuration.ts';
 import { type Finding, finding, list, on } from './finding.ts';
-import { type Broken, blame, brokenLinks } from './links.ts';
-import { isInMaintenance, isStarting, oddOnes, ownLink, responds } from './situation.ts';
+import { findSmallerMtu, isThrottled, mtuFindings, shapingFindings } from './interfaces.ts';
+import { type Broken, blame, brokenLinks, groupBy } from './links.ts';
+import { describeDetour, hasStaleNeighbour, reportNeighbour, routeFindings } from './routes.ts';
+import { isInMaintenance, isStarting, missedBy, responds } from './situation.ts';
 
 /** `explained`: nodes that have a cause already, which would also keep packets from them. */
 export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
@@ -13,29 +16,35 @@ export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): r
     !isInMaintenance(node, facts) &&
     !isStarting(node) &&
     !isCrashLooping(node);
-  const unrouted = brokenLinks(facts, (pair) => whyUnrouted(pair) !== null && isThere(pair.to));
-  const isRouted = ({ from, to }: Broken) =>
-    !unrouted.some((pair) => [pair.from, pair.to].every((end) => end === from || end === to));
-  const blocked = brokenLinks(
-    facts,
-    (pair) => isThere(pair.to) && isRouted(pair) && (lacksTcp(pair) || lacksUdp(pair)),
-  );
-  const blamed = blame(
-    blocked.filter((pair) => !isThrottled(pair)),
-    (node) => rulesOf(node).length > 0,
-  );
+  const all = brokenLinks(facts, ({ to }) => isThere(to));
+  let open = all.filter((pair) => pair.link.noRoute !== null || lacksTcp(pair) || lacksUdp(pair));
+  // A cause on one host also loses the answers to the other, so it explains both directions.
+  const explain = (isCause: (pair: Broken) => boolean): readonly Broken[] => {
+    const causes = all.filter((pair) => isCause(pair) && open.some((one) => isSamePair(one, pair)));
+    open = open.filter((one) => !causes.some((pair) => isSamePair(one, pair)));
+    return causes;
+  };
+  const unrouted = explain(({ link }) => link.noRoute !== null);
+  const ruled = explain((pair) => listStops(pair).some(({ block }) => block.isCertain));
+  const detours = explain((pair) => pair.link.tcp === 'blocked' && describeDetour(pair) !== null);
+  const stale = explain((pair) => pair.link.tcp === 'blocked' && hasStaleNeighbour(pair));
+  const throttled = explain(isThrottled);
+  const oversized = explain((pair) => findSmallerMtu(pair, facts) !== undefined);
+  const filters = filterFindings(ruled);
+  const others = facts.nodes.filter((one) => !filters.some(({ node }) => node === one.id));
   return [
-    ...facts.nodes.flatMap((node) => routes(node, unrouted)),
-    ...[...blamed].flatMap(([node, links]) => blocks(node, links)),
-    ...facts.nodes.flatMap((node) => (blamed.has(node) || !isThere(node) ? [] : shutOut(node))),
-    ...facts.nodes.flatMap((node) => shaping(node, blocked.filter(isThrottled))),
-    ...oddOnes(facts.nodes, (node) => clusterInterface(node)?.mtu).map((odd) =>
-      finding('mtu-differs', 'warning', odd.node, {
-        evidence: [`Its MTU is ${odd.value}, that of ${list(odd.others)} is ${odd.usual}`],
-        command: on(odd.node, 'ip', 'link', 'show', clusterInterface(odd.node)?.name ?? ''),
-      }),
-    ),
+    ...routeFindings([...unrouted, ...detours]),
+    ...filters,
+    ...others.filter(isThere).flatMap((node) => shutOut(node) ?? findLostGossip(node, facts) ?? []),
+    ...stale.map(reportNeighbour),
+    ...[...blame(open, () => false)].flatMap(([node, links]) => blocks(node, links)),
+    ...shapingFindings(facts, throttled),
+    ...mtuFindings(facts, oversized),
   ];
+}
+
+function isSamePair(one: Broken, { from, to }: Broken): boolean {
+  return [one.from, one.to].every((end) => end === from || end === to);
 }
 
 /** It may have died between its answer to one host and the attempt of the next. */
@@ -57,52 +66,57 @@ function lacksUdp({ link, from, to }: Broken): boolean {
   return receiver === null || sender?.secretChecksum === receiver?.secretChecksum;
 }
 
-function rulesOf({ host }: NodeFacts): readonly string[] {
-  return host?.network?.dropping ?? [];
+function listBlocks({ host }: NodeFacts): readonly Block[] {
+  return host?.network?.blocks ?? [];
 }
 
-/** A host may have several networks, so a route by another interface counts only if nothing gets through. */
-function whyUnrouted(pair: Broken): string | null {
-  const { noRoute, device } = pair.link;
-  const own = clusterInterface(pair.from)?.name;
-  const isDetour =
-    device && own && device !== own && rulesOf(pair.to).length === 0 && lacksTcp(pair);
-  return (
-    noRoute ?? (isDetour ? `it leads to ${device}, and the node's address is on ${own}` : null)
-  );
+/** The rules at both ends that stop, or may stop, the very packets that went missing. */
+function listStops(pair: Broken) {
+  const lacks = { tcp: lacksTcp(pair), udp: lacksUdp(pair) };
+  const listAt = (node: NodeFacts, other: NodeFacts, requests: 'in' | 'out') =>
+    listBlocks(node)
+      .filter(({ peer, packet }) => peer === other.id && lacks[packet.protocol])
+      .filter(({ kind, packet }) => (packet.direction === requests) === (kind !== 'reply'))
+      .map((block) => ({ node, block, pair }));
+  return [...listAt(pair.to, pair.from, 'in'), ...listAt(pair.from, pair.to, 'out')];
 }
 
-function isThrottled({ from, to }: Broken): boolean {
-  const ends = [from, to];
-  return ends.some((end) => clusterInterface(end)?.shaping) && ends.flatMap(rulesOf).length === 0;
+/** One finding for each host: the rule that cuts the most links. */
+function filterFindings(ruled: readonly Broken[]): readonly Finding[] {
+  const stops = ruled.flatMap(listStops).filter(({ block }) => block.isCertain);
+  return groupBy(stops, ({ node }) => node.id).map((own) => {
+    const [worst = own] = groupBy(own, ({ block }) => describeRule(block)).toSorted(
+      (a, b) => b.length - a.length,
+    );
+    const [{ node, block }] = worst;
+    const { udpLines, tcpLines } = describeLosses(
+      node,
+      worst.map(({ pair }) => pair),
+    );
+    const affects = [...new Set(own.flatMap((one) => one.block.peer ?? []))];
+    return reportRule(node, block, [...udpLines, ...tcpLines], affects);
+  });
 }
 
-function routes(node: NodeFacts, unrouted: readonly Broken[]): readonly Finding[] {
-  const own = unrouted.filter(({ from }) => from === node);
-  const [first] = own;
-  if (first === undefined) return [];
-  return [
-    finding('route-missing', 'critical', node, {
-      evidence: own.map(
-        (pair) => `No route to ${pair.link.to} at ${pair.link.address}: ${whyUnrouted(pair)}`,
-      ),
-      command: on(node, 'ip', 'route', 'get', first.link.address),
-      affects: own.map(({ to }) => to.id),
-    }),
-  ];
-}
-
-function blocks(node: NodeFacts, links: readonly Broken[]): readonly Finding[] {
+function describeLosses(node: NodeFacts, links: readonly Broken[]) {
   const [tcp, udp] = [links.filter(lacksTcp), links.filter(lacksUdp)];
-  const affects = [...new Set(links.map(({ from, to }) => (from === node ? to : from).id))];
   const udpLines = describe(node, udp, ({ link }) => `UDP ${link.swimPort}`);
   const isBySize = tcp.some(({ link }) => link.tcp === 'small-only');
   const tcpLines = [
     ...describe(node, tcp, ({ link }) => `TCP ${link.port}`),
     ...(isBySize ? ['Small packets get through, and large ones are lost'] : []),
   ];
-  if (rulesOf(node).length > 0) return [filtered(node, [...udpLines, ...tcpLines], affects)];
-  const none = node.host?.network ? 'No rule on this host drops packets' : undefined;
+  return { tcp, udp, tcpLines, udpLines };
+}
+
+function blocks(node: NodeFacts, links: readonly Broken[]): readonly Finding[] {
+  const { tcp, udp, tcpLines, udpLines } = describeLosses(node, links);
+  const affects = [...new Set(links.map(({ from, to }) => (from === node ? to : from).id))];
+  const [doubt] = links.flatMap(listStops);
+  const clear = node.host?.network?.blocks && 'No rule on this host drops these packets';
+  const none = doubt
+    ? `Cannot tell whether this rule on ${doubt.node.id} stops them: ${describeRule(doubt.block)}`
+    : clear;
   return [
     ...udp.slice(0, 1).map(({ from, link }) =>
       finding('udp-blocked', 'critical', node, {
@@ -149,51 +163,38 @@ function describe(node: NodeFacts, links: readonly Broken[], portOf: (pair: Brok
 }
 
 /** A rule on the source port lets the pings of `doctor` through, which come from another. */
-export function filtersGossip(node: NodeFacts): boolean {
-  const port = ownLink(node)?.swimPort;
-  return rulesOf(node).some((rule) => new RegExp(`sport ${port}\\b`).test(rule));
+function findLostGossip(node: NodeFacts, facts: Facts): Finding | undefined {
+  const by = missedBy(node, facts);
+  const block = listBlocks(node).find(
+    ({ kind, peer, isCertain }) => isCertain && kind === 'gossip' && by.includes(peer ?? ''),
+  );
+  if (block === undefined || !responds(node)) return undefined;
+  return reportRule(node, block, [`It should be there, and is missed by ${list(by)}`], []);
 }
 
-export function filtered(
+function reportRule(
   node: NodeFacts,
+  block: Block,
   lines: readonly string[],
   affects: readonly string[],
 ): Finding {
-  const rules = rulesOf(node);
-  const isIptables = rules.every((rule) => /^[-:]/.test(rule));
+  const { tool, table, chain, rule } = block;
+  const words = tool === 'nft' ? ['list', 'chain', ...table.split(' ')] : ['-t', table, '-S'];
   return finding('packet-filter', 'critical', node, {
-    evidence: [...lines, ...rules.slice(0, 4).map((rule) => `Rule: ${rule}`)],
-    command: isIptables
-      ? on(node, 'sudo', 'iptables-save')
-      : on(node, 'sudo', 'nft', 'list', 'ruleset'),
+    object: { kind: 'rule', name: describeRule(block) },
+    evidence: [...lines, `Rule: ${rule}`],
+    command: on(node, 'sudo', tool, ...words, chain),
     affects,
   });
 }
 
 /** The other nodes get through, and the operator does not. */
-function shutOut(node: NodeFacts): readonly Finding[] {
+function shutOut(node: NodeFacts): Finding | undefined {
   const { failure, certificate } = node.api;
-  const isShutOut = failure?.kind === 'silent' && certificate === null && responds(node);
-  if (!isShutOut || rulesOf(node).length === 0 || listensOnLoopback(node)) return [];
-  return [filtered(node, [`It answers on its host, but not at ${node.url}: ${failure.text}`], [])];
-}
-
-function clusterInterface(node: NodeFacts): Interface | undefined {
-  return node.host?.network?.interfaces.find(({ address }) => address === ownLink(node)?.address);
-}
-
-/** `blocked`: links on which such a rule lets nothing through in time. */
-function shaping(node: NodeFacts, blocked: readonly Broken[]): readonly Finding[] {
-  const { name = '', shaping: rule } = clusterInterface(node) ?? {};
-  if (!rule) return [];
-  const cut = blocked.flatMap(({ from, to }) => (from === node ? [to] : to === node ? [from] : []));
-  const affects = [...new Set(cut.map(({ id }) => id))];
-  return [
-    finding('traffic-shaped', affects.length > 0 ? 'critical' : 'notice', node, {
-      object: { kind: 'rule', name: `qdisc of ${name}` },
-      evidence: [`Traffic that leaves ${name} is delayed or throttled: ${rule}`],
-      affects,
-      command: on(node, 'sudo', 'tc', 'qdisc', 'show', 'dev', name),
-    }),
-  ];
+  // The same rule may keep the host from reaching its own node.
+  const isUp = responds(node) || node.host?.network?.listeners.some(({ isOwn }) => isOwn);
+  const block = listBlocks(node).find(({ peer, isCertain }) => peer === null && isCertain);
+  if (failure?.kind !== 'silent' || certificate !== null || !isUp || !block) return undefined;
+  const state = responds(node) ? 'answers on its host, but not' : 'listens, but does not answer';
+  return reportRule(node, block, [`It ${state} at ${node.url}: ${failure.text}`], []);
 }

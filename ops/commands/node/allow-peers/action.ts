@@ -1,0 +1,127 @@
+// `node allow-peers`: finds the blocking rule as `doctor` does, and adds exceptions to it.
+import { networkInterfaces } from 'node:os';
+import { visibleText } from '../../../../cluster/contract/functions.ts';
+import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
+import { print, printJson } from '../../../cli/output.ts';
+import type { Connection, ConnectOptions } from '../../../client/connection.ts';
+import type { EditOptions } from '../../../client/edit/file.ts';
+import type { Host } from '../../../client/host-file.ts';
+import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
+import { adviseOnLogin, requireHost } from '../../../client/ssh.ts';
+import { membersOf, type Target } from '../../../client/targets.ts';
+import { connect } from '../../../connect/connect.ts';
+import { arrive } from '../../doctor/collect/host.ts';
+import { readNetwork } from '../../doctor/collect/read-network.ts';
+import type { Peer } from '../../doctor/collect/scripts.ts';
+import { linesOf } from '../../doctor/collect/sections.ts';
+import { type Block, describeRule } from '../../doctor/network/blocks.ts';
+import { addExceptions, type Changed, removeExceptions, unchanged } from './change.ts';
+import { planExceptions } from './plan.ts';
+import { surveyHost } from './survey.ts';
+
+type Options = ConnectOptions & EditOptions & DuringOption & { readonly revert?: boolean };
+
+export async function allowPeers(node: string, options: Options): Promise<void> {
+  requireHost(node);
+  const connection = await connect(options);
+  if (connection.statefulSet)
+    throw new Failure('usage', 'A pod has no firewall of its own', {
+      hint: 'allow the ports in a NetworkPolicy',
+    });
+  refuseMarked(await readMarks(connection, [node]), options.during);
+  const host = { node, environment: connection.environment };
+  if (options.revert) return report(node, [], await removeExceptions(host, options), options);
+  const { blocks, ...live } = await readFirewall(host, await findPeers(connection));
+  const [block, ...more] = blocks;
+  if (block === undefined) return report(node, [], unchanged, options);
+  const survey = { ...live, ...(await surveyHost(host, block)) };
+  const plan = planExceptions([block, ...more], survey);
+  if (plan.foreignOwner !== undefined)
+    throw new Refusal(`refused: the rule on ${node} belongs to ${visibleText(plan.foreignOwner)}`, {
+      details: [
+        ...describeBlocks(blocks),
+        ...plan.exceptions.map(({ add }) => `proposal: ${add}`),
+      ].map((line) => visibleText(line)),
+      hint: 'ask its owner to allow these packets there',
+    });
+  const changed = await addExceptions(host, plan, { block, bootFile: survey.file }, options);
+  report(node, describeBlocks(blocks), changed, options);
+}
+
+/** Each side of a partition has its own list, and a node knows its own address best. */
+async function findPeers(connection: Connection): Promise<readonly Peer[]> {
+  const ask = async (target: Target) => {
+    const members = await membersOf([target]).catch(describeReason);
+    return typeof members === 'string' ? [] : members;
+  };
+  const views = await Promise.all((await connection.targets('named')).map(ask));
+  const members = views
+    .flat()
+    .filter(({ state }) => state !== 'left')
+    .sort((a, b) => Number(a.state === 'alive') - Number(b.state === 'alive'));
+  if (members.length === 0)
+    process.stderr.write('note: no node lists the members, so only this host is considered\n');
+  return [...new Map(members.map((one) => [one.id, one])).values()].flatMap((member) => {
+    const [, address, swimPort] = /^\[?(.+?)\]?:(\d+)$/.exec(member.swim_address) ?? [];
+    const [, scheme = '', port] = /^(\w+):.*:(\d+)/.exec(member.http_address) ?? [];
+    if (address === undefined || !Number(port)) return [];
+    return [{ id: member.id, address, scheme, port: Number(port), swimPort: Number(swimPort) }];
+  });
+}
+
+async function readFirewall({ node, environment }: Host, peers: readonly Peer[]) {
+  const arrival = await arrive({ host: node, environment, left: () => 60_000, commandSeconds: 30 });
+  if ('text' in arrival)
+    throw new Failure('could-not', `Could not examine ${node}: ${arrival.text}`, {
+      hint: adviseOnLogin(node),
+    });
+  const { sections } = arrival;
+  const { blocks } = readNetwork(sections, peers);
+  if (!blocks || ['nftables', 'iptables'].some((name) => sections.get(name)?.code !== 0))
+    throw new Failure('could-not', `Could not read the firewall of ${node}`, {
+      hint: '`sudo -n nft list ruleset` and `sudo -n iptables-save` must work there, if installed',
+    });
+  // A login may come from a jump host or through NAT, whose address others share.
+  const own = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  const isMeant = ({ peer, packet }: Block) =>
+    peer !== null || own.some(({ address }) => [packet.saddr, packet.daddr].includes(address));
+  return {
+    blocks: blocks.filter((one) => one.isCertain && isMeant(one)),
+    nftables: linesOf(sections, 'nftables').join('\n'),
+    iptables: linesOf(sections, 'iptables').join('\n'),
+  };
+}
+
+function describeBlocks(blocks: readonly Block[]): readonly string[] {
+  return [...new Set(blocks.map(describeRule))].map((rule) => {
+    const packets = blocks
+      .filter((one) => describeRule(one) === rule)
+      .map(({ kind, peer, packet: { protocol, direction, sport, dport } }) => {
+        const port = kind === 'reply' ? `${sport} replies` : dport;
+        return `${protocol.toUpperCase()} ${port} ${direction === 'in' ? 'from' : 'to'} ${peer ?? 'your host'}`;
+      });
+    return `rule: ${rule} (stops ${[...new Set(packets)].join(', ')})`;
+  });
+}
+
+function report(node: string, rules: readonly string[], result: Changed, options: Options): void {
+  const { json, dryRun = false, revert } = options;
+  const { exceptions, file, diff, warnings } = result;
+  const changed = exceptions.length > 0;
+  const [planned, done] = revert ? ['would revert', 'reverted'] : ['would change', 'changed'];
+  const verb = dryRun ? planned : done;
+  const lines = [
+    ...rules,
+    ...exceptions.map((command) => `exception: ${command}`),
+    ...diff,
+    ...(file === null ? [] : [`${verb}: ${file} on ${node}`]),
+    `${changed ? verb : 'unchanged'}: firewall on ${node}`,
+  ];
+  if (json) printJson({ node, dry_run: dryRun, changed, rules, ...result });
+  else print(lines.map((line) => visibleText(line)).join('\n'));
+  if (changed && !revert && file === null)
+    process.stderr.write(
+      'note: found no saved copy of the rule, so the exceptions are not saved either\n',
+    );
+  for (const warning of warnings) process.stderr.write(`warning: ${visibleText(warning)}\n`);
+}
