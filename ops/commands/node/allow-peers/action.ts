@@ -54,11 +54,13 @@ async function findPeers(connection: Connection): Promise<readonly Peer[]> {
     const members = await membersOf([target]).catch(describeReason);
     return typeof members === 'string' ? [] : members;
   };
-  const views = await Promise.all((await connection.targets('named')).map(ask));
-  const members = views
+  const voters = await connection.targets();
+  const urls = new Map([...voters, ...(await connection.targets('named'))].map((t) => [t.url, t]));
+  const members = (await Promise.all([...urls.values()].map(ask)))
     .flat()
-    .filter(({ state }) => state !== 'left')
-    .sort((a, b) => Number(a.state === 'alive') - Number(b.state === 'alive'));
+    .filter(({ id, local }) => local || voters.some(({ node }) => node === id))
+    .filter(({ swim_address }) => swim_address !== '')
+    .sort((a, b) => Number(a.local) - Number(b.local));
   if (members.length === 0)
     process.stderr.write('note: no node lists the members, so only this host is considered\n');
   return [...new Map(members.map((one) => [one.id, one])).values()].flatMap((member) => {
