@@ -123,6 +123,7 @@ export const inCluster: readonly Call[] = [
     'reverted',
   ],
   ['engram-ops node edit node-1 /etc/engram/notes --append text', 'changed'],
+  ['engram-ops node allow-peers node-1 --revert', 'unchanged'],
   ['engram-ops node restart node-1', 'node-1 restarted'],
   ['engram-ops node add node-4', 'node-4'],
   [`engram-ops backup archive --destination ${backups}`, 'copied'],

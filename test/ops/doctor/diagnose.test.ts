@@ -4,6 +4,7 @@ import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
 import type { Link, NodeFacts } from '../../../ops/commands/doctor/facts.ts';
 import { reportOf, reportText } from '../../../ops/commands/doctor/report.ts';
 import { type Host, healthy, now, type Writable } from './facts.ts';
+import { nft, traceRules } from './rules.ts';
 
 function cluster(ids: readonly string[] = ['db-a', 'db-b', 'db-c', 'db-d', 'db-e']) {
   const facts = healthy(ids);
@@ -26,7 +27,10 @@ function cluster(ids: readonly string[] = ['db-a', 'db-b', 'db-c', 'db-d', 'db-e
     miss(id);
   };
   const reports = () => diagnose(facts).map((one) => `${one.code} ${one.node ?? 'cluster'}`);
-  return { facts, node, host, links, miss, stop, reports };
+  const filter = (id: string, rule: string) => {
+    host(id).network.blocks = traceRules(nft([rule]), ids.filter((other) => other !== id));
+  };
+  return { filter, facts, node, host, links, miss, stop, reports };
 }
 
 const failed = {
@@ -80,18 +84,43 @@ test('a node whose file was corrected after its last failed start needs a restar
 });
 
 test('a packet filter on two of five hosts is blamed on these two', () => {
-  const { host, links, reports } = cluster();
+  const { filter, links, reports } = cluster();
   const closed = ['db-b', 'db-e'];
   links((_, to) => closed.includes(to), { udp: false });
-  for (const id of closed) host(id).network.dropping = ['policy drop;'];
+  for (const id of closed) filter(id, 'udp dport 7946 drop');
   expect(reports()).toEqual(['packet-filter db-b', 'packet-filter db-e']);
 });
 
-test('where every host has a firewall, the one that nobody reaches is blamed', () => {
-  const { facts, host, links, reports } = cluster();
+test('where every host has a firewall, only a rule that stops the lost packets is blamed', () => {
+  const { facts, host, filter, links, reports } = cluster();
   for (const { id } of facts.nodes) host(id).network.dropping = ['policy drop;'];
   links((_, to) => to === 'db-c', { tcp: 'blocked' });
+  expect(reports()).toEqual(['tcp-blocked db-c']);
+  filter('db-c', 'meta mark 0x1 drop');
+  expect(reports()).toEqual(['tcp-blocked db-c']);
+  expect(diagnose(facts)[0]?.evidence.join()).toContain('meta mark 0x1 drop');
+  filter('db-c', 'tcp dport 7432 counter packets 9 bytes 540 drop');
   expect(reports()).toEqual(['packet-filter db-c']);
+  expect(diagnose(facts)[0]?.object?.name).toBe('nft inet site input: tcp dport 7432 counter drop');
+});
+
+test('another MTU is a notice until large packets are lost, and then the majority may be wrong', () => {
+  const { facts, host, links } = cluster(['a', 'b', 'c']);
+  for (const id of 'ab') Object.assign(host(id).network.interfaces[0] ?? {}, { mtu: 9_000 });
+  expect(diagnose(facts)).toMatchObject([{ node: 'c', severity: 'notice' }]);
+  links((from, to) => from === 'a' && to === 'b', { tcp: 'small-only' });
+  expect(diagnose(facts)).toMatchObject([{ code: 'mtu-differs', node: 'b', severity: 'critical' }]);
+});
+
+test('a static neighbour is blamed only if its hardware address is wrong', () => {
+  const { facts, host, links } = cluster();
+  const neighbour = '10.0.0.2 dev eth0 lladdr 02:00:00:00:00:01';
+  links((from, to) => from === 'db-a' && to === 'db-b', { tcp: 'blocked', neighbour });
+  const [card = {}] = host('db-b').network.interfaces;
+  Object.assign(card, { hardware: '02:00:00:00:00:01' });
+  expect(diagnose(facts)[0]?.object).toBeUndefined();
+  Object.assign(card, { hardware: '02:00:00:00:00:02' });
+  expect(diagnose(facts)).toMatchObject([{ node: 'db-a', object: { name: neighbour } }]);
 });
 
 test('with two secrets on two hosts each, no side is called right, and no firewall is blamed', () => {
@@ -197,18 +226,20 @@ test('a route by another interface is a finding only if nothing gets through', (
 });
 
 test('a rule that throttles a link to nothing is blamed, and not the network', () => {
-  const { facts, host, links, reports } = cluster();
-  Object.assign(host('db-a').network.interfaces[0] ?? {}, { shaping: 'qdisc htb 1: dev eth0' });
+  const { facts, links, reports } = cluster();
+  const queue = { place: 'dev eth0 root', options: 'tbf rate 4Kbit', hasChildren: false };
+  links((from) => from === 'db-a', { limiter: { kind: 'qdisc', isHolding: true, ...queue } });
+  expect(diagnose(facts)).toMatchObject([{ severity: 'notice' }]);
   links((from, to) => from === 'db-a' && to === 'db-c', { tcp: 'blocked' });
   expect(reports()).toEqual(['traffic-shaped db-a']);
   expect(diagnose(facts)[0]).toMatchObject({ severity: 'critical', affects: ['db-c'] });
 });
 
 test('a rule on the source port of gossip explains a missing node that answers pings', () => {
-  const { host, miss, reports } = cluster();
+  const { filter, miss, reports } = cluster();
   miss('db-d');
   expect(reports()).toEqual(['node-missing db-d']);
-  host('db-d').network.dropping = ['udp sport 7946 drop'];
+  filter('db-d', 'udp sport 7946 udp dport 7946 drop');
   expect(reports()).toEqual(['packet-filter db-d']);
 });
 

@@ -32,7 +32,7 @@ export function shapingFindings(facts: Facts, cut: readonly Broken[]): readonly 
         evidence: [
           hurt.length > 0
             ? `It holds back the packets to ${list(affects)}, which are late or lost`
-            : `Packets to ${list(pairs.map(({ to }) => to.id))} pass through it`,
+            : `Packets to ${list(pairs.map(({ to }) => to.id))} pass through the ${kind} ${options}`,
           hasChildren ? 'Other qdiscs are attached to it' : undefined,
         ],
         command: on(from, 'sudo', 'tc', '-s', kind, 'show', ...place.split(' ', 2)),
