@@ -5,7 +5,8 @@ type Table = AST.TOMLTopLevelTable | AST.TOMLTable | AST.TOMLInlineTable;
 type Keyed<Node> = { readonly key: string; readonly node: Node };
 
 function parse(text: string): AST.TOMLProgram {
-  return parseTOML(text.replace(/^\uFEFF/, ' '), { tomlVersion: '1.1' });
+  // The parser misplaces the end of a `0` that ends the text.
+  return parseTOML(`${text.replace(/^\uFEFF/, ' ')}\n`, { tomlVersion: '1.1' });
 }
 
 /** Null for valid TOML. */

@@ -45,6 +45,7 @@ test('a missing comma goes before the comment', () => {
 });
 
 test('a typed value cannot add a key or a comment', () => {
+  expect(formatValue('0')).toBe('0');
   expect(['5', '5m', '1\nb = 2', '1 # x'].map(formatValue)).toEqual([
     '5',
     '"5m"',
