@@ -14,8 +14,6 @@ import { LiveAdditionActions } from './steps.ts';
 export type NodeAddOptions = ConnectOptions &
   DuringOption & { readonly within: string; readonly replaces?: string };
 
-const limits = { minFree: 2 ** 30, maxSkew: 500 };
-
 export async function nodeAdd(node: string, options: NodeAddOptions): Promise<number> {
   // The name is used as a word in remote shell commands and as a node id.
   if (!/^[A-Za-z0-9][\w.-]*$/.test(node))
@@ -34,6 +32,8 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   // On a test host that shares its network with others, only sockets bound to its own address count as in use.
   const hosts = connection.testCluster?.hosts;
   const address = hosts ? hosts.find(({ id }) => id === node)?.address : listedAddress(node);
+  // A small volume must not keep a cluster from getting its missing copies back.
+  const limits = { minFree: replaces === undefined ? 2 ** 30 : 0, maxSkew: 500 };
   const needs = { node, replaces, address, targets, environment, within, limits };
   const steps = statefulSet
     ? new PodAdditionActions(needs, statefulSet)
