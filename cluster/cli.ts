@@ -54,7 +54,11 @@ async function run(line: CommandLine, hooks: CliHooks): Promise<void> {
     }
     case 'files': {
       const { runFileWork } = await import('./cli/file-work.ts');
-      const { text, ok } = await runFileWork(line.work, { env: process.env, wallMs: Date.now() });
+      const { text, ok, note } = await runFileWork(line.work, {
+        env: process.env,
+        wallMs: Date.now(),
+      });
+      if (note !== undefined) process.stderr.write(note);
       return finish(text, ok);
     }
     case 'ping':
@@ -137,6 +141,7 @@ async function startWithSignals(config: NodeConfig, release: Release): Promise<R
   }
   const { startNode } = await import('./start.ts');
   const { startHttpServer } = await import('./http/server.ts');
+  const { keepReserve } = await import('./node/disk/reserve.ts');
   const { systemIo } = await import('./node/node-io.ts');
   node = await startNode(config, {
     clock,
@@ -157,6 +162,7 @@ async function startWithSignals(config: NodeConfig, release: Release): Promise<R
     http: node.addresses.http,
     swim: node.addresses.swim,
   });
+  keepReserve(config.dataRoot, config.storage.reserveBytes, logger);
   const started = node;
   const stop = (): void => void stopNode(started, logger);
   if (stopping.signal.aborted) stop();

@@ -51,9 +51,9 @@ export type NodeConfig = {
     readonly segmentBytes: number;
     /** A checkpoint is due after this many bytes of log, or up to a quarter less. */
     readonly checkpointBytes: number;
+    readonly reserveBytes: number;
     /** How long the log in front of a checkpoint is kept, milliseconds; 0 for not at all. */
     readonly archiveKeepMs: number;
-    /** Absolute path of the folder for snapshots. */
     readonly snapshots: string;
   };
   /** Copies of each space besides the primary. */
@@ -178,6 +178,7 @@ export function composeConfig(file: ConfigFile, sources: Omit<ConfigSources, 'pa
     storage: {
       segmentBytes: file.persistence.segment_bytes,
       checkpointBytes: file.persistence.checkpoint_bytes,
+      reserveBytes: file.persistence.reserve_bytes,
       archiveKeepMs: file.backup.wal_archive_keep,
       snapshots: resolve(fromHome(file.backup.dir ?? `${dataRoot}/snapshots`, env)),
     },

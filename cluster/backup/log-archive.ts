@@ -31,6 +31,8 @@ const logManifest = z.object({
   node_id: z.string().min(1).max(128),
   /** Names one log of the node; a folder that was filled anew has another one. */
   log_id: z.string().regex(/^[0-9a-f]{12}$/),
+  /** Missing in the archives of older programs. */
+  cluster_id: z.string().nullish(),
   /** Of the data directory, as text: `0`, `1-9f3a21bc`. */
   cluster_epoch: z.string(),
   /** Everything that the node had written before this moment is here, Unix milliseconds. */

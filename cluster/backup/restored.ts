@@ -22,6 +22,11 @@ const restoredRecord = z.object({
   cluster_epoch: count,
   recovery: z.string().regex(/^[0-9a-f]{8}$/),
   restored_at_ms: count,
+  /** Name of the folder beside this one with the data from before; null: there was none. Older programs leave it out. */
+  previous_folder: z
+    .string()
+    .regex(/^[^/]+$/)
+    .nullish(),
   /** Old names of nodes to those that they have now; left out if all kept theirs. */
   renamed: z.record(z.string(), z.string()).optional(),
   /** As it was made, with the old names. */

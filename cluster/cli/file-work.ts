@@ -10,6 +10,8 @@ export async function runFileWork(work: FileWork, edges: BackupEdges): Promise<B
       return (await import('./data/show.ts')).runData(work, edges);
     case 'restore':
       return (await import('./restore/run.ts')).runRestore(work, edges);
+    case 'revert':
+      return (await import('./restore/revert.ts')).runRevert(work, edges);
     case 'wal-backup':
       return (await import('./wal/backup.ts')).runWalBackup(work, edges);
     case 'wal-replay':

@@ -39,3 +39,9 @@ export function toPeriodMs(text: string): number {
   if (unitMs !== undefined) return Number(amount) * unitMs;
   return refuse(`Unexpected time \`${text}\`, expected one such as \`30d\` or \`12h\`.`);
 }
+
+export const clusterIdOption = (): Option =>
+  new Option(
+    '--cluster-id <id>',
+    "whose backups are meant; default: the cluster of this host's data, or else the only one there",
+  );

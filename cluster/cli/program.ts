@@ -7,7 +7,7 @@ import { addData, type DataWork } from './data/arguments.ts';
 import { addKey, type KeyWork } from './key-arguments.ts';
 import { type Env, refuse, UsageError } from './options.ts';
 import { addPing, type PingWork } from './ping-arguments.ts';
-import { addRestore, type RestoreWork } from './restore/arguments.ts';
+import { addRestore, type RestoreWork, type RevertWork } from './restore/arguments.ts';
 import {
   addWalBackup,
   addWalReplay,
@@ -16,7 +16,7 @@ import {
 } from './wal/arguments.ts';
 
 export type FileWork =
-  BackupWork | ConfigCheck | DataWork | RestoreWork | WalBackupWork | WalReplayWork;
+  BackupWork | ConfigCheck | DataWork | RestoreWork | RevertWork | WalBackupWork | WalReplayWork;
 
 export type CommandLine =
   | { readonly kind: 'help'; readonly text: string }

@@ -17,6 +17,7 @@ export function toConfigurationFile(config: NodeConfig): ConfigurationFile {
       data_root: config.dataRoot,
       segment_bytes: storage.segmentBytes,
       checkpoint_bytes: storage.checkpointBytes,
+      reserve_bytes: storage.reserveBytes,
     },
     memory_spaces: { default_space: 'default' },
     backup: { dir: storage.snapshots, wal_archive_keep: toDuration(storage.archiveKeepMs) },

@@ -28,6 +28,13 @@ const persistence = z.strictObject({
     .describe(
       'Amount of log after which a checkpoint is written and the log is shortened, bytes. At least the size of the previous checkpoint; it may happen up to a quarter earlier.',
     ),
+  reserve_bytes: z
+    .int()
+    .min(0)
+    .default(1024 ** 3)
+    .describe(
+      'Limit of the space that the node holds back in the folder `reserve` of its data directory, which you can delete when the disk is full, bytes. The reserve is twice the size of the log and checkpoints, at least 4 MiB, and at most 5 % of the volume. It grows only while a quarter of the volume stays free. `0` turns it off.',
+    ),
   hot_capacity: unused(z.int().min(0), noTiers),
   warm_capacity: unused(z.int().min(0), noTiers),
   cold_capacity: unused(z.int().min(0), noTiers),

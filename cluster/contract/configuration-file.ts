@@ -74,7 +74,12 @@ export const configurationFile = z.object({
     /** Null: plain HTTP. */
     tls: z.object({ cert_file: z.string(), key_file: z.string(), ca_file: path }).nullable(),
   }),
-  persistence: z.object({ data_root: z.string(), segment_bytes: count, checkpoint_bytes: count }),
+  persistence: z.object({
+    data_root: z.string(),
+    segment_bytes: count,
+    checkpoint_bytes: count,
+    reserve_bytes: count.optional(),
+  }),
   memory_spaces: z.object({ default_space: z.literal('default') }),
   backup: z.object({ dir: z.string(), wal_archive_keep: duration }),
   security,

@@ -13,6 +13,7 @@ import { alertCommands } from './alert/command.ts';
 import { apiCommand } from './api/command.ts';
 import { backupCommands } from './backup/command.ts';
 import { capacityCommands } from './capacity/command.ts';
+import { certificateCommands } from './certificate/command.ts';
 import { clusterCommands } from './cluster/command.ts';
 import { configCommands } from './config/command.ts';
 import { conformanceCommand } from './conformance/command.ts';
@@ -50,6 +51,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   replication: replicationCommands,
   backup: backupCommands,
   key: keyCommands,
+  certificate: certificateCommands,
   preflight: preflightCommand,
   health: healthCommand,
   doctor: doctorCommand,

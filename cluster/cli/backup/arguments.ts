@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import type { PruneRule } from '../../backup/exported.ts';
 import { configPath } from '../config-path.ts';
 import {
+  clusterIdOption,
   configOption,
   type Grammar,
   jsonOption,
@@ -16,6 +17,7 @@ import { type PlaceAddress, toPlace } from './place.ts';
 export type BackupWork = {
   readonly place: PlaceAddress;
   readonly json: boolean;
+  readonly clusterId?: string | undefined;
 } /** `config`: path of the node's TOML file; null: everything has its default. */ & (
   | { readonly kind: 'export'; readonly snapshot: string; readonly config: string | null }
   /** `snapshot`: only this one; null: all that are there. */
@@ -28,6 +30,7 @@ type Options = {
   snapshot?: string;
   destination?: string;
   source?: string;
+  clusterId?: string;
   config?: string;
   keepLast?: number;
   olderThan?: number;
@@ -91,15 +94,18 @@ export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
     );
   addVerb(backup, 'verify', 'Check the exports in a location.')
     .option(...source)
+    .addOption(clusterIdOption())
     .option('--snapshot <id>', 'only this snapshot', toSnapshotId)
     .action((options: Options) =>
       choose({ kind: 'verify', ...reading(options), snapshot: options.snapshot ?? null }),
     );
   addVerb(backup, 'list', 'List the exports in a location.')
     .option(...source)
+    .addOption(clusterIdOption())
     .action((options: Options) => choose({ kind: 'list', ...reading(options) }));
   addVerb(backup, 'prune', 'Remove old exports from a location.')
     .option(...source)
+    .addOption(clusterIdOption())
     .option(
       '--keep-last <count>',
       'always keep this many of the newest restorable snapshots',
@@ -129,8 +135,8 @@ function addVerb(backup: Command, name: string, description: string): Command {
     .addOption(jsonOption());
 }
 
-function reading({ source, json }: Options) {
-  return { place: toPlace(source, 'source'), json };
+function reading({ source, json, clusterId }: Options) {
+  return { place: toPlace(source, 'source'), json, clusterId };
 }
 
 /** Both are required: a default here would one day delete a backup that was to be kept. */

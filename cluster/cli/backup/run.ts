@@ -9,14 +9,17 @@ import { momentText } from '../moment.ts';
 import { loadConfigToRead } from '../node-config.ts';
 import type { BackupWork } from './arguments.ts';
 import { exportSnapshot } from './export.ts';
+import { describeClusters, readHostCluster, requireOneCluster } from './own-exports.ts';
 import { openPlace } from './place.ts';
-import { findExports } from './read-exports.ts';
+import { type Findings, findExports } from './read-exports.ts';
 import { faultsOf } from './verify.ts';
 
 export type BackupOutput = {
   readonly text: string;
   /** False: what was verified cannot be trusted. */
   readonly ok: boolean;
+  /** For standard error. */
+  readonly note?: string;
 };
 
 export type BackupEdges = {
@@ -27,17 +30,29 @@ export type BackupEdges = {
 
 export async function runBackup(work: BackupWork, edges: BackupEdges): Promise<BackupOutput> {
   const place = await openPlace(work.place);
+  if (work.kind === 'export') return await carryOut(work, place, edges);
+  const { exports, unreadable } = await findExports(place);
+  const wanted = work.clusterId ?? (await readHostCluster(edges.env));
+  // Verifying does no harm, so without a cluster it takes them all.
+  const own =
+    work.kind === 'verify' && wanted === null
+      ? exports
+      : requireOneCluster(exports, wanted, place.url);
+  const others = describeClusters(exports.filter((one) => !own.includes(one)));
+  const note =
+    others === '' ? {} : { note: `note: left out the backups of other clusters: ${others}\n` };
+  const snapshots = bySnapshot(own);
   switch (work.kind) {
-    case 'export':
-      return await carryOut(work, place, edges);
     case 'verify':
-      return await verify(work, place);
-    case 'list': {
-      const snapshots = bySnapshot((await findExports(place)).exports);
-      return { ok: true, text: work.json ? toJson(snapshots.map(toRow)) : table(snapshots, place) };
-    }
+      return { ...note, ...(await verify(work, place, { exports: own, unreadable })) };
+    case 'list':
+      return {
+        ...note,
+        ok: true,
+        text: work.json ? toJson(snapshots.map(toRow)) : table(snapshots, place),
+      };
     case 'prune':
-      return await prune(work, place, edges.wallMs);
+      return { ...note, ...(await prune(work, place, snapshots, edges.wallMs)) };
   }
 }
 
@@ -65,8 +80,8 @@ async function carryOut(
 async function verify(
   { snapshot, json }: Extract<BackupWork, { kind: 'verify' }>,
   place: BackupPlace,
+  { exports, unreadable }: Findings,
 ): Promise<BackupOutput> {
-  const { exports, unreadable } = await findExports(place);
   const wanted = exports.filter(
     ({ manifest }) => snapshot === null || manifest.snapshot.snapshot_id === snapshot,
   );
@@ -98,9 +113,9 @@ async function verify(
 async function prune(
   { rule, dryRun, json }: Extract<BackupWork, { kind: 'prune' }>,
   place: BackupPlace,
+  snapshots: readonly ExportedSnapshot[],
   wallMs: number,
 ): Promise<BackupOutput> {
-  const snapshots = bySnapshot((await findExports(place)).exports);
   const going = planPrune(snapshots, rule, wallMs);
   if (!dryRun) for (const one of going) await removeExports(place, one);
   const kept = snapshots.filter((one) => !going.includes(one));
@@ -125,6 +140,7 @@ function toRow(one: ExportedSnapshot) {
   return {
     snapshot_id: one.snapshot,
     timestamp: one.cutMs / 1_000,
+    cluster_id: one.exports[0]?.manifest.snapshot.cluster_id ?? null,
     cluster_epoch: one.clusterEpoch,
     nodes: one.exports.map(({ manifest }) => manifest.node_id).sort(),
     missing_nodes: one.missingNodes,
@@ -136,10 +152,10 @@ function toRow(one: ExportedSnapshot) {
 function table(snapshots: readonly ExportedSnapshot[], place: BackupPlace): string {
   if (snapshots.length === 0) return `There are no exports in ${place.url}\n`;
   const rows = snapshots.map((one) => {
-    const { nodes, missing_nodes: missing, restorable } = toRow(one);
+    const { nodes, missing_nodes: missing, restorable, cluster_id } = toRow(one);
     const without = missing.length === 0 ? '' : `, not from ${missing.join(', ')}`;
     const state = restorable ? 'restorable' : 'incomplete';
-    return `${one.snapshot}  ${momentText(one.cutMs)}  ${state}  from ${nodes.join(', ')}${without}`;
+    return `${one.snapshot}  ${momentText(one.cutMs)}  ${state}  from ${nodes.join(', ')}${without}  cluster ${cluster_id ?? 'unknown'}`;
   });
   return `${rows.join('\n')}\n`;
 }

@@ -10,7 +10,7 @@ import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import { type DataWork, installed } from './arguments.ts';
 
 export async function runData(work: DataWork, { env }: BackupEdges): Promise<BackupOutput> {
-  const path = await folderOf(work, env);
+  const path = await findDataRoot(work.config, env);
   const found = await lookInto(path);
   const ok = found.kind === 'empty' || !work.requireEmpty;
   if (work.json) {
@@ -32,7 +32,10 @@ export async function runData(work: DataWork, { env }: BackupEdges): Promise<Bac
   return { ok, text: `${path}: ${sentenceFor(found)}\n${advice}` };
 }
 
-async function folderOf({ config }: DataWork, env: BackupEdges['env']): Promise<string> {
+export async function findDataRoot(
+  config: string | null,
+  env: BackupEdges['env'],
+): Promise<string> {
   const file = config === null ? configFile.parse({}) : await readConfigFile(config);
   if (statedDataRoot(file, env) === undefined) return installed;
   return composeConfig(file, { env, flags: {} }).dataRoot;

@@ -1,8 +1,10 @@
 /** The command line of `engram restore`. */
+import { Option } from 'commander';
 import { type PlaceAddress, toPlace } from '../backup/place.ts';
 import { configPath } from '../config-path.ts';
 import { toMomentMs } from '../moment.ts';
 import {
+  clusterIdOption,
   collect,
   configOption,
   type Grammar,
@@ -17,6 +19,7 @@ export type RestoreWork = {
   readonly kind: 'restore';
   readonly source: PlaceAddress;
   readonly snapshot: string;
+  readonly clusterId?: string | undefined;
   /** Null: to the cut of the snapshot. */
   readonly until: { readonly ms: number; readonly archive: PlaceAddress } | null;
   /** Old names of nodes to new ones; empty: all keep theirs. */
@@ -29,7 +32,14 @@ export type RestoreWork = {
   readonly json: boolean;
 };
 
+export type RevertWork = Pick<RestoreWork, 'config' | 'dryRun' | 'json'> & {
+  readonly kind: 'revert';
+  readonly epoch: number;
+};
+
 type Options = {
+  revert?: number;
+  clusterId?: string;
   source?: string;
   snapshot?: string;
   until?: number;
@@ -45,7 +55,7 @@ const notes = `
 Stop all nodes first, then restore all of them from the same snapshot to the same time. The cluster gets a new epoch: it
 refuses nodes that you left out until you restore them, or start them with an empty data directory.
 The command moves the old data directory to DATA.before-restore-TIME and changes nothing in it. If a restore is
-interrupted, run it again.
+interrupted, run it again. A dry run also works while the node runs.
 
 Use --rename to restore the cluster on other hosts: each new node gets the data of the node that it replaces. Give all
 renames on every node, and use the new names in the configurations. Nodes that were given different renames refuse each
@@ -61,9 +71,10 @@ Examples
   engram restore --source file:///mnt/backups --snapshot ID --dry-run
   engram restore --source file:///mnt/backups --snapshot ID
   engram restore --source file:///mnt/backups --snapshot ID --archive file:///mnt/wal --until 2026-01-05T10:00:00Z
-  engram restore --source file:///mnt/backups --snapshot ID --rename node-1=eu-1 --rename node-2=eu-2 --rename node-3=eu-3`;
+  engram restore --source file:///mnt/backups --snapshot ID --rename node-1=eu-1 --rename node-2=eu-2 --rename node-3=eu-3
+  engram restore --revert 1`;
 
-export const addRestore: Grammar<RestoreWork> = (program, env, choose) =>
+export const addRestore: Grammar<RestoreWork | RevertWork> = (program, env, choose) =>
   program
     .command('restore')
     .description('Restore a stopped node to a snapshot, or to a later point in time.')
@@ -96,23 +107,43 @@ export const addRestore: Grammar<RestoreWork> = (program, env, choose) =>
       'the epoch that the other nodes report, if it is higher than here; for a node that lost its data',
       toEpoch,
     )
+    .addOption(clusterIdOption())
+    .addOption(
+      new Option(
+        '--revert <epoch>',
+        'go back to the data from before the restore that began this epoch',
+      )
+        .argParser(toEpoch)
+        .conflicts([
+          'source',
+          'snapshot',
+          'until',
+          'archive',
+          'rename',
+          'clusterEpoch',
+          'clusterId',
+        ]),
+    )
     .addOption(configOption())
     .option('--dry-run', 'check everything, show what would be done, and change nothing')
     .addOption(jsonOption())
     .addHelpText('after', notes)
-    .action((options: Options) =>
-      choose({
-        kind: 'restore',
-        source: toPlace(options.source, 'source'),
-        snapshot: requireSnapshot(options.snapshot),
-        until: toUntil(options),
-        renames: toRenames(options.rename ?? []),
-        clusterEpoch: options.clusterEpoch ?? null,
-        config: configPath(options.config, env),
-        dryRun: options.dryRun ?? false,
-        json: options.json,
-      }),
-    );
+    .action((options: Options) => choose(toWork(options, configPath(options.config, env))));
+
+function toWork(options: Options, config: string | null): RestoreWork | RevertWork {
+  const common = { config, dryRun: options.dryRun ?? false, json: options.json };
+  if (options.revert !== undefined) return { kind: 'revert', epoch: options.revert, ...common };
+  return {
+    kind: 'restore',
+    source: toPlace(options.source, 'source'),
+    snapshot: requireSnapshot(options.snapshot),
+    until: toUntil(options),
+    renames: toRenames(options.rename ?? []),
+    clusterEpoch: options.clusterEpoch ?? null,
+    clusterId: options.clusterId,
+    ...common,
+  };
+}
 
 function toEpoch(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);

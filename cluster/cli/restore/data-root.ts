@@ -1,5 +1,5 @@
 /** The data directory of a stopped node: what is known of it before it is replaced, and the replacing. */
-import { chown, readdir, rm, stat } from 'node:fs/promises';
+import { access, chown, constants, readdir, rm, stat, statfs } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { decodeRestored, type RestoredRecord, restoredName } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
@@ -7,6 +7,7 @@ import type { Disk } from '../../io/disk.ts';
 import { dataFolder } from '../../node/disk/data-folder.ts';
 import { type Identity, readIdentity } from '../../node/disk/identity.ts';
 import { runningPid } from '../../node/disk/running.ts';
+import { requireServiceStopped } from './service.ts';
 
 export type DataRoot = {
   /** Absolute path. */
@@ -19,9 +20,8 @@ export type DataRoot = {
   readonly fresh: RestoredRecord | null;
 };
 
-/** Rejects if the folder cannot be replaced: a node works with it, or it belongs to another user or another node. */
+/** Rejects if the folder cannot be replaced: it belongs to another user or another node. */
 export async function inspectDataRoot(disk: Disk, path: string, node: string): Promise<DataRoot> {
-  await requireStopped(disk, path);
   const exists = await isFolder(path);
   if (exists) await requireReplaceable(path);
   // Between its two renames a restore that was interrupted has left no folder, only the one that it moved aside.
@@ -38,7 +38,7 @@ export async function inspectDataRoot(disk: Disk, path: string, node: string): P
 
 export async function requireStopped(disk: Disk, path: string): Promise<void> {
   const pid = await runningPid(disk, path);
-  if (pid === null) return;
+  if (pid === null) return await requireServiceStopped(path);
   throw new StartError(`A running node uses \`${path}\`: process ${pid}.`, {
     hint: 'stop the service on all nodes, so that it does not restart: `systemctl stop engram`; on Kubernetes, restore into new volumes',
   });
@@ -49,20 +49,16 @@ export function buildingPath(path: string): string {
   return `${path}.restoring`;
 }
 
-/**
- * Puts what was built in the place of the folder; resolves with the path that the old one has now, null without one.
- */
+/** Puts what was built in the place of the folder. `aside`: where the old one goes; null without one. */
 export async function switchDataRoot(
   disk: Disk,
-  { path, exists }: DataRoot,
-  wallMs: number,
-): Promise<string | null> {
+  path: string,
+  aside: string | null,
+): Promise<void> {
   await requireStopped(disk, path);
-  const aside = exists ? await freeAside(path, wallMs) : null;
   if (aside !== null) await disk.rename(path, aside);
   await disk.rename(buildingPath(path), path);
   await disk.syncDirectory(dirname(path));
-  return aside;
 }
 
 /**
@@ -81,12 +77,14 @@ export async function removeUnfinished(path: string): Promise<void> {
   await rm(buildingPath(path), { recursive: true, force: true });
 }
 
-async function readFresh(disk: Disk, path: string): Promise<RestoredRecord | null> {
+export async function readRestored(disk: Disk, path: string): Promise<RestoredRecord | null> {
   const file = `${path}/${restoredName}`;
-  if ((await disk.size(file)) === null) return null;
+  return (await disk.size(file)) === null ? null : decodeRestored(await disk.read(file));
+}
+
+async function readFresh(disk: Disk, path: string): Promise<RestoredRecord | null> {
   // A node that starts begins its log before anything else.
-  if ((await disk.list(dataFolder(path).wal)).length > 0) return null;
-  return decodeRestored(await disk.read(file));
+  return (await disk.list(dataFolder(path).wal)).length > 0 ? null : await readRestored(disk, path);
 }
 
 async function requireReplaceable(path: string): Promise<void> {
@@ -108,7 +106,7 @@ async function requireReplaceable(path: string): Promise<void> {
   }
 }
 
-async function isFolder(path: string): Promise<boolean> {
+export async function isFolder(path: string): Promise<boolean> {
   return await stat(path).then(
     (found) => found.isDirectory(),
     () => false,
@@ -122,10 +120,34 @@ async function newestAside(disk: Disk, path: string): Promise<string | null> {
   return name === undefined ? null : `${dirname(path)}/${name}`;
 }
 
-async function freeAside(path: string, wallMs: number): Promise<string> {
-  const stamp = new Date(wallMs).toISOString().replaceAll(/[-:]|\.\d+/g, '');
-  const plain = `${path}.before-restore-${stamp}`;
+export function nameAside(path: string, wallMs: number): string {
+  return `${path}.before-restore-${new Date(wallMs).toISOString().replaceAll(/[-:]|\.\d+/g, '')}`;
+}
+
+/** Where the data from before a restore is; null if there was none. */
+export function findPrevious(path: string, record: RestoredRecord): string | null {
+  const { previous_folder: name, restored_at_ms: wallMs } = record;
+  if (name === undefined) return nameAside(path, wallMs);
+  return name === null ? null : join(dirname(path), name);
+}
+
+export async function findFreePath(plain: string): Promise<string> {
   let candidate = plain;
   for (let number = 2; await isFolder(candidate); number += 1) candidate = `${plain}_${number}`;
   return candidate;
+}
+
+/** Rejects if the new folder could not be written beside the old one. */
+export async function requireRoom(path: string, bytes: number): Promise<void> {
+  const parent = dirname(path);
+  if (!(await isFolder(parent))) return await requireRoom(parent, bytes);
+  await access(parent, constants.W_OK);
+  const { bsize, blocks, bavail } = await statfs(parent);
+  if (blocks === 0 || bavail * bsize > bytes) return;
+  throw new StartError(
+    `The restored data needs ${bytes} bytes in \`${parent}\`, and ${bavail * bsize} are free.`,
+    {
+      hint: 'grow the volume: the old data stays beside the new',
+    },
+  );
 }

@@ -2,21 +2,38 @@
 import type { FoundExport } from '../../backup/exported.ts';
 import type { GroupImage } from '../../backup/image.ts';
 import type { SnapshotManifest } from '../../backup/manifest.ts';
+import { listClusterIds } from '../../backup/own-cluster.ts';
 import { StartError, sentenceOf } from '../../errors.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
 import type { GroupId } from '../../model/ids.ts';
+import { describeClusters, requireOneCluster } from '../backup/own-exports.ts';
 import { findExports } from '../backup/read-exports.ts';
 import { readStated } from '../backup/read-stated.ts';
 
 export type FoundSnapshot = {
   readonly snapshot: SnapshotManifest;
   readonly exports: readonly FoundExport[];
+  /** Other clusters use the location too. */
+  readonly isShared: boolean;
 };
 
 /** Rejects if there is none, or if exports of that name are of different snapshots. */
-export async function findSnapshot(place: BackupPlace, id: string): Promise<FoundSnapshot> {
+export async function findSnapshot(
+  place: BackupPlace,
+  id: string,
+  clusterId: string | null,
+): Promise<FoundSnapshot> {
   const { exports } = await findExports(place);
-  const found = exports.filter(({ manifest }) => manifest.snapshot.snapshot_id === id);
+  const named = exports.filter(({ manifest }) => manifest.snapshot.snapshot_id === id);
+  const found = requireOneCluster(named, clusterId, place.url);
+  if (found.length === 0 && named.length > 0) {
+    throw new StartError(
+      `\`${id}\` is a backup of cluster ${describeClusters(named)}, expected one of cluster ${clusterId}.`,
+      {
+        hint: "to replace this node's data with that of the other cluster, name it with `--cluster-id ID`",
+      },
+    );
+  }
   const snapshot = found[0]?.manifest.snapshot;
   if (snapshot === undefined) {
     throw new StartError(`There is no export of \`${id}\` in \`${place.url}\`.`, {
@@ -25,7 +42,8 @@ export async function findSnapshot(place: BackupPlace, id: string): Promise<Foun
   }
   const text = JSON.stringify(snapshot);
   const other = found.find(({ manifest }) => JSON.stringify(manifest.snapshot) !== text);
-  if (other === undefined) return { snapshot, exports: found };
+  if (other === undefined)
+    return { snapshot, exports: found, isShared: listClusterIds(exports).length > 1 };
   throw new StartError(
     `Unexpected export in \`${other.folder}\` of \`${place.url}\`: it has the same id \`${id}\`, but belongs to another snapshot.`,
     { hint: 'use a source that has the exports of only one cluster' },

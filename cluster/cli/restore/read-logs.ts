@@ -13,6 +13,7 @@ import { type NodeTails, TailReader } from '../../backup/replay.ts';
 import { StartError } from '../../errors.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
 import { parseClusterEpoch } from '../../model/cluster-epoch.ts';
+import type { Entry, SnapshotMarker } from '../../model/entry.ts';
 import { readRecord } from '../../replication/record.ts';
 import { decodeRecord } from '../../wal/record.ts';
 import { readAll } from '../backup/read-exports.ts';
@@ -35,17 +36,28 @@ export async function findLogs(place: BackupPlace): Promise<readonly FoundLog[]>
   return logs;
 }
 
-/** What the logs of the snapshot's epoch have behind its cut, with stamps up to `untilMs`. */
+export function isForeign({ manifest }: FoundLog, clusterId: string | null): boolean {
+  return clusterId !== null && (manifest.cluster_id ?? clusterId) !== clusterId;
+}
+
+/**
+ * What the logs of the snapshot's cluster and epoch have behind its cut, with stamps up to `untilMs`. Where another
+ * cluster is in sight, a log that names none counts only if the snapshot has cut it.
+ */
 export async function readTails(
   place: BackupPlace,
   snapshot: SnapshotManifest,
   untilMs: number,
+  isShared: boolean,
 ): Promise<readonly NodeTails[]> {
   const cuts = new Map(
     snapshot.groups.map(({ group, epoch, sequence }) => [group, { epoch, sequence }] as const),
   );
   const tails: NodeTails[] = [];
-  for (const { folder, manifest } of await findLogs(place)) {
+  const all = await findLogs(place);
+  const logs = all.filter((log) => !isForeign(log, snapshot.cluster_id));
+  for (const { folder, manifest } of logs) {
+    let isOwn = Boolean(manifest.cluster_id) || !(isShared || logs.length < all.length);
     const epoch = parseClusterEpoch(manifest.cluster_epoch);
     if (epoch?.number !== snapshot.cluster_epoch) continue;
     const reader = new TailReader(cuts, untilMs);
@@ -60,14 +72,23 @@ export async function readTails(
       for await (const { type, payload } of readArchived(place, folder, segment)) {
         const record = readRecord(type, payload);
         if (record !== null && record.kind !== 'piece') reader.add(record);
+        isOwn ||= record?.kind === 'entry' && isCutOf(snapshot, record.group, record.entry);
       }
     }
+    if (!isOwn) continue;
     const { node_id: node, through_ms: throughMs } = manifest;
     const begins = manifest.segments[0]?.first_ms ?? 0;
     const isPruned = manifest.pruned_to > 0 && begins > snapshot.time.wallMs;
     tails.push({ node, throughMs, isPruned, tails: reader.tails() });
   }
   return tails;
+}
+
+function isCutOf({ snapshot_id, groups }: SnapshotManifest, group: string, entry: Entry): boolean {
+  return (
+    (entry.payload as Partial<SnapshotMarker> | null)?.snapshot === snapshot_id &&
+    groups.some((cut) => cut.group === group && cut.sequence === entry.sequence)
+  );
 }
 
 type ArchivedRecord = {

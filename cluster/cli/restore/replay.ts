@@ -23,8 +23,9 @@ export async function groupsUntil(
   snapshot: SnapshotManifest,
   archive: BackupPlace,
   untilMs: number,
+  isShared = false,
 ): Promise<readonly ReplayedGroup[]> {
-  const logs = await readTails(archive, snapshot, untilMs);
+  const logs = await readTails(archive, snapshot, untilMs, isShared);
   const cutMs = snapshot.time.wallMs;
   const order = { groups: groupsAtCut(snapshot), cutMs, untilMs, copiesOf };
   const plan = planReplay(order, logs);

@@ -1,11 +1,15 @@
 /** `engram restore`. */
+
+import { basename } from 'node:path';
 import type { ReplayedGroup } from '../../backup/replay.ts';
 import { nextEpoch, type RestoredRecord } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
+import { replaceFile } from '../../io/disk.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { clusterEpochText } from '../../model/cluster-epoch.ts';
 import { catalogGroup } from '../../model/ids.ts';
+import { revokedKeysName } from '../../node/revoked-keys.ts';
 import { openPlace } from '../backup/place.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import { momentText } from '../moment.ts';
@@ -14,9 +18,15 @@ import type { RestoreWork } from './arguments.ts';
 import {
   buildingPath,
   type DataRoot,
+  findFreePath,
+  findPrevious,
   giveToOwner,
   inspectDataRoot,
+  nameAside,
+  readRestored,
   removeUnfinished,
+  requireRoom,
+  requireStopped,
   switchDataRoot,
 } from './data-root.ts';
 import { type FoundSnapshot, findSnapshot, readGroup } from './find-snapshot.ts';
@@ -28,9 +38,16 @@ export async function runRestore(work: RestoreWork, edges: BackupEdges): Promise
   const config = await loadNodeConfig(work.config, edges.env);
   const disk = createSystemDisk();
   const node = config.nodeId;
+  if (!work.dryRun) await requireStopped(disk, config.dataRoot);
   const root = await inspectDataRoot(disk, config.dataRoot, node);
+  const building = buildingPath(root.path);
+  const earlier = root.exists ? root.fresh : await readRestored(disk, building);
   const place = await openPlace(work.source);
-  const found = await findSnapshot(place, work.snapshot);
+  const found = await findSnapshot(
+    place,
+    work.snapshot,
+    work.clusterId ?? root.identity?.clusterId ?? null,
+  );
   const wanted = await wantedGroups(work, found);
   await requireNames(work, place, found, wanted);
   const groups = ownGroups(renameGroups(wanted, work.renames), node, found);
@@ -39,13 +56,33 @@ export async function runRestore(work: RestoreWork, edges: BackupEdges): Promise
     return report(work, { record, groups, root, state: 'already', aside: null });
   // Read before anything is said to be possible, in a dry run as well.
   const images = await readImages(place, found, { groups, renames: work.renames });
+  if (!work.dryRun) await removeUnfinished(root.path);
+  await requireRoom(root.path, measureGroups(groups, found));
   if (work.dryRun) return report(work, { record, groups, root, state: 'would', aside: null });
-  await removeUnfinished(root.path);
-  const incarnation = root.identity?.incarnation ?? 0;
-  await writeFolder(disk, buildingPath(root.path), { record, incarnation, images });
-  await giveToOwner(root, buildingPath(root.path));
-  const aside = await switchDataRoot(disk, root, edges.wallMs);
+  const aside = root.exists ? await findFreePath(nameAside(root.path, edges.wallMs)) : null;
+  // Data that no node has used is not worth going back to.
+  const previous = earlier === null ? aside : findPrevious(root.path, earlier);
+  await writeFolder(disk, building, {
+    record: { ...record, previous_folder: previous && basename(previous) },
+    incarnation: root.identity?.incarnation ?? 0,
+    images,
+  });
+  const revoked = `${root.exists ? root.path : previous}/${revokedKeysName}`;
+  if (previous !== null && (await disk.size(revoked)) !== null)
+    await replaceFile(disk, `${building}/${revokedKeysName}`, await disk.read(revoked));
+  await giveToOwner(root, building);
+  await switchDataRoot(disk, root.path, aside);
   return report(work, { record, groups, root, state: 'done', aside });
+}
+
+function measureGroups(groups: readonly ReplayedGroup[], { snapshot }: FoundSnapshot): number {
+  const atCut = new Map(snapshot.groups.map(({ group, bytes }) => [group, bytes]));
+  let bytes = 0;
+  for (const { group, entries } of groups) {
+    bytes += atCut.get(group) ?? 0;
+    for (const entry of entries) bytes += Buffer.byteLength(JSON.stringify(entry));
+  }
+  return bytes;
 }
 
 /** Reads the catalog only where it is asked for. */
@@ -62,10 +99,10 @@ async function requireNames(
 
 async function wantedGroups(
   { until }: RestoreWork,
-  { snapshot }: FoundSnapshot,
+  { snapshot, isShared }: FoundSnapshot,
 ): Promise<readonly ReplayedGroup[]> {
   if (until === null) return groupsAtCut(snapshot);
-  return await groupsUntil(snapshot, await openPlace(until.archive), until.ms);
+  return await groupsUntil(snapshot, await openPlace(until.archive), until.ms, isShared);
 }
 
 /** Those that this node votes in: learners get theirs from the primary. */

@@ -54,13 +54,19 @@ export async function runWalBackup(work: WalBackupWork, edges: BackupEdges): Pro
       format: 'engram-wal-archive',
       version: 1,
       ...manifest,
+      cluster_id: identity.clusterId,
       cluster_epoch: clusterEpochText(identity.clusterEpoch),
       pruned_to: archived.pruned_to,
       segments: [...archived.segments],
     });
   await write(all);
   for (const name of copied.replaced) await place.remove(`${folder}${name}`);
-  const needed = await neededCut(work.pruneFor, { disk, snapshots, wallMs });
+  const needed = await neededCut(work.pruneFor, {
+    disk,
+    snapshots,
+    wallMs,
+    clusterId: identity.clusterId,
+  });
   const after = needed.kind === 'from' ? withoutUnneeded(all, needed.cutMs) : all;
   const pruned = all.segments.filter((segment) => !after.segments.includes(segment));
   if (pruned.length > 0) {

@@ -1,5 +1,6 @@
 /** Which snapshots still need a node's log: those that were exported, and those that may be exported yet. */
 import { decodeManifest, manifestName } from '../../backup/manifest.ts';
+import { selectCluster } from '../../backup/own-cluster.ts';
 import { StartError } from '../../errors.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
 import type { Disk } from '../../io/disk.ts';
@@ -14,6 +15,7 @@ export const exportWithinMs = 24 * 3_600_000;
 
 export type OwnSnapshots = {
   readonly disk: Disk;
+  readonly clusterId: string | null;
   /** Folder of the node with one folder per snapshot. */
   readonly snapshots: string;
   /** Unix milliseconds. */
@@ -39,7 +41,7 @@ export async function neededCut(
   const withoutSnapshots: string[] = [];
   for (const address of places) {
     const place = await openPlace(address);
-    const exported = await exportedCuts(place);
+    const exported = await exportedCuts(place, own.clusterId);
     if (exported.length === 0) withoutSnapshots.push(place.url);
     cuts.push(...exported);
   }
@@ -47,7 +49,10 @@ export async function neededCut(
   return { kind: 'from', cutMs: Math.min(...cuts, ...(await cutsToExport(own))) };
 }
 
-async function exportedCuts(place: BackupPlace): Promise<readonly number[]> {
+async function exportedCuts(
+  place: BackupPlace,
+  clusterId: string | null,
+): Promise<readonly number[]> {
   const { exports, unreadable } = await findExports(place);
   const [damaged] = unreadable;
   if (damaged !== undefined) {
@@ -58,7 +63,9 @@ async function exportedCuts(place: BackupPlace): Promise<readonly number[]> {
       },
     );
   }
-  return exports.map(({ manifest }) => manifest.snapshot.time.wallMs);
+  return (selectCluster(exports, clusterId) ?? []).map(
+    ({ manifest }) => manifest.snapshot.time.wallMs,
+  );
 }
 
 async function cutsToExport({ disk, snapshots, wallMs }: OwnSnapshots): Promise<readonly number[]> {

@@ -6,6 +6,7 @@ import { type RestoredRecord, recoveryOf } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { dataFolder } from '../../node/disk/data-folder.ts';
+import { readHostCluster } from '../backup/own-exports.ts';
 import { openPlace } from '../backup/place.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import { momentText } from '../moment.ts';
@@ -19,7 +20,8 @@ import { surveyLogs } from './survey.ts';
 
 export async function runWalReplay(work: WalReplayWork, edges: BackupEdges): Promise<BackupOutput> {
   if (!work.dryRun) return await apply(work, edges);
-  const rows = await surveyLogs(await openPlace(work.archive), work);
+  const clusterId = await readHostCluster(edges.env, work.config ?? undefined);
+  const rows = await surveyLogs(await openPlace(work.archive), work, clusterId);
   if (work.json) return { ok: true, text: `${JSON.stringify(rows, null, 2)}\n` };
   const lines = rows.map(
     ({ node_id, group, entries, first_sequence, last_sequence, first_at, last_at }) =>
@@ -32,6 +34,7 @@ export async function runWalReplay(work: WalReplayWork, edges: BackupEdges): Pro
 async function apply(work: WalReplayWork, { env, wallMs }: BackupEdges): Promise<BackupOutput> {
   const config = await loadNodeConfig(work.config, env);
   const disk = createSystemDisk();
+  await requireStopped(disk, config.dataRoot);
   const root = await inspectDataRoot(disk, config.dataRoot, config.nodeId);
   const { fresh } = root;
   if (fresh === null) {

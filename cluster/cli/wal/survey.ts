@@ -5,7 +5,7 @@ import type { Entry } from '../../model/entry.ts';
 import { compareIds } from '../../model/ids.ts';
 import { readRecord } from '../../replication/record.ts';
 import { momentText } from '../moment.ts';
-import { type FoundLog, findLogs, readArchived } from '../restore/read-logs.ts';
+import { type FoundLog, findLogs, isForeign, readArchived } from '../restore/read-logs.ts';
 
 export type SurveyRow = {
   readonly node_id: string;
@@ -26,9 +26,14 @@ export type SurveyRow = {
 
 type Span = { readonly fromMs: number | null; readonly toMs: number };
 
-export async function surveyLogs(place: BackupPlace, span: Span): Promise<readonly SurveyRow[]> {
+export async function surveyLogs(
+  place: BackupPlace,
+  span: Span,
+  clusterId: string | null,
+): Promise<readonly SurveyRow[]> {
   const rows: SurveyRow[] = [];
-  for (const log of await findLogs(place)) rows.push(...(await surveyLog(place, log, span)));
+  for (const log of await findLogs(place))
+    if (!isForeign(log, clusterId)) rows.push(...(await surveyLog(place, log, span)));
   return rows.sort(
     (left, right) => compareIds(left.group, right.group) || compareIds(left.node_id, right.node_id),
   );

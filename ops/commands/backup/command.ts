@@ -51,7 +51,25 @@ export function backupCommands(exit: SetExitCode): OpsCommand {
     .clusterOptions()
     .examples('backup archive --destination s3://backups/engram')
     .action(async (options) => exit(await (await scheduled()).backupArchive(options)));
+  addBackupChoose(group);
   return group;
+}
+
+function addBackupChoose(group: OpsCommand): void {
+  group
+    .command('choose')
+    .description(
+      'Name the snapshot, the nodes and the epoch for a restore of this cluster. Only reads, and works while the nodes are stopped. Exit code 1 if it is refused.',
+    )
+    .requiredOption('--source <url>', 'location of all exports')
+    .option(
+      '--target-time <seconds>',
+      'the time to restore to, Unix seconds; default: the newest snapshot',
+    )
+    .option('--without <nodes>', 'nodes that are switched off or gone, and will not be restored')
+    .clusterOptions()
+    .examples('backup choose --source file:///mnt/backups --target-time 1767607200')
+    .action(async (options) => (await import('./choose.ts')).chooseBackup(options));
 }
 
 function addBackupRun(group: OpsCommand, exit: SetExitCode): void {

@@ -7,11 +7,13 @@ import { print, printJson } from '../../cli/output.ts';
 import type { ProcessResult } from '../../cli/run-program.ts';
 import { quoteWord } from '../../cli/shell-quote.ts';
 import { waitFor } from '../../client/cluster-client.ts';
+import { findClusterId } from '../../client/cluster-id.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { getPath, send } from '../../client/node-api.ts';
 import { runOverSsh } from '../../client/ssh.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
+import { listOwnExports } from './exports.ts';
 
 export type BackupRunOptions = ConnectOptions & {
   readonly destination: string;
@@ -51,7 +53,7 @@ export async function backupRun(options: BackupRunOptions): Promise<number> {
   const engram = (words: readonly string[]) => readOn(reader, words, connection);
   await engram(['verify', '--source', options.destination, '--snapshot', snapshot]);
   say(`verified in ${options.destination}`);
-  const pruned = await prune(options, engram);
+  const pruned = await prune(options, connection, nodes);
   if (pruned !== undefined) say(`pruned ${pruned.removed.length}, kept ${pruned.kept.length}`);
   if (options.json) {
     printJson({ snapshot_id: snapshot, nodes, absent, verified: true, pruned: pruned ?? null });
@@ -127,11 +129,23 @@ async function exportOn(
 
 async function prune(
   { destination, keepLast, olderThan }: BackupRunOptions,
-  engram: (words: readonly string[]) => Promise<string>,
+  connection: Connection,
+  nodes: readonly string[],
 ) {
   if (keepLast === undefined || olderThan === undefined) return undefined;
   const rule = ['--keep-last', keepLast, '--older-than', olderThan];
-  const text = await engram(['prune', '--source', destination, ...rule, '--json']);
+  const [reader = ''] = nodes;
+  const run = (words: readonly string[]) =>
+    runOn(reader, `engram backup ${words.map(quoteWord).join(' ')}`, connection);
+  const { scope } = await listOwnExports(run, destination, {
+    clusterId: await findClusterId(connection),
+    nodes,
+  });
+  const text = await readOn(
+    reader,
+    ['prune', '--source', destination, ...scope, ...rule, '--json'],
+    connection,
+  );
   return JSON.parse(text) as { readonly removed: string[]; readonly kept: string[] };
 }
 

@@ -36,5 +36,13 @@ export function nodeCommands(exit: SetExitCode): OpsCommand {
   addNodeConfig(group);
   addNodeEdit(group);
   addAllowPeers(group);
+  group
+    .command('disk')
+    .description('Show what fills the volume of a node, and whose it is. Only reads.')
+    .argument('<node>', 'such as node-2')
+    .option('--spare <folder>', 'a mounted share; lists the node’s own files that could go there')
+    .clusterOptions()
+    .examples('node disk node-2 --spare /mnt/backups')
+    .action(async (node, options) => (await import('./disk/action.ts')).showDisk(node, options));
   return group;
 }

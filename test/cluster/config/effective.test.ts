@@ -56,6 +56,7 @@ ca_file = "/etc/engram/ca.pem"
 data_root = "/var/lib/engram"
 segment_bytes = 8192
 checkpoint_bytes = 16384
+reserve_bytes = 0
 [backup]
 dir = "/srv/snapshots"
 wal_archive_keep = "36h"

@@ -23,7 +23,8 @@ function leavesOf(command: Command, path: readonly string[]): (readonly [string,
 }
 
 /** They work over ssh, also while no server answers. */
-const onHosts = /^(key|maintenance|node (address|restart|config|edit))\b/;
+const onHosts =
+  /^(key|certificate|backup choose|node disk|maintenance|node (address|restart|config|edit))\b/;
 
 /** All commands that take the address of a server. `conformance` has tests of its own. */
 const commands = leavesOf(

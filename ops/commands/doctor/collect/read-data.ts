@@ -1,5 +1,6 @@
 // From the output of a host's commands to the facts of its data directory and volume. Pure functions.
 import * as z from 'zod';
+import { largestOf } from '../../../checks/disk-usage.ts';
 import type { Data, PathUsage, Volume } from '../facts.ts';
 import { parseJson } from './json.ts';
 import { linesOf, type Sections } from './sections.ts';
@@ -74,14 +75,4 @@ function usageOf(lines: readonly string[], unit: number): readonly PathUsage[] {
     const [, amount, path] = /^(\d+)\t(.+)$/.exec(line) ?? [];
     return path === undefined ? [] : [{ path, amount: Number(amount) * unit }];
   });
-}
-
-/** The deepest places that still matter: not a directory of which one entry is a large part, nor what is in those taken. */
-function largestOf(all: readonly PathUsage[]): readonly PathUsage[] {
-  const isIn = (inner: PathUsage, outer: PathUsage) =>
-    inner !== outer && inner.path.startsWith(outer.path.replace(/\/?$/, '/'));
-  const spread = all.filter(
-    (one) => !all.some((inner) => isIn(inner, one) && inner.amount > one.amount / 4),
-  );
-  return spread.filter((one) => !spread.some((outer) => isIn(one, outer))).slice(0, 3);
 }

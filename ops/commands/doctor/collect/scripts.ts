@@ -1,9 +1,9 @@
 // The commands that `doctor` runs on a host with systemd. All only read. No secret leaves the host.
 import { isIP } from 'node:net';
+import { shortShare } from '../../../checks/disk-usage.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { markPath } from '../../../client/maintenance/mark.ts';
 import type { NodeSettings } from '../facts.ts';
-import { shortShare } from '../findings/data.ts';
 import { withPort } from '../findings/traffic.ts';
 import { directiveCommands } from './directives.ts';
 import { type NodeVariables, nodeVariables } from './settings.ts';

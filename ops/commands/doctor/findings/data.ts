@@ -1,14 +1,10 @@
 // Findings about the data directory and its volume.
+import { fewestInodes, isFull, shortShare } from '../../../checks/disk-usage.ts';
 import { matchesError } from '../codes.ts';
 import type { Data, Facts, NodeFacts, Volume } from '../facts.ts';
 import { type Finding, finding, on, showLog, size } from './finding.ts';
 import { currentFailure, isSettling } from './situation.ts';
 
-/** As in the alert. */
-export const shortShare = 0.2;
-/** A checkpoint or a new segment of the log needs about this much. */
-const fullBytes = 16 * 2 ** 20;
-const fewestInodes = 16;
 /** A sync that is both this slow and `slowerThanOthers` times slower than on other nodes. */
 const slowSyncMs = 250;
 const slowerThanOthers = 5;
@@ -59,8 +55,7 @@ function mount(node: NodeFacts, volume: Volume | null): readonly Finding[] {
 function room(node: NodeFacts, volume: Volume): readonly Finding[] {
   const { mountPoint, bytes, inodes, largest, mostFiles, held } = volume;
   const found: Finding[] = [];
-  const isFull = bytes.free < Math.min(fullBytes, bytes.size * 0.05);
-  if (isFull || bytes.free < bytes.size * shortShare) {
+  if (bytes.free < bytes.size * shortShare) {
     const evidence = [
       `${size(bytes.free)} of ${size(bytes.size)} are free on ${mountPoint}`,
       ...held.map((f) => `${size(f.amount)} in ${f.path}, deleted but held open by ${f.process}`),
@@ -68,7 +63,7 @@ function room(node: NodeFacts, volume: Volume): readonly Finding[] {
     ];
     const details = { evidence, command: on(node, 'sudo', 'df', '-h', mountPoint) };
     found.push(
-      isFull
+      isFull(bytes)
         ? finding('disk-full', 'critical', node, details)
         : finding('disk-filling-up', 'warning', node, details),
     );

@@ -1,10 +1,10 @@
 // Findings about nodes that are pods. They have codes of their own, because their fixes need kubectl instead of ssh.
 
+import { shortShare } from '../../../checks/disk-usage.ts';
 import type { Code } from '../codes.ts';
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import type { PodFacts } from '../pod-facts.ts';
-import { shortShare } from './data.ts';
 import { type Finding, finding, list, on, showLog, size } from './finding.ts';
 import { isInMaintenance, missedBy, untilRestart } from './situation.ts';
 

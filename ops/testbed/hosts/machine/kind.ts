@@ -30,6 +30,7 @@ import {
   sharedFolder,
 } from './create.ts';
 import { renameMachines } from './identity.ts';
+import { addCompanyAuthority, addForeignBackups, addRevokedKey } from './lived-in-secrets.ts';
 import { enableUnit, filesOnMachine, serviceUser } from './node-files.ts';
 import { provision } from './provision.ts';
 
@@ -66,6 +67,11 @@ async function clusterOn(
 ): Promise<Cluster> {
   await provision(machines, spec, { record, folder });
   if (spec.installed === 'all') giveSecrets(spec, folder, (id) => serviceUser(folder, id));
+  if (spec.livedIn) addForeignBackups(clusterFiles(folder).share);
+  if (spec.livedIn && spec.installed === 'all') {
+    await addRevokedKey(machines, spec.livedIn.seed);
+    addCompanyAuthority(machines);
+  }
   const hosts = followNodes(machines, folder);
   const reuse = async (next: ClusterSpec): Promise<Cluster> => {
     const { name, supervisor, pidView, sandbox } = record;

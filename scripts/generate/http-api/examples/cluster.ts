@@ -174,6 +174,7 @@ export const clusterExamples: readonly Example[] = [
           data_root: '/var/lib/engram',
           segment_bytes: 16_777_216,
           checkpoint_bytes: 33_554_432,
+          reserve_bytes: 1_073_741_824,
         },
         memory_spaces: { default_space: 'default' },
         backup: { dir: '/var/lib/engram/snapshots', wal_archive_keep: '0s' },

@@ -1,0 +1,25 @@
+// When a volume is short of room, and which places fill it. Pure.
+
+type Room = { readonly size: number; readonly free: number };
+
+/** As in the alert. */
+export const shortShare = 0.2;
+/** A checkpoint or a new segment of the log needs about this much. */
+const fullBytes = 16 * 2 ** 20;
+export const fewestInodes = 16;
+
+export function isFull(bytes: Room): boolean {
+  return bytes.free < Math.min(fullBytes, bytes.size * 0.05);
+}
+
+/** The deepest places that still matter: not a directory of which one entry is a large part, nor what is in those taken. */
+export function largestOf<Place extends { readonly path: string; readonly amount: number }>(
+  all: readonly Place[],
+): readonly Place[] {
+  const isIn = (inner: Place, outer: Place) =>
+    inner !== outer && inner.path.startsWith(outer.path.replace(/\/?$/, '/'));
+  const spread = all.filter(
+    (one) => !all.some((inner) => isIn(inner, one) && inner.amount > one.amount / 4),
+  );
+  return spread.filter((one) => !spread.some((outer) => isIn(one, outer))).slice(0, 3);
+}
