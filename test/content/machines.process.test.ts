@@ -110,7 +110,7 @@ describe('on machines', { ...needsMachines, tags: 'full', timeout: 10 * minutes 
 /** A night lasts twenty seconds, or a minute for cron, and two backups are kept. */
 const nights = `## Nights
 
-\`\`\`bash name=shorten-nights risk=mutating
+\`\`\`bash name=shorten-nights risk=mutating changes="/etc/systemd/system/engram-backup*/"
 UNITS=/etc/systemd/system
 sudo mkdir $UNITS/engram-backup.timer.d $UNITS/engram-backup.service.d
 printf '[Timer]\\nOnCalendar=\\nOnCalendar=*:*:0/20\\nRandomizedDelaySec=0\\nAccuracySec=1s\\n' |
@@ -131,7 +131,7 @@ journalctl -u engram-backup.service -o cat | grep -c 'is whole'
 
 \`\`\`bash name=keeps-two within=60s
 sudo systemctl stop engram-backup.timer
-ssh "$NODE" sudo engram backup list --source "$BACKUPS" --json | jq length
+engram-ops ssh "\${NODES%% *}" sudo engram backup list --source "$BACKUPS" --json | jq length
 \`\`\`
 
 \`\`\`text expect
@@ -139,11 +139,11 @@ ssh "$NODE" sudo engram backup list --source "$BACKUPS" --json | jq length
 \`\`\`
 
 \`\`\`bash name=sees-that-it-stopped within=60s exit=5
-ssh "$NODE" sudo engram backup list --source "$BACKUPS" --json | jq -er '
+engram-ops ssh "\${NODES%% *}" sudo engram backup list --source "$BACKUPS" --json | jq -er '
   (now - (map(.timestamp) | max)) as $age | if $age < 25 then "there is a new one" else error("too old") end'
 \`\`\`
 
-\`\`\`bash name=by-cron risk=mutating
+\`\`\`bash name=by-cron risk=mutating changes="/etc/cron.d/engram-backup"
 sudo tee /etc/cron.d/engram-backup > /dev/null <<'END'
 PATH=/usr/local/bin:/usr/bin:/bin
 * * * * * engram-backup  set -a && . /etc/engram/backup.env && exec flock -n ~/lock engram-ops backup run --destination "$BACKUPS" --keep-last 2 --older-than 0d >> ~/log

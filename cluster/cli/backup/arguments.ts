@@ -58,8 +58,6 @@ Examples
   engram backup verify --source s3://backups/engram --snapshot ID
   engram backup prune --source s3://backups/engram --keep-last 7 --older-than 30d --dry-run`;
 
-const source = ['--source <url>', 'a location with exports in it, at any depth'] as const;
-
 export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
   const backup = program
     .command('backup')
@@ -92,20 +90,14 @@ export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
         json,
       }),
     );
-  addVerb(backup, 'verify', 'Check the exports in a location.')
-    .option(...source)
-    .addOption(clusterIdOption())
+  addReader(backup, 'verify', 'Check the exports in a location.')
     .option('--snapshot <id>', 'only this snapshot', toSnapshotId)
     .action((options: Options) =>
       choose({ kind: 'verify', ...reading(options), snapshot: options.snapshot ?? null }),
     );
-  addVerb(backup, 'list', 'List the exports in a location.')
-    .option(...source)
-    .addOption(clusterIdOption())
+  addReader(backup, 'list', 'List the exports in a location.')
     .action((options: Options) => choose({ kind: 'list', ...reading(options) }));
-  addVerb(backup, 'prune', 'Remove old exports from a location.')
-    .option(...source)
-    .addOption(clusterIdOption())
+  addReader(backup, 'prune', 'Remove old exports from a location.')
     .option(
       '--keep-last <count>',
       'always keep this many of the newest restorable snapshots',
@@ -133,6 +125,12 @@ function addVerb(backup: Command, name: string, description: string): Command {
     .description(description)
     .allowExcessArguments(false)
     .addOption(jsonOption());
+}
+
+function addReader(backup: Command, name: string, description: string): Command {
+  return addVerb(backup, name, description)
+    .option('--source <url>', 'a location with exports in it, at any depth')
+    .addOption(clusterIdOption());
 }
 
 function reading({ source, json, clusterId }: Options) {

@@ -29,12 +29,12 @@
   how: The id and the timestamp of the sample are what a cluster answers in the run, so they cannot tell different times.
 - id: 4a
   where: content/operations/distributed-backup-restore/point-in-time-recovery.md
-  step: choose-nodes
-  how: The nodes are those of the snapshot; a restored cluster has a new epoch, and a node that was left out is refused by the others and says so.
+  step: choose-snapshot
+  how: The nodes are compared with those of the snapshot; a restored cluster has a new epoch, and a node that was left out is refused by the others and says so.
 - id: 4b
   where: content/operations/distributed-backup-restore/point-in-time-recovery.md
   step: all-stopped
-  how: Nodes are stopped by their supervisor, every one is seen to be inactive and silent before the first is touched, and the command refuses a folder that a process works with.
+  how: Nodes are stopped by their supervisor, every one is seen to be inactive before the first is touched, and the command refuses a folder that a process works with.
 - id: 4c
   where: content/operations/distributed-backup-restore/point-in-time-recovery.md
   step: archive-rest

@@ -69,7 +69,7 @@ async function clusterOn(
   if (spec.installed === 'all') giveSecrets(spec, folder, (id) => serviceUser(folder, id));
   if (spec.livedIn) addForeignBackups(clusterFiles(folder).share);
   if (spec.livedIn && spec.installed === 'all') {
-    await addRevokedKey(machines, spec.livedIn.seed);
+    await addRevokedKey(machines, spec.livedIn.seed ?? 0);
     addCompanyAuthority(machines);
   }
   const hosts = followNodes(machines, folder);
