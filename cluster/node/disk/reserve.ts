@@ -43,7 +43,7 @@ async function measureFolder(path: string): Promise<number> {
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-export async function fillReserve(dataRoot: string, limit: number): Promise<void> {
+async function fillReserve(dataRoot: string, limit: number): Promise<void> {
   const { wal, checkpoints } = dataFolder(dataRoot);
   const folder = `${dataRoot}/reserve`;
   const { bsize, blocks, bavail, files, ffree } = await statfs(dataRoot);

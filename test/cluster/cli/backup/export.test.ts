@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { runFileWork } from '../../../../cluster/cli/file-work.ts';
 import { parseCommandLine } from '../../../../cluster/cli/program.ts';
+import { addForeignBackups } from '../../../../ops/testbed/hosts/machine/lived-in-secrets.ts';
 import { makeNodeFolder, snapshot } from './node-folder.ts';
 
 const wallMs = Date.UTC(2026, 5, 30);
@@ -111,4 +112,17 @@ test('prune says what would go, removes it only when asked to, and never the new
   expect(JSON.parse((await node.engram(line)).text)).toMatchObject(plan);
   expect(await readdir(join(node.exported, 'older'))).toEqual(['note.txt']);
   expect(await node.engram('verify --source URL')).toMatchObject({ ok: true });
+});
+
+test('beside another cluster’s valid exports, list and prune take one cluster, and do not guess which', async () => {
+  const node = await makeNode();
+  await node.engram(carryOut);
+  addForeignBackups(node.exported);
+  expect(await node.engram('verify --source URL')).toMatchObject({ ok: true });
+  const prune = 'prune --source URL --keep-last 1 --older-than 0d --json';
+  for (const line of ['list --source URL', prune])
+    await expect(node.engram(line)).rejects.toThrow('several clusters');
+  const { text, note } = await node.engram(`${prune} --cluster-id c1`);
+  expect(JSON.parse(text)).toMatchObject({ removed: [], kept: [snapshot] });
+  expect(note).toContain('billing-1');
 });

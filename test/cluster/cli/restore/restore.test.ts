@@ -3,7 +3,7 @@
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   composeExport,
   encodeExport,
@@ -11,6 +11,7 @@ import {
 } from '../../../../cluster/backup/export-manifest.ts';
 import { writeImageFile } from '../../../../cluster/backup/image-file.ts';
 import type { SnapshotManifest } from '../../../../cluster/backup/manifest.ts';
+import { runRevert } from '../../../../cluster/cli/restore/revert.ts';
 import { runRestore } from '../../../../cluster/cli/restore/run.ts';
 import { createSilentLogger } from '../../../../cluster/io/logger.ts';
 import { createSystemDisk } from '../../../../cluster/io/system-disk.ts';
@@ -84,6 +85,8 @@ async function makeWorld(node = 'node-1') {
     folder,
     data,
     export: (holder: string) => join(folder, 'backups', holder, 'orders.jsonl'),
+    config,
+    revert: (epoch: number) => runRevert({ kind: 'revert', epoch, config, dryRun: false, json: false }, { env: {}, wallMs }),
     async restore(more = '') {
       const source = pathToFileURL(join(folder, 'backups')).href;
       const argv = `--source ${source} --snapshot ${id} --json ${more}`.trim().split(' ');
@@ -192,4 +195,53 @@ test('an epoch that was used already is refused', async () => {
     clusterEpoch: { number: 4, recovery: '00000000' },
   });
   await expect(other.restore('--cluster-epoch 4')).rejects.toThrow('expected `5`');
+});
+
+test('a dry run works beside a running node', async () => {
+  const { data, restore } = await makeWorld();
+  await takeFolder(disk, data, process.pid);
+  expect(await restore('--dry-run')).toMatchObject({ state: 'would' });
+});
+
+test('a node that systemd is about to start again is not stopped, but another folder on its host is free', async () => {
+  const { folder, config, restore } = await makeWorld();
+  const script = `#!/bin/sh\necho ActiveState=activating; echo 'ExecStart=engram start --config ${config} ;'`;
+  await writeFile(join(folder, 'systemctl'), script, { mode: 0o755 });
+  vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await expect(restore()).rejects.toThrow('is activating');
+  expect(await (await makeWorld()).restore()).toMatchObject({ state: 'done' });
+});
+
+test('the snapshot of another cluster is restored only by name', async () => {
+  const { data, restore } = await makeWorld();
+  await writeIdentity(disk, data, { ...newIdentity('node-1'), clusterId: 'c2' });
+  await expect(restore()).rejects.toThrow('is a backup of cluster c1');
+  expect(await restore('--cluster-id c1')).toMatchObject({ state: 'done' });
+});
+
+test('revocations outlast a restore', async () => {
+  const { data, restore } = await makeWorld();
+  await writeFile(join(data, 'revoked-keys'), 'id');
+  await restore();
+  expect(await readFile(join(data, 'revoked-keys'), 'utf8')).toBe('id');
+});
+
+test('a revert takes the last data that was in use, not the newest folder, and can be repeated', async () => {
+  const { data, restore, revert } = await makeWorld();
+  await restore();
+  await restore('--cluster-epoch 2');
+  await expect(revert(1)).rejects.toThrow('a later restore');
+  await revert(2);
+  await revert(2);
+  expect(await readFile(join(data, 'precious'), 'utf8')).toBe('old');
+  expect(await readdir(`${data}.restored`)).toContain('restored.json');
+});
+
+test.each(['restoring', 'restored'])('a revert works when an interruption has left only data.%s', async (left) => {
+  const { data, restore, revert } = await makeWorld();
+  await restore();
+  await rename(data, `${data}.${left}`);
+  await revert(1);
+  expect(await readFile(join(data, 'precious'), 'utf8')).toBe('old');
 });

@@ -172,3 +172,12 @@ test('a snapshot that the node has not completed keeps nothing', async () => {
   node.setNow(8 * hour);
   expect((await node.prune()).pruned).toBeGreaterThan(0);
 });
+
+test('the snapshots of another cluster are no reason to remove a log', async () => {
+  const node = await makeNode();
+  const identity = { node_id: 'node-1', incarnation: 0, log_id: '0123456789ab', cluster_id: 'c2' };
+  await writeFile(join(node.data, 'node.json'), JSON.stringify(identity));
+  await exportAt(node.snapshots, 6 * hour);
+  expect(await node.prune()).toMatchObject({ pruned: 0 });
+  expect(await node.manifest()).toMatchObject({ cluster_id: 'c2' });
+});

@@ -5,7 +5,7 @@ const keep = `systemctl stop engram; cp -a ${data} /root/data`;
 const putBack = `systemctl stop engram; rm -rf ${data}; mv /root/data ${data}`;
 /** Moves the data to a volume of its own. */
 const volume = (options: string) =>
-  `${keep}; mount -t tmpfs -o ${options} data ${data}; cp -a /root/data/. ${data}`;
+  `${keep}; mount -t tmpfs -o ${options} data ${data}; cp -a /root/data/. ${data}; rm -rf ${data}/reserve`;
 const unmount = `systemctl stop engram; cp -a ${data}/node.json ${data}/wal /root/data; umount -l ${data}; ${putBack}`;
 
 const earlierCluster = onHost(
