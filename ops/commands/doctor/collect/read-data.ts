@@ -1,6 +1,6 @@
 // From the output of a host's commands to the facts of its data directory and volume. Pure functions.
 import * as z from 'zod';
-import { largestOf } from '../../../checks/disk-usage.ts';
+import { largestOf, readRoom } from '../../../checks/disk-usage.ts';
 import type { Data, PathUsage, Volume } from '../facts.ts';
 import { parseJson } from './json.ts';
 import { linesOf, type Sections } from './sections.ts';
@@ -34,11 +34,6 @@ export function readData(sections: Sections): Data | null {
 export function readVolume(sections: Sections): Volume | null {
   const [path = '', mountPoint = '', figures = ''] = linesOf(sections, 'volume');
   if (!/^\d+( \d+){4,5}$/.test(figures)) return null;
-  const [block = 0, blocks = 0, free = 0, inodes = 0, freeInodes = 0, unused = free] = figures
-    .split(' ')
-    .map(Number);
-  // The usual reserve for root counts as used, as in the alert. A thin volume may withhold most of its blocks.
-  const withheld = unused - free > blocks / 4 ? unused - free : 0;
   const above = (name: string) =>
     mountsOf(linesOf(sections, name))
       .filter(({ target }) => `${path}/`.startsWith(target.replace(/\/?$/, '/')))
@@ -51,8 +46,7 @@ export function readVolume(sections: Sections): Volume | null {
     mountPoint,
     readOnly: mounted.at(-1)?.options.includes('ro') ?? false,
     unmounted: unmounted?.target ?? null,
-    bytes: { size: (blocks - withheld) * block, free: free * block },
-    inodes: { size: inodes, free: freeInodes },
+    ...readRoom(figures),
     largest: largestOf(usageOf(linesOf(sections, 'largest'), 1_024)),
     mostFiles: usageOf(linesOf(sections, 'files'), 1),
     held: linesOf(sections, 'held').flatMap((line) => {

@@ -1,11 +1,11 @@
 // Whose files fill a node's volume. The script only reads; the rest is pure.
 import { visibleText } from '../../../../cluster/contract/functions.ts';
-import { fewestInodes, isFull, largestOf, shortShare } from '../../../checks/disk-usage.ts';
+import { fewestInodes, isFull, largestOf, readRoom, shortShare } from '../../../checks/disk-usage.ts';
 
 /** Takes the data directory, the snapshots' folder and the spare folder. Prints `KIND AMOUNT OWNER PATH`, with tabs and a final NUL. */
 export const usageScript = `set +e; data=$(readlink -m "$1") snapshots=$(readlink -m "$2") spare=$3; near=$data
 while [ ! -e "$near" ]; do near=$(dirname "$near"); done
-top=$(stat -c %m "$near") && figures=$(stat -f -c '%S %b %a %c %d' "$near") || exit
+top=$(stat -c %m "$near") && figures=$(stat -f -c '%S %b %a %c %d %f' "$near") || exit
 say() { printf '%s\\t%s\\t%s\\t%s\\0' "$@"; }
 label() { xargs -0r sh -c 'for line; do file=/\${line#*/}
   printf "%s\\t%s%s\\t%s\\0" "$0" "\${line%%/*}" "$(stat -c %U "$file")" "$file"; done' "$1"; }
@@ -40,13 +40,7 @@ export function readUsage(output: string) {
   });
   const select = (wanted: string) =>
     records.flatMap(({ kind, text: _, ...item }) => (kind === wanted ? item : []));
-  const [block = 0, blocks = 0, free = 0, files = 0, freeFiles = 0] = (records[0]?.text ?? '')
-    .split(' ')
-    .map(Number);
-  const [bytes, inodes] = [
-    { size: block * blocks, free: block * free },
-    { size: files, free: freeFiles },
-  ];
+  const { bytes, inodes } = readRoom(records[0]?.text ?? '');
   const [data] = select('data');
   const isWithin = (inner: string, outer: string) =>
     `${inner}/`.startsWith(outer.replace(/\/?$/, '/'));
@@ -78,13 +72,13 @@ export function readUsage(output: string) {
   const lack = isShort(bytes) || isShort(inodes) ? 'filling up' : 'enough room';
   return {
     mount_point: records[0]?.path ?? '',
-    state: isFull(bytes) || (files > 0 && freeFiles < fewestInodes) ? 'full' : lack,
+    state: isFull(bytes) || (inodes.size > 0 && inodes.free < fewestInodes) ? 'full' : lack,
     ...{ bytes, inodes, data: data ?? null, reserve: select('reserve')[0] ?? null },
     // The share must keep room for backups.
     movable: own.filter(({ amount }) => helps && amount * 2 < (select('spare')[0]?.amount ?? 0)),
     others: [
       ...select('crowded')
-        .filter((item) => isOther(item) && item.amount >= files / 20)
+        .filter((item) => isOther(item) && item.amount >= inodes.size / 20)
         .map(name('files')),
       ...large.filter(({ amount }) => amount >= bytes.size / 20).map(name('bytes')),
     ],
