@@ -95,8 +95,9 @@ export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
     .action((options: Options) =>
       choose({ kind: 'verify', ...reading(options), snapshot: options.snapshot ?? null }),
     );
-  addReader(backup, 'list', 'List the exports in a location.')
-    .action((options: Options) => choose({ kind: 'list', ...reading(options) }));
+  addReader(backup, 'list', 'List the exports in a location.').action((options: Options) =>
+    choose({ kind: 'list', ...reading(options) }),
+  );
   addReader(backup, 'prune', 'Remove old exports from a location.')
     .option(
       '--keep-last <count>',

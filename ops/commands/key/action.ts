@@ -87,7 +87,10 @@ export async function syncKeys(
   const states = keys.states.map(
     (one): KeyState => (one.row.id === taken?.id ? { ...one, row: taken, state: 'valid' } : one),
   );
-  const rows = states.filter(({ state }) => state !== 'undecided').map(({ row }) => row);
+  // A file that could not be read may be the one that has revoked a key.
+  const isSettled = ({ state, row }: KeyState) =>
+    state === 'revoked' || row === taken || (state !== 'undecided' && keys.unread.length === 0);
+  const rows = states.filter(isSettled).map(({ row }) => row);
   await changeKeys(keys, () => rows, options, {
     lines: states.flatMap(describeDifference),
     fields: { keys: states.map(withoutHash) },

@@ -48,15 +48,17 @@ async function openOnNode({ environment, clusterId }: Connection, node: string):
   const { find, dataRoot } = await readHostSettings(host);
   const path = find('security.api_keys.storage_path', 'ENGRAM_API_KEY_PATH');
   if (path === undefined) throw new Failure('could-not', 'its configuration names no key file');
-  const script = `stat -Lc %.3Z "$1"; cat "$2/node.json" 2> /dev/null | tr -d '\\n'; echo; base64 "$1"`;
+  const script = `stat -Lc %.3Z "$1"
+for file in node.json revoked-keys; do cat "$2/$file" 2> /dev/null | tr '\\n' ' '; echo; done; base64 "$1"`;
   const out = await runAsRoot(host, `read ${path}`, script, [path, dataRoot]);
-  const [changed = '', identity = '', ...content] = out.split('\n');
+  const [changed = '', identity = '', revoked = '', ...content] = out.split('\n');
   requireOwnCluster(node, parseFields(identity)['cluster_id'], clusterId);
   const bytes = Buffer.from(content.join(''), 'base64');
   return {
     name: node,
     isCopy: false,
     keys: parseKeys(String(bytes), `content of ${path}`),
+    remembered: revoked.split(' '),
     changedMs: Number(changed.replace(',', '.')) * 1_000,
     write: (text) => replaceHostFile(host, path, bytes, Buffer.from(text)),
   };

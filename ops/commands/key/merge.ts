@@ -1,6 +1,6 @@
 // What the key files of a cluster say together. Pure. The number of hosts that agree decides nothing.
 import { isDeepStrictEqual } from 'node:util';
-import { isRevoked, type KeyRow } from '../../../cluster/contract.ts';
+import { isRevoked, type KeyRow, revokeRow } from '../../../cluster/contract.ts';
 import { Refusal } from '../../cli/failure.ts';
 
 export type KeyHolder = {
@@ -8,6 +8,8 @@ export type KeyHolder = {
   readonly name: string;
   readonly isCopy: boolean;
   readonly keys: readonly KeyRow[];
+  /** Ids that the node remembers as revoked, whatever its file says. */
+  readonly remembered?: readonly string[];
   /** When the file last changed. Unlike the modification time, `cp -p` cannot set it back. */
   readonly changedMs: number;
 };
@@ -33,6 +35,9 @@ export function compareKeys(files: readonly KeyHolder[], isComplete: boolean): r
     if (revoked) return [{ row: revoked, state: 'revoked', on, hasVersions: false }];
     const [row, ...others] = holders.flatMap(findRows);
     if (row === undefined) return [];
+    const witness = nodes.find(({ remembered }) => remembered?.includes(id));
+    if (witness)
+      return [{ row: revokeRow(row, witness.changedMs), state: 'revoked', on, hasVersions: false }];
     const hasVersions = others.some((other) => !isDeepStrictEqual(other, row));
     if (hasVersions) return [{ row, state: 'undecided', on, hasVersions }];
     if (holders.length === nodes.length) return [{ row, state: 'valid', on, hasVersions }];

@@ -11,6 +11,11 @@ test.each([
   ['stays while the disk fills', 1, 30, 20, 1_024, 20],
   ['is given up with a limit of 0', 900, 10, 20, 0, 0],
 ])('the reserve %s', (_, free, data, held, limit, wanted) => {
-  const room = { size: 1_000 * mebibyte, free: free * mebibyte, data: data * mebibyte, held: held * mebibyte };
+  const room = {
+    size: 1_000 * mebibyte,
+    free: free * mebibyte,
+    data: data * mebibyte,
+    held: held * mebibyte,
+  };
   expect(planReserve(room, limit * mebibyte)).toBe(wanted * mebibyte);
 });

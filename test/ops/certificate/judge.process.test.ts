@@ -2,7 +2,11 @@ import { X509Certificate } from 'node:crypto';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { readAuthority, signRequest } from '../../../ops/commands/certificate/authority.ts';
-import { planNames, requireOwnIssuer, requireTrust } from '../../../ops/commands/certificate/judge.ts';
+import {
+  planNames,
+  requireOwnIssuer,
+  requireTrust,
+} from '../../../ops/commands/certificate/judge.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const newKey = 'req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'.split(' ');
@@ -10,7 +14,9 @@ const names = ['DNS:db-a', 'DNS:kv.example', 'IP:192.0.2.7'];
 
 async function issue(days = 90) {
   const cwd = await scratchFolder({});
-  await execa({ cwd })`openssl ${newKey} -x509 -days ${days} -subj /CN=Root -keyout ca.key -out ca.pem`;
+  await execa({
+    cwd,
+  })`openssl ${newKey} -x509 -days ${days} -subj /CN=Root -keyout ca.key -out ca.pem`;
   const { stdout } = await execa({ cwd })`openssl ${newKey} -subj /CN=db-a -keyout node.key`;
   const authority = readAuthority(cwd);
   const certificate = new X509Certificate(await signRequest(authority, stdout, names));

@@ -2,17 +2,30 @@ import { expect, test } from 'vitest';
 import { formatUsage, readUsage } from '../../../ops/commands/node/disk/usage.ts';
 
 const read = (...records: string[]) =>
-  readUsage(['volume|1 1000 100 0 0||/v', 'data|300|engram|/v/data', ...records].join('\0').replaceAll('|', '\t'));
+  readUsage(
+    ['volume|1 1000 100 0 0||/v', 'data|300|engram|/v/data', ...records]
+      .join('\0')
+      .replaceAll('|', '\t'),
+  );
 const snapshots = [1, 2].map((day) => `snapshot|100|engram|/v/data/snapshots/snap_${day}`);
 
 test('old snapshots can be moved, but only to a share with room, and never the newest', () => {
-  expect(read(...snapshots, 'spare|900||/share').movable).toMatchObject([{ path: '/v/data/snapshots/snap_1' }]);
+  expect(read(...snapshots, 'spare|900||/share').movable).toMatchObject([
+    { path: '/v/data/snapshots/snap_1' },
+  ]);
   expect(read(...snapshots, 'spare|110||/share').movable).toEqual([]);
   expect(read(...snapshots).movable).toEqual([]);
 });
 
 test('another service’s file is named with its owner and user, and is never offered', () => {
-  const usage = read('spare|900||/share', 'other|600|root|/v', 'other|500|pay|/v/a\nb', 'open|0|pay.service|/v/a\nb');
+  const usage = read(
+    'spare|900||/share',
+    'other|600|root|/v',
+    'other|500|pay|/v/a\nb',
+    'open|0|pay.service|/v/a\nb',
+  );
   expect(usage.movable).toEqual([]);
-  expect(formatUsage(usage)).toMatch(/\nnot the node's: \/v\/a.+b, .*owner pay, open in pay.service$/);
+  expect(formatUsage(usage)).toMatch(
+    /\nnot the node's: \/v\/a.+b, .*owner pay, open in pay.service$/,
+  );
 });

@@ -32,6 +32,7 @@ test.each([
     [file(110, old), file(110, old), file(300)],
   ],
   ['was removed from the operator’s copy', 'undecided', [file(110, old), file(50), copy(300)]],
+  ['a node remembers as revoked', 'revoked', [{ ...file(400, old), remembered: ['old'] }]],
   ['came back with a stale file', 'undecided', [file(400, old), file(300)]],
   ['is dated ahead of its own file', 'undecided', [file(10, old), file(50)]],
   [

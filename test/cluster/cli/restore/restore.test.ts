@@ -86,7 +86,8 @@ async function makeWorld(node = 'node-1') {
     data,
     export: (holder: string) => join(folder, 'backups', holder, 'orders.jsonl'),
     config,
-    revert: (epoch: number) => runRevert({ kind: 'revert', epoch, config, dryRun: false, json: false }, { env: {}, wallMs }),
+    revert: (epoch: number) =>
+      runRevert({ kind: 'revert', epoch, config, dryRun: false, json: false }, { env: {}, wallMs }),
     async restore(more = '') {
       const source = pathToFileURL(join(folder, 'backups')).href;
       const argv = `--source ${source} --snapshot ${id} --json ${more}`.trim().split(' ');
@@ -238,10 +239,13 @@ test('a revert takes the last data that was in use, not the newest folder, and c
   expect(await readdir(`${data}.restored`)).toContain('restored.json');
 });
 
-test.each(['restoring', 'restored'])('a revert works when an interruption has left only data.%s', async (left) => {
-  const { data, restore, revert } = await makeWorld();
-  await restore();
-  await rename(data, `${data}.${left}`);
-  await revert(1);
-  expect(await readFile(join(data, 'precious'), 'utf8')).toBe('old');
-});
+test.each(['restoring', 'restored'])(
+  'a revert works when an interruption has left only data.%s',
+  async (left) => {
+    const { data, restore, revert } = await makeWorld();
+    await restore();
+    await rename(data, `${data}.${left}`);
+    await revert(1);
+    expect(await readFile(join(data, 'precious'), 'utf8')).toBe('old');
+  },
+);
