@@ -50,6 +50,7 @@ test('the rules of ufw are changed with ufw', () => {
 test.each([
   ['firewalld', nft(gossip, 'accept', 'inet firewalld'), {}],
   ['fail2ban', nft(gossip, 'accept', 'inet f2b-table'), {}],
+  ['whoever wrote its comment', nft(['ip saddr 10.0.0.2 drop comment "SEC-41"']), {}],
   ['shorewall', nft(gossip), { manager: 'shorewall' }],
   ['/usr/local/sbin/wall', nft(gossip), { mention: '/usr/local/sbin/wall' }],
   ['iptables', nft(gossip, 'accept', 'ip filter').map((l) => l.replace('n input', 'n INPUT')), {}],

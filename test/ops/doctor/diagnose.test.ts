@@ -227,7 +227,7 @@ test('a route by another interface is a finding only if nothing gets through', (
 
 test('a rule that throttles a link to nothing is blamed, and not the network', () => {
   const { facts, links, reports } = cluster();
-  const queue = { place: 'dev eth0 root', options: 'tbf rate 4Kbit', hasChildren: false };
+  const queue = { place: 'dev eth0 root', options: 'tbf rate 4Kbit', isShared: false };
   links((from) => from === 'db-a', { limiter: { kind: 'qdisc', isHolding: true, ...queue } });
   expect(diagnose(facts)).toMatchObject([{ severity: 'notice' }]);
   links((from, to) => from === 'db-a' && to === 'db-c', { tcp: 'blocked' });

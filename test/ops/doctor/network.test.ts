@@ -82,7 +82,9 @@ test('a class limits only the packets that its filter matches', () => {
   expect(findFirst(shape('0a000002/ffffffff at 16'))).toMatchObject({
     place: 'dev eth0 parent 5: classid 5:1',
     isHolding: true,
+    isShared: false,
   });
+  expect(findFirst(shape('0a000000/ff000000 at 16'))?.isShared).toBe(true);
 });
 
 test('a rate limit holds packets back only while it has a queue', () => {

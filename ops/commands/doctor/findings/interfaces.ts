@@ -1,5 +1,6 @@
 // Findings about the shaping and the MTU of the interface that a node uses. Without a symptom, they are notices.
 import type { Facts, NodeFacts } from '../facts.ts';
+import { readWay } from '../network/routes.ts';
 import { slowMs } from '../network/shaping.ts';
 import { type Finding, finding, list, on } from './finding.ts';
 import { type Broken, blame, brokenLinks, groupBy } from './links.ts';
@@ -23,7 +24,7 @@ export function shapingFindings(facts: Facts, cut: readonly Broken[]): readonly 
     (pairs) => {
       const [{ from, link }] = pairs;
       if (link.limiter === undefined) return [];
-      const { kind, place, options, hasChildren } = link.limiter;
+      const { kind, place, options, isShared } = link.limiter;
       const hurt = pairs.filter((pair) => isCut(pair) || (isThrottled(pair) && isSlow(pair)));
       const affects = hurt.map(({ to }) => to.id);
       const severity = hurt.some(isCut) ? 'critical' : 'warning';
@@ -33,7 +34,7 @@ export function shapingFindings(facts: Facts, cut: readonly Broken[]): readonly 
           hurt.length > 0
             ? `It holds back the packets to ${list(affects)}, which are late or lost`
             : `Packets to ${list(pairs.map(({ to }) => to.id))} pass through the ${kind} ${options}`,
-          hasChildren ? 'Other qdiscs are attached to it' : undefined,
+          isShared ? 'It is part of a larger setup' : undefined,
         ],
         command: on(from, 'sudo', 'tc', '-s', kind, 'show', ...place.split(' ', 2)),
         affects,
@@ -72,9 +73,21 @@ export function mtuFindings(facts: Facts, oversized: readonly Broken[]): readonl
       ...describe(node),
       evidence: [
         `Small packets reach ${list(affects)}, and large ones are lost`,
-        `The MTU of ${clusterInterface(node)?.name} is ${readMtu(node)}, and the path may only carry ${smaller}`,
+        describeWay(node, affects, smaller),
       ],
       affects,
     });
   });
+}
+
+/** Pages read this line, and add a route to each address. */
+function describeWay(node: NodeFacts, peers: readonly string[], mtu: number): string | undefined {
+  const ways = (node.host?.network?.links ?? []).flatMap(({ to, address, route }) => {
+    const way = route?.table === 'main' && !route.isSingle ? readWay(route.text) : undefined;
+    return way && peers.includes(to) ? [{ way, address }] : [];
+  });
+  const [first] = groupBy(ways, ({ way }) => way);
+  if (first === undefined) return undefined;
+  const addresses = first.map(({ address }) => address).join();
+  return `Its MTU is ${readMtu(node)}, and the way ${first[0].way} to ${addresses} may only carry ${mtu}`;
 }

@@ -44,11 +44,10 @@ function describeReach(pairs: readonly Broken[]): string | undefined {
     .filter(({ link }) => link.route?.alternative === route.alternative)
     .map(({ link }) => link.address)
     .join();
-  if (route.table !== 'main')
-    return `The main table would reach ${addresses} but for table ${route.table}`;
-  return route.isSingle
-    ? `Only ${addresses} takes the route ${route.text}`
-    : `The way ${route.alternative} would reach ${addresses} but for the wider route ${route.text}`;
+  const isMain = route.table === 'main';
+  if (isMain && route.isSingle) return `Only ${addresses} takes the route ${route.text}`;
+  const obstacle = isMain ? `the route ${route.text}` : `routing table ${route.table}`;
+  return `The way ${route.alternative} would reach ${addresses} but for ${obstacle}`;
 }
 
 /** The entry has a hardware address that the other host does not have. */
@@ -62,7 +61,7 @@ export function reportNeighbour({ from, to, link }: Broken): Finding {
     object: { kind: 'neighbour', name: link.neighbour ?? '' },
     evidence: [
       `It gets no answer from TCP ${link.port} of ${to.id}`,
-      `This static entry is out of date: ${to.id} has ${clusterInterface(to)?.hardware}`,
+      `The static entry ${link.neighbour} should have ${clusterInterface(to)?.hardware}`,
     ],
     command: on(from, 'ip', 'neighbour', 'show', 'nud', 'permanent'),
     affects: [to.id],

@@ -17,14 +17,14 @@ export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): r
     !isStarting(node) &&
     !isCrashLooping(node);
   const all = brokenLinks(facts, ({ to }) => isThere(to));
-  let open = all.filter((pair) => pair.link.noRoute !== null || lacksTcp(pair) || lacksUdp(pair));
+  let open = all.filter((pair) => isUnrouted(pair) || lacksTcp(pair) || lacksUdp(pair));
   // A cause on one host also loses the answers to the other, so it explains both directions.
   const explain = (isCause: (pair: Broken) => boolean): readonly Broken[] => {
     const causes = all.filter((pair) => isCause(pair) && open.some((one) => isSamePair(one, pair)));
     open = open.filter((one) => !causes.some((pair) => isSamePair(one, pair)));
     return causes;
   };
-  const unrouted = explain(({ link }) => link.noRoute !== null);
+  const unrouted = explain(isUnrouted);
   const ruled = explain((pair) => listStops(pair).some(({ block }) => block.isCertain));
   const detours = explain((pair) => pair.link.tcp === 'blocked' && describeDetour(pair) !== null);
   const stale = explain((pair) => pair.link.tcp === 'blocked' && hasStaleNeighbour(pair));
@@ -41,6 +41,11 @@ export function trafficFindings(facts: Facts, explained: ReadonlySet<string>): r
     ...shapingFindings(facts, throttled),
     ...mtuFindings(facts, oversized),
   ];
+}
+
+/** A routing rule for the cluster's ports may lead where other packets cannot go. */
+function isUnrouted({ link }: Broken): boolean {
+  return link.noRoute !== null && (link.tcp === 'blocked' || link.tcp === null);
 }
 
 function isSamePair(one: Broken, { from, to }: Broken): boolean {

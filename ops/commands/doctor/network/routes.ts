@@ -37,7 +37,11 @@ export function findRoute(
   if (taken === undefined) return undefined;
   const ways = routes
     .filter((one) => one !== taken && one.table === 'main')
-    .map(({ text }) => /(?:via \S+ )?dev \S+/.exec(text)?.[0]);
+    .map(({ text }) => readWay(text));
   const alternative = ways.find((way) => way?.endsWith(`dev ${device}`)) ?? null;
   return { text: taken.text, table: taken.table, isSingle: taken.bits === 128, alternative };
+}
+
+export function readWay(route: string): string | undefined {
+  return /(?:via \S+ )?dev \S+/.exec(route)?.[0];
 }

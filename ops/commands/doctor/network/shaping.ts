@@ -9,8 +9,8 @@ export type Limiter = {
   readonly options: string;
   /** It delays or loses packets by design, is very narrow, or has a queue now. */
   readonly isHolding: boolean;
-  /** Other qdiscs would go with it. */
-  readonly hasChildren: boolean;
+  /** A qdisc with others below it, or a class that is not for one host or port alone. */
+  readonly isShared: boolean;
 };
 
 /** The objective for a write. */
@@ -30,7 +30,7 @@ export function findLimiter(lines: readonly string[], packet: Packet): Limiter |
     root,
     ...qdiscs.filter((one) => one.includes(` parent ${id} `)),
     ...details.filter((one) => one.startsWith(`class htb ${id} `)),
-  ].flatMap((entry) => parseLimiter(entry, device, qdiscs));
+  ].flatMap((entry) => parseLimiter(entry, device, [...qdiscs, ...details]));
   return limiters.find(({ isHolding }) => isHolding) ?? limiters[0];
 }
 
@@ -56,7 +56,7 @@ function classifyPacket(root: string, details: readonly string[], packet: Packet
   return /^qdisc htb (\w+:) .* default (?:0x)?(\w+)/.exec(root)?.slice(1).join('') ?? 'unknown';
 }
 
-function parseLimiter(entry: string, device: string, qdiscs: readonly string[]): Limiter[] {
+function parseLimiter(entry: string, device: string, entries: readonly string[]): Limiter[] {
   const [, type, id = '', parent = '', options = ''] =
     /^(?:qdisc (tbf|netem)|class htb) (\S+) (?:dev \S+ )?(root|parent \S+) (?:(?:refcnt|leaf) \S+ )?(.*)/.exec(
       entry,
@@ -74,9 +74,15 @@ function parseLimiter(entry: string, device: string, qdiscs: readonly string[]):
       options: `${type ?? 'htb'} ${options.trim().replaceAll(/ +/g, ' ')}`,
       isHolding:
         /delay|loss|corrupt/.test(options) || rate < narrowBitsPerSecond || queuedMs >= slowMs,
-      hasChildren: type !== undefined && qdiscs.some((one) => one.includes(` parent ${id}`)),
+      isShared: type ? entries.some((one) => one.startsWith('qdisc') && one.includes(` parent ${id}`)) : !isDedicated(id, entries),
     },
   ];
+}
+
+function isDedicated(id: string, entries: readonly string[]): boolean {
+  const [filter = '', ...more] = entries.filter((one) => /flowid (\S+)/.exec(one)?.[1] === id);
+  const isDefault = entries.some((one) => one.includes(` default 0x${id.split(':')[1]} `));
+  return more.length === 0 && !isDefault && /\/ffffffff at 16|ffff\w* at 20/.test(filter);
 }
 
 function parseAmount(match: RegExpExecArray | null): number {

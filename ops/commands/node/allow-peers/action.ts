@@ -34,6 +34,9 @@ export async function allowPeers(node: string, options: Options): Promise<void> 
   const { blocks, ...live } = await readFirewall(host, await findPeers(connection));
   const [block, ...more] = blocks;
   if (block === undefined) return report(node, [], unchanged, options);
+  // A marked node may have been cut off on purpose.
+  const peers = [...new Set(blocks.flatMap(({ peer }) => peer ?? []))];
+  refuseMarked(await readMarks(connection, peers), options.during);
   const survey = { ...live, ...(await surveyHost(host, block)) };
   const plan = planExceptions([block, ...more], survey);
   if (plan.foreignOwner !== undefined)

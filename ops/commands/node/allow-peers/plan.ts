@@ -51,12 +51,17 @@ export function planExceptions(blocks: readonly [Block, ...Block[]], survey: Sur
   const isNamed = (pattern: RegExp) => own.some((one) => pattern.test(`${one.table} ${one.chain}`));
   const foreignOwner =
     ownersByName.find(([, pattern]) => isNamed(pattern))?.[0] ??
-    survey.manager ??
+    (own.some(isDeliberate) ? 'whoever wrote its comment' : survey.manager) ??
     plan.foreignOwner ??
     (plan.file === null ? survey.mention : undefined);
   const exceptions = foreignOwner === 'firewalld' ? own.flatMap(proposeRichRule) : plan.exceptions;
   const distinct = [...new Map(exceptions.map((one) => [one.add, one])).values()];
   return { file: plan.file, exceptions: distinct, foreignOwner };
+}
+
+/** A rule that drops certain addresses and says why may be a quarantine. */
+function isDeliberate({ rule }: Block): boolean {
+  return [/comment /, /[sd]addr [^!]|(?<!! )-[sd] /, /\b(drop|reject)\b/i].every((sign) => sign.test(rule));
 }
 
 /** Anybody can send from a port, so a reply must belong to a connection. */
