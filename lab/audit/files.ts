@@ -34,6 +34,7 @@ export class FileRecorder {
   readonly base: Objects = {};
   readonly #reader = new FileReader();
   readonly #layers: readonly string[];
+  readonly #namesBelow = new Map<string, readonly string[]>();
   readonly #looked = new Set<string>();
 
   /** The upper one first. */
@@ -62,7 +63,9 @@ export class FileRecorder {
     };
     const enter = (path: string, written: string): void => {
       // A folder that was removed and created again hides the files of the layers.
-      const below = this.#layers.flatMap((layer) => listNames(layer + path));
+      const below =
+        this.#namesBelow.get(path) ?? this.#layers.flatMap((layer) => listNames(layer + path));
+      this.#namesBelow.set(path, below);
       const visible = new Set(below.length > 0 ? listNames(`${view}${path}/`) : []);
       const names = [
         ...listNames(`${written}${path}/`),

@@ -43,8 +43,11 @@ export class MachineRecorder {
     const { leader } = this.#machine;
     const isNewBoot = leader !== this.#leader;
     if (isNewBoot && !(await this.#isRunning(leader, ['--wait']))) return off;
+    const units = Object.keys(this.#last.objects).filter((name) => name.startsWith('unit:'));
     const [read] = await Promise.allSettled([this.#read(leader, isNewBoot)]);
-    if (!(await this.#isRunning(leader, []))) return off;
+    // A shutdown begins by stopping services.
+    const hasAll = read.status === 'fulfilled' && units.every((name) => name in read.value);
+    if (!hasAll && !(await this.#isRunning(leader, []))) return off;
     if (read.status === 'rejected') throw read.reason;
     this.#leader = leader;
     this.#last = { objects: read.value, base: { ...this.#files.base, ...this.#firstPorts } };
