@@ -25,17 +25,25 @@ type Options = ConnectOptions &
   DuringOption & {
     readonly dryRun?: boolean;
     readonly secrets?: string;
+    readonly newKey?: boolean;
     readonly changeAuthority?: boolean;
   };
 
 /** These take the certificate's file, the key's file and a folder. Both drafts are whole before either is put in place. */
 const installScript = `cat > "$3/new.pem"
-[ ! -e "$1" ] || cp -p "$1" "$3/old.pem"; [ ! -e "$2" ] || cp -p "$2" "$3/old.key"
-draft() { if [ -e "$1" ]; then cp -a "$1" "$1.draft"; else install -o engram -m "$3" /dev/null "$1.draft"; fi; cat "$2" > "$1.draft"; }
-draft "$1" "$3/new.pem" 644; draft "$2" "$3/new.key" 600
-sync "$1.draft" "$2.draft"; mv "$2.draft" "$2"; mv "$1.draft" "$1"; rm "$3/new.key"`;
+draft() { if [ -e "$1" ]; then cp -a "$1" "$1.draft"; else install -o engram -m "$3" /dev/null "$1.draft"; fi
+  cat "$2" > "$1.draft"; sync "$1.draft"; }
+[ ! -e "$1" ] || cp -p "$1" "$3/old.pem"; draft "$1" "$3/new.pem" 644
+if [ -e "$3/new.key" ]; then
+  [ ! -e "$2" ] || cp -p "$2" "$3/old.key"; draft "$2" "$3/new.key" 600; mv "$2.draft" "$2"
+fi
+mv "$1.draft" "$1"`;
 const revertScript = `put() { if [ -e "$2" ]; then cp -p "$2" "$1.draft"; mv "$1.draft" "$1"; else rm -f "$1"; fi; }
-put "$2" "$3/old.key"; put "$1" "$3/old.pem"`;
+[ ! -e "$3/new.key" ] || put "$2" "$3/old.key"; put "$1" "$3/old.pem"`;
+/** Also takes the node, and whether a new key is wanted. Another certificate may depend on the current key. */
+const requestScript = `umask 077; mkdir -p "$3"
+if [ "$5" != true ] && openssl pkey -in "$2" -passin pass: -noout; then openssl req -new -key "$2" -subj "/CN=$4"
+else openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$4" -keyout "$3/new.key"; fi`;
 const findRenewalScript = `for new in "$3"/certificate-*/new.pem; do last=\${new%/*}; done
 if cmp -s "$1" "$last/new.pem"; then echo "$last"; elif cmp -s "$1" "$last/old.pem"; then echo unchanged; fi`;
 
@@ -125,16 +133,15 @@ export async function renewCertificate(node: string, options: Options): Promise<
   ]);
   const kept = `${keptFolder}/certificate-${new Date().toISOString().replaceAll(/[-:.]/g, '')}`;
   if (!options.dryRun) {
-    const script = `umask 077; mkdir -p "$1"
-openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$2" -keyout "$1/new.key"`;
-    const request = await runAsRoot(host, 'generate a key', script, [kept, node]);
+    const words = [...files, kept, node, String(options.newKey)];
+    const request = await runAsRoot(host, 'request a certificate', requestScript, words);
     const signed = await signRequest(authority, request, names);
     await runAsRoot(host, 'install the certificate', installScript, [...files, kept], signed);
   }
   if (options.json) return printJson({ node, names, dropped, kept: options.dryRun ? null : kept });
   if (dropped.length > 0) print(`names that are not kept: ${visibleText(dropped.join(' '))}`);
   print(`${options.dryRun ? 'would renew' : 'renewed'}: ${node} for ${names.join(' ')}`);
-  if (!options.dryRun) print(`the previous pair is in ${kept}`);
+  if (!options.dryRun) print(`what it replaces is kept in ${kept}`);
 }
 
 export async function revertCertificate(node: string, options: Options): Promise<void> {

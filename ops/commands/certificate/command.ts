@@ -18,8 +18,9 @@ export function certificateCommands(): OpsCommand {
       .addOption(during())
       .clusterOptions()
       .examples(`certificate ${name} node-2`);
-  verb('renew', 'Install a new key, and a certificate for two years.')
+  verb('renew', 'Install a certificate for two years, and a key if there is no usable one.')
     .option('--secrets <folder>', 'has ca.pem and ca.key; default: ~/engram-secrets')
+    .option('--new-key', 'replace the key too; first check that nothing else uses it')
     .option('--change-authority', 'also replace a certificate of another authority')
     .action(async (node, options) => (await actions()).renewCertificate(node, options));
   verb('revert', 'Put back the key and the certificate that the last renewal replaced.').action(

@@ -25,7 +25,7 @@ du -0sB1 "$data/reserve" | label reserve
 done | label snapshot
 find "$data" -maxdepth 1 -type f -name 'core*' -user engram -mmin +1 \\
   -exec sh -c '[ "$(od -An -tx1 -j16 -N2 "$0")" = " 04 00" ]' {} ';' -exec du -0B1 {} + | label core
-case $(timeout 5 findmnt -nf -o TARGET -T "$spare") in '' | / | "$top") ;;
+case $(timeout 5 findmnt -nf -o FSTYPE,TARGET -T "$spare") in '' | *tmpfs* | ramfs* | *' /' | *" $top") ;;
   *) [ ! -d "$spare" ] || [ ! -w "$spare" ] || say spare $(($(stat -f -c '%S * %a' "$spare"))) '' "$spare" ;;
 esac
 others -aB1 --threshold=$(($1 * $2 / 200 + 1)) | head -zn 200 | label other
