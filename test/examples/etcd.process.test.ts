@@ -12,7 +12,9 @@ test('a copy of the etcd example passes its scenarios and drills, and builds its
   const { folder, run } = await teamFolder('etcd');
   const { length } = readdirSync(join(folder, 'src/content/_scenarios'));
   await run('npm install --save-dev ./*.tgz');
-  expect(await run('npm test -- --prove undo,reboot,zsh')).toContain(`${length} of ${length} ended by the book`);
+  expect(await run('npm test -- --prove undo,reboot,zsh')).toContain(
+    `${length} of ${length} ended by the book`,
+  );
   expect(await run('npx runbook vacuity src/content/docs --only controls --jobs 2')).toContain(
     '✓ controls:',
   );

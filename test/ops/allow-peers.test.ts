@@ -1,6 +1,10 @@
 // Which exceptions `node allow-peers` plans, where it saves them, and when it leaves them to another owner.
 import { assert, expect, test } from 'vitest';
-import { planExceptions, type Survey, saveLines } from '../../ops/commands/node/allow-peers/plan.ts';
+import {
+  planExceptions,
+  type Survey,
+  saveLines,
+} from '../../ops/commands/node/allow-peers/plan.ts';
 import { nft, traceRules, ufw } from './doctor/rules.ts';
 
 function plan(lines: readonly string[], survey: Partial<Survey> = {}) {
@@ -28,14 +32,22 @@ test('an exception names one address and port, and a reply must belong to a conn
 });
 
 test('a folder that the chain includes gets the exception, unless a rule could come first', () => {
-  const survey = { file: '/etc/nftables.conf', saved: nft(['include "/etc/in.d/*.nft"']).join('\n') };
+  const survey = {
+    file: '/etc/nftables.conf',
+    saved: nft(['include "/etc/in.d/*.nft"']).join('\n'),
+  };
   expect(plan(nft([], 'drop'), survey).file).toBe('/etc/in.d/engram-peers.nft');
   expect(plan(nft(gossip), survey).file).toBe('/etc/nftables.conf');
   expect(plan(nft(gossip, 'accept', 'inet bans'), survey).file).toBeNull();
 });
 
 test('the saved rules of iptables keep every line, and gain one in the right table', () => {
-  const rules = ['*filter', ':INPUT ACCEPT [0:0]', '# Why.', '-A INPUT -p udp --dport 7946 -j DROP'];
+  const rules = [
+    '*filter',
+    ':INPUT ACCEPT [0:0]',
+    '# Why.',
+    '-A INPUT -p udp --dport 7946 -j DROP',
+  ];
   const saved = ['*nat', ':INPUT ACCEPT [0:0]', 'COMMIT', ...rules, 'COMMIT', ''].join('\n');
   const line = '-A INPUT -s 10.0.0.2 -p udp --dport 7946 -m comment --comment engram -j ACCEPT';
   expect(plan(rules, { file: '/rules', saved }).save(saved)).toBe(saved.replace('#', `${line}\n#`));

@@ -28,7 +28,10 @@ function cluster(ids: readonly string[] = ['db-a', 'db-b', 'db-c', 'db-d', 'db-e
   };
   const reports = () => diagnose(facts).map((one) => `${one.code} ${one.node ?? 'cluster'}`);
   const filter = (id: string, rule: string) => {
-    host(id).network.blocks = traceRules(nft([rule]), ids.filter((other) => other !== id));
+    host(id).network.blocks = traceRules(
+      nft([rule]),
+      ids.filter((other) => other !== id),
+    );
   };
   return { filter, facts, node, host, links, miss, stop, reports };
 }

@@ -17,7 +17,9 @@ test.each([
   'tcp dport vmap { 22 : accept, 7432 : drop }',
   'tcp dport 7432 dnat to 10.0.0.1:9',
 ])('`%s` is named among other rules that drop', (rule) => {
-  expect(listRules(nft(['ip saddr 203.0.113.0/24 drop', rule, 'tcp dport 25 drop']))).toEqual([rule]);
+  expect(listRules(nft(['ip saddr 203.0.113.0/24 drop', rule, 'tcp dport 25 drop']))).toEqual([
+    rule,
+  ]);
 });
 
 test.each([
@@ -32,7 +34,9 @@ test.each([
 test('the policy decides only if no rule or other chain accepts the packet', () => {
   const known = 'ct state vmap { established : accept, invalid : drop }';
   expect(listRules(nft([known, 'ip saddr @peers jump open'], 'drop'))).toEqual([]);
-  expect(listRules(nft([known, 'ip saddr 10.1.0.0/16 goto open'], 'drop'))).toEqual(['policy drop']);
+  expect(listRules(nft([known, 'ip saddr 10.1.0.0/16 goto open'], 'drop'))).toEqual([
+    'policy drop',
+  ]);
 });
 
 test('a rule that depends on something unknown is never blamed for certain', () => {

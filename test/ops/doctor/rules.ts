@@ -1,5 +1,10 @@
 // Rulesets as nft and iptables print them, on a host at 10.0.0.1 with one peer.
-import { type Block, findBlocks, listFlows, parseChains } from '../../../ops/commands/doctor/network/blocks.ts';
+import {
+  type Block,
+  findBlocks,
+  listFlows,
+  parseChains,
+} from '../../../ops/commands/doctor/network/blocks.ts';
 
 const toEnd = (address: string) => ({ address, port: 7432, swimPort: 7946 });
 
@@ -8,7 +13,12 @@ export const flows = listFlows(toEnd('10.0.0.1'), toEnd('10.0.0.2'), 'eth0');
 export function nft(rules: readonly string[], policy = 'accept', table = 'inet site'): string[] {
   return [
     `table ${table} {`,
-    ...['\tset peers {', '\t\telements = { 10.9.0.0/16,', '\t\t\t     10.0.0.2 timeout 1h }', '\t}'],
+    ...[
+      '\tset peers {',
+      '\t\telements = { 10.9.0.0/16,',
+      '\t\t\t     10.0.0.2 timeout 1h }',
+      '\t}',
+    ],
     ...['\tchain open {', '\t\tth dport { 7432, 7946 } accept', '\t}'],
     '\tchain input {',
     `\t\ttype filter hook input priority filter; policy ${policy};`,

@@ -8,7 +8,18 @@ export type Severity = 'critical' | 'warning' | 'notice';
 
 /** The one thing that is meant. Teams accept notices by its name, so that must not contain counters or times. */
 type FindingObject = {
-  readonly kind: 'rule' | 'route' | 'neighbour' | 'qdisc' | 'class' | 'mtu' | 'limit' | 'directive' | 'signal' | 'key' | 'file';
+  readonly kind:
+    | 'rule'
+    | 'route'
+    | 'neighbour'
+    | 'qdisc'
+    | 'class'
+    | 'mtu'
+    | 'limit'
+    | 'directive'
+    | 'signal'
+    | 'key'
+    | 'file';
   readonly name: string;
 };
 

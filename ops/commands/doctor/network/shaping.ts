@@ -74,7 +74,9 @@ function parseLimiter(entry: string, device: string, entries: readonly string[])
       options: `${type ?? 'htb'} ${options.trim().replaceAll(/ +/g, ' ')}`,
       isHolding:
         /delay|loss|corrupt/.test(options) || rate < narrowBitsPerSecond || queuedMs >= slowMs,
-      isShared: type ? entries.some((one) => one.startsWith('qdisc') && one.includes(` parent ${id}`)) : !isDedicated(id, entries),
+      isShared: type
+        ? entries.some((one) => one.startsWith('qdisc') && one.includes(` parent ${id}`))
+        : !isDedicated(id, entries),
     },
   ];
 }

@@ -61,7 +61,9 @@ export function planExceptions(blocks: readonly [Block, ...Block[]], survey: Sur
 
 /** A rule that drops certain addresses and says why may be a quarantine. */
 function isDeliberate({ rule }: Block): boolean {
-  return [/comment /, /[sd]addr [^!]|(?<!! )-[sd] /, /\b(drop|reject)\b/i].every((sign) => sign.test(rule));
+  return [/comment /, /[sd]addr [^!]|(?<!! )-[sd] /, /\b(drop|reject)\b/i].every((sign) =>
+    sign.test(rule),
+  );
 }
 
 /** Anybody can send from a port, so a reply must belong to a connection. */
