@@ -34,6 +34,8 @@ const fewPages = [
 export const groups: readonly Group[] = [
   // It looks for tests of other groups by name.
   { name: 'repository', tests: ['test/runner/hard-cases/table.test.ts'], inputs: 'all' },
+  // It matches the output of `doctor` against rows.
+  { name: 'repository', tests: ['test/ops/doctor/notices.test.ts'], inputs: 'all' },
   // It reads every page.
   { name: 'repository', tests: ['test/scripts/verify.process.test.ts'], inputs: 'all' },
   // It copies the repository.

@@ -54,6 +54,7 @@ test('the documented commands exist', () => {
     'engram-ops node config unset',
     'engram-ops node config revert',
     'engram-ops node edit',
+    'engram-ops node allow-peers',
     'engram-ops node disk',
     'engram-ops maintenance begin',
     'engram-ops maintenance end',

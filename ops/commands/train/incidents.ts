@@ -11,7 +11,7 @@ const frontMatter = z.object({
       alert: z.string(),
       tags: z.array(z.string()),
       fixture: z.string(),
-      ends: z.string(),
+      ends: z.union([z.string(), z.array(z.string())]),
       rollback: z.boolean(),
     })
     .partial(),
@@ -43,7 +43,10 @@ export function incidents(root: string): readonly Incident[] {
         alert,
         isDrill: tags.includes('drill'),
         isExercise:
-          fixture === 'cluster' && ends === 'mended' && !rollback && !/^## By hand$/m.test(text),
+          fixture === 'cluster' &&
+          ['mended', 'fixed'].includes(`${ends}`) &&
+          !rollback &&
+          !/^## By hand$/m.test(text),
       };
     });
 }

@@ -1,5 +1,5 @@
-// The files of an exercise: a scenario and its fixture as they are, and a page that only waits for a person.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// The files of an exercise: a scenario and its fixture, and a page that only waits for a person.
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Incident } from './incidents.ts';
 
@@ -14,14 +14,14 @@ const fence = (words: string, code: string): string => `\`\`\`${words}\n${code}\
 export function writeLibrary(root: string, folder: string, { file, alert }: Incident) {
   const [scenario, shell] = [join(folder, '_scenarios/exercise.md'), join(folder, 'shell')];
   cpSync(join(root, file), scenario);
-  mkdirSync(join(folder, '_fixtures'));
+  cpSync(join(root, 'content/_fixtures'), join(folder, '_fixtures'), { recursive: true });
   const tell = fence('bash risk=mutating', 'printf %s "$OPERATOR_SHELL" > "$EXERCISE_SHELL"');
   writeFileSync(
     join(folder, '_fixtures/cluster.md'),
-    readFileSync(join(root, 'content/_fixtures/cluster.md'), 'utf8').replace(
-      '## Before each scenario',
-      (heading) => `${tell}${heading}`,
-    ),
+    readFileSync(join(root, 'content/_fixtures/cluster.md'), 'utf8')
+      .replace('## Before each scenario', (heading) => `${tell}${heading}`)
+      // A person declares no changes, so the audit would take most fixes for harm.
+      .replace(/^ {2}audit:\n(?: {4}.*\n)+/m, ''),
   );
   const facts = `risk: low, duration: 1m, prerequisites: [], rollback: None., timeout: 1h, alerts: [${alert}],
   parameters: { NODE: { description: The node., example: db-b, default: '-', label: node } }`;
