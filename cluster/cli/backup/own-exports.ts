@@ -7,7 +7,7 @@ import { createSystemDisk } from '../../io/system-disk.ts';
 import { visibleText } from '../../model/visible-text.ts';
 import { readIdentity } from '../../node/disk/identity.ts';
 import { configPath } from '../config-path.ts';
-import { findDataRoot } from '../data/show.ts';
+import { findDataRoot } from '../data/root.ts';
 import type { Env } from '../options.ts';
 
 /** Null on a host without a node, and if its files cannot be read: backups are needed most when they are damaged. */

@@ -1,13 +1,12 @@
 /** `engram data`: which node's data is on this host. To be run before a node is started there. */
 import { readdir } from 'node:fs/promises';
-import { configFile } from '../../config/schema.ts';
-import { composeConfig, readConfigFile, statedDataRoot } from '../../config.ts';
 import { StartError, sentenceOf } from '../../errors.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { readIdentity } from '../../node/disk/identity.ts';
 import { runningPid } from '../../node/disk/running.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
-import { type DataWork, installed } from './arguments.ts';
+import type { DataWork } from './arguments.ts';
+import { findDataRoot } from './root.ts';
 
 export async function runData(work: DataWork, { env }: BackupEdges): Promise<BackupOutput> {
   const path = await findDataRoot(work.config, env);
@@ -30,15 +29,6 @@ export async function runData(work: DataWork, { env }: BackupEdges): Promise<Bac
     ? ''
     : `If you no longer need the data, move it aside and check again: sudo mv ${path} ${path}.old\n`;
   return { ok, text: `${path}: ${sentenceFor(found)}\n${advice}` };
-}
-
-export async function findDataRoot(
-  config: string | null,
-  env: BackupEdges['env'],
-): Promise<string> {
-  const file = config === null ? configFile.parse({}) : await readConfigFile(config);
-  if (statedDataRoot(file, env) === undefined) return installed;
-  return composeConfig(file, { env, flags: {} }).dataRoot;
 }
 
 type Found =

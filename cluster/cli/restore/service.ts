@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { realpath } from 'node:fs/promises';
 import { StartError } from '../../errors.ts';
 import { unitOf } from '../config/unit.ts';
-import { findDataRoot } from '../data/show.ts';
+import { findDataRoot } from '../data/root.ts';
 
 const resolveLinks = (path: string): Promise<string> => realpath(path).catch(() => path);
 
