@@ -35,7 +35,7 @@ export function readService(sections: Sections, now: number): Service | null {
   return {
     state,
     startsAtBoot: unit['UnitFileState']
-      ? !/^(disabled|.*-runtime)$/.test(unit['UnitFileState'])
+      ? !/^(disabled|.*-runtime)$/.test(linesOf(sections, 'enabled')[0] ?? unit['UnitFileState'])
       : null,
     outdated: unit['NeedDaemonReload'] === 'yes',
     user: unit['LoadState'] === 'loaded' ? unit['User'] || 'root' : null,

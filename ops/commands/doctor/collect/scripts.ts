@@ -37,6 +37,8 @@ export const firstCommands = {
   process: 'ps -o stat=,etimes= -p "$PID"',
   user: 'id -u',
   unit: 'printf %s "$UNIT"',
+  // systemd remembers `disabled` until its next reload.
+  enabled: 'case $UNIT in *UnitFileState=disabled*) systemctl is-enabled engram ;; esac',
   active: '[ -n "$UNIT" ] || systemctl is-active engram',
   variables: `[ -n "$VARIABLES$FILES" ] || exit 0
 { printf '%s\\n' "$VARIABLES" | tr ' ' '\\n'
