@@ -1,10 +1,12 @@
 // What `doctor` knows about a cluster: plain data without secrets, and without the terms of a service manager, so that
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
+
+import type { Block } from '../../checks/network/blocks.ts';
+import type { Interface, Listener } from '../../checks/network/host.ts';
+import type { Route } from '../../checks/network/routes.ts';
+import type { Limiter } from '../../checks/network/shaping.ts';
 import type { Mark } from '../../client/maintenance/mark.ts';
 import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
-import type { Block } from './network/blocks.ts';
-import type { Route } from './network/routes.ts';
-import type { Limiter } from './network/shaping.ts';
 import type { PodFacts } from './pod-facts.ts';
 
 export type Facts = {
@@ -260,24 +262,7 @@ export type Network = {
   readonly links: readonly Link[];
 };
 
-export type Interface = {
-  readonly name: string;
-  readonly address: string;
-  readonly hardware?: string | undefined;
-  readonly mtu: number | null;
-  /** A queueing discipline that delays, drops or throttles. */
-  readonly shaping: string | null;
-};
-
-export type Listener = {
-  readonly protocol: string;
-  readonly address: string;
-  readonly port: number;
-  readonly process: string | null;
-  readonly pid: number | null;
-  /** It belongs to the node's service. */
-  readonly isOwn: boolean;
-};
+export type { Interface, Listener };
 
 export type Link = {
   readonly to: string;

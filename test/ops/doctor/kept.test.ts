@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Section } from '../../../ops/client/sections.ts';
 import { type HostAnswers, selectKept } from '../../../ops/commands/doctor/collect/kept.ts';
-import type { Section } from '../../../ops/commands/doctor/collect/sections.ts';
 import type { LookOrder } from '../../../ops/commands/doctor/next-look.ts';
 
 const installation = ['program', 'release', 'check', 'access'];

@@ -1,9 +1,9 @@
 // Output of hosts that the test machines cannot produce.
 import { expect, test } from 'vitest';
+import { readSections } from '../../../ops/client/sections.ts';
 import { readVolume } from '../../../ops/commands/doctor/collect/read-data.ts';
 import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import { readLog, readService } from '../../../ops/commands/doctor/collect/read-service.ts';
-import { readSections } from '../../../ops/commands/doctor/collect/sections.ts';
 import { settingsInFile } from '../../../ops/commands/doctor/collect/settings.ts';
 
 function sections(outputs: Readonly<Record<string, readonly string[]>>) {

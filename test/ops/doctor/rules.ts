@@ -4,7 +4,7 @@ import {
   findBlocks,
   listFlows,
   parseChains,
-} from '../../../ops/commands/doctor/network/blocks.ts';
+} from '../../../ops/checks/network/blocks.ts';
 
 const toEnd = (address: string) => ({ address, port: 7432, swimPort: 7946 });
 

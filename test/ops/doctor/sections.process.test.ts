@@ -4,13 +4,13 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
+import { readSections, sectionScript } from '../../../ops/client/sections.ts';
 import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import {
   connectCommand,
   firstCommands,
   firstPrelude,
 } from '../../../ops/commands/doctor/collect/scripts.ts';
-import { readSections, sectionScript } from '../../../ops/commands/doctor/collect/sections.ts';
 import { processesWith } from '../../support/find-processes.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -1,6 +1,8 @@
 // Collects the facts of a host in two logins: what is installed, and then what follows from it.
 
+import { reportLogin } from '../../../checks/network/host.ts';
 import { runProgram } from '../../../cli/run-program.ts';
+import { linesOf, readSections, type Sections, sectionScript } from '../../../client/sections.ts';
 import { loginTo } from '../../../client/ssh.ts';
 import {
   type HostFacts,
@@ -23,7 +25,6 @@ import {
   secondCommands,
   secondPrelude,
 } from './scripts.ts';
-import { linesOf, readSections, type Sections, sectionScript } from './sections.ts';
 
 export type Login = {
   readonly host: string;
@@ -49,8 +50,7 @@ export type Examination = {
 
 export type Gap = Omit<Unchecked, 'node'>;
 
-/** sudo drops the addresses of the login, so their section comes first. */
-const asRootIfAllowed = `sh -c 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0; if sudo -n sh -s </dev/null 2>/dev/null; then exec sudo -n sh -s; else exec sh -s; fi'`;
+const asRootIfAllowed = `sh -c '${reportLogin}; if sudo -n sh -s </dev/null 2>/dev/null; then exec sudo -n sh -s; else exec sh -s; fi'`;
 
 /** What is not known if a command fails or takes too long. */
 const subjects: Readonly<Record<string, string>> = {

@@ -1,7 +1,8 @@
 // What a look takes over from the one before: the costly checks that a host has passed. The state of its service and its
 // secrets are cheap to read, and always read again. Pure.
+
+import { linesOf, type Section, type Sections } from '../../../client/sections.ts';
 import type { LookOrder } from '../next-look.ts';
-import { linesOf, type Section, type Sections } from './sections.ts';
 
 /** The commands for a host's second login, and the output of its logins so far. */
 export type HostAnswers = {

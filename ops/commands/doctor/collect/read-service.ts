@@ -1,7 +1,8 @@
 // From what systemd and its journal say to the facts of a service. Pure functions.
+
+import { linesOf, type Sections } from '../../../client/sections.ts';
 import type { Exit, Service } from '../facts.ts';
 import { readDirectives, readReachedLimits } from './directives.ts';
-import { linesOf, type Sections } from './sections.ts';
 
 export type Unit = Readonly<Record<string, string>>;
 

@@ -1,6 +1,7 @@
 // The commands that `doctor` runs on a host with systemd. All only read. No secret leaves the host.
 import { isIP } from 'node:net';
 import { shortShare } from '../../../checks/disk-usage.ts';
+import { firewallCommands } from '../../../checks/network/host.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { markPath } from '../../../client/maintenance/mark.ts';
 import type { NodeSettings } from '../facts.ts';
@@ -50,7 +51,7 @@ printf %s "$FILES" | while read -r file _; do cat "$file"; echo; done
   config: 'base64 "$CONFIG"',
   log: 'journalctl -q -u engram -n 150 -o short-unix --no-hostname',
   exits: 'journalctl -q UNIT=engram.service -n 100 -o short-unix --no-hostname',
-  addresses: 'ip -o address',
+  ...firewallCommands,
   devices: 'ip -o link',
   shaping: `all=$(tc -s qdisc show) || exit
 echo "$all"
@@ -65,8 +66,6 @@ echo "$all" | while read -r line; do
   case $line in *'"engram",pid='*) [ -e "/proc/$pid" ] && ! grep -qs '/engram.service' "/proc/$pid/cgroup" || line="$line own" ;; esac
   echo "$line"
 done`,
-  nftables: '! command -v nft >/dev/null || nft list ruleset',
-  iptables: '! command -v iptables-save >/dev/null || iptables-save',
   mounts: 'findmnt -rn -o TARGET,OPTIONS',
   fstab: 'findmnt -rn --fstab -o TARGET,OPTIONS || true',
 } as const;

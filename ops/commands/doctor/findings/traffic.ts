@@ -1,6 +1,7 @@
 // Findings about traffic between the hosts: routes, packet filters, and what slows it down.
+
+import { type Block, describeRule } from '../../../checks/network/blocks.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
-import { type Block, describeRule } from '../network/blocks.ts';
 import { listensOnLoopback } from './addresses.ts';
 import { hasStaleSecret } from './configuration.ts';
 import { type Finding, finding, list, on } from './finding.ts';

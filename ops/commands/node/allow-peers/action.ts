@@ -1,20 +1,23 @@
 // `node allow-peers`: finds the blocking rule as `doctor` does, and adds exceptions to it.
 import { networkInterfaces } from 'node:os';
 import { visibleText } from '../../../../cluster/contract/functions.ts';
+import { type Block, describeRule } from '../../../checks/network/blocks.ts';
+import {
+  firewallCommands,
+  type NodeEnd,
+  readHostNetwork,
+  reportLogin,
+} from '../../../checks/network/host.ts';
 import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../../client/connection.ts';
 import type { EditOptions } from '../../../client/edit/file.ts';
-import type { Host } from '../../../client/host-file.ts';
+import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
-import { adviseOnLogin, requireHost } from '../../../client/ssh.ts';
+import { linesOf, readSections, sectionScript } from '../../../client/sections.ts';
+import { requireHost } from '../../../client/ssh.ts';
 import { membersOf, type Target } from '../../../client/targets.ts';
 import { connect } from '../../../connect/connect.ts';
-import { arrive } from '../../doctor/collect/host.ts';
-import { readNetwork } from '../../doctor/collect/read-network.ts';
-import type { Peer } from '../../doctor/collect/scripts.ts';
-import { linesOf } from '../../doctor/collect/sections.ts';
-import { type Block, describeRule } from '../../doctor/network/blocks.ts';
 import { addExceptions, type Changed, removeExceptions, unchanged } from './change.ts';
 import { planExceptions } from './plan.ts';
 import { surveyHost } from './survey.ts';
@@ -52,7 +55,7 @@ export async function allowPeers(node: string, options: Options): Promise<void> 
 }
 
 /** Each side of a partition has its own list, and a node knows its own address best. */
-async function findPeers(connection: Connection): Promise<readonly Peer[]> {
+async function findPeers(connection: Connection): Promise<readonly NodeEnd[]> {
   const ask = async (target: Target) => {
     const members = await membersOf([target]).catch(describeReason);
     return typeof members === 'string' ? [] : members;
@@ -68,22 +71,19 @@ async function findPeers(connection: Connection): Promise<readonly Peer[]> {
     process.stderr.write('note: no node lists the members, so only this host is considered\n');
   return [...new Map(members.map((one) => [one.id, one])).values()].flatMap((member) => {
     const [, address, swimPort] = /^\[?(.+?)\]?:(\d+)$/.exec(member.swim_address) ?? [];
-    const [, scheme = '', port] = /^(\w+):.*:(\d+)/.exec(member.http_address) ?? [];
+    const [, port] = /:(\d+)$/.exec(member.http_address) ?? [];
     if (address === undefined || !Number(port)) return [];
-    return [{ id: member.id, address, scheme, port: Number(port), swimPort: Number(swimPort) }];
+    return [{ id: member.id, address, port: Number(port), swimPort: Number(swimPort) }];
   });
 }
 
-async function readFirewall({ node, environment }: Host, peers: readonly Peer[]) {
-  const arrival = await arrive({ host: node, environment, left: () => 60_000, commandSeconds: 30 });
-  if ('text' in arrival)
-    throw new Failure('could-not', `Could not examine ${node}: ${arrival.text}`, {
-      hint: adviseOnLogin(node),
-    });
-  const { sections } = arrival;
-  const { blocks } = readNetwork(sections, peers);
-  if (!blocks || ['nftables', 'iptables'].some((name) => sections.get(name)?.code !== 0))
-    throw new Failure('could-not', `Could not read the firewall of ${node}`, {
+async function readFirewall(host: Host, peers: readonly NodeEnd[]) {
+  const commands = { ...firewallCommands, sockets: 'ss -Hlntu' };
+  const ran = await runOnHost(host, `${reportLogin}; sudo -n sh -s`, sectionScript(commands, 30));
+  const sections = readSections(requireSuccess(host, ran, 'read the firewall'));
+  const { blocks } = readHostNetwork(sections, peers);
+  if (!blocks || Object.keys(commands).some((name) => sections.get(name)?.code !== 0))
+    throw new Failure('could-not', `Could not read the firewall of ${host.node}`, {
       hint: '`sudo -n nft list ruleset` and `sudo -n iptables-save` must work there, if installed',
     });
   // A login may come from a jump host or through NAT, whose address others share.

@@ -1,5 +1,6 @@
 // Adds exceptions to a host's firewall, and keeps on the host what is needed to remove them again.
 import * as z from 'zod';
+import type { Block } from '../../../checks/network/blocks.ts';
 import { Failure, Refusal } from '../../../cli/failure.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Edited, type EditOptions, editFile, revertFile } from '../../../client/edit/file.ts';
@@ -12,7 +13,6 @@ import {
   requireSuccess,
   runOnHost,
 } from '../../../client/host-file.ts';
-import type { Block } from '../../doctor/network/blocks.ts';
 import { type Plan, saveLines } from './plan.ts';
 
 export type Changed = Omit<Edited, 'changed'> & {

@@ -1,8 +1,8 @@
 // The exceptions for the blocked packets of one table, in the language of the tool that owns it. Pure.
 import { isIPv6 } from 'node:net';
+import { type Block, policyRule } from '../../../checks/network/blocks.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { appendLines, EditConflict } from '../../../client/edit/lines.ts';
-import { type Block, policyRule } from '../../doctor/network/blocks.ts';
 
 export type Survey = {
   /** The rules in effect. */

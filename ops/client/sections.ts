@@ -1,6 +1,6 @@
 // Many commands in one login: they run side by side within a time limit, and every line says whose it is. Nothing is
 // written on the host, whose disk may be full.
-import { quoteWord } from '../../../cli/shell-quote.ts';
+import { quoteWord } from '../cli/shell-quote.ts';
 
 export type Section = { readonly lines: readonly string[]; readonly code: number };
 

@@ -1,0 +1,125 @@
+// The addresses and ports of a host, and the packets of the cluster that its rules stop. Pure.
+import { isIP } from 'node:net';
+import { ports } from '../../client/ports.ts';
+import { linesOf, type Sections } from '../../client/sections.ts';
+import { type Block, type End, findBlocks, listFlows, parseChains } from './blocks.ts';
+
+export type Interface = {
+  readonly name: string;
+  readonly address: string;
+  readonly hardware?: string | undefined;
+  readonly mtu: number | null;
+  /** A queueing discipline that delays, drops or throttles. */
+  readonly shaping: string | null;
+};
+
+export type Listener = {
+  readonly protocol: string;
+  readonly address: string;
+  readonly port: number;
+  readonly process: string | null;
+  readonly pid: number | null;
+  /** It belongs to the node's service. */
+  readonly isOwn: boolean;
+};
+
+export type NodeEnd = End & { readonly id: string };
+
+/** For root. */
+export const firewallCommands = {
+  addresses: 'ip -o address',
+  nftables: '! command -v nft >/dev/null || nft list ruleset',
+  iptables: '! command -v iptables-save >/dev/null || iptables-save',
+} as const;
+
+/** Prints the section `login`. It must run before sudo, which drops the variable. */
+export const reportLogin = 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0';
+
+/** `sections`: those above, and `sockets` from `ss -Hlntu`. */
+export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[]) {
+  const interfaces = linesOf(sections, 'addresses').flatMap((line) => interfaceOf(line, sections));
+  const listeners = linesOf(sections, 'sockets').flatMap(listenerOf);
+  const own = findOwnEnd(sections, interfaces, nodes);
+  const blocks = own && readBlocks(sections, interfaces, listeners, { own, peers: nodes });
+  return { interfaces, listeners, own, blocks };
+}
+
+export type OwnEnd = End & { readonly device: string };
+
+/** The node's address, or behind NAT the one at which the login arrived. */
+function findOwnEnd(
+  sections: Sections,
+  interfaces: readonly Interface[],
+  peers: readonly NodeEnd[],
+): OwnEnd | undefined {
+  const [, , address = ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
+  const { port = ports.http, swimPort = ports.swim } = peers[0] ?? {};
+  return [...peers, { address, port, swimPort }].flatMap((end) => {
+    const device = interfaces.find((one) => one.address === end.address)?.name;
+    return device === undefined || device === 'lo' ? [] : [{ ...end, device }];
+  })[0];
+}
+
+function readBlocks(
+  sections: Sections,
+  interfaces: readonly Interface[],
+  listeners: readonly Listener[],
+  { own, peers }: { readonly own: OwnEnd; readonly peers: readonly NodeEnd[] },
+): readonly Block[] | undefined {
+  if (['nftables', 'iptables'].every((name) => sections.get(name)?.code !== 0)) return undefined;
+  const chains = parseChains(linesOf(sections, 'nftables'), linesOf(sections, 'iptables'));
+  const isLocal = (address: string) =>
+    address.startsWith('127.') || interfaces.some((one) => one.address === address);
+  const isDeadEnd = (target: string, protocol: string) => {
+    const [, address, port] = /^\[?(.*?)\]?:(\d+)$/.exec(target) ?? [];
+    if (address === undefined || (address !== '' && !isLocal(address))) return false;
+    return !listeners.some((one) => one.protocol === protocol && one.port === Number(port));
+  };
+  const [operator = ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
+  return [...peers, { id: null, address: operator }]
+    .filter(({ address }) => isIP(address) === isIP(own.address) && !isLocal(address))
+    .flatMap((peer) =>
+      findBlocks(chains, listFlows(own, peer, own.device), isDeadEnd).map((block) => ({
+        ...block,
+        peer: peer.id,
+      })),
+    );
+}
+
+function interfaceOf(line: string, sections: Sections): readonly Interface[] {
+  const [, name, address] = /^\d+: (\S+)\s+inet6? ([\da-f.:]+)/.exec(line) ?? [];
+  if (name === undefined || address === undefined || address.startsWith('fe80:')) return [];
+  const device = linesOf(sections, 'devices').find(
+    (other) => /^\d+: ([^:@]+)/.exec(other)?.[1] === name,
+  );
+  const mtu = / mtu (\d+)/.exec(device ?? '')?.[1];
+  const shaping = linesOf(sections, 'shaping').find(
+    (other) => /^qdisc (netem|tbf|htb) /.test(other) && other.includes(` dev ${name} `),
+  );
+  return [
+    {
+      name,
+      address,
+      hardware: /link\/ether (\S+)/.exec(device ?? '')?.[1],
+      mtu: mtu === undefined ? null : Number(mtu),
+      shaping: shaping?.trim() ?? null,
+    },
+  ];
+}
+
+function listenerOf(line: string): readonly Listener[] {
+  const [, protocol, address = '', port] =
+    /^(tcp|udp)\s+\S+\s+\d+\s+\d+\s+(\S+):(\d+)\s/.exec(line) ?? [];
+  const [, process, pid] = /users:\(\("(.*?)",pid=(\d+)/.exec(line) ?? [];
+  if (protocol === undefined) return [];
+  return [
+    {
+      protocol,
+      address,
+      port: Number(port),
+      process: process ?? null,
+      pid: pid === undefined ? null : Number(pid),
+      isOwn: line.endsWith(' own'),
+    },
+  ];
+}
