@@ -38,7 +38,7 @@ export interface Request {
 /** The options of `runbook run` that take a value, which must not be mistaken for a path. */
 export const valueOptions = [
   ...['tag', 'skip-tag', 'step', 'branch', 'shard', 'param', 'alert', 'target', 'seed'],
-  ...['allow', 'confirm', 'jobs', 'retry', 'reporter', 'report', 'config', 'prove'],
+  ...['allow', 'confirm', 'jobs', 'retry', 'prove', 'reporter', 'report', 'config'],
 ];
 
 export function parseRequest(given: readonly string[]): Request {

@@ -24,7 +24,7 @@ const others = [
 const limits = { document: 28_000, stylesheet: 24_000, script: 12_000, requests: 16 };
 
 for (const [index, { runbook, url }] of runbooks.entries()) {
-  const steps = publishedSteps(runbook);
+  const steps = publishedSteps(runbook).flatMap((step) => (step.undo ? [step, step.undo] : step));
 
   test(`${url} is light, shows and copies every step as it runs, and fits on a phone`, {
     // They are all made by the same components.
