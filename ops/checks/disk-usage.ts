@@ -24,15 +24,14 @@ export function largestOf<Place extends { readonly path: string; readonly amount
   return spread.filter((one) => !spread.some((outer) => isIn(one, outer))).slice(0, 3);
 }
 
-/** `figures`: the output of `stat -f -c '%S %b %a %c %d %f'`. */
+/** `figures`: the output of `stat -f -c '%S %b %a %c %d'`. */
 export function readRoom(figures: string): { readonly bytes: Room; readonly inodes: Room } {
-  const [block = 0, blocks = 0, free = 0, inodes = 0, freeInodes = 0, unused = free] = figures
+  const [block = 0, blocks = 0, free = 0, inodes = 0, freeInodes = 0] = figures
     .split(' ')
     .map(Number);
-  // The usual reserve for root counts as used, as in the alert. A thin volume may withhold most of its blocks.
-  const withheld = unused - free > blocks / 4 ? unused - free : 0;
+  // Blocks that the node may not use count as used, as in the alert.
   return {
-    bytes: { size: (blocks - withheld) * block, free: free * block },
+    bytes: { size: blocks * block, free: free * block },
     inodes: { size: inodes, free: freeInodes },
   };
 }

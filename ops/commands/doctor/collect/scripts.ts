@@ -167,7 +167,7 @@ while [ ! -e "$near" ]; do near=$(dirname "$near"); done`;
 set -- $(stat -f -c '${column}' "$near"); [ $(($1 * 100)) -lt $(($2 * ${shortShare * 100})) ] || exit 0
 top=$(stat -c %m "$near")`;
   return {
-    volume: `${data}\necho "$data"; stat -c %m "$near"; stat -f -c '%S %b %a %c %d %f' "$near"`,
+    volume: `${data}\necho "$data"; stat -c %m "$near"; stat -f -c '%S %b %a %c %d' "$near"`,
     identity: `[ ! -e ${quoteWord(`${path}/node.json`)} ] || cat ${quoteWord(`${path}/node.json`)}`,
     // Asks as the service's user, so that groups, ACLs and attributes count. Other people's files there do not matter.
     access: `${data}

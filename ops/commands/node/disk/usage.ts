@@ -11,7 +11,7 @@ import {
 /** Takes the data directory, the snapshots' folder and the spare folder. Prints `KIND AMOUNT OWNER PATH`, with tabs and a final NUL. */
 export const usageScript = `set +e; data=$(readlink -m "$1") snapshots=$(readlink -m "$2") spare=$3; near=$data
 while [ ! -e "$near" ]; do near=$(dirname "$near"); done
-top=$(stat -c %m "$near") && figures=$(stat -f -c '%S %b %a %c %d %f' "$near") || exit
+top=$(stat -c %m "$near") && figures=$(stat -f -c '%S %b %a %c %d' "$near") || exit
 say() { printf '%s\\t%s\\t%s\\t%s\\0' "$@"; }
 label() { xargs -0r sh -c 'for line; do file=/\${line#*/}
   printf "%s\\t%s%s\\t%s\\0" "$0" "\${line%%/*}" "$(stat -c %U "$file")" "$file"; done' "$1"; }
