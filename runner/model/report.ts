@@ -118,6 +118,8 @@ export interface RunbookReport {
   readonly scenario?: ScenarioReport;
   /** The `--seed` that repeats the run. Absent: it drew nothing. */
   readonly seed?: number;
+  /** Its fixture has an audit, but no recorder for these hosts. */
+  readonly unaudited?: true;
   /** The `--prove` that repeats the run. Absent: none. */
   readonly proofs?: readonly Proof[];
   /** Other pages that its decisions led to, with their hashes. Absent: none. */

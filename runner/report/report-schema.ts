@@ -198,6 +198,10 @@ export const runbookReportSchema = z.object({
       'Steps, and elements of loops, that the run passed by because of a row, a failure or an empty list.',
     )
     .exactOptional(),
+  unaudited: z
+    .literal(true)
+    .describe('Present if its fixture has an audit, which did not run.')
+    .exactOptional(),
   proofs: z.array(z.enum(proofs)).describe('The --prove that repeats the run.').exactOptional(),
   seed: counter
     .describe('Present if the run drew its system: the `--seed` that repeats it.')

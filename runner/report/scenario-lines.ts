@@ -54,7 +54,9 @@ export function scenarioLines({ runbooks }: RunReport): readonly string[] {
 
 /** `7 fixed, 2 handed over, 0 harm`. Harm is given even if it is 0, provided that a check has looked for it. */
 function countEnds(runs: readonly RunbookReport[]): string {
-  const isHarmChecked = runs.some(({ steps }) => steps.some(({ phase }) => phase === 'always'));
+  const isHarmChecked =
+    !runs.some(({ unaudited }) => unaudited) &&
+    runs.some(({ steps }) => steps.some(({ phase }) => phase === 'always'));
   return runEnds
     .flatMap((kind) => {
       const { length } = runs.filter(({ end }) => end === kind);

@@ -72,6 +72,7 @@ class RunbookRun {
       ...(reason === '' ? {} : { reason }),
       ...(ending?.handOver && { handOver: ending.handOver }),
       ...(end && { end }),
+      ...(end && plan.fixture?.fixture?.audit && !this.#state.audit && { unaudited: true }),
       ...(plan.proofs && { proofs: plan.proofs }),
       ...(omissions.length > 0 && { leftOut: omissions }),
       startedAt,

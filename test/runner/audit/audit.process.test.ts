@@ -15,12 +15,12 @@ const recorder = `printf '{"format": 1, "hosts": {"a": {"objects": {'
 for file in $(ls "$1"); do printf '"/srv/%s": ["file", "| %s"],' "$file" "$(cat "$1/$file")"; done
 echo '"routes": []}}}}'`;
 
-const fixture = (folder: string) => `---
+const fixture = (folder: string, isRecorded: boolean) => `---
 title: Folder
 fixture: { exports: [HOST], audit: { record: RECORD, own: [/srv/own] } }
 ---
 ## Setup
-${block('bash risk=read-only', `echo '${folder}/host'; echo 'sh ${folder}/record.sh ${folder}/host'`)}${block('text expect', '<HOST any>\n<RECORD any>')}
+${block('bash risk=read-only', `echo '{"record": "${isRecorded ? `sh ${folder}/record.sh ${folder}/host` : ''}", "host": "${folder}/host"}'`)}${block('json expect', '{"record": "<RECORD string>", "host": "<HOST string>"}')}
 ## Reboot
 ${change('[ "$RUNBOOK_CHANGED_HOSTS" = a ] && { [ ! -e saved ] || touch fault; }')}
 ## Teardown
@@ -39,10 +39,10 @@ ${change('rm fault; touch note')}
 ## Outcome
 ${change('test ! -e fault && echo gone')}${block('text expect', 'gone')}`;
 
-async function runPage(steps: string, ...options: string[]) {
+async function runPage(steps: string, options: string[] = [], isRecorded = true) {
   const system = await scratchFolder({ 'record.sh': recorder, 'host/own': '' });
   const folder = await scratchFolder({
-    '_fixtures/folder.md': fixture(system),
+    '_fixtures/folder.md': fixture(system, isRecorded),
     '_scenarios/fault.md': scenario,
     'page.md': `---\ntitle: Page\nrunbook: { risk: low, duration: 1m, prerequisites: [], rollback: None. }\n---\n## When to use\nNow.\n## Steps\n${steps}## Verification\n${block('bash risk=read-only', 'echo ok')}${block('text expect', 'ok')}## Rollback\nNone.\n`,
   });
@@ -123,11 +123,16 @@ test.for([
 ] as const)(
   '--prove %s tells a sound page from one that only passes',
   async ([proof, sound, weak]) => {
-    expect(await runPage(sound, '--prove', proof)).toMatchObject({
+    expect(await runPage(sound, ['--prove', proof])).toMatchObject({
       outcome: 'pass',
       proofs: [proof],
     });
     expect(await runPage(weak)).toMatchObject({ outcome: 'pass' });
-    expect(await runPage(weak, '--prove', proof)).toMatchObject({ outcome: 'fail' });
+    expect(await runPage(weak, ['--prove', proof])).toMatchObject({ outcome: 'fail' });
   },
 );
+
+test('the summary says that there was no harm only if the audit ran', async () => {
+  expect((await runPage(change('rm fault'))).screen).toContain('1 fixed, 0 harm');
+  expect((await runPage(change('rm fault'), [], false)).screen).toMatch(/1 fixed$/m);
+});
