@@ -12,11 +12,11 @@ export interface Decision {
 export interface DecisionRow {
   /**
    * `lines`: one of them occurs in the output. `nothing`: there is no output. `anything`: any answer. `no-answer`: the
-   * command could not connect, timed out or was not found.
+   * command could not connect, timed out or was not found. `same`: the remedy of the matching row has not helped.
    */
   readonly when:
     | { readonly kind: 'lines'; readonly lines: readonly Extract<TextLine, { kind: 'pieces' }>[] }
-    | { readonly kind: 'nothing' | 'anything' | 'no-answer' };
+    | { readonly kind: 'nothing' | 'anything' | 'no-answer' | 'same' };
   /**
    * `remedy`: follow the link, then run the step again. `continue`: go on below the table, or at the link.
    * `return`: end this remedy, or this page. `stop`: follow the link, if there is one, and hand over to a person.
@@ -64,6 +64,11 @@ export function isExternal({ page }: RowLink): boolean {
 /** The condition of a row, for messages. */
 export function describeWhen({ when }: DecisionRow): string {
   if (when.kind !== 'lines')
-    return { nothing: 'nothing', anything: 'anything else', 'no-answer': 'no answer' }[when.kind];
+    return {
+      nothing: 'nothing',
+      anything: 'anything else',
+      'no-answer': 'no answer',
+      same: 'still the same',
+    }[when.kind];
   return when.lines.map(({ source }) => `\`${source}\``).join(' or ');
 }

@@ -190,7 +190,7 @@ export const parseCodes = {
   ),
   'parse/decision-row': error(
     'A row of a decision has a condition or an action that a run cannot follow.',
-    'In the first column, write output in backticks, `nothing`, `no answer` or `anything else`. In the last, write one link, `Continue`, `Return`, `Undo` or `Stop`.',
+    'In the first column, write output in backticks, `nothing`, `no answer`, `still the same` or `anything else`. In the last, write one link, `Continue`, `Return`, `Undo` or `Stop`.',
   ),
   'parse/decision-place': error(
     'A decision is below a step that cannot have one.',

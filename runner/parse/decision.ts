@@ -93,6 +93,7 @@ function readWhen(
     return { kind: 'anything' };
   if (codes.length === 0 && /^(?:nothing|no output)$/i.test(words)) return { kind: 'nothing' };
   if (codes.length === 0 && /^no answer$/i.test(words)) return { kind: 'no-answer' };
+  if (codes.length === 0 && /^still the same$/i.test(words)) return { kind: 'same' };
   // `not` and `and` would be read by a person and ignored by a run.
   const between = cell.replaceAll(/(`+).*?\1/g, ' ').replaceAll(/\bor\b|[,*_]/g, ' ');
   if (codes.length > 0 && !codes.includes('') && between.trim() === '')
@@ -100,7 +101,7 @@ function readWhen(
   report(
     'parse/decision-row',
     span,
-    `Unexpected condition \`${words}\`, expected output in backticks, \`nothing\`, \`no answer\` or \`anything else\``,
+    `Unexpected condition \`${words}\`, expected output in backticks, \`nothing\`, \`no answer\`, \`still the same\` or \`anything else\``,
     'join alternatives with commas or `or`; explain in a column between the condition and `Then`',
   );
   return undefined;

@@ -6,7 +6,7 @@ import type { WalkEvent } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
 import type { RunState } from './run-state.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
-import type { Visit } from './visit.ts';
+import { type Visit, withSettledRow } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read'> {
@@ -29,7 +29,8 @@ export async function runControlled(
     let ran: RanStep | undefined;
     const run = async (options: RunStepOptions = {}): Promise<RanStep> => {
       ran =
-        notExecuted(visited.step, skip) ?? (await steps.run(visited.phase, visited.step, options));
+        notExecuted(visited.step, skip) ??
+        withSettledRow(visited, await steps.run(visited.phase, visited.step, options));
       return ran;
     };
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;

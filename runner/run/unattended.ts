@@ -12,7 +12,7 @@ import { NoShell } from './no-shell.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
 import type { RunState } from './run-state.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
-import type { Visit } from './visit.ts';
+import { type Visit, withSettledRow } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface PhaseShell {
@@ -119,7 +119,10 @@ async function take(
     return stopped;
   }
   const limits = { signal: run.context.signal, runbookLimit: limit };
-  const { report: plain, ...end } = await run.execute(phase, step, session, limits);
+  const { report: plain, ...end } = withSettledRow(
+    visit,
+    await run.execute(phase, step, session, limits),
+  );
   const report = await auditStep(run, step, plain, read);
   const warnings = [...(report.warnings ?? []), ...[...replaced.values()].map(mask)];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);

@@ -1,28 +1,12 @@
 // Follows a row of a decision.
-import { type DecisionRow, describeWhen } from '../model/decision.ts';
+import { describeWhen } from '../model/decision.ts';
 import { stepKey, type Transition } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { popCall, pushCall } from './calls.ts';
 import type { Draft } from './draft.ts';
+import { describeFutility } from './futility.ts';
 import { breakLoop, isInside } from './loops.ts';
-import type { Bindings, Finding } from './state.ts';
-
-/** How often a remedy is tried for the same finding without a new one in between, and how many there may be in all. */
-const triesMax = 2;
-const remediesMax = 50;
-
-export function createFinding(row: DecisionRow, values: Bindings, at: number): Finding {
-  const captured = Object.fromEntries(row.captures.map((name) => [name, values[name] ?? null]));
-  return { when: describeWhen(row), action: row.title, captured, at };
-}
-
-export function isSameFinding(one: Finding, other: Finding | undefined): boolean {
-  return (
-    one.when === other?.when &&
-    one.action === other.action &&
-    Object.entries(one.captured).every(([name, value]) => other.captured[name] === value)
-  );
-}
+import type { Finding } from './state.ts';
 
 /** -1 if the step no longer has the row. */
 export function findRow({ decision }: Step, finding: Pick<Finding, 'when' | 'action'>): number {
@@ -54,7 +38,7 @@ export function followFinding(draft: Draft, finding: Finding): void {
   } else if (transition.course === undefined) stopAndPass(draft, 'escalation', finding.action);
   else {
     const inVain =
-      transition.kind === 'remedy' ? findFutility(step, frame.findings, finding) : undefined;
+      transition.kind === 'remedy' ? describeFutility(step, frame.findings, finding) : undefined;
     const problem = inVain ?? pushCall(draft, transition.kind, transition.course);
     if (problem !== undefined) stopAndPass(draft, 'fail', problem);
   }
@@ -105,19 +89,4 @@ function skipTo(draft: Draft, target: string | undefined, reason: string): void 
   if (passed.length > 0 && frame.kind !== 'remedy')
     draft.omissions.push({ file, steps: passed.map(({ id }) => id), reason });
   draft.goTo(steps[to]?.id);
-}
-
-function findFutility(
-  { id }: Step,
-  findings: readonly Finding[],
-  last: Finding,
-): string | undefined {
-  const lastNew = findings.findLastIndex(
-    (one, at) => findings.findIndex((other) => isSameFinding(one, other)) === at,
-  );
-  const isInVain =
-    findings.slice(lastNew).filter((one) => isSameFinding(one, last)).length > triesMax;
-  if (!isInVain && findings.length <= remediesMax) return undefined;
-  const after = isInVain ? `${triesMax} tries of “${last.action}”` : `${remediesMax} remedies`;
-  return `The page does not mend this: after ${after}, \`${id}\` still reports ${last.when}`;
 }

@@ -3,22 +3,17 @@
 import type { Omission } from '../model/report.ts';
 import { classOf, isChange } from '../model/step-class.ts';
 import { assignedNames } from '../model/step-variables.ts';
-import {
-  createFinding,
-  findTransition,
-  followFinding,
-  isSameFinding,
-  returnToCaller,
-  stopAndPass,
-} from './decisions.ts';
+import { findTransition, followFinding, returnToCaller, stopAndPass } from './decisions.ts';
 import { Draft, type Halt } from './draft.ts';
+import { createFinding, isSameFinding } from './finding.ts';
+import { settleRow } from './futility.ts';
 import { endTurn, enterLoop, isInside } from './loops.ts';
 import { listElements } from './position.ts';
 import { listCaptures, type Program } from './program.ts';
 import { claim, shadow } from './scopes.ts';
 import type { Bindings, Values, WalkState } from './state.ts';
 import { reenter, suspend } from './suspend.ts';
-import { beginUndo, canUndo, continueUndo, listLatestChanges } from './undo.ts';
+import { beginUndo, canUndo, continueUndo, listLatestChanges, listVainChanges } from './undo.ts';
 
 export interface StepResult {
   readonly kind: 'result';
@@ -114,11 +109,10 @@ function noteStep(draft: Draft, { outcome, captured = {}, undoValues = {} }: Ste
   state.changes = [...state.changes.filter(({ at }) => at !== change.at), change];
 }
 
-function decide(
-  draft: Draft,
-  { row: index = -1, captured = {}, request, noAnswer }: StepResult,
-): void {
+function decide(draft: Draft, result: StepResult): void {
   const { state, frame, step, program } = draft;
+  const { captured = {}, request, noAnswer } = result;
+  const index = settleRow(state, step, result) ?? -1;
   const row = step.decision?.rows[index];
   const finding = row && createFinding(row, captured, state.clock - 1);
   const before = frame.findings.at(-1);
@@ -133,7 +127,7 @@ function decide(
       `${noAnswer}. The page’s row may not apply: ${finding.action}`,
     );
   else {
-    const latest = listLatestChanges(state);
+    const latest = row?.when.kind === 'same' ? listVainChanges(state) : listLatestChanges(state);
     const tried = latest.filter(({ at }) => before !== undefined && at > before.at);
     const isInVain = isSame || findTransition(draft, index)?.kind === 'stop';
     frame.findings = [...frame.findings, finding];

@@ -1,6 +1,6 @@
 // What a state says about the step that comes next.
 import type { Change } from '../model/change.ts';
-import { type Procedure, stepKey } from '../model/route.ts';
+import { type Procedure, stepKey, type Transition } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../model/used-names.ts';
@@ -117,13 +117,14 @@ export function listStepsAhead(
   const isChosen = ({ each = [] }: Step): boolean =>
     each.every(({ list, only }) => only === undefined || (values[list] ?? only) === only);
   const { file, steps } = program.getBody(frame);
-  const ahead = steps
-    .slice(program.findIndex(frame))
-    .filter(isChosen)
-    .map((step) => ({ file, step, isNested: false }));
+  const ahead = listReachable(
+    program,
+    file,
+    steps.slice(program.findIndex(frame)).filter(isChosen),
+  ).map((step) => ({ file, step, isNested: false }));
   const seen = new Set<string>();
   for (const from of ahead) {
-    for (const way of program.source.route?.ways[stepKey(from.file, from.step)] ?? []) {
+    for (const way of listBindingWays(program, from)) {
       if ((way.kind !== 'remedy' && way.kind !== 'leave') || seen.has(way.course)) continue;
       seen.add(way.course);
       const hasSetup =
@@ -140,4 +141,24 @@ export function listStepsAhead(
   return [...ahead.slice(1), ...undos].filter(
     ({ step }) => step.skipReason === undefined && !step.isByHand,
   );
+}
+
+/** After a row has undone the remedy, nothing is left half done, so where it leads then is judged on its own. */
+function listBindingWays(program: Program, { file, step }: PlacedStep): readonly Transition[] {
+  const ways = program.source.route?.ways[stepKey(file, step)] ?? [];
+  return ways.filter((way, row) => way.kind !== 'leave' || !step.decision?.rows[row]?.undoes);
+}
+
+/** Ends at a table that no row leads past. Rows only jump forward. */
+function listReachable(program: Program, file: string, steps: readonly Step[]): readonly Step[] {
+  const listWays = (step: Step) => program.source.route?.ways[stepKey(file, step)];
+  const last = steps.findIndex(
+    (step) =>
+      !step.skipReason &&
+      (step.each ?? []).every(({ only }) => only) &&
+      listWays(step)?.every(({ kind }) => kind !== 'next'),
+  );
+  const before = steps.slice(0, last + 1);
+  const jumps = before.some((step) => listWays(step)?.some(({ kind }) => kind === 'jump'));
+  return last < 0 || jumps ? steps : before;
 }

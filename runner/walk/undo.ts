@@ -2,6 +2,8 @@
 import type { Change } from '../model/change.ts';
 import { findRow, findTransition, followFinding, stopAndPass } from './decisions.ts';
 import type { Draft } from './draft.ts';
+import { createFinding } from './finding.ts';
+import { listRepeats } from './futility.ts';
 import type { Program } from './program.ts';
 import { listScopes, type UndoFrame, type WalkState } from './state.ts';
 
@@ -20,6 +22,12 @@ export function listLatestChanges({ stack, changes }: WalkState): readonly Chang
   return since === undefined
     ? []
     : changes.slice(changes.findLastIndex(({ at }) => at < since) + 1).toReversed();
+}
+
+/** The changes of every try of the remedy that has just run, newest first. */
+export function listVainChanges({ stack, changes }: WalkState): readonly Change[] {
+  const [first] = listRepeats(stack.at(-1)?.findings ?? []);
+  return changes.filter(({ at }) => first !== undefined && at > first.at).toReversed();
 }
 
 export function canUndo(
@@ -92,6 +100,18 @@ function endUndo(draft: Draft, { cause, hasRun }: UndoFrame): void {
     hasRun &&
     findTransition(draft, findRow(draft.step, finding))?.kind === 'remedy'
   )
-    stopAndPass(draft, 'fail', `“${finding.action}” did not help, and was undone`);
+    giveUpRemedy(draft, finding.action);
   else followFinding(draft, finding);
+}
+
+function giveUpRemedy(draft: Draft, title: string): void {
+  const { frame, state, step } = draft;
+  const row = step.decision?.rows.find(({ when }) => when.kind === 'same');
+  if (row === undefined) {
+    stopAndPass(draft, 'fail', `“${title}” did not help, and was undone`);
+    return;
+  }
+  const finding = createFinding(row, {}, state.clock - 1);
+  frame.findings = [...frame.findings, finding];
+  followFinding(draft, finding);
 }

@@ -24,10 +24,12 @@ function whyNever(
   above: readonly DecisionRow[],
   step: Step,
 ): string | undefined {
+  if (when.kind === 'same' && !step.decision?.rows.some(({ action }) => action === 'remedy'))
+    return 'no row leads to a remedy';
   const takes = (other: DecisionRow, line: Line | undefined): boolean => {
     if (other.when.kind !== 'lines')
       return (
-        (other.when.kind === 'anything' && when.kind !== 'no-answer') ||
+        (other.when.kind === 'anything' && when.kind !== 'no-answer' && when.kind !== 'same') ||
         other.when.kind === when.kind
       );
     return line !== undefined && other.when.lines.some((general) => contains(line, general));

@@ -75,7 +75,7 @@ function matchRow(
   lines: readonly string[],
   variables: Variables,
 ): MatchResult | undefined {
-  if (when.kind === 'no-answer') return undefined;
+  if (when.kind === 'no-answer' || when.kind === 'same') return undefined;
   if (when.kind !== 'lines')
     return when.kind === 'anything' || lines.length === 0 ? { captured: [] } : undefined;
   for (const line of lines) {

@@ -201,3 +201,40 @@ test('a row can undo, and then try a remedy', () => {
     /back one \/, fix, check$/,
   );
 });
+
+const withFallback = [
+  `${look('ask')}${table('`full` | [Free](#free)', '`slow` | [Fix](#fix)', 'still the same | Undo and continue with [q](q.md)', 'nothing | Continue')}## Free\n\n${set('free')}## Fix\n\n${set('fix')}`,
+  look('general'),
+];
+
+test.for([
+  [false, 'fix fix'],
+  [true, 'fix'],
+] as const)(
+  'a remedy in vain is undone, and the one that helped stays (guided: %s)',
+  ([offersUndo, undone]) => {
+    const { ran, halts } = walkPages(withFallback, {
+      shell,
+      offersUndo,
+      prints: { ask: ['full', 'slow'] },
+    });
+    expect([backs(ran), ran.split(', ').at(-1), halts]).toEqual([undone, 'general', []]);
+  },
+);
+
+test('a remedy that helps at its second try does not lead to `still the same`', () => {
+  const { ran } = walkPages(withFallback, { shell, prints: { ask: ['slow', 'slow', ''] } });
+  expect(ran).toBe('ask, fix OLD=fix, ask, fix OLD=fix, ask');
+});
+
+test('the policy for a remedy does not depend on the page that follows its undo', () => {
+  const { program, visits } = walkPages(
+    [diagnose(set('fix') + check('Undo and continue with [q](q.md)')), change('general')],
+    { shell, prints: { ask: ['slow', ''] } },
+  );
+  const state = visits.find(({ step }) => step.id === 'fix')?.state;
+  expect(listStepsAhead(program, state as never, {}).map(({ step }) => step.id)).toEqual([
+    'check',
+    'undo-fix',
+  ]);
+});
