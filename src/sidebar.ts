@@ -17,7 +17,7 @@ export const operationLabels: Readonly<Record<string, string>> = {
 };
 
 /** Within a group, these come first. The other pages follow by file name. */
-const first = `index-of-issues decision-trees fix-a-finding escalation
+const first = `index-of-issues decision-trees fix-a-finding unknown-cause escalation
   unplanned-node-failure crash-loop majority-lost space-without-quorum replace-a-failed-node add-a-node remove-a-node
   disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
   point-in-time-recovery snapshot-and-export rolling-upgrade roll-back-before-finalize reboot-all-hosts
@@ -40,7 +40,9 @@ export function sidebar(root: string) {
     left = left.filter((id) => !taken.includes(id));
     return taken;
   };
-  const incident = take(/\/(?:index-of-issues|decision-trees|fix-a-finding|escalation)$/);
+  const incident = take(
+    /\/(?:index-of-issues|decision-trees|fix-a-finding|unknown-cause|escalation)$/,
+  );
   return [
     { label: 'In an incident', items: [{ label: 'Alert index', link: '/alerts/' }, ...incident] },
     {

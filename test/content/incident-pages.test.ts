@@ -47,3 +47,14 @@ test('no page lets kubectl wait for the deletion of a pod that the StatefulSet r
   expect(deletions).not.toEqual([]);
   expect(deletions.filter((command) => !command.includes('--wait=false'))).toEqual([]);
 });
+
+test('the Verification of every page with an alert measures that alert', () => {
+  const wrong = pages.filter(({ runbook: { runbook }, text }) => {
+    const fallback = runbook?.parameters.find(({ name }) => name === 'ALERT')?.default ?? '';
+    const measured = /## Verification[\s\S]*?engram-ops alert check (.*)/.exec(text)?.[1] ?? '';
+    // A slower burn has the condition of the fast one, and the watchdog always fires.
+    const alerts = runbook?.alerts.filter((name) => !/(Medium|Slow)Burn|Watchdog/.test(name)) ?? [];
+    return alerts.some((name) => !measured.replace('$ALERT', fallback).includes(name));
+  });
+  expect(wrong.map(({ runbook }) => runbook.file)).toEqual([]);
+});
