@@ -30,6 +30,7 @@ export { describeUnfitFolder, isOnOverlay } from './machines/disk-folder.ts';
 export { findInotifyShortage } from './machines/inotify.ts';
 export { Machine } from './machines/machine.ts';
 export { createBridge } from './machines/network.ts';
+export { provideNode } from './machines/node-binary.ts';
 export { providePackages } from './machines/packages.ts';
 export { probeMachines } from './machines/probe.ts';
 export { prepareReset } from './machines/reset.ts';

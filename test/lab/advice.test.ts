@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { adviseInstall } from '../../lab/index.ts';
-import { downloadedVersion } from '../../ops/testbed/hosts/machine/node-binary.ts';
+import { downloadedVersion } from '../../lab/machines/node-binary.ts';
 import pinned from '../../scripts/pinned-node/package.json' with { type: 'json' };
 import { scratchFolder } from '../support/scratch.ts';
 import { lab, program } from './lab.ts';

@@ -1,13 +1,13 @@
 // `doctor`: finds the cause of a cluster's trouble. Read-only; exit code 0, or 1 if there is a finding.
 import { existsSync, writeFileSync } from 'node:fs';
 import packageFile from '../../../package.json' with { type: 'json' };
+import { withoutSecrets } from '../../checks/without-secrets.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
-import { withoutSecrets } from './collect/read-service.ts';
 import type { Facts } from './facts.ts';
 import { lookUntilSure } from './look.ts';
 import type { LookOrder, Question } from './next-look.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { closedPorts } from '../../../ops/checks/pods/network-policy.ts';
 import { networkPolicy } from '../../../ops/client/kubernetes/objects.ts';
-import { closedPorts } from '../../../ops/commands/doctor/collect/network-policy.ts';
 
 const closed = (...specs: object[]) =>
   closedPorts(

@@ -1,4 +1,8 @@
 // Collects the facts of a cluster on Kubernetes: from its API, and from the nodes that run.
+
+import { closedPorts } from '../../../checks/pods/network-policy.ts';
+import { readPod } from '../../../checks/pods/read-pod.ts';
+import { withoutSecrets } from '../../../checks/without-secrets.ts';
 import { describeReason } from '../../../cli/failure.ts';
 import { podTarget, type StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
 import { parseMark } from '../../../client/maintenance/mark.ts';
@@ -6,10 +10,7 @@ import type { Facts, NodeFacts, Unchecked } from '../facts.ts';
 import { askCluster, askNode, askSyncTime, unknownCluster } from './api.ts';
 import type { CollectOptions } from './collect.ts';
 import type { Gap } from './host.ts';
-import { closedPorts } from './network-policy.ts';
 import { askPrometheus } from './prometheus.ts';
-import { readPod } from './read-pod.ts';
-import { withoutSecrets } from './read-service.ts';
 
 export async function collectPods(
   set: StatefulSet,

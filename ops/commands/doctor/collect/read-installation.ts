@@ -1,9 +1,10 @@
 // From the output of a host's commands to the facts of its program and configuration. Pure functions.
 
+import { withoutSecrets } from '../../../checks/without-secrets.ts';
 import { linesOf, type Sections } from '../../../client/sections.ts';
 import type { Configuration, Program } from '../facts.ts';
 import { readCertificate } from './certificate.ts';
-import { readUnit, withoutSecrets } from './read-service.ts';
+import { readUnit } from './read-service.ts';
 import { type Installation, switchedLine } from './scripts.ts';
 import { settingsInFile } from './settings.ts';
 

@@ -1,5 +1,6 @@
 // From what systemd and its journal say to the facts of a service. Pure functions.
 
+import { withoutSecrets } from '../../../checks/without-secrets.ts';
 import { linesOf, type Sections } from '../../../client/sections.ts';
 import type { Exit, Service } from '../facts.ts';
 import { readDirectives, readReachedLimits } from './directives.ts';
@@ -128,12 +129,4 @@ export function readLog(sections: Sections): readonly string[] {
   return entriesOf(linesOf(sections, 'log'))
     .filter(({ text }) => !/^\s*\d+: /.test(text))
     .map(({ at, text }) => `${new Date(at).toISOString()} ${withoutSecrets(text)}`);
-}
-
-/** A node logs no secret, but it quotes what it does not understand, such as a secret in the place of a path. */
-export function withoutSecrets(text: string): string {
-  return text.replaceAll(
-    /engram_key_[\w-]+|[A-Za-z0-9+=]{32,}|(?<=:\/\/)[^/@\s]+(?=@)/g,
-    '[hidden]',
-  );
 }

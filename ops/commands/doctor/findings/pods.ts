@@ -1,6 +1,7 @@
 // Findings about nodes that are pods. They have codes of their own, because their fixes need kubectl instead of ssh.
 
 import { shortShare } from '../../../checks/disk-usage.ts';
+import { findLastError } from '../../../checks/pods/read-pod.ts';
 import type { Code } from '../codes.ts';
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
@@ -70,8 +71,7 @@ function isCrashing({ api }: NodeFacts, { state, exit, restarts, upMs }: PodFact
 }
 
 function crash(node: NodeFacts, { exit, restarts, log, why, memoryLimit }: PodFacts): Finding {
-  const error =
-    log.findLast((line) => /^(engram: |FATAL ERROR|\w*Error\b)|"node-failed"/.test(line)) ?? why;
+  const error = findLastError(log) ?? why;
   const report = (code: Code, more?: string) =>
     finding(code, untilRestart(node), node, {
       evidence: [

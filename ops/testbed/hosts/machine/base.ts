@@ -20,6 +20,7 @@ import {
   isOnOverlay,
   probeMachines,
   provideDebian,
+  provideNode,
   useSystemDefaults,
 } from '../../../../lab/index.ts';
 import { Failure } from '../../../cli/failure.ts';
@@ -29,7 +30,6 @@ import { programs } from '../../state/layout.ts';
 import { knownReleases } from '../../state/releases.ts';
 import type { Base } from '../../state/spec.ts';
 import { deskSources } from './desk.ts';
-import { provideNode } from './node-binary.ts';
 import { bundleFiles, bundleFolder, writeRelease } from './release.ts';
 
 /** Layers with programs that were not used for this long are removed. No cluster lives longer than a week. */
@@ -83,7 +83,9 @@ async function installPrograms(folder: string, debian: string): Promise<string> 
     return target;
   }
   const draft = `${target}.${randomUUID()}`;
-  const node = await provideNode(folder, debian);
+  const node = await provideNode(folder, debian).catch((error: unknown) =>
+    Promise.reject(asFailure(error)),
+  );
   for (const version of knownReleases())
     writeRelease(join(draft, 'opt/engram/releases'), { version, node });
   await runInstaller(['unshare', '--mount', 'sh', programs.installEngram, debian, draft]);

@@ -1,6 +1,6 @@
 // Whether NetworkPolicies let the nodes talk to each other. Pure functions.
-import type { LabelSelector, NetworkPolicy } from '../../../client/kubernetes/objects.ts';
-import { ports } from '../../../client/ports.ts';
+import type { LabelSelector, NetworkPolicy } from '../../client/kubernetes/objects.ts';
+import { ports } from '../../client/ports.ts';
 
 type Labels = Readonly<Record<string, string>>;
 type Rule = NetworkPolicy['spec']['ingress'][number];
@@ -49,7 +49,7 @@ function opens(rule: Rule, wanted: (typeof needed)[number]): boolean {
   });
 }
 
-function selects({ matchLabels, matchExpressions }: LabelSelector, labels: Labels): boolean {
+export function selects({ matchLabels, matchExpressions }: LabelSelector, labels: Labels): boolean {
   return (
     Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
     matchExpressions.every(({ key, operator, values }) => {

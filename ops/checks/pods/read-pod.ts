@@ -1,7 +1,29 @@
 // From a pod's status and its events to facts. Pure functions.
-import type { KubernetesEvent, Pod } from '../../../client/kubernetes/objects.ts';
-import type { PodStatus } from '../pod-facts.ts';
-import { withoutSecrets } from './read-service.ts';
+import type { KubernetesEvent, Pod } from '../../client/kubernetes/objects.ts';
+import { withoutSecrets } from '../without-secrets.ts';
+
+export type PodStatus = {
+  readonly state:
+    | 'absent'
+    | 'unscheduled'
+    | 'host-lost'
+    | 'no-image'
+    | 'no-volume'
+    | 'starting'
+    | 'running'
+    | 'ended';
+  /** What Kubernetes says about that state; may be empty. */
+  readonly why: string;
+  readonly host: string | null;
+  /** As in the manifest, such as `2Gi`. */
+  readonly memoryLimit: string | null;
+  readonly upMs: number | null;
+  readonly restarts: number;
+  /** The container's last one. */
+  readonly exit: { readonly code: number; readonly outOfMemory: boolean } | null;
+  /** Why a pod of this name was evicted in the last minutes. */
+  readonly eviction: string | null;
+};
 
 type Around = {
   readonly set: string;
@@ -33,6 +55,10 @@ export function readPod(name: string, pod: Pod | undefined, around: Around): Pod
     // The StatefulSet replaces an evicted pod at once, so only the event is left.
     eviction: recent(around, name, /^Evicted$/) ?? null,
   };
+}
+
+export function findLastError(log: readonly string[]): string | undefined {
+  return log.findLast((line) => /^(engram: |FATAL ERROR|\w*Error\b)|"node-failed"/.test(line));
 }
 
 /** The newest such message about the object with this name or uid. */

@@ -9,14 +9,14 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { Failure } from '../../../cli/failure.ts';
-import { runProgram } from '../../../cli/run-program.ts';
+import { LabError, lastLines } from '../system/error.ts';
+import { attempt } from '../system/run.ts';
 import { readNodeLicense } from './node-license.ts';
 
 /** The one that a checkout pins. */
 export const downloadedVersion = '24.24.0';
 
-/** Puts it into `folder` once, beside its `.LICENSE`; all releases link to this copy. `debian`: the layer on which it has to run. */
+/** Puts it into `folder` once, beside its `.LICENSE`; layers link to this copy. `debian`: the layer on which it has to run. */
 export async function provideNode(folder: string, debian: string): Promise<string> {
   const isOwn = await runsOn(debian, process.execPath);
   const version = isOwn ? process.versions.node : downloadedVersion;
@@ -41,20 +41,22 @@ async function runsOn(debian: string, node: string): Promise<boolean> {
   const script =
     'mount --bind "$1" "$0/usr/bin/false" && exec chroot "$0" /usr/bin/false --version';
   const args = ['unshare', '--mount', 'sh', '-c', script, debian, node];
-  return (await runProgram(args, process.env, 60_000)).code === 0;
+  return !(await attempt(args, { timeoutMs: 60_000 })).failed;
 }
 
 async function downloadNode(folder: string): Promise<void> {
   const name = `node-linux-${process.arch}@${downloadedVersion}`;
   process.stderr.write(
-    `engram-ops: ${process.execPath} needs libraries that the test machines lack, so npm downloads ${name} for them; this happens once\n`,
+    `${process.execPath} needs libraries that the test machines lack, so npm downloads ${name} for them; this happens once\n`,
   );
   const script = `npm pack --ignore-scripts --loglevel=error --cache "$0/cache" --pack-destination "$0" "$1"
 tar --directory "$0" --no-same-owner --transform 's|.*/||' -xzf "$0"/*.tgz package/bin/node package/LICENSE`;
-  const { code, err } = await runProgram(['sh', '-ec', script, folder, name], process.env, 600_000);
-  if (code === 0) return;
-  throw new Failure('could-not', `Could not download ${name}`, {
-    details: err.trim().split('\n').slice(-12),
-    hint: 'let root use npm, or run this with an official build of Node, such as nvm installs',
+  const { failed, stderr } = await attempt(['sh', '-ec', script, folder, name], {
+    timeoutMs: 600_000,
   });
+  if (!failed) return;
+  throw new LabError('image-failed', `Could not download ${name}`, [
+    ...lastLines(stderr),
+    'Let root use npm, or run this with an official build of Node, such as nvm installs.',
+  ]);
 }
