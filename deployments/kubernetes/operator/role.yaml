@@ -16,6 +16,9 @@ rules:
   - { apiGroups: [""], resources: [events], verbs: [list] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets], resourceNames: [engram], verbs: [get] }
+  # changes list
+  - { apiGroups: [apps], resources: [controllerrevisions], verbs: [list] }
+  - { apiGroups: [""], resources: [configmaps], resourceNames: [engram], verbs: [get] }
   # node add
   - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [engram], verbs: [patch] }
