@@ -49,6 +49,7 @@ export async function furnishDisk(machine: Machine, furnishing: Furnishing): Pro
     ['env', ...variables, 'chroot', machine.root, 'sh'],
     readFileSync(scriptPath('furnish.sh', 'lived-in'), 'utf8'),
   );
+  machine.write('usr/local/lib/drift.sh', readFileSync(scriptPath('drift.sh', 'lived-in'), 'utf8'));
 }
 
 /** After the first boot. ufw writes its own files, and needs a running machine for that. */
