@@ -55,7 +55,7 @@ export default {
         'The runner must work for any product, so it imports no other top-level folder. Put what it needs to know into the Markdown (a fixture step), or pass it in through its CLI or configuration.',
       severity: 'error',
       from: { path: folder('runner') },
-      to: { path: '^(cluster|lab|ops|src|starlight|scripts|test|content|deployments)/' },
+      to: { path: '^(changes|cluster|lab|ops|src|starlight|scripts|test|content|deployments)/' },
     },
     {
       name: 'cluster-imports-no-other-folder',
@@ -63,7 +63,7 @@ export default {
         'A node must not depend on who operates or tests it. Move shared shapes into cluster/contract.ts, or copy a ten-line function.',
       severity: 'error',
       from: { path: folder('cluster') },
-      to: { path: '^(runner|lab|ops|src|starlight|scripts|test|content|deployments)/' },
+      to: { path: '^(changes|runner|lab|ops|src|starlight|scripts|test|content|deployments)/' },
     },
     {
       name: 'ops-uses-the-contract-only',
@@ -79,9 +79,17 @@ export default {
         'The lab must work for any product. Pass what it needs to know in as an argument, from ops/testbed/.',
       severity: 'error',
       from: { path: folder('lab') },
-      to: { path: '^(runner|cluster|ops|src|starlight|scripts|test|content|deployments)/' },
+      to: { path: '^(changes|runner|cluster|ops|src|starlight|scripts|test|content|deployments)/' },
     },
-    ...['lab', 'ops/testbed'].map((name) => ({
+    {
+      name: 'changes-imports-no-other-folder',
+      comment:
+        'changes/ must work for any service, and shares no code with the audit that judges it. Pass what it needs to know in as a profile.',
+      severity: 'error',
+      from: { path: folder('changes') },
+      to: { path: '^(runner|cluster|lab|ops|src|starlight|scripts|test|content|deployments)/' },
+    },
+    ...['changes', 'lab', 'ops/testbed'].map((name) => ({
       name: `${name.replace('ops/', '')}-has-one-entry-point`,
       comment: `Outside ${name}/, only its index.ts may be imported. Export from there.`,
       severity: 'error',
@@ -127,7 +135,7 @@ export default {
       comment:
         'Outside cluster/, only cluster/contract.ts may be imported, and contract/functions.ts. Export the shape from there, or ask the node over HTTP.',
       severity: 'error',
-      from: { pathNot: '^(cluster|test)/' },
+      from: { pathNot: '^(changes|cluster|test)/' },
       to: behind('cluster', 'cluster/contract(/functions)?\\.ts'),
     },
     {
@@ -145,7 +153,7 @@ export default {
       severity: 'error',
       from: { path: folder('src') },
       to: {
-        path: '^(cluster|lab|ops|scripts|test)/',
+        path: '^(changes|cluster|lab|ops|scripts|test)/',
         pathNot: '^ops/(commands/capacity/(plan|usage)|validation/(html/page|report))\\.ts$',
       },
     },
@@ -155,7 +163,7 @@ export default {
         'starlight/ must work for any product. Pass what it needs to know in as an option, from src/site-options.ts.',
       severity: 'error',
       from: { path: folder('starlight') },
-      to: { path: '^(cluster|ops|lab|src|scripts|test|content|deployments)/' },
+      to: { path: '^(changes|cluster|ops|lab|src|scripts|test|content|deployments)/' },
     },
     {
       name: 'plugin-has-one-entry-point',
@@ -250,7 +258,7 @@ export default {
       comment:
         'All packages are devDependencies, because the npm package has them in its bundles. Tools that build and test have no place there: move the code to scripts/ or test/.',
       severity: 'error',
-      from: { path: '^(runner|cluster|lab|ops|src)/' },
+      from: { path: '^(changes|runner|cluster|lab|ops|src)/' },
       to: { path: `^node_modules/(${tools.join('|')})/`, dependencyTypesNot: ['type-only'] },
     },
     {

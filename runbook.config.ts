@@ -35,7 +35,7 @@ export const config: RunbookConfig = {
   inputs: {
     files: [
       ...['cluster', 'lab', 'ops', 'runner', 'deployments', 'package.json', 'package-lock.json'],
-      ...['scripts/*.sh', 'scripts/bundle', 'scripts/bundle-programs.ts'],
+      ...['changes', 'scripts/*.sh', 'scripts/bundle', 'scripts/bundle-programs.ts'],
     ],
     env: [
       ...['ENGRAM_TEST_HOSTS', 'ENGRAM_TEST_PROFILE', 'ENGRAM_TEST_TLS', 'ENGRAM_TEST_MONITORING'],

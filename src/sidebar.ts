@@ -54,7 +54,7 @@ export function sidebar(root: string) {
     },
     folded('Reference for operators', [
       ...take(
-        /\/(?:how-engram-works|step-through|assistants|secure-a-cluster|change-a-host|load-tests|doctor|metrics|node-config|validation)$/,
+        /\/(?:how-engram-works|step-through|assistants|secure-a-cluster|change-a-host|what-changed|load-tests|doctor|metrics|node-config|validation)$/,
       ),
       folded('HTTP API', take(/^reference\/http-api/)),
     ]),

@@ -14,6 +14,7 @@ import { apiCommand } from './api/command.ts';
 import { backupCommands } from './backup/command.ts';
 import { capacityCommands } from './capacity/command.ts';
 import { certificateCommands } from './certificate/command.ts';
+import { changesCommands } from './changes/command.ts';
 import { clusterCommands } from './cluster/command.ts';
 import { configCommands } from './config/command.ts';
 import { conformanceCommand } from './conformance/command.ts';
@@ -42,6 +43,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   cluster: clusterCommands,
   node: nodeCommands,
   maintenance: maintenanceCommands,
+  changes: changesCommands,
   ssh: sshCommand,
   fault: faultCommands,
   spaces: spacesCommands,

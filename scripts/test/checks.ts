@@ -61,6 +61,7 @@ export const checks: readonly Check[] = [
       'err-long',
       'runner',
       'cluster',
+      'changes',
       'lab',
       'ops',
       'src',

@@ -12,12 +12,12 @@ export interface Group {
 const runner = ['runner/**', 'test/runner/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'];
 const programs = [
   ...['cluster/**', 'lab/**', 'ops/**', 'deployments/**', 'public/openapi.json', 'test/ops/**'],
-  ...['scripts/bundle/**', 'scripts/bundle-*.ts'],
+  ...['changes/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'],
 ];
 const manual = ['content/guides/**', 'content/reference/**', 'public/schemas/**'];
 /** The site without its pages. It draws the calculator and a validation report with code of `ops/`. */
 const site = [
-  ...['src/**', 'public/**', 'starlight/**', 'test/site/**', 'astro.config.mjs'],
+  ...['changes/**', 'src/**', 'public/**', 'starlight/**', 'test/site/**', 'astro.config.mjs'],
   ...['runner/**', 'lab/**', 'ops/**', 'deployments/**', 'content/index.md', 'content/404.md'],
 ];
 
@@ -62,6 +62,11 @@ export const groups: readonly Group[] = [
       ...[...programs, 'test/cluster/**', 'scripts/generate/http-api/examples/**'],
       ...['scripts/*.sh', 'content/reference/**', 'test/repo/*.ts', 'test/site/support/**'],
     ],
+  },
+  {
+    name: 'changes',
+    tests: ['test/changes/**'],
+    inputs: [...programs, 'test/changes/**', 'test/cluster/**', 'test/site/support/**'],
   },
   {
     name: 'lab',

@@ -12,6 +12,7 @@ import { nodeFiles } from '../state/layout.ts';
 import type { HostRecord } from '../state/record.ts';
 import type { ClusterSpec } from '../state/spec.ts';
 import type { NodeStatus } from './control-contract.ts';
+import { makeFirstRecord } from './first-record.ts';
 import { describeCluster } from './status.ts';
 
 /** Time until every node must see all members as alive, after all are serving. */
@@ -41,6 +42,8 @@ export async function bringUp(cluster: Cluster, spec: ClusterSpec): Promise<read
     await converge(members, nodes, cluster.folder);
     const first = members[0];
     if (first !== undefined) await initialize(first.url, members.length, spec.spaces);
+    const livedIn = spec.livedIn ? members.flatMap(({ id }) => cluster.machineOf?.(id) ?? []) : [];
+    await Promise.all(livedIn.map(makeFirstRecord));
   }
   return (await describeCluster(cluster, false)).nodes;
 }

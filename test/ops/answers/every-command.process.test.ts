@@ -24,7 +24,7 @@ function leavesOf(command: Command, path: readonly string[]): (readonly [string,
 
 /** They work over ssh, also while no server answers. */
 const onHosts =
-  /^(key|certificate|backup choose|node disk|maintenance|node (address|restart|config|edit|allow-peers))\b/;
+  /^(key|certificate|backup choose|node disk|maintenance|changes|node (address|restart|config|edit|allow-peers))\b/;
 
 /** All commands that take the address of a server. `conformance` has tests of its own. */
 const commands = leavesOf(

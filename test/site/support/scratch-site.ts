@@ -14,6 +14,7 @@ const sources = [
   'astro.config.mjs',
   'runbook.config.ts',
   'cluster',
+  'changes',
   'lab',
   'ops',
   'tsconfig.json',

@@ -1,11 +1,13 @@
 // `node add`: makes a host a member, moves its share of the data to it, and adds it to the seed lists.
 
+import { installRecorder } from '../../../../changes/index.ts';
 import { parseDuration } from '../../../cli/duration.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
 import type { ConnectOptions } from '../../../client/connection.ts';
 import { listedAddress } from '../../../client/hosts-file.ts';
 import { type DuringOption, respectMarks } from '../../../client/maintenance/store.ts';
+import { reachRecorders } from '../../../client/recorder.ts';
 import { connect } from '../../../connect/connect.ts';
 import { PodAdditionActions } from './pods.ts';
 import { type Addition, type AdditionEvent, runAddition } from './run.ts';
@@ -39,6 +41,13 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
     ? new PodAdditionActions(needs, statefulSet)
     : new LiveAdditionActions(needs);
   const added = await runAddition(steps, onEvent);
+  if (!statefulSet) {
+    const { failure } = await installRecorder(reachRecorders([node], environment));
+    if (failure)
+      process.stderr.write(
+        `warning: no recorder on ${failure.message}; run \`engram-ops changes install\`\n`,
+      );
+  }
   if (options.json) printJson({ node, ...added });
   else
     print(

@@ -77,6 +77,6 @@ export function bundleFolder(): string {
 
 export function bundleFiles(): readonly string[] {
   return readdirSync(bundleFolder()).filter(
-    (name) => name.endsWith('.cjs') && !name.startsWith('runbook-lab'),
+    (name) => name.endsWith('.cjs') && !name.startsWith('runbook-'),
   );
 }

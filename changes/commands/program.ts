@@ -1,0 +1,146 @@
+// The command line of `runbook-changes`.
+import { Command, InvalidArgumentError } from 'commander';
+import packageFile from '../../package.json' with { type: 'json' };
+import type { Fleet } from '../host/call.ts';
+import { runOverSsh } from '../host/ssh.ts';
+import { listChanges } from './list.ts';
+import { installRecorder, recordHosts, uninstallRecorder } from './recorder.ts';
+import type { Report } from './report.ts';
+import { revertChange, undoRevert } from './revert.ts';
+
+type Options = { readonly unit: string; readonly json?: boolean; readonly node?: string };
+
+function parseName(word: string): string {
+  if (/^\w[\w.@-]*$/.test(word)) return word;
+  throw new InvalidArgumentError('Expected letters, digits, and any of . @ _ -');
+}
+
+function addHosts(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [
+    ...new Set([
+      ...earlier,
+      ...text
+        .trim()
+        .split(/[\s,]+/)
+        .map(parseName),
+    ]),
+  ];
+}
+
+function addPath(path: string, earlier: readonly string[] = []): readonly string[] {
+  if (/^\/[^/\t\n][^\t\n]*$/.test(path)) return [...earlier, path.replace(/\/+$/, '')];
+  throw new InvalidArgumentError('Expected an absolute path on the host.');
+}
+
+function reachHosts(
+  hosts: readonly string[],
+  { unit, node }: Options,
+): Fleet & { readonly node: string | undefined } {
+  return { hosts, unit: unit.replace(/\.service$/, ''), node, run: runOverSsh };
+}
+
+async function printReport(
+  { json }: Options,
+  work: Promise<Report & { readonly failure?: Error | undefined }>,
+): Promise<void> {
+  const report = await work;
+  process.stdout.write(`${json ? JSON.stringify(report.json) : report.lines.join('\n')}\n`);
+  if (report.failure) throw report.failure;
+}
+
+function addVerb(program: Command, example: string, description: string): Command {
+  return program
+    .command(example.replace(/ .*/, ''))
+    .description(description)
+    .requiredOption('--unit <name>', 'the systemd service', parseName)
+    .option('--json', 'print JSON')
+    .addHelpText('after', `\nExamples:\n  $ runbook-changes ${example}`);
+}
+
+const allHosts = ['<host...>', 'all hosts of the service, as ssh knows them', addHosts] as const;
+
+function addRecorderVerbs(program: Command): void {
+  addVerb(
+    program,
+    'record db-a db-b --unit etcd',
+    'Record the healthy hosts after planned work. Nothing from before is taken back afterwards.',
+  )
+    .argument(...allHosts)
+    .action((hosts, options) => printReport(options, recordHosts(reachHosts(hosts, options))));
+  addVerb(
+    program,
+    "install db-a db-b --unit etcd --healthy 'etcdctl endpoint health' --data /var/lib/etcd",
+    'Make the hosts record their state after each healthy start. Restarts nothing.',
+  )
+    .argument(...allHosts)
+    .requiredOption(
+      '--healthy <command>',
+      'runs as root on the host, and succeeds within 3 s if the service is healthy',
+    )
+    .option('--config <path>', 'settings that the unit does not name; repeatable', addPath)
+    .option(
+      '--data <folder>',
+      "the service's data; repeatable; default: its StateDirectory",
+      addPath,
+    )
+    .action((hosts, options) => {
+      const { healthy, config = [], data = [] } = options;
+      const profile = { healthy, config, data, ignore: [] };
+      return printReport(options, installRecorder({ ...reachHosts(hosts, options), profile }));
+    });
+  addVerb(
+    program,
+    'uninstall db-a --unit etcd',
+    'Remove the recorder, its records, and what `undo` needs.',
+  )
+    .argument('<host...>', 'as ssh knows them', addHosts)
+    .action((hosts, options) =>
+      printReport(options, uninstallRecorder(reachHosts(hosts, options))),
+    );
+}
+
+export function createProgram(): Command {
+  const program = new Command('runbook-changes')
+    .description(
+      'Show what changed on the hosts of a systemd service since it last worked, and take one change back. Needs ssh and sudo.',
+    )
+    .version(packageFile.version, '--version', 'print the version')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  $ runbook-changes list db-a db-b --unit etcd\n\nExit codes: 0 done, 1 refused, 2 usage error, 3 a host could not be reached or changed.',
+    )
+    .helpCommand(false)
+    .exitOverride();
+  addVerb(
+    program,
+    'list db-a db-b --unit etcd',
+    'List the changes, likeliest cause first. Changes nothing.',
+  )
+    .argument(...allHosts)
+    .option('--node <host>', 'only the changes of this host', parseName)
+    .action((hosts, options) => printReport(options, listChanges(reachHosts(hosts, options))));
+  addVerb(
+    program,
+    'revert hosts-3fa91c db-a db-b --unit etcd --node db-a',
+    'Take one change back on one host, and keep what it replaces. Restarts nothing.',
+  )
+    .argument('<id>', 'from `list`')
+    .argument(...allHosts)
+    .option('--node <host>', 'the host to change', parseName)
+    .option('--dry-run', 'only show what would change, and where')
+    .action((id, hosts, options) =>
+      printReport(options, revertChange(reachHosts(hosts, options), id, options.dryRun === true)),
+    );
+  addVerb(
+    program,
+    'undo hosts-3fa91c db-a --unit etcd',
+    'Undo a revert. Does nothing if there was none.',
+  )
+    .argument('<id>', 'as for `revert`')
+    .argument('<host>', 'the host to change', parseName)
+    .action((id, host, options) =>
+      printReport(options, undoRevert(reachHosts([host], options), id, host)),
+    );
+  addRecorderVerbs(program);
+  return program;
+}

@@ -1,0 +1,136 @@
+// `revert` and `undo`: one change, on one host at a time.
+import { canRevert } from '../compare/rank.ts';
+import { type Finding, listKeys } from '../compare/trace.ts';
+import { callHost, type Fleet } from '../host/call.ts';
+import { quoteWords } from '../model/change.ts';
+import { ChangesError } from '../model/error.ts';
+import { quoteBytes } from '../model/mask.ts';
+import { readProperty } from '../model/snapshot.ts';
+import { examineHosts, type Inquiry } from './list.ts';
+import { formatObject, type Report, showChange } from './report.ts';
+
+const formatRestart = (isNeeded: boolean): string =>
+  isNeeded ? 'restart needed' : 'no restart needed';
+
+function requireId(id: string): void {
+  if (!/^[a-z\d]+-[\da-f]{6}$/.test(id))
+    throw new ChangesError(
+      'usage',
+      `Unexpected ID \`${id}\`, expected one such as hosts-3fa91c`,
+      '`list` prints the IDs',
+    );
+}
+
+function explainRefusal(finding: Finding): ChangesError {
+  const { object, objection, owner, who, command } = showChange({
+    findings: [finding],
+    evidence: [],
+  });
+  const message = `${object} on ${finding.host} stays: ${objection}`;
+  return finding.isPutBack
+    ? new ChangesError(
+        'put back',
+        message,
+        `correct it in ${owner ?? 'the tool that manages the host'}; to try again, run \`undo\` first`,
+      )
+    : new ChangesError(
+        'refused',
+        message,
+        `ask ${owner ?? who ?? 'its owner'}${command ? `, who can run: ${command}` : ''}`,
+      );
+}
+
+/** What the revert does: the change's diff, the other way round. Lost shaping is not set up again, so commands are shown too. */
+function previewRevert({ diff, remedy, object }: Finding): readonly string[] {
+  const pick = (sign: string, other: string) =>
+    diff.filter((line) => line.startsWith(sign)).map((line) => other + line.slice(1));
+  const commands = ('steps' in remedy ? remedy.steps : []).flatMap(({ run }) =>
+    /^(?:write_file|set_|true)/.test(run) ? [] : `$ ${run}`,
+  );
+  const lines = [...pick('+', '-'), ...pick('-', '+')].filter(
+    (line) => object !== 'shaping' || line.includes('(in /'),
+  );
+  return [...lines, ...commands].map(quoteBytes);
+}
+
+export async function revertChange(
+  inquiry: Inquiry,
+  id: string,
+  isDryRun: boolean,
+): Promise<Report> {
+  requireId(id);
+  if (!isDryRun && inquiry.node === undefined)
+    throw new ChangesError(
+      'usage',
+      'Expected --node or --dry-run',
+      'take a change back on one host, and measure before the next',
+    );
+  const { entries, failures, surveys } = await examineHosts(inquiry);
+  const notes = failures.map(({ message }) => `not checked: ${message}`);
+  const findings = entries.find((entry) => entry.findings[0].id === id)?.findings;
+  if (findings === undefined)
+    return {
+      lines: [
+        ...notes,
+        `unchanged: ${id} is not among the changes of ${inquiry.node ?? 'the hosts'}`,
+      ],
+      json: { id, changed: false, dry_run: isDryRun, hosts: [] },
+    };
+  const [first] = findings;
+  const { remedy } = first;
+  if (!('steps' in remedy) || first.isPutBack) throw explainRefusal(first);
+  const object = formatObject(first.object);
+  const needsRestart = remedy.needsRestart || surveys.some(({ host, now }) => host === first.host && readProperty(now, 'ActiveState') !== 'active');
+  const restart = formatRestart(needsRestart);
+  const result = isDryRun ? `would revert ${object} (restart: ${needsRestart ? 'yes' : 'no'})` : `reverted ${object}`;
+  if (!isDryRun) {
+    const about = [object, restart, ...listKeys(first)].join('\t');
+    await callHost(
+      inquiry,
+      first.host,
+      quoteWords(
+        'revert_change',
+        id,
+        about,
+        ...remedy.steps.flatMap(({ run, undo }) => [run, undo]),
+      ),
+    );
+  }
+  const hosts = findings
+    .filter(canRevert)
+    .map((one) => ({ host: one.host, diff: previewRevert(one) }));
+  return {
+    json: {
+      id,
+      object,
+      changed: !isDryRun,
+      dry_run: isDryRun,
+      hosts,
+      restart_needed: needsRestart,
+    },
+    lines: [
+      ...notes,
+      ...hosts.flatMap(({ host, diff }) => [`${host}:`, ...diff.map((line) => `    ${line}`)]),
+      ...(first.owner ? [`tell ${quoteBytes(first.owner)}, whom the file names`] : []),
+      `${result} on ${hosts.map(({ host }) => host).join(' ')}`,
+      restart,
+    ],
+  };
+}
+
+export async function undoRevert(fleet: Fleet, id: string, host: string): Promise<Report> {
+  requireId(id);
+  const [, object, restart] = (await callHost(fleet, host, quoteWords('undo_change', id))).split(
+    '\t',
+  );
+  const needsRestart = restart === formatRestart(true);
+  return {
+    json: { id, host, changed: object !== undefined, restart_needed: needsRestart },
+    lines: [
+      object
+        ? `undone ${id}: ${object} on ${host} is as it was before the revert`
+        : `undone already, or never taken back: ${id} on ${host}`,
+      formatRestart(needsRestart),
+    ],
+  };
+}

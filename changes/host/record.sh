@@ -1,0 +1,62 @@
+# shellcheck shell=sh disable=SC2154
+# Keeps the records of a host in STORE. Follows facts.sh.
+
+lock_store() {
+  mkdir -p "$STORE/records" && exec 9>"$STORE/lock" && flock -w 30 9
+}
+
+list_records() {
+  for each in "$STORE"/records/[0-9]*; do [ ! -s "$each/facts" ] || print_lines "${each##*/}"; done
+}
+
+# Without what differs from one start to the next.
+sum_facts() {
+  awk -F '\t' '$1 == "file" { if ($8 == "-" && $3 == "f") next; $7 = "" } $1 !~ /^(run|peer|listener)$/' "$1" | sort | sha256sum
+}
+
+# Twelve records, six of them from the last day: a restart loop replaces its own. The last planned one always stays.
+prune_records() {
+  list_records | awk -F - -v now="$(date +%s)" '{ name[NR] = $0; today += $1 / 1000 > now - 86400 } $2 == "planned" { planned = NR }
+    END { if (today > 6) print name[planned == NR - 1 ? NR - 2 : planned ? (planned > NR - today + 1 ? NR - today + 1 : NR - 1) : NR - 1]
+          else if (NR > 12) print name[planned == 1 ? 2 : 1] }' |
+    while read -r name; do rm -r "$STORE/records/${name:?}"; done
+}
+
+# write_record start|planned
+write_record() (
+  lock_store || exit
+  draft=$STORE/draft
+  trap 'rm -rf "$draft"' EXIT
+  run=$(systemctl show "$UNIT.service" -p InvocationID,ActiveState)
+  mkdir -p "$draft" && print_facts '' >"$draft/facts" || exit
+  last=$(list_records | tail -n 1)
+  if [ "$1-${last#*-}" != start-start ] || [ "$(sum_facts "$draft/facts")" != "$(sum_facts "$STORE/records/$last/facts")" ]; then
+    print_texts <"$draft/facts" | gzip -1 >"$draft/texts.gz" || exit
+  fi
+  [ "$run" = "$(systemctl show "$UNIT.service" -p InvocationID,ActiveState)" ] || { echo 'the service restarted meanwhile' >&2; exit 1; }
+  [ -e "$draft/texts.gz" ] || exit 0
+  # The order must survive a clock that was set back.
+  number=$(date +%s%3N)
+  [ -z "$last" ] || [ "$number" -gt "${last%-*}" ] || number=$((${last%-*} + 1))
+  mv "$draft" "$STORE/records/$number-$1" && prune_records
+)
+
+# Runs beside each start of the service, for at most half an hour.
+record_start() {
+  tries=0
+  while [ $((tries += 1)) -le 200 ]; do
+    sleep $((tries <= 20 ? 1 : 10))
+    case $(systemctl is-active "$UNIT.service") in inactive | failed) return 0 ;; esac
+    if is_healthy && write_record start; then return 0; fi
+  done
+}
+
+record_planned() {
+  if [ ! -e "$STORE/profile" ]; then echo no-recorder
+  elif is_healthy; then write_record planned && echo recorded
+  else
+    # Nobody may go back across this work, even without a record of it.
+    list_records | tail -n 1 >"$STORE/superseded"
+    echo unhealthy
+  fi
+}

@@ -1,0 +1,38 @@
+// What `changes/` needs to know about Engram and its hosts.
+import { type Fleet, type Profile, unsupportedCode } from '../../changes/index.ts';
+import { configPath } from './host-file.ts';
+import { markPath } from './maintenance/mark.ts';
+import { requireHost, runOverSsh } from './ssh.ts';
+
+const timeoutMs = 60_000;
+
+/** It asks its own process and sends no key, so the certificate need not fit. */
+const healthy = `schemes='http https'; ! grep -qs '^[^#]*cert_file' ${configPath} || schemes='https http'
+for address in $LISTEN; do for scheme in $schemes; do
+  answer=$(curl -qgks --noproxy '*' -m 2 "$scheme://$address/health") || continue
+  echo "$answer" | grep -q '"status": *"healthy"' && echo "$answer" | grep -q '"initialized": *true' && exit
+  break
+done; done; exit 1`;
+
+const profile: Profile = {
+  healthy,
+  config: [configPath],
+  data: ['/var/lib/engram/data'],
+  ignore: [markPath, '/etc/engram/faults.json'],
+};
+
+export const recordedService = { unit: 'engram', profile } as const;
+
+export function reachRecorders(
+  hosts: readonly string[],
+  environment: NodeJS.ProcessEnv,
+): Fleet & typeof recordedService {
+  // Test hosts in namespaces and on loopback show the files and the systemd of the machine that runs them.
+  const guard = `[ -z "\${ENGRAM_OPS_HOST:-}" ] || exit ${unsupportedCode}`;
+  return {
+    ...recordedService,
+    hosts,
+    run: (host, command, input) =>
+      runOverSsh(requireHost(host), `${guard}\n${command}`, environment, timeoutMs, input),
+  };
+}

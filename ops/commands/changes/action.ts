@@ -1,0 +1,150 @@
+// `changes …` on hosts: adds the members, their maintenance marks and their drains to `changes/`.
+import {
+  ChangesError,
+  type Inquiry,
+  installRecorder,
+  listChanges,
+  type Report,
+  readProperty,
+  recordHosts,
+  revertChange,
+  undoRevert,
+  uninstallRecorder,
+} from '../../../changes/index.ts';
+import type { ResponseOf } from '../../../cluster/contract.ts';
+import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
+import { print, printJson } from '../../cli/output.ts';
+import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import { listNodes } from '../../client/maintenance/nodes.ts';
+import {
+  type DuringOption,
+  describeReading,
+  isBlocking,
+  readMarks,
+  refuseMarked,
+} from '../../client/maintenance/store.ts';
+import { getPath } from '../../client/node-api.ts';
+import { reachRecorders } from '../../client/recorder.ts';
+import { answering } from '../../client/targets.ts';
+import { connect } from '../../connect/connect.ts';
+
+type Options = ConnectOptions &
+  DuringOption & { readonly node?: string; readonly dryRun?: boolean };
+
+const dataSettings = /cluster.enabled|replication.factor|ack_mode|wal_archive_keep/i;
+
+function throwAsFailure(error: unknown): never {
+  if (!(error instanceof ChangesError)) throw error;
+  const { kind, message, hint } = error;
+  if (kind === 'refused' || kind === 'put back') throw new Refusal(`${kind}: ${message}`, { hint });
+  throw new Failure(kind === 'usage' ? kind : 'could-not', message, { hint });
+}
+
+function printReport({ lines, json }: Report, options: Options): void {
+  if (options.json) printJson(json);
+  else print(lines.join('\n'));
+}
+
+/** Whether a stopped node was drained or removed first. False if no node can say. */
+async function isRetired(connection: Connection, node: string): Promise<boolean> {
+  try {
+    const { url } = await answering(await connection.locate());
+    return (await getPath<ResponseOf<'getNode'>>(url, `/api/v1/cluster/nodes/${node}`)).draining;
+  } catch (error) {
+    describeReason(error);
+    return /NOT_FOUND/.test((error as Failure).code ?? '');
+  }
+}
+
+async function prepareInquiry(connection: Connection, { node, during }: Options): Promise<Inquiry> {
+  const findVeto: Inquiry['findVeto'] = async (surveys) => {
+    const marks = await readMarks(
+      connection,
+      surveys.map(({ host }) => host),
+    );
+    const retired = await Promise.all(
+      surveys.map(
+        async ({ host, now }) =>
+          readProperty(now, 'ActiveState') === 'inactive' &&
+          (await isRetired(connection, host)) &&
+          host,
+      ),
+    );
+    return ({ host }) => {
+      const mark = marks.find((one) => one.node === host && isBlocking(one, during));
+      if (mark) return Buffer.from(describeReading(mark)).toString('latin1');
+      return retired.includes(host)
+        ? 'somebody took the node out of service, and then stopped it'
+        : undefined;
+    };
+  };
+  return {
+    ...reachRecorders(await listNodes(connection), connection.environment),
+    node,
+    dataSettings,
+    findVeto,
+  };
+}
+
+async function connectToHosts(options: Options): Promise<Connection> {
+  const connection = await connect(options);
+  if (connection.statefulSet)
+    throw new Failure('usage', 'The settings of a pod come from its manifests', {
+      hint: 'take the change back in your kustomization, and apply it',
+    });
+  return connection;
+}
+
+export async function listNodeChanges(options: Options): Promise<void> {
+  const inquiry = await prepareInquiry(await connectToHosts(options), options);
+  printReport(await listChanges(inquiry).catch(throwAsFailure), options);
+}
+
+export async function revertNodeChange(id: string, options: Options): Promise<void> {
+  const inquiry = await prepareInquiry(await connectToHosts(options), options);
+  printReport(
+    await revertChange(inquiry, id, options.dryRun === true).catch(throwAsFailure),
+    options,
+  );
+}
+
+export async function undoNodeChange(
+  id: string,
+  options: Options & { readonly node: string },
+): Promise<void> {
+  const { node, during } = options;
+  const connection = await connectToHosts(options);
+  refuseMarked(await readMarks(connection, [node]), during);
+  printReport(
+    await undoRevert(reachRecorders([node], connection.environment), id, node).catch(
+      throwAsFailure,
+    ),
+    options,
+  );
+}
+
+const recorderCalls = {
+  record: recordHosts,
+  install: installRecorder,
+  uninstall: uninstallRecorder,
+};
+
+export async function callRecorders(
+  verb: keyof typeof recorderCalls,
+  options: Options,
+): Promise<void> {
+  const connection = await connect(options);
+  if (connection.statefulSet) {
+    const lines = [
+      'Pods need no recorder: Kubernetes keeps their revisions',
+      'recorded 0 of 0 hosts',
+    ];
+    return printReport({ lines, json: { hosts: [], recorded: 0 } }, options);
+  }
+  const hosts = options.node === undefined ? await listNodes(connection) : [options.node];
+  const report = await recorderCalls[verb](reachRecorders(hosts, connection.environment));
+  printReport(report, options);
+  // One host that is away must not fail the procedure that has just ended.
+  if (report.failure && (verb !== 'record' || report.recorded === 0))
+    throwAsFailure(report.failure);
+}
