@@ -80,9 +80,15 @@ export async function revertChange(
   const { remedy } = first;
   if (!('steps' in remedy) || first.isPutBack) throw explainRefusal(first);
   const object = formatObject(first.object);
-  const needsRestart = remedy.needsRestart || surveys.some(({ host, now }) => host === first.host && readProperty(now, 'ActiveState') !== 'active');
+  const needsRestart =
+    remedy.needsRestart ||
+    surveys.some(
+      ({ host, now }) => host === first.host && readProperty(now, 'ActiveState') !== 'active',
+    );
   const restart = formatRestart(needsRestart);
-  const result = isDryRun ? `would revert ${object} (restart: ${needsRestart ? 'yes' : 'no'})` : `reverted ${object}`;
+  const result = isDryRun
+    ? `would revert ${object} (restart: ${needsRestart ? 'yes' : 'no'})`
+    : `reverted ${object}`;
   if (!isDryRun) {
     const about = [object, restart, ...listKeys(first)].join('\t');
     await callHost(

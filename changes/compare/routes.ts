@@ -94,14 +94,14 @@ function isSavedAs(kind: Kind, live: string, saved: string): boolean {
 }
 
 function carriesOthers(context: Context, kind: Kind, line: string): boolean {
-    const device = readOption(line, 'dev');
-    if (kind === 'rule')
-      return !context.peers.includes(readOption(line, 'to') ?? '') && !/port |uidrange/.test(line);
-    return (
-      device !== undefined &&
-      !listPeerDevices(context).includes(device) &&
-      !context.peers.includes(readDestination(line))
-    );
+  const device = readOption(line, 'dev');
+  if (kind === 'rule')
+    return !context.peers.includes(readOption(line, 'to') ?? '') && !/port |uidrange/.test(line);
+  return (
+    device !== undefined &&
+    !listPeerDevices(context).includes(device) &&
+    !context.peers.includes(readDestination(line))
+  );
 }
 
 function compareKind(context: Context, kind: Kind): readonly Change[] {

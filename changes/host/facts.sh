@@ -99,7 +99,8 @@ print_network() {
 print_process() {
   pid=$(read_property MainPID)
   sed -n 's/^State:./State=/p' "/proc/$pid/status" | tag run
-  [ "$pid" = 0 ] || prlimit --pid "$pid" --raw --noheadings -o RESOURCE,SOFT,HARD | tag limit
+  awk -F '  +' 'BEGIN { split("CPU FSIZE DATA STACK CORE RSS NPROC NOFILE MEMLOCK AS", name, " ") }
+    (NR - 1) in name { print "limit\t" name[NR - 1], $2, $3 }' "/proc/$pid/limits"
   group=/sys/fs/cgroup$(read_property ControlGroup)
   grep -H . "$group/memory.max" "$group/memory.high" "$group/cpu.max" "$group/pids.max" | tag cgroup
   ss -Hantup | awk -v own="pid=$pid," '{ name = $7; sub(/^[^"]*"/, "", name); sub(/".*/, "", name) }
