@@ -3,6 +3,7 @@
 export { parseEnvFile } from '../io/env-file.ts';
 export { createSeededRandom, type Random, randomInteger, shuffle } from '../io/random.ts';
 export { decodeUtf8 } from '../io/utf8.ts';
+export { checkMemoryId } from '../model/check-memory.ts';
 export { findRelease, whyIncompatible } from '../model/release.ts';
 export { visibleText } from '../model/visible-text.ts';
 export { type StartErrorName, startErrors } from './start-errors.ts';

@@ -205,6 +205,8 @@ export const getReplicationLag = endpoint({
       lag_sequences: count,
       /** Milliseconds since it last acknowledged anything; null if it has not in this epoch. */
       last_ack_ms_ago: z.number().nonnegative().nullable(),
+      /** True if no primary of the space has reported in time. The row then names the late node as both replica and primary, and `lag_seconds` is how long it was waited for. */
+      unanswered: z.boolean().optional(),
     }),
   ),
 });

@@ -45,6 +45,37 @@ export const getPartitionStatus = endpoint({
   }),
 });
 
+export const getClients = endpoint({
+  method: 'GET',
+  path: '/api/v1/cluster/clients',
+  summary: 'Who sent requests to the node that answers in the last minute.',
+  access: 'admin',
+  request: null,
+  response: z.object({
+    /** Requests for memories that took longer than their objective. */
+    late: count,
+    /** Requests that failed through no fault of the client, or were over the rate limit of the node. */
+    failed: count,
+    /** The 50 with the most requests, by key; without a key, by address. Requests that were shed or over a rate limit are left out. */
+    clients: z.array(
+      z.object({
+        /** Null without a valid key. */
+        key_id: z.string().nullable(),
+        /** Of the key. */
+        name: z.string(),
+        /** One address that it has used. */
+        address: z.string(),
+        /** Reads and writes of memories. A batch counts once. */
+        requests: count,
+        /** The time that those took in all. */
+        duration_ms: count,
+        /** All other requests. */
+        other_requests: count,
+      }),
+    ),
+  }),
+});
+
 export const getHealth = endpoint({
   method: 'GET',
   path: '/health',

@@ -4,8 +4,9 @@ import type { NodeConfig } from '../config.ts';
 import { endpoints } from '../contract.ts';
 import { ApiError } from '../errors.ts';
 import type { Logger } from '../io/logger.ts';
+import { RecentClients } from '../metrics/clients.ts';
 import type { NodeMetrics } from '../metrics/node-metrics.ts';
-import { countFinished, countOperations, isOperation } from '../metrics/observe.ts';
+import { countClient, countFinished, countOperations, isOperation } from '../metrics/observe.ts';
 import { parseAddress } from '../net/address.ts';
 import type { Composed } from '../node/compose.ts';
 import { requireSameCluster } from '../node/membership/cluster-fence.ts';
@@ -17,6 +18,7 @@ import { parseJsonBody } from './body.ts';
 import { createDispatch, type Dispatch, type DispatchDeps, type Finished } from './dispatch.ts';
 import { Guard } from './guard.ts';
 import { createInternalHandler, requireMember } from './peer-requests.ts';
+import { route } from './route.ts';
 import { backupRoutes } from './routes/backup.ts';
 import { compatibilityRoutes } from './routes/compatibility.ts';
 import { rebalanceCompatibilityRoutes } from './routes/compatibility-rebalance.ts';
@@ -52,6 +54,11 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
   const auditLog = parts.logger.child(auditComponent);
   const { rate, auditMemories } = parts.config.security;
   const { keyring } = parts.security;
+  const clients = new RecentClients(() => parts.clock.monotonicMs());
+  const onLimited = (limit: 'node' | 'key'): void => {
+    metrics.live.rateLimited.inc({ limit });
+    if (limit === 'node') clients.countTrouble('failed');
+  };
   return createDispatch({
     routes: [
       ...faultRoutes(parts),
@@ -60,7 +67,10 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
       ...memoryRoutes(parts),
       ...operationRoutes({
         ...parts,
-        onOperations: (done) => countOperations(metrics.live, done),
+        onOperations: (done) => {
+          countOperations(metrics.live, done);
+          if (done.errors.some(({ status }) => status >= 500)) clients.countTrouble('failed');
+        },
       }),
       ...recallRoutes(parts),
       ...nodeLifeRoutes(parts),
@@ -73,8 +83,15 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
       ...compatibilityRoutes({ ...parts, currentMetrics }),
       ...configurationRoutes(parts),
       ...upgradeRoutes(parts),
+      route(endpoints.getClients, () => ({ body: clients.list() })),
     ],
-    guard: new Guard({ keyring, rate, clock: parts.clock, names: namesOf(parts.config) }),
+    guard: new Guard({
+      keyring,
+      rate,
+      clock: parts.clock,
+      names: namesOf(parts.config),
+      onLimited,
+    }),
     nodeId: parts.config.nodeId,
     clock: parts.clock,
     deadlineMs: parts.config.requestDeadlineMs,
@@ -86,6 +103,7 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
     onFinished: (finished) => {
       if (isOperation(finished.endpoint)) parts.inFlight.leave();
       countFinished(metrics.live, finished);
+      countClient(clients, finished);
       logFinished(log, finished);
       audit(auditLog, { memories: auditMemories }, finished);
     },

@@ -26,6 +26,8 @@ export type GuardDeps = {
   /** Host names of the node, checked for clients without keys. */
   readonly names: readonly string[];
   readonly clock: Clock;
+  /** Told whose limit a refused request has exceeded. */
+  readonly onLimited?: (limit: 'node' | 'key') => void;
 };
 
 /**
@@ -102,6 +104,7 @@ export class Guard {
     const who = principal.keyId === null ? `address ${address}` : `key ${principal.keyId}`;
     const waitSeconds = this.#limiter.take(who, rate, this.#deps.clock.monotonicMs());
     if (waitSeconds > 0) {
+      this.#deps.onLimited?.(principal.rate === null ? 'node' : 'key');
       throw tooMany(`more than ${rate.perSecond} requests per second by ${who}`, waitSeconds);
     }
   }

@@ -56,6 +56,12 @@ export const catalog = {
     'engram_shed_requests_total',
     'Requests for memories that were refused unread because the node was overloaded. A batch counts once, and only here.',
   ),
+  rateLimited: counter(
+    'engram_rate_limited_requests_total',
+    'Requests that were refused with 429, by whose limit they exceeded.',
+    ['limit'],
+    { limit: ['node', 'key'] },
+  ),
   replicationLag: {
     kind: 'histogram',
     name: 'engram_replication_lag_seconds',
@@ -272,6 +278,11 @@ export const catalog = {
     'CPU time that the process has used, in user and system mode.',
   ),
   processMemory: gauge('process_resident_memory_bytes', 'Main memory that the process occupies.'),
+  tcpSent: counter('engram_tcp_sent_segments_total', 'TCP segments that the host or pod sent.'),
+  tcpRetransmitted: counter(
+    'engram_tcp_retransmitted_segments_total',
+    'TCP segments that the host or pod sent again. Both counters stay 0 except on Linux.',
+  ),
   openFiles: gauge(
     'process_open_fds',
     'Open file descriptors of the process, connections included. On Linux only.',

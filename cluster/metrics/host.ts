@@ -61,6 +61,13 @@ function updateProcess(metrics: Metrics): void {
   metrics.processCpu.inc((user + system) / 1_000_000);
   metrics.processMemory.set(process.memoryUsage.rss());
   setIfKnown(metrics.openFilesMax, readOpenFilesMax());
+  const [, sent, again] =
+    /^Tcp:(?: -?\d+){10} (\d+) (\d+)/m.exec(readKernelFile('/proc/self/net/snmp')) ?? [];
+  if (sent === undefined) return;
+  metrics.tcpSent.reset();
+  metrics.tcpSent.inc(Number(sent));
+  metrics.tcpRetransmitted.reset();
+  metrics.tcpRetransmitted.inc(Number(again));
 }
 
 async function countOpenFiles(): Promise<number | null> {
@@ -69,13 +76,17 @@ async function countOpenFiles(): Promise<number | null> {
   return names === null ? null : names.length - 1;
 }
 
-/** The kernel generates the file when it is read, and waits for nothing. */
 function readOpenFilesMax(): number | null {
+  const [, limit = null] =
+    /^Max open files\s+(\d+)/m.exec(readKernelFile('/proc/self/limits')) ?? [];
+  return limit === null ? null : Number(limit);
+}
+
+/** The kernel generates the file when it is read, and waits for nothing. Empty on other systems. */
+function readKernelFile(path: string): string {
   try {
-    const limits = readFileSync('/proc/self/limits', 'utf8');
-    const [, limit = null] = /^Max open files\s+(\d+)/m.exec(limits) ?? [];
-    return limit === null ? null : Number(limit);
+    return readFileSync(path, 'utf8');
   } catch {
-    return null;
+    return '';
   }
 }

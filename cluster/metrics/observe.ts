@@ -4,6 +4,7 @@ import { endpoints } from '../contract.ts';
 import type { ApiError } from '../errors.ts';
 import type { Finished } from '../http/dispatch.ts';
 import type { OperationCount } from '../http/routes/operations.ts';
+import { checkMemoryId } from '../model/check-memory.ts';
 import type { SpaceId } from '../model/ids.ts';
 import type { MemberState } from '../model/member.ts';
 import type { Composed } from '../node/compose.ts';
@@ -12,7 +13,9 @@ import { loadOf, nodeLoads, spacesWithoutQuorum } from '../node/placement/placem
 import { imbalanceOf } from '../placement/imbalance.ts';
 import { isUnderReplicated } from '../replication/missing-copies.ts';
 import type { GroupStatus } from '../replication/status.ts';
+import { unauthenticated } from '../security/principal.ts';
 import type { Operation, OperationError } from './catalog.ts';
+import type { RecentClients } from './clients.ts';
 import { updateConsolidation } from './consolidation.ts';
 import type { Metrics } from './registry.ts';
 import { setCounter } from './set-counter.ts';
@@ -49,6 +52,20 @@ export function countFinished(metrics: Metrics, { endpoint, durationMs, error }:
   metrics.operationDuration.observe({ operation }, durationMs / 1_000);
   const errorType = error === null ? null : errorTypeOf(error);
   if (errorType !== null) metrics.operationErrors.inc({ operation, error_type: errorType });
+}
+
+const objectiveMs = { store: 50, delete: 50, recall: 100, query: Infinity } as const;
+
+export function countClient(clients: RecentClients, finished: Finished): void {
+  const { endpoint, durationMs, error, principal, address, params } = finished;
+  const isWork = isOperation(endpoint) && params['id'] !== checkMemoryId;
+  if (isOperation(endpoint) && durationMs > objectiveMs[operationOf.get(endpoint) ?? 'store'])
+    clients.countTrouble('late');
+  if (isWork && error !== null && errorTypeOf(error) !== null) clients.countTrouble('failed');
+  // These were refused before their key was known.
+  if (principal === unauthenticated && (error?.status === 429 || error?.status === 503)) return;
+  const { keyId, name } = principal;
+  clients.countRequest({ keyId, name, address, durationMs: isWork ? durationMs : null });
 }
 
 const operationOfKind = { store: 'store', get: 'recall', delete: 'delete' } as const;

@@ -14,7 +14,7 @@ export const settings = {
   ENGRAM_CA_FILE: 'CA certificates to verify the nodes, PEM; default: those of the system',
   ENGRAM_TLS_SERVER_NAME: 'the name in the certificates of all nodes, if they lack their addresses',
   ENGRAM_OPS_POD: 'on Kubernetes: run commands there, with kubectl; usually deployment/engram-ops',
-  PROMETHEUS_URL: 'the Prometheus that watches the cluster, for `doctor`',
+  PROMETHEUS_URL: 'the Prometheus that watches the cluster, for `doctor` and `alert check`',
   ENGRAM_NOTICES_FILE: 'TOML file with the notices of `doctor` that your team has accepted',
   ALERTMANAGER_URL: 'the Alertmanager that gets its alerts, for `alert`',
 } as const;

@@ -1,4 +1,5 @@
 // HTTP client for the API of a node. Every answer is compared with the contract before a command sees it.
+import { setTimeout as pause } from 'node:timers/promises';
 import type { ResponseOf } from '../../cluster/contract.ts';
 import { Failure } from '../cli/failure.ts';
 import { waitUntil } from '../cli/wait.ts';
@@ -44,7 +45,17 @@ export async function get<Path extends keyof Reads>(url: string, path: Path): Pr
 
 /** Like `get`, for a path with parameters. The caller specifies the contract's response type. */
 export async function getPath<Body>(url: string, path: string): Promise<Body> {
-  return JSON.parse(await getText(url, path)) as Body;
+  const end = performance.now() + timeoutMs;
+  for (;;) {
+    try {
+      return JSON.parse(await getText(url, path)) as Body;
+    } catch (error) {
+      // A rate limit that is too low must not keep the operator from correcting it.
+      const isLimited = error instanceof Failure && error.code === 'RATE_LIMITED';
+      if (!isLimited || performance.now() >= end) throw error;
+      await pause(retryIntervalMs);
+    }
+  }
 }
 
 /** The node's metrics that have no labels, by name. */
@@ -55,7 +66,7 @@ export async function getMetrics(url: string): Promise<ReadonlyMap<string, numbe
   );
 }
 
-/** Like `getPath`, without parsing the body. `within`: timeout in milliseconds. */
+/** Like `getPath`, without parsing the body or waiting out a rate limit. `within`: timeout in milliseconds. */
 export async function getText(url: string, path: string, within = timeoutMs): Promise<string> {
   const answer = await call({ url: `${url}${path}`, timeoutMs: within }).catch((error: unknown) => {
     if (!(error instanceof NoAnswer)) throw error;
@@ -91,7 +102,7 @@ export async function send<Body>(
           return undefined;
         },
       );
-      return answer !== undefined && answer.status !== 503;
+      return answer !== undefined && answer.status !== 503 && answer.status !== 429;
     },
     { timeoutMs: retryForMs, intervalMs: retryIntervalMs },
   );

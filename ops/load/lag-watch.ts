@@ -32,6 +32,7 @@ export class LagWatch {
     const rows = await get(url, '/api/v1/cluster/replication/lag').catch(() => undefined);
     this.#asking = false;
     if (rows === undefined) return;
-    this.#onLag(Math.max(0, ...rows.map(({ lag_seconds }) => lag_seconds)));
+    const known = rows.filter(({ unanswered }) => !unanswered);
+    this.#onLag(Math.max(0, ...known.map(({ lag_seconds }) => lag_seconds)));
   }
 }

@@ -106,6 +106,7 @@ test('the documented commands exist', () => {
     'engram-ops doctor',
     'engram-ops alert list',
     'engram-ops alert wait',
+    'engram-ops alert check',
     'engram-ops api',
     'engram-ops config show',
     'engram-ops config set',

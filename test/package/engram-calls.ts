@@ -55,6 +55,7 @@ export const inCluster: readonly Call[] = [
     'engram-ops api GET /cluster/members; engram-ops node list; engram-ops node show node-1',
     'node-1',
   ],
+  ['engram-ops alert check EngramMajorityLost --within 1m', 'The condition is over'],
   ['engram-ops alert wait EngramWatchdog --within 2m; engram-ops alert list', 'EngramWatchdog'],
   ['engram-ops capacity plan --current-load --growth 2', 'nodes'],
   [

@@ -21,7 +21,7 @@ Only root and the node's user can read the folder, so run the command with sudo.
 a failure, not as empty.
 
 Exit codes
-  0 success, 1 there is data despite --require-empty or the folder cannot be read, 2 usage error
+  0 success, 1 there is data despite --require-empty, its identity is damaged or the folder cannot be read, 2 usage error
 
 Examples
   sudo engram data

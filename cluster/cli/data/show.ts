@@ -11,7 +11,7 @@ import { findDataRoot } from './root.ts';
 export async function runData(work: DataWork, { env }: BackupEdges): Promise<BackupOutput> {
   const path = await findDataRoot(work.config, env);
   const found = await lookInto(path);
-  const ok = found.kind === 'empty' || !work.requireEmpty;
+  const ok = found.kind === 'empty' || (!work.requireEmpty && found.kind !== 'damaged');
   if (work.json) {
     const [node_id, cluster_id] =
       found.kind === 'node' ? [found.node, found.cluster] : [null, null];
@@ -22,17 +22,19 @@ export async function runData(work: DataWork, { env }: BackupEdges): Promise<Bac
       node_id,
       cluster_id,
       running,
+      ...(found.kind === 'damaged' && { damaged: true }),
     });
     return { ok, text: `${text}\n` };
   }
-  const advice = ok
-    ? ''
-    : `If you no longer need the data, move it aside and check again: sudo mv ${path} ${path}.old\n`;
+  const advice =
+    ok || !work.requireEmpty
+      ? ''
+      : `If you no longer need the data, move it aside and check again: sudo mv ${path} ${path}.old\n`;
   return { ok, text: `${path}: ${sentenceFor(found)}\n${advice}` };
 }
 
 type Found =
-  | { readonly kind: 'empty' }
+  | { readonly kind: 'empty' | 'damaged' }
   | {
       readonly kind: 'node';
       readonly node: string;
@@ -54,9 +56,10 @@ async function lookInto(path: string): Promise<Found> {
   const disk = createSystemDisk();
   // A damaged identity is no node's. Whoever is to set the folder aside still needs its path.
   const identity = await readIdentity(disk, path).catch((error: unknown) => {
-    if (error instanceof StartError) return null;
+    if (error instanceof StartError) return 'damaged' as const;
     throw error;
   });
+  if (identity === 'damaged') return { kind: identity };
   if (identity === null) return { kind: 'other', names };
   const { nodeId: node, clusterId: cluster } = identity;
   return { kind: 'node', node, cluster, pid: await runningPid(disk, path) };
@@ -66,6 +69,8 @@ function sentenceFor(found: Found): string {
   switch (found.kind) {
     case 'empty':
       return 'empty';
+    case 'damaged':
+      return 'node.json is damaged, so no node can start with this data. Keep the folder, and resync or restore the node';
     case 'node':
       return [
         `data of ${found.node}`,

@@ -19,6 +19,9 @@ import { type Route, route } from '../route.ts';
 
 type Parts = ViewParts & Pick<NodeParts, 'changed' | 'condition' | 'logger' | 'repairs' | 'spaces'>;
 
+/** A primary is busiest when its replicas lag, so it gets longer than for other reports. */
+const lagReportMs = 2_000;
+
 export function spaceRoutes(parts: Parts): readonly Route[] {
   return [
     route(endpoints.getSpaces, async () => {
@@ -43,7 +46,7 @@ export function spaceRoutes(parts: Parts): readonly Route[] {
       const message = `Unexpected repair \`${params.id}\`, expected one of the last 64.`;
       throw new ApiError('RESOURCE_NOT_FOUND', message);
     }),
-    route(endpoints.getReplicationLag, () => lag(parts)),
+    route(endpoints.getReplicationLag, ({ deadline }) => lag(parts, deadline)),
     route(endpoints.getConvergence, ({ deadline }) => convergence(parts, deadline)),
   ];
 }
@@ -164,12 +167,24 @@ async function convergence(parts: Parts, deadline: Deadline) {
   };
 }
 
-async function lag(parts: Parts): Promise<{ readonly body: ResponseOf<'getReplicationLag'> }> {
-  const { spaces, report } = await viewCluster(parts);
-  const rows = spaces.flatMap(({ id, primary }) => {
+async function lag(
+  parts: Parts,
+  deadline: Deadline,
+): Promise<{ readonly body: ResponseOf<'getReplicationLag'> }> {
+  const deadlineMs = Math.ceil(Math.min(lagReportMs, deadline.remainingMs() / 2));
+  const { spaces, report } = await viewCluster(parts, { deadlineMs });
+  const rows = spaces.flatMap(({ id, primary, replicas }): ResponseOf<'getReplicationLag'> => {
+    // Only the primary knows the lag. Without a row, its silence would read as no lag at all.
+    if (primary === null)
+      return replicas
+        .filter((node) => report.unanswered.includes(node))
+        .map((node) => ({
+          ...{ space_id: id, replica_node: node, primary_node: node, unanswered: true },
+          ...{ lag_seconds: deadlineMs / 1_000, lag_sequences: 0, last_ack_ms_ago: null },
+        }));
     const reported = report.nodes.find(({ node }) => node === primary);
     const group = reported?.groups.find((candidate) => candidate.id === id);
-    if (primary === null || group === undefined) return [];
+    if (group === undefined) return [];
     return group.peers.map((copy) => ({
       space_id: id,
       replica_node: copy.node,

@@ -15,7 +15,7 @@ import {
   type SpaceConvergence,
   watchConvergence,
 } from './convergence.ts';
-import { type ClusterReport, rootsNow } from './report.ts';
+import { type ClusterReport, type ReportOptions, rootsNow } from './report.ts';
 
 export type ClusterView = { readonly spaces: readonly SpaceView[]; readonly report: ClusterReport };
 
@@ -24,8 +24,8 @@ export type ViewParts = Pick<
   'groups' | 'peers' | 'reports' | 'config' | 'clock' | 'lastComparison'
 >;
 
-export async function viewCluster(parts: ViewParts): Promise<ClusterView> {
-  const report = await parts.reports.all();
+export async function viewCluster(parts: ViewParts, options?: ReportOptions): Promise<ClusterView> {
+  const report = await parts.reports.all(options);
   return { report, spaces: view(parts, parts.groups.catalog?.machine.spaces() ?? [], report) };
 }
 

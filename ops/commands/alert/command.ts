@@ -1,11 +1,11 @@
-// `alert …`: what Alertmanager knows of a cluster.
+// `alert …`: the alerts of a cluster, and their conditions.
 import { Option } from 'commander';
 import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 
 export function alertCommands(exit: SetExitCode): OpsCommand {
   const group = new OpsCommand('alert')
     .enablePositionalOptions()
-    .description('Show alerts and wait for them, as Alertmanager reports them.')
+    .description('Show alerts, wait for them, and measure their conditions.')
     .examples('alert list', 'alert wait EngramNodeDown --resolved');
   const list = new OpsCommand('list')
     .description('Show the alerts that are firing, also those that notify nobody.')
@@ -31,7 +31,27 @@ export function alertCommands(exit: SetExitCode): OpsCommand {
       exit(await (await import('./action.ts')).alertWait(name, options)),
     );
   for (const command of [list, wait]) group.addCommand(withCommon(command));
-  return group;
+  return group.addCommand(checkCommand(exit));
+}
+
+function checkCommand(exit: SetExitCode): OpsCommand {
+  return new OpsCommand('check')
+    .description(
+      'Measure whether the condition of an alert is still true. Changes nothing. Exit code 1 if it is, 3 if it cannot be measured.',
+    )
+    .argument(
+      '<alerts...>',
+      'names of alerts; `service` for all that clients feel or that costs redundancy',
+    )
+    .option('--within <duration>', 'repeat until it is over, or this time has passed')
+    .addOption(
+      new Option('--prometheus <url>', 'also evaluate the rules there').env('PROMETHEUS_URL'),
+    )
+    .clusterOptions()
+    .examples('alert check service', 'alert check EngramNodeDown EngramUnderReplicated --within 3m')
+    .action(async (names, options) =>
+      exit(await (await import('./check.ts')).alertCheck(names, options)),
+    );
 }
 
 function withCommon(command: OpsCommand): OpsCommand {

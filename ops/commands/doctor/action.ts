@@ -1,10 +1,11 @@
 // `doctor`: finds the cause of a cluster's trouble. Read-only; exit code 0, or 1 if there is a finding.
 import { existsSync, writeFileSync } from 'node:fs';
 import packageFile from '../../../package.json' with { type: 'json' };
+import { findPrometheus } from '../../checks/condition/prometheus.ts';
 import { withoutSecrets } from '../../checks/without-secrets.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
-import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
@@ -12,6 +13,7 @@ import type { Facts } from './facts.ts';
 import { lookUntilSure } from './look.ts';
 import type { LookOrder, Question } from './next-look.ts';
 import { reportOf, reportText } from './report.ts';
+import { addUnexplained } from './unexplained.ts';
 
 export type DoctorOptions = ConnectOptions & {
   readonly during?: string;
@@ -40,7 +42,7 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     targets,
     environment,
     expectedCluster,
-    prometheus: prometheusOf(options, connection),
+    prometheus: findPrometheus(options.prometheus, connection),
   };
   const memory: Memory = new Map();
   const look = async (order: LookOrder): Promise<Facts> => ({
@@ -54,9 +56,14 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     first: options.first ?? false,
     only: options.node === undefined ? undefined : idOf(options.node, facts),
   });
-  const { facts, findings } = await lookUntilSure(look, ask, (line) => {
+  const found = await lookUntilSure(look, ask, (line) => {
     if (options.first || !options.json) process.stderr.write(`${line}\n`);
   });
+  const terms = { connection, prometheus: wanted.prometheus, isPatient: options.first ?? false };
+  const isClear =
+    reportOf(found.facts, found.findings, ask(found.facts).only).ok &&
+    found.findings.every(({ severity }) => severity !== 'critical');
+  const { facts, findings } = isClear ? await addUnexplained(found, terms) : found;
   const accepted = options.notices ? readAcceptances(options.notices) : [];
   const report = acceptNotices(reportOf(facts, findings, ask(facts).only), accepted);
   const shown = options.first ? { ...report, findings: report.findings.slice(0, 1) } : report;
@@ -72,19 +79,6 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     });
   }
   return report.ok ? 0 : 1;
-}
-
-function prometheusOf(
-  { prometheus }: DoctorOptions,
-  { testCluster }: Connection,
-): string | undefined {
-  if (!prometheus) return testCluster?.monitoring?.prometheus;
-  if (/^https?:\/\//.test(prometheus) && URL.canParse(prometheus))
-    return prometheus.replace(/\/+$/, '');
-  throw new Failure(
-    'usage',
-    `Unexpected Prometheus \`${prometheus}\`, expected such as \`http://prometheus:9090\``,
-  );
 }
 
 /** Takes a node's id, its host, or the `instance` of an alert. */

@@ -118,6 +118,7 @@ const table = {
   'release-differs': {},
   'service-disabled': {},
   'unit-not-reloaded': {},
+  'cause-unknown': {},
   'node-drained': { notice: true },
   'node-removed': { notice: true },
   'upgrade-in-progress': { notice: true },

@@ -11,6 +11,7 @@ import { addCorrection } from './findings/corrections.ts';
 import { dataFindings } from './findings/data.ts';
 import { type Finding, finding } from './findings/finding.ts';
 import { dropStrangersViews, findStrangers, findUnclearIdentity } from './findings/identity.ts';
+import { addLastError } from './findings/last-error.ts';
 import { foldMarked } from './findings/maintenance.ts';
 import { monitoringFindings } from './findings/monitoring.ts';
 import { podFindings } from './findings/pods.ts';
@@ -69,7 +70,10 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
     ...monitoringFindings(facts, new Set(unable)),
     ...removed.map(removal),
   ];
-  return foldMarked(found, facts).toSorted(
+  return foldMarked(
+    found.map((one) => addLastError(one, facts)),
+    facts,
+  ).toSorted(
     (a, b) =>
       severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
       codes.indexOf(a.code) - codes.indexOf(b.code),

@@ -1,9 +1,9 @@
 // The one rule for looking again. A look takes time, in which a node may stop, start and return, and a slow host may cut
 // it short. Pure: from the looks so far to a report, or to the next look.
 import { meanings } from './codes.ts';
-import { type Facts, tooLate } from './facts.ts';
+import { type Facts, tooLate, type Unchecked } from './facts.ts';
 import { type Finding, isDifference } from './findings/finding.ts';
-import { currentFailure, isSettling } from './findings/situation.ts';
+import { currentFailure, isInMaintenance, isSettling } from './findings/situation.ts';
 import { reportOf } from './report.ts';
 
 export const longLookMs = 30_000;
@@ -54,7 +54,9 @@ export function decideNextLook(earlier: readonly Look[], last: Look, question: Q
   const report = toConfirm === undefined ? last : dropUnconfirmed(toConfirm, last);
   // Neither an all-clear nor the choice of the first finding may rest on half a look.
   const needsAll = question.first || findFirst(report, question) === undefined;
-  if (needsAll && last.order.timeoutMs < longLookMs && isCutShort(last.facts))
+  const isUnanswered =
+    findFirst(report, question) === undefined && listUnanswered(last.facts).length > 0;
+  if (needsAll && last.order.timeoutMs < longLookMs && (isCutShort(last.facts) || isUnanswered))
     return again('cut-off', longLookMs);
   return question.first && mayStillPass(earlier, last, question) ? again('wait') : { report };
 }
@@ -137,4 +139,16 @@ function isCutShort({ nodes, unchecked }: Facts): boolean {
   return unchecked.some(
     ({ node, why }) => reasons.includes(why) && !away.some(({ id }) => id === node),
   );
+}
+
+/** The requests that a node in service has refused, and the requests and checks that have timed out. */
+export function listUnanswered(facts: Facts): readonly Unchecked[] {
+  return facts.unchecked.filter(({ node: id, why }) => {
+    const node = facts.nodes.find((one) => one.id === id);
+    if (node && isInMaintenance(node, facts)) return false;
+    // Not every operator can log in.
+    if (why === tooLate.answer) return Boolean(node?.host);
+    // With less than a second left, it was the look that was late.
+    return /^(answered (408|429|5\d\d)|no answer within \d{4})/.test(why);
+  });
 }

@@ -60,7 +60,7 @@ export async function replicationLag(options: LagOptions): Promise<number> {
       hint: 'the space does not exist, or has no primary now: `engram-ops replication status`',
     });
   }
-  const slow = replicas.filter(({ lag_seconds }) => lag_seconds * 1_000 > limitMs);
+  const slow = replicas.filter((row) => row.unanswered || row.lag_seconds * 1_000 > limitMs);
   if (options.json) {
     printJson({ passed: slow.length === 0, limit_seconds: limitMs / 1_000, replicas });
   } else print(describeLag(replicas, slow.length, options.limit));
@@ -73,7 +73,7 @@ function describeLag(replicas: Lag, slow: number, limit: string): string {
     row.space_id,
     row.replica_node,
     row.primary_node,
-    formatDuration(row.lag_seconds * 1_000),
+    row.unanswered ? 'no report' : formatDuration(row.lag_seconds * 1_000),
     row.lag_sequences,
     row.last_ack_ms_ago === null ? 'never' : `${formatDuration(row.last_ack_ms_ago)} ago`,
   ]);

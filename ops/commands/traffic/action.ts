@@ -1,59 +1,80 @@
-// `traffic`: what each node serves right now, and how fast. Read-only.
+// `traffic`: what each node serves right now, how fast, and for whom. Read-only.
 import { setTimeout as pause } from 'node:timers/promises';
+import { compareNodes } from '../../checks/comparison/compare.ts';
+import { type Look, takeLook } from '../../checks/condition/look.ts';
+import { findRates } from '../../checks/condition/rates.ts';
+import { judgeLooks, type Question } from '../../checks/condition/verdict.ts';
+import { lookIntervalMs } from '../../checks/condition/watch.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
-import { print, printJson, table } from '../../cli/output.ts';
+import { print, printJson } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
-import { getText } from '../../client/node-api.ts';
 import type { Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
-import { judgeTraffic, type Traffic, type TrafficVerdict, trafficOf } from './judge.ts';
+import { judgeTraffic, type Traffic, trafficOf } from './judge.ts';
+import { describeTraffic } from './text.ts';
 
-const meanings: Readonly<Record<TrafficVerdict['code'], string>> = {
-  overloaded: 'nodes get more requests than they can serve',
-  'slow-disk': 'its disk is much slower than the others',
-  failing: 'operations through it fail',
-  'slow-node': 'operations through it are much slower than through the others',
-  'all-slow': 'operations are slow, and no node stands out',
+const question: Question = {
+  kinds: ['refusals', 'reads', 'writes'],
+  isExcused: () => false,
+  proof: 'normal',
 };
+const usualMs = 5_000;
+const looksMax = 30;
 
-export async function traffic(options: ConnectOptions & { readonly for: string }): Promise<number> {
-  const periodMs = parseDuration(options.for, '--for');
+export async function traffic(
+  options: ConnectOptions & { readonly for?: string },
+): Promise<number> {
+  const periodMs = options.for === undefined ? undefined : parseDuration(options.for, '--for');
   const connection = await connect(options);
   const targets = await connection.targets();
-  const measured = await Promise.all(targets.map((target) => measure(target, periodMs)));
-  const nodes = measured.filter((node) => node !== undefined);
-  const silent = targets.flatMap(({ node }, index) => (measured[index] ? [] : [node]));
+  const looks = await watchTraffic(targets, periodMs);
+  const { nodes, silent } = measureTraffic(looks);
   if (nodes.length === 0)
     throw new Failure('could-not', 'No node has answered', { hint: 'run `engram-ops doctor`' });
-  const verdict = judgeTraffic(nodes);
-  if (options.json) printJson({ verdict, nodes, not_measured: silent });
-  else {
-    const head = ['NODE', 'OPERATIONS/S', 'ERRORS/S', 'REFUSED/S', 'MEAN MS', 'SYNC MS'];
-    print(table(head, nodes.map(rowOf)));
-    if (silent.length > 0) print(`Not measured: ${silent.join(', ')} (no answer, or restarted)`);
-    print(verdict === null ? 'Nothing is slow or fails' : lineOf(verdict));
-  }
+  const wrong = findRates(looks).flatMap(({ level, kind }) => (level === 'wrong' ? [kind] : []));
+  const signs = {
+    isLate: wrong.includes('reads') || wrong.includes('writes'),
+    isLimited: wrong.includes('refusals'),
+  };
+  const isTroubled = wrong.length > 0 || judgeTraffic(nodes, signs) !== null;
+  const compared = await compareNodes(looks, connection, isTroubled ? targets : []);
+  const comparison = isTroubled ? compared : { ...compared, outliers: [] };
+  const verdict = judgeTraffic(nodes, { ...signs, outlier: comparison.outliers[0] });
+  const report = { verdict, nodes, not_measured: silent, comparison };
+  if (options.json) printJson(report);
+  else print(describeTraffic(report));
   return verdict === null ? 0 : 1;
 }
 
-async function measure({ node, url }: Target, periodMs: number): Promise<Traffic | undefined> {
-  try {
-    const before = await getText(url, '/metrics');
-    const begin = performance.now();
-    await pause(periodMs);
-    const after = await getText(url, '/metrics');
-    return trafficOf(node, [before, after], (performance.now() - begin) / 1_000);
-  } catch (error) {
-    if (error instanceof Failure) return undefined;
-    throw error;
+/** Without a period, it watches longer while in doubt. */
+async function watchTraffic(
+  targets: readonly Target[],
+  periodMs: number | undefined,
+): Promise<readonly Look[]> {
+  const first = await takeLook(targets, () => []);
+  const looks = [first];
+  const leastMs = periodMs ?? usualMs;
+  while (first.readings.length > 0) {
+    await pause(Math.min(leastMs, Math.max(lookIntervalMs, leastMs / looksMax)));
+    const look = await takeLook(targets, () => []);
+    looks.push(look);
+    if (1_000 * (look.at - first.at) >= leastMs && (periodMs || judgeLooks(looks, question))) break;
   }
+  return looks;
 }
 
-function rowOf({ node, operations, errors, refused, mean_ms, sync_ms }: Traffic) {
-  return [node, ...[operations, errors, refused, mean_ms, sync_ms].map((one) => one?.toFixed(1))];
-}
-
-function lineOf({ code, node }: TrafficVerdict): string {
-  return `${code}  ${node ?? 'cluster'}  ${meanings[code]}`;
+function measureTraffic(looks: readonly Look[]): {
+  nodes: readonly Traffic[];
+  silent: readonly string[];
+} {
+  const { readings = [], silent = [] } = looks.at(-1) ?? {};
+  const nodes = readings.flatMap(({ node, metrics, between }) => {
+    const before = looks[0]?.readings.find((one) => one.node === node);
+    return (
+      (before && trafficOf(node, [before.metrics, metrics], between[1] - before.between[1])) ?? []
+    );
+  });
+  const all = [...readings, ...silent].map(({ node }) => node);
+  return { nodes, silent: all.filter((id) => !nodes.some(({ node }) => node === id)) };
 }

@@ -83,6 +83,7 @@ export const resources: readonly Resource[] = [
     keywords: ['list nodes', 'cluster status'],
     paths: [
       '/api/v1/cluster/initialize',
+      '/api/v1/cluster/clients',
       '/api/v1/cluster/members',
       '/api/v1/cluster/nodes',
       '/api/v1/shutdown',

@@ -61,6 +61,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'backup check-restore': '--target-time 1767607200',
   'backup archive': '--destination file:///mnt/backups',
   'backup run': '--destination file:///mnt/backups',
+  'alert check': 'service',
   'alert wait': 'EngramNodeDown',
   api: 'GET /cluster/balance',
   'swim ping': 'node-1',
@@ -108,7 +109,7 @@ function expectTruth(
   expect(all).not.toMatch(
     /did not answer|does not answer|no answer|No node answers|API_KEY|require an API key/,
   );
-  expect(all).toContain(name.startsWith('alert') ? 'that Alertmanager runs' : 'conformance');
+  expect(all).toContain(/^alert (list|wait)/.test(name) ? 'that Alertmanager runs' : 'conformance');
   // What the command has asked for is what `conformance` says that it needs.
   const listed = (needs.commands as Readonly<Record<string, readonly string[]>>)[name];
   for (const line of listed === undefined ? [] : asked) {

@@ -1,17 +1,15 @@
 import { expect, test } from 'vitest';
+import { parseMetrics } from '../../../ops/checks/condition/metrics.ts';
 import { judgeTraffic, type Traffic, trafficOf } from '../../../ops/commands/traffic/judge.ts';
 
-const metrics = (
-  count: number,
-  seconds: number,
-  startedAt = 1,
-) => `process_start_time_seconds ${startedAt}
+const metrics = (count: number, seconds: number, startedAt = 1) =>
+  parseMetrics(`process_start_time_seconds ${startedAt}
 engram_operations_total{operation="store"} ${count}
 engram_memory_operation_duration_seconds_count{operation="store"} ${count}
 engram_memory_operation_duration_seconds_sum{operation="store"} ${seconds}
 engram_memory_operation_duration_seconds_count{operation="query"} ${count}
 engram_memory_operation_duration_seconds_sum{operation="query"} ${count * 60}
-`;
+`);
 
 test('figures are those of the period, whatever came before, and the time of queries does not count', () => {
   expect(trafficOf('db-a', [metrics(1_000, 900), metrics(1_010, 900.5)], 5)).toEqual({

@@ -95,7 +95,9 @@ function readExits(sections: Sections, now: number): readonly Exit[] {
     const errors = log.flatMap((entry) =>
       entry.at >= since && entry.at <= at + 500 ? (errorIn(entry.text) ?? []) : [],
     );
-    const error = errors.at(-1) ?? null;
+    // systemd first says what is missing, and then that it could not run the task.
+    const error =
+      errors.findLast((one) => !/^Failed to \w+ '[\w-]+' task/.test(one)) ?? errors.at(-1) ?? null;
     return [
       {
         at,

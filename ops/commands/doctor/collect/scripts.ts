@@ -141,9 +141,11 @@ function fileCommands(config: string, settings: NodeSettings, salt: string) {
   const checksum = (file: string, filter: string) =>
     `test -r ${quoteWord(file)} && { echo ${salt}; tr -d '[:space:]' <${quoteWord(file)}${filter}; } | sha256sum`;
   return {
-    // systemd before 248 gives whole seconds only.
-    changed: `started() { TZ=UTC systemctl show engram -p ExecMainStartTimestamp --value "$@" 2>/dev/null; }
-find -L ${files.map(quoteWord).join(' ')} -maxdepth 0 -newerct "$(started --timestamp=us || started)" 2>/dev/null; true`,
+    // systemd before 248 gives whole seconds only. A start may fail before it has a process, and `find` would take the
+    // empty time for midnight.
+    changed: `started() { TZ=UTC systemctl show engram -p ExecMainStartTimestamp,InactiveExitTimestamp --value "$@" 2>/dev/null; }
+since=$({ started --timestamp=us || started; } | sort -k 2 | tail -n 1)
+[ -z "$since" ] || find -L ${files.map(quoteWord).join(' ')} -maxdepth 0 -newerct "$since" 2>/dev/null; true`,
     ...(secretFile === null ? {} : { secret: checksum(secretFile, '') }),
     ...(keysFile === null
       ? {}

@@ -135,17 +135,24 @@ function seeds(node: NodeFacts, { names }: Network, { nodes }: Facts): readonly 
       !addresses.some((one) => right.includes(one))
     );
   });
+  // A node needs its seeds only to find the others. Until it has, they are the cause, and the lost majority the effect.
+  const isLost = node.api.partition?.majority === false || node.api.health?.initialized === false;
   const report = (code: Finding['code'], entries: typeof known, evidence: readonly string[]) =>
     entries.length === 0
       ? []
       : [
-          finding(code, 'warning', node, {
-            evidence: [
-              ...evidence,
-              ...entries.map(({ name, peer }) => adviseAddress(name, peer, nodes)),
-            ],
-            command: on(node, 'getent', 'ahosts', ...entries.map(({ name }) => name)),
-          }),
+          finding(
+            code,
+            isLost && entries.some(({ peer }) => responds(peer)) ? 'critical' : 'warning',
+            node,
+            {
+              evidence: [
+                ...evidence,
+                ...entries.map(({ name, peer }) => adviseAddress(name, peer, nodes)),
+              ],
+              command: on(node, 'getent', 'ahosts', ...entries.map(({ name }) => name)),
+            },
+          ),
         ];
   return [
     ...report('name-unresolved', unresolved, [

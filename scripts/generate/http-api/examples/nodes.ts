@@ -41,6 +41,24 @@ export const nodeExamples: readonly Example[] = [
     },
   },
   {
+    endpoint: 'getClients',
+    title: 'One client, on a node without keys.',
+    response: {
+      late: 0,
+      failed: 0,
+      clients: [
+        {
+          key_id: null,
+          name: 'anonymous',
+          address: '10.0.1.50',
+          requests: 240,
+          duration_ms: 910,
+          other_requests: 6,
+        },
+      ],
+    },
+  },
+  {
     endpoint: 'getPartitionStatus',
     title: 'All nodes reach each other.',
     response: {

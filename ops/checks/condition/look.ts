@@ -1,0 +1,125 @@
+// One look at all nodes over HTTP. It only reads.
+import { checkMemoryId } from '../../../cluster/contract/functions.ts';
+import type { ResponseOf } from '../../../cluster/contract.ts';
+import { Failure } from '../../cli/failure.ts';
+import { getText, responseIn } from '../../client/node-api.ts';
+import type { Target } from '../../client/targets.ts';
+import { type Metrics, parseMetrics, sumMetric } from './metrics.ts';
+
+export type Space = { readonly id: string; readonly primary: string | null };
+
+export type Miss = {
+  /** Null without an answer. */
+  readonly status: number | null;
+  readonly why: string;
+  /** Of the space that was read. */
+  readonly primary?: string | null;
+};
+
+export type Reading = {
+  readonly node: string;
+  readonly metrics: Metrics;
+  /** By the operator's clock, Unix seconds. */
+  readonly between: readonly [asked: number, answered: number];
+  /** By its own account. */
+  readonly isWritable: boolean;
+  /** Our own requests that it did not serve. */
+  readonly misses: readonly Miss[];
+  /** Null if it does not count its clients, or does not tell us. */
+  readonly recent: ResponseOf<'getClients'> | null;
+  /** Asked for only if it leads a space that lacks copies. */
+  readonly missing: ResponseOf<'getReplicationStatus'>['missing'];
+};
+
+export type Look = {
+  /** Seconds on a monotonic clock. */
+  readonly at: number;
+  readonly readings: readonly Reading[];
+  readonly silent: readonly { readonly node: string; readonly why: string }[];
+};
+
+/** As long as Prometheus waits for a scrape or a probe. */
+const timeoutMs = 5_000;
+const spacesMax = 5;
+
+async function askText(url: string, path: string): Promise<string | Miss> {
+  try {
+    return await getText(url, path, timeoutMs);
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    const status = Number(responseIn(error.message)?.slice(-3)) || null;
+    const said = error.message.replace(/^`[^`]*`:? /, '');
+    return { status, why: error.code ? `${said}: ${error.details[0]}` : said };
+  }
+}
+
+/** The text has been compared with the contract. */
+function readBody<Body>(answer: string | Miss | null): Body | null {
+  return typeof answer === 'string' ? (JSON.parse(answer) as Body) : null;
+}
+
+/** One space of each primary, so that reads cross the links. Null if no node lists them. */
+export async function chooseSpaces(targets: readonly Target[]): Promise<readonly Space[] | null> {
+  for (const { url } of targets) {
+    const body = readBody<ResponseOf<'getSpaces'>>(await askText(url, '/api/v1/cluster/spaces'));
+    if (body === null || (body.spaces.length === 0 && url !== targets.at(-1)?.url)) continue;
+    const byPrimary = new Map(body.spaces.map(({ id, primary_node }) => [primary_node, id]));
+    return [...byPrimary].slice(0, spacesMax).map(([primary, id]) => ({ id, primary }));
+  }
+  return null;
+}
+
+/** `listSpaces`: those to read through the node with this id. */
+export async function takeLook(
+  targets: readonly Target[],
+  listSpaces: (node: string) => readonly Space[],
+): Promise<Look> {
+  const at = performance.now() / 1_000;
+  const all = await Promise.all(targets.map((target) => readNode(target, listSpaces)));
+  return {
+    at,
+    readings: all.flatMap((one) => ('metrics' in one ? [one] : [])),
+    silent: all.flatMap((one) => ('why' in one ? [one] : [])),
+  };
+}
+
+async function readNode(
+  { node: name, url }: Target,
+  listSpaces: (node: string) => readonly Space[],
+): Promise<Reading | Look['silent'][number]> {
+  const asked = Date.now() / 1_000;
+  const text = await askText(url, '/metrics');
+  const between = [asked, Date.now() / 1_000] as const;
+  const host = name.replace(/^\w+:\/\/|:7432$/g, '');
+  if (typeof text !== 'string') return { node: host, why: text.why };
+  const metrics = parseMetrics(text);
+  const healthText = await askText(url, '/health');
+  if (typeof healthText !== 'string') return { node: host, why: healthText.why };
+  const { node_id: node, draining } = JSON.parse(healthText) as ResponseOf<'getHealth'>;
+  // First and alone: a node limits the attempts with a wrong key.
+  const status = await askText(url, '/api/v1/cluster/partition/status');
+  const known = { node, metrics, between, isWritable: true, recent: null, missing: [] };
+  if (typeof status !== 'string') return { ...known, misses: [status] };
+  const lacksCopies = sumMetric(metrics, 'engram_cluster_under_replicated_spaces') > 0;
+  const [clients, copies, ...reads] = await Promise.all([
+    askText(url, '/api/v1/cluster/clients'),
+    lacksCopies ? askText(url, '/api/v1/cluster/replication/status') : null,
+    // Only its clients' requests say whether a drained node is still felt.
+    ...(draining ? [] : listSpaces(node)).map((space) => readThrough(url, space)),
+  ]);
+  const isLimited = typeof clients !== 'string' && clients.status === 429;
+  return {
+    ...known,
+    isWritable: readBody<ResponseOf<'getPartitionStatus'>>(status)?.mode === 'read_write',
+    misses: [...reads.flat(), ...(isLimited ? [clients] : [])],
+    recent: readBody(clients),
+    missing: readBody<ResponseOf<'getReplicationStatus'>>(copies)?.missing ?? [],
+  };
+}
+
+/** The memory does not exist, and only the primary can say so. */
+async function readThrough(url: string, { id, primary }: Space): Promise<readonly Miss[]> {
+  const path = `/api/v1/memories/${checkMemoryId}`;
+  const answer = await askText(url, `${path}?space=${encodeURIComponent(id)}`);
+  return typeof answer === 'string' || answer.status === 404 ? [] : [{ ...answer, primary }];
+}

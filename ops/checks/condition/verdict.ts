@@ -1,0 +1,91 @@
+// The rule for how long to watch: from the looks so far to the symptoms, or to one more look. Pure functions.
+import { findGauges, listMissingGauges } from './gauges.ts';
+import type { Look } from './look.ts';
+import { countOperations, findRates, sumGrowth, wasTroubled } from './rates.ts';
+import { findStates, isDrained, listMajority, listUnasked } from './states.ts';
+import type { Kind, Symptom } from './symptom.ts';
+
+export type Question = {
+  readonly kinds: readonly Kind[];
+  readonly isExcused: (symptom: Symptom) => boolean;
+  /**
+   * What an all-clear takes. `glance`: one clean look, if the last minute was clean too. `normal`: a calm period.
+   * `strict`: twice as long, because trouble that comes and goes was just seen.
+   */
+  readonly proof: 'glance' | 'normal' | 'strict';
+};
+
+const calmSeconds = 5;
+const longestSeconds = 15;
+/** A state must be seen so often. */
+const looksMin = 3;
+/** Fewer good writes do not outweigh a bad minute. */
+const writesMin = 10;
+
+export const rateKinds: readonly Kind[] = ['refusals', 'errors', 'reads', 'writes', 'lag'];
+/** The nodes that answer can judge these without the others. */
+const sharedKinds: readonly Kind[] = [
+  'majority',
+  'quorum',
+  'cut',
+  'copies',
+  'snapshot',
+  'rebalance',
+];
+
+/** Undefined: look again. */
+export function judgeLooks(
+  looks: readonly Look[],
+  question: Question,
+): readonly Symptom[] | undefined {
+  const [first, last] = [looks[0], looks.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  const select = <One extends Symptom>(all: readonly One[], look = last): readonly One[] =>
+    all
+      .map((one) => ({ ...one, drained: isDrained(look, one.node) }))
+      .filter((one) => question.kinds.includes(one.kind) && !question.isExcused(one));
+  const states = looks.map((look) => select([...findStates(look), ...findGauges(look)], look));
+  const hasRates =
+    listMajority(last).length > 0 && question.kinds.some((one) => rateKinds.includes(one));
+  const isQuiet = question.proof === 'glance' && !wasTroubled(first);
+  if (states.flat().length === 0 && (!hasRates || isQuiet)) return [];
+  const latest = states.slice(-looksMin);
+  const current = states.at(-1) ?? [];
+  const countIn = (lists: typeof states, { text }: Symptom): number =>
+    lists.filter((list) => list.some((one) => one.text === text)).length;
+  const isSteady = latest.flat().every((one) => countIn(latest, one) === looksMin);
+  if (isSteady && !hasRates) return current;
+  const seconds = (question.proof === 'strict' ? 2 : 1) * calmSeconds;
+  const start = looks.findLastIndex(({ at }) => last.at - at >= seconds);
+  const period = start < 0 ? [] : looks.slice(start);
+  const isEnough = !wasTroubled(first) || sumGrowth(period, countOperations('writes')) >= writesMin;
+  if (isSteady && start >= 0 && isEnough && select(findRates(period)).length === 0) return current;
+  if (last.at - first.at < longestSeconds || looks.length <= looksMin) return undefined;
+  // A state that has only just begun gets the looks that confirm it.
+  const isNew = current.some((one) => countIn(states, one) < looksMin);
+  if (isNew && last.at - first.at < 2 * longestSeconds) return undefined;
+  return [
+    ...latest.flat().filter((one) => isNew || countIn(states, one) >= looksMin),
+    ...(hasRates ? select(findRates(looks)).filter(({ level }) => level === 'wrong') : []),
+  ];
+}
+
+/** Why a look without symptoms is no all-clear. */
+export function listGaps(look: Look, kinds: readonly Kind[]): readonly string[] {
+  if (look.readings.length === 0) return ['no node returns its metrics'];
+  if (kinds.every((kind) => sharedKinds.includes(kind))) return listMissingGauges(look, kinds);
+  const isForbidden = look.readings.some(({ misses }) => misses.some((one) => one.status === 403));
+  const lacksMajority =
+    listMajority(look).length === 0 && kinds.some((one) => rateKinds.includes(one));
+  return [
+    ...look.silent.map(({ node, why }) => `${node} cannot be scraped (${why})`),
+    ...listUnasked(look).map(({ node }) => `${node} was not asked; name it too`),
+    ...(lacksMajority ? ['no node has a majority'] : []),
+    ...(isForbidden ? ['your API key may not read memories'] : []),
+    ...listMissingGauges(look, kinds),
+  ];
+}
+
+export function chooseNextProof(before: readonly Symptom[]): Question['proof'] {
+  return before.some(({ kind, alert }) => !alert && rateKinds.includes(kind)) ? 'strict' : 'normal';
+}

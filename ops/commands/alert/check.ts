@@ -1,0 +1,152 @@
+// `alert check`: whether the conditions of alerts are still true. Read-only.
+import { visibleText } from '../../../cluster/contract/functions.ts';
+import { compareNodes } from '../../checks/comparison/compare.ts';
+import { describeOutlier, type Outlier } from '../../checks/comparison/outliers.ts';
+import {
+  describeSuspect,
+  findSuspect,
+  mayBeLoad,
+  type Suspect,
+} from '../../checks/comparison/suspect.ts';
+import { conditions } from '../../checks/condition/alerts.ts';
+import { findPrometheus } from '../../checks/condition/prometheus.ts';
+import { describePeriod } from '../../checks/condition/rates.ts';
+import { dropRepeats, type Symptom } from '../../checks/condition/symptom.ts';
+import { chooseNextProof } from '../../checks/condition/verdict.ts';
+import { parseDuration } from '../../cli/duration.ts';
+import { describeFailure, Failure } from '../../cli/failure.ts';
+import { print, printJson } from '../../cli/output.ts';
+import { waitUntil } from '../../cli/wait.ts';
+import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import { connect } from '../../connect/connect.ts';
+import { listKinds, type Measurement, measureConditions, nothing } from './measure.ts';
+
+export type AlertCheckOptions = ConnectOptions & {
+  readonly within?: string;
+  readonly prometheus?: string;
+};
+
+type Report = {
+  readonly state: keyof typeof exitCodes;
+  readonly measured_from: readonly string[];
+  readonly symptoms: readonly Symptom[];
+  readonly suspect: Suspect | null;
+  readonly outliers: readonly Outlier[];
+  readonly not_measured: readonly string[];
+  readonly warnings: readonly string[];
+  readonly notes: readonly string[];
+};
+
+const exitCodes = { over: 0, wrong: 1, unknown: 3 } as const;
+
+export async function alertCheck(
+  words: readonly string[],
+  options: AlertCheckOptions,
+): Promise<number> {
+  const names = [...new Set(words.flatMap((word) => word.split(',')))];
+  for (const name of names) requireAlert(name);
+  const timeoutMs = options.within === undefined ? 0 : parseDuration(options.within, '--within');
+  const isMonitoring = listKinds(names).every((kind) => kind === 'monitoring');
+  let connection: Connection | undefined;
+  let measured = nothing;
+  const isSettled = async (): Promise<boolean> => {
+    // Each time, because members and their addresses may change.
+    if (!isMonitoring || !options.prometheus) connection = await connect(options);
+    const prometheus = findPrometheus(options.prometheus, connection);
+    const proof = chooseNextProof(measured.symptoms);
+    measured = await measureConditions(connection, { names, prometheus, proof });
+    return judgeState(measured) === 'over' || (isMonitoring && prometheus === undefined);
+  };
+  try {
+    await waitUntil(isSettled, { timeoutMs, intervalMs: 2_000 });
+  } catch (error) {
+    if (!(error instanceof Failure) || error.kind !== 'could-not') throw error;
+    process.stderr.write(describeFailure(error));
+    measured = { ...nothing, gaps: [error.message] };
+  }
+  const report = await buildReport(names, measured, connection);
+  if (options.json) printJson(report);
+  else print(describeReport(report));
+  return exitCodes[report.state];
+}
+
+function requireAlert(name: string): void {
+  if (name === 'service' || Object.hasOwn(conditions, name)) return;
+  throw new Failure(
+    'usage',
+    `Unexpected alert \`${name}\`, expected \`service\` or a shipped alert`,
+    {
+      hint: `choose from ${Object.keys(conditions).sort().join(', ')}`,
+    },
+  );
+}
+
+function judgeState({ symptoms, gaps }: Measurement): Report['state'] {
+  if (symptoms.length > 0) return 'wrong';
+  return gaps.length > 0 ? 'unknown' : 'over';
+}
+
+async function buildReport(
+  names: readonly string[],
+  measured: Measurement,
+  connection: Connection | undefined,
+): Promise<Report> {
+  const { looks, symptoms, targets, sources } = measured;
+  const state = judgeState(measured);
+  const outliers =
+    connection && mayBeLoad(symptoms)
+      ? (await compareNodes(looks, connection, targets)).outliers
+      : [];
+  const kinds = listKinds(names);
+  const looksBack = names.some((name) => name !== 'EngramWatchdog' && conditions[name]?.now);
+  const lacksTrend = kinds.includes('disk') && !sources.includes('Prometheus');
+  const notes = [
+    ...(kinds.includes('writes') || kinds.includes('errors') ? describePeriod(looks) : []),
+    ...(lacksTrend ? ['Only Prometheus can tell whether a disk will fill up within a day'] : []),
+    ...(looksBack ? ['The rule looks further back, so the alert itself resolves later'] : []),
+  ];
+  return {
+    state,
+    measured_from: sources,
+    symptoms: dropRepeats(symptoms).map(({ kind, node, text, detail }) => ({
+      kind,
+      node,
+      text,
+      detail,
+    })),
+    suspect: findSuspect(symptoms, looks.at(-1), outliers),
+    outliers,
+    not_measured: measured.gaps,
+    warnings: measured.warnings,
+    notes: state === 'over' ? notes : [],
+  };
+}
+
+/** What other servers say must not pass for a line that pages decide by. */
+function quoteText(text: string): string {
+  return visibleText(text).replaceAll(
+    /symptom:|suspect:|condition is over|Still wrong|Could not measure/gi,
+    '…',
+  );
+}
+
+function describeReport(report: Report): string {
+  const { state, symptoms, measured_from: sources } = report;
+  const ends = {
+    over: 'The condition is over',
+    wrong: `Still wrong: ${symptoms.length} ${symptoms.length === 1 ? 'symptom' : 'symptoms'}`,
+    unknown: `Could not measure: ${quoteText(report.not_measured.join('; '))}`,
+  };
+  return [
+    ...report.warnings.map((text) => `WARNING: ${quoteText(text)}`),
+    ...(sources.length > 0 ? [`Measured from ${sources.join(' and ')}`] : []),
+    ...report.notes,
+    ...symptoms.flatMap(({ text, detail }) => [
+      `symptom: ${quoteText(text)}`,
+      ...(detail ? [`  ${quoteText(detail)}`] : []),
+    ]),
+    ...report.outliers.map((one) => quoteText(describeOutlier(one))),
+    ...(state === 'wrong' ? [describeSuspect(report.suspect)] : []),
+    ends[state],
+  ].join('\n');
+}
