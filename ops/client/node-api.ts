@@ -44,11 +44,11 @@ export async function get<Path extends keyof Reads>(url: string, path: Path): Pr
 }
 
 /** Like `get`, for a path with parameters. The caller specifies the contract's response type. */
-export async function getPath<Body>(url: string, path: string): Promise<Body> {
+export async function getPath<Body>(url: string, path: string, within = timeoutMs): Promise<Body> {
   const end = performance.now() + timeoutMs;
   for (;;) {
     try {
-      return JSON.parse(await getText(url, path)) as Body;
+      return JSON.parse(await getText(url, path, within)) as Body;
     } catch (error) {
       // A rate limit that is too low must not keep the operator from correcting it.
       const isLimited = error instanceof Failure && error.code === 'RATE_LIMITED';

@@ -50,7 +50,8 @@ const causes: readonly Measure[] = [
   },
   measureWait('disk_wait_pct', 'waits for the disk'),
   {
-    read: ({ host }) => host?.busiest_unit?.cpu_pct,
+    // A host may have CPUs to spare.
+    read: ({ host }) => ((host?.cpu_wait_pct ?? 100) < 10 ? 0 : host?.busiest_unit?.cpu_pct),
     least: busyPct,
     describe: (value, { host }) => `${host?.busiest_unit?.name} uses ${value}% of a CPU there`,
   },

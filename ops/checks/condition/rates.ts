@@ -2,7 +2,7 @@
 // once, so a count alone proves nothing: the trouble must also go on through the period. Pure functions.
 import type { Look } from './look.ts';
 import { countAbove, hasRestarted, type Metrics, sumMetric, sumUp } from './metrics.ts';
-import { reportCopies } from './states.ts';
+import { isDrained, reportCopies } from './states.ts';
 import { limits, type Symptom } from './symptom.ts';
 
 export type Counter = (metrics: Metrics) => number;
@@ -21,8 +21,10 @@ const allowedShare = 1 - limits.quantile;
 const eventsMin = 3;
 /** Operations that a busy host does not delay by chance: so many over the objective, or so many far over it. */
 const lateMin = 40;
-const farMin = 6;
+const farMin = 4;
 const farFactor = 4;
+/** So many operations have a P99 of their own: three standard deviations above the allowed count are enough. */
+const sampleMin = 1_000;
 
 /** By how much the counter grew from each look to the next, on one node or on all. */
 function listGrowth(looks: readonly Look[], count: Counter, only?: string): readonly number[] {
@@ -107,11 +109,14 @@ function findLatency(
   const mostly = [undefined, ...nodes]
     .map((node) => ({ node, steps: listGrowth(looks, countLate, node) }))
     .filter(({ node, steps }) => sumUp(steps) > 0.7 * sumGrowth(looks, countAll, node));
+  const allowed = allowedShare * all;
+  const least = all >= sampleMin ? allowed + 3 * Math.sqrt(allowed) : lateMin;
   const isWrong =
-    (sumUp(late) >= lateMin && goesOn(late)) ||
+    (sumUp(late) >= least && goesOn(late)) ||
     (sumUp(far) >= farMin && goesOn(far)) ||
     mostly.some(({ steps }) => goesOn(steps));
-  if (!isWrong && sumUp(far) === 0 && sumUp(late) < lateMin / 5 && mostly.length === 0) return [];
+  const isFew = sumUp(late) < lateMin / 5 && all < sampleMin / 3;
+  if (!isWrong && sumUp(far) === 0 && isFew && mostly.length === 0) return [];
   const text = `the P99 of ${kind} is over ${1_000 * seconds} ms`;
   const detail = `${sumUp(late)} of ${all} took longer, ${sumUp(far)} over ${1_000 * farFactor * seconds} ms`;
   return [{ kind, node: null, text, detail, level: isWrong ? 'wrong' : 'doubt' }];
@@ -156,7 +161,18 @@ export function describePeriod(looks: readonly Look[]): readonly string[] {
   return [
     all === 0
       ? 'No client wrote meanwhile, so writes were not timed'
-      : `${late} of ${all} writes took over ${1_000 * limits.write} ms`,
+      : `${late} of ${all} writes took over ${1_000 * limits.write} ms${late > allowedShare * all ? ', too few or too briefly to count' : ''}`,
     ...(limited > 0 ? [`${limited} requests were over the limit of their own key`] : []),
   ];
+}
+
+/** A drain moves the primaries, but not the clients. */
+export function describeDrained(looks: readonly Look[]): readonly string[] {
+  const last = looks.at(-1);
+  const count: Counter = (metrics) => sumMetric(metrics, 'engram_operations_total');
+  return (last?.readings ?? [])
+    .filter(({ node }) => last && isDrained(last, node) && sumGrowth(looks, count, node) > 0)
+    .map(
+      ({ node }) => `Clients still use the drained node ${node}: take it out of the load balancer`,
+    );
 }

@@ -10,7 +10,7 @@ import {
 } from '../../checks/comparison/suspect.ts';
 import { conditions } from '../../checks/condition/alerts.ts';
 import { findPrometheus } from '../../checks/condition/prometheus.ts';
-import { describePeriod } from '../../checks/condition/rates.ts';
+import { describeDrained, describePeriod } from '../../checks/condition/rates.ts';
 import { dropRepeats, type Symptom } from '../../checks/condition/symptom.ts';
 import { chooseNextProof } from '../../checks/condition/verdict.ts';
 import { parseDuration } from '../../cli/duration.ts';
@@ -118,7 +118,7 @@ async function buildReport(
     outliers,
     not_measured: measured.gaps,
     warnings: measured.warnings,
-    notes: state === 'over' ? notes : [],
+    notes: state === 'over' ? notes : describeDrained(mayBeLoad(symptoms) ? looks : []),
   };
 }
 

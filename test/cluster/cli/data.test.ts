@@ -39,12 +39,13 @@ test('files that no node made are data, too', async () => {
   expect((await look(folder, '--require-empty')).ok).toBe(false);
 });
 
-test('a folder with a damaged identity still has its path, and is not empty', async () => {
+test('a folder with a damaged identity is a failure, still has its path, and is not empty', async () => {
   const folder = await scratchFolder();
   await writeFile(join(folder, 'node.json'), '');
   expect(JSON.parse((await look(folder, '--json')).text)).toMatchObject({
     ...{ data_root: folder, empty: false, node_id: null },
   });
+  expect(await look(folder)).toEqual({ ok: false, text: expect.stringContaining('is damaged') });
   expect((await look(folder, '--require-empty')).ok).toBe(false);
 });
 

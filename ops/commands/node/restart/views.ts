@@ -2,7 +2,7 @@
 import type { ResponseOf } from '../../../../cluster/contract.ts';
 import { describeReason } from '../../../cli/failure.ts';
 import { isKnownAddress } from '../../../client/http.ts';
-import { get, getText } from '../../../client/node-api.ts';
+import { get, getPath } from '../../../client/node-api.ts';
 import type { Member, Target } from '../../../client/targets.ts';
 import type { Group } from './majority.ts';
 
@@ -18,7 +18,7 @@ const answerMs = 3_000;
 
 async function askNode({ node, url }: Target): Promise<View | Silence> {
   const ask = async <Body>(path: string): Promise<Body> =>
-    JSON.parse(await getText(url, `/api/v1/cluster/${path}`, answerMs));
+    await getPath(url, `/api/v1/cluster/${path}`, answerMs);
   try {
     const [{ members }, partition] = await Promise.all([
       ask<ResponseOf<'getMembers'>>('members'),

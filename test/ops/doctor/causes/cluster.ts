@@ -21,6 +21,16 @@ export const clusterCauses: readonly Cause[] = [
     end: `${clear}; ${endWriter}`,
   },
   {
+    name: 'a rate limit on every node refuses the operator',
+    reports: ['cause-unknown cluster'],
+    shows: /refuses requests/,
+    make: each(
+      three,
+      `sed -i '/^auth_mode/a rate_limiting = true\\nrate_limits.requests_per_second = 1\\nrate_limits.burst = 2' /etc/engram/engram.toml; restart; served`,
+    ),
+    end: each(three, 'restore'),
+  },
+  {
     name: 'a flipped bit',
     reports: ['copies-differ cluster'],
     shows: /space-0/,
