@@ -58,7 +58,9 @@ export const steadySeconds = 65;
 
 /** Kinds that are the same trouble, seen in different ways. */
 const families: Partial<Record<Kind, Kind>> = {
-  restarted: 'crashing',
+  restarted: 'down',
+  crashing: 'down',
+  cut: 'down',
   refusals: 'serving',
   errors: 'serving',
   reads: 'writes',
