@@ -146,7 +146,9 @@ function compareWhole(context: Context, pair: Pair): readonly Change[] {
   const command = `sudo ${quoteWords('ls', '-l', posix.dirname(path))}`;
   const why = 'used by the service';
   if (isSecretPath(path)) {
-    const evidence = context.used.includes(path) ? { tie: ties.applied, why } : { tie: ties.none };
+    // Keys come and go while all is well.
+    const tie = isHealthy(context.now) ? ties.possible : ties.applied;
+    const evidence = context.used.includes(path) ? { tie, why } : { tie: ties.none };
     return [{ ...common, ...evidence, remedy: { reason: reasons.secret, command } }];
   }
   if (

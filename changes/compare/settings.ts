@@ -171,11 +171,6 @@ function restoreWhole(
   const isDropIn = /\.d\/[^/]+$/.test(path);
   const guarded = isDropIn ? edits : added;
   const reason = guarded.length > 0 ? findGuard(context, guarded) : undefined;
-  const hasMoved =
-    !isDropIn &&
-    context.data.some(
-      (folder) => context.before.files.has(folder) && !context.now.files.has(folder),
-    );
   return {
     object: path,
     what: file ? 'damaged or replaced' : 'deleted',
@@ -187,10 +182,9 @@ function restoreWhole(
     why: 'read for the service',
     clues: [path],
     isReadAtStart: true,
-    remedy:
-      reason || hasMoved
-        ? { reason: reason ?? reasons.data }
-        : { steps: [planWrite(path, file, old, old.text ?? '')], needsRestart: true },
+    remedy: reason
+      ? { reason }
+      : { steps: [planWrite(path, file, old, old.text ?? '')], needsRestart: true },
   };
 }
 

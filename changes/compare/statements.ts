@@ -72,17 +72,21 @@ export function listEdits(
   before: readonly Statement[],
   now: readonly Statement[],
 ): readonly Edit[] {
-  const code = before.filter(({ kind }) => kind !== 'comment');
   let [old, present] = [0, 0];
-  return diffArrays(code.map(identify), now.map(identify)).flatMap(({ added, removed, value }) => {
-    const part = removed
-      ? code.slice(old, old + value.length)
-      : now.slice(present, present + value.length);
-    old += added ? 0 : value.length;
-    present += removed ? 0 : value.length;
-    const edit = added ? 'added' : removed ? 'removed' : 'kept';
-    return part.map((one): Edit => ({ ...one, edit: one.kind === 'comment' ? 'kept' : edit }));
-  });
+  return diffArrays(before.map(identify), now.map(identify)).flatMap(
+    ({ added, removed, value }) => {
+      const part = removed
+        ? before.slice(old, old + value.length)
+        : now.slice(present, present + value.length);
+      old += added ? 0 : value.length;
+      present += removed ? 0 : value.length;
+      const edit = added ? 'added' : removed ? 'removed' : 'kept';
+      // Comments stay as they are now.
+      return part
+        .filter(({ kind }) => !removed || kind !== 'comment')
+        .map((one): Edit => ({ ...one, edit: one.kind === 'comment' ? 'kept' : edit }));
+    },
+  );
 }
 
 /** What follows a header in its own version of the file. */

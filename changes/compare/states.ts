@@ -9,7 +9,7 @@ import {
   sumText,
 } from '../model/snapshot.ts';
 import { compareAccess, compareAttributes } from './access.ts';
-import { type Context, createContext, listAddresses, type Subject } from './context.ts';
+import { type Context, createContext, isBelow, listAddresses, type Subject } from './context.ts';
 import { compareFiles, derived, isOwnSettings } from './files.ts';
 import { compareFirewall } from './firewall.ts';
 import { compareAddresses, compareLinks, compareShaping } from './interfaces.ts';
@@ -45,8 +45,26 @@ const comparisons = [
 ];
 const recentSeconds = 7 * 86_400;
 
+function hasLostData({ before, now, data }: Context): boolean {
+  const locate = (one: Snapshot, folder: string) =>
+    one.files.has(folder) &&
+    listFacts(one, 'mount')
+      .map((line) => line.replace(/ .*/, ''))
+      .filter((path) => isBelow(folder, path))
+      .join();
+  return (
+    !isHealthy(now) &&
+    data.some(
+      (folder) => before.files.has(folder) && locate(before, folder) !== locate(now, folder),
+    )
+  );
+}
+
 export function compareStates(context: Context): readonly Change[] {
-  return comparisons.flatMap((compare) => compare(context));
+  const changes = comparisons.flatMap((compare) => compare(context));
+  if (!hasLostData(context)) return changes;
+  const remedy = { reason: 'the data is not where it was, and the service would start without it' };
+  return changes.map((change) => ('steps' in change.remedy ? { ...change, remedy } : change));
 }
 
 /** A peer's state, without what differs between any two hosts. */

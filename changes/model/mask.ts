@@ -1,7 +1,7 @@
 // Makes text from a host fit to print.
 const hidden = '***';
 const secretName =
-  /pass|pwd?(?![a-z])|secret|token|credential|bearer|auth(?![_-]mode)|(?<![a-z])(?:pin|psk|dsn|salt|community)(?![a-z])|key(?!s)|cookie|webhook|licen[sc]e/i;
+  /pass|pwd?(?![a-z])|secret|token|credential|bearer|auth(?![_-]mode)|(?<![a-z])(?:pin|psk|dsn|salt|community)(?![a-z])|key|cookie|webhook|licen[sc]e/i;
 const systemPath = /^-?\/(?:etc|usr|var|opt|srv|run|mnt|tmp|s?bin|lib|dev|home)(?:\/[\w.@+*-]*)*$/;
 const plainValue =
   /^(?:[-*/,]*\d{0,5}(?:[KMGT%smhd]|ms|min)?|true|false|yes|no|on|off|\d+(?:\.\d+){3}(?:[:/]\d+)?)$/;

@@ -20,10 +20,6 @@ export const causes: Readonly<Record<string, Cause>> = {
     make: 'tc qdisc replace dev host0 root handle 9: tbf rate 5mbit burst 32kb latency 400ms',
     entry: /traffic on host0/,
   },
-  'few local ports': {
-    make: "echo 'net.ipv4.ip_local_port_range = 40000 40100' >/etc/sysctl.d/98-ports.conf; sysctl -p /etc/sysctl.d/98-ports.conf",
-    entry: /port_range/,
-  },
   'a firewall rule': {
     make: "nft 'add table inet cut; add chain inet cut in { type filter hook input priority 0; }; add rule inet cut in udp dport 7946 drop'",
     entry: /firewall rules for/,

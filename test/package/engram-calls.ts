@@ -8,6 +8,7 @@ export const alone: readonly Call[] = [
   ],
   ['engram-ops config pin', 'CLUSTER_NODES is not set', 2],
   ['engram-ops version check --from 0.1.0 --to 0.2.0', '0.2.0'],
+  ['runbook-changes revert hosts-3fa91c db-a --unit db', 'Expected --node or --dry-run', 2],
   ['engram-ops train', 'need a checkout', 2],
   [
     'engram key create --file keys.json --name ops --scope admin; engram key list --file keys.json',
@@ -114,6 +115,15 @@ export const inCluster: readonly Call[] = [
   ['engram-ops validate sign --by tester', 'signed by tester'],
   ['engram-ops validate verify', 'tester'],
   ['engram-ops node drain node-1 --retry; engram-ops node undrain node-1', 'node-1'],
+  [
+    'engram-ops changes install; engram-ops changes uninstall; engram-ops changes record',
+    'recorded 0 of',
+  ],
+  [
+    'engram-ops changes list; engram-ops changes revert hosts-3fa91c --dry-run',
+    /Nothing to try.*unchanged:/s,
+  ],
+  ['engram-ops changes undo hosts-3fa91c --node node-1', 'no systemd', 3],
   ['engram-ops node address node-1; engram-ops ssh node-1 echo hello', 'hello'],
   [
     'engram-ops maintenance begin --all --why test; engram-ops maintenance list; engram-ops maintenance end --all --why test; engram-ops maintenance check --all',
