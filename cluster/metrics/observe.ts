@@ -65,7 +65,12 @@ export function countClient(clients: RecentClients, finished: Finished): void {
   // These were refused before their key was known.
   if (principal === unauthenticated && (error?.status === 429 || error?.status === 503)) return;
   const { keyId, name } = principal;
-  clients.countRequest({ keyId, name, address, durationMs: isWork ? durationMs : null });
+  clients.countRequest({
+    keyId,
+    name,
+    address,
+    durationMs: isWork && principal !== unauthenticated ? durationMs : null,
+  });
 }
 
 const operationOfKind = { store: 'store', get: 'recall', delete: 'delete' } as const;

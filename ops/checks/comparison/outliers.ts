@@ -16,8 +16,8 @@ type Measure = {
 
 /** How many times the next node's figure it takes. */
 const factor = 2.5;
-/** Of one CPU: below this, a node's requests are not what makes it slow. */
-const busyPct = 30;
+/** Of the time, running or waiting for a CPU: below this, a node's requests are not what makes it slow. */
+const busyPct = 50;
 const connectionsMin = 200;
 
 function measureWait(
@@ -44,22 +44,22 @@ const causes: readonly Measure[] = [
   measureWait('throttled_pct', 'is throttled'),
   measureWait('memory_wait_pct', 'waits for memory'),
   {
+    // A host may have CPUs to spare.
+    read: ({ host }) => ((host?.cpu_wait_pct ?? 100) < 10 ? 0 : host?.busiest_unit?.cpu_pct),
+    least: 30,
+    describe: (value, { host }) => `${host?.busiest_unit?.name} uses ${value}% of a CPU there`,
+  },
+];
+
+/** What a client can do to a node as well: a busy process even sees the end of a sync late. */
+const effects: readonly Measure[] = [
+  {
     read: (node) => node.sync_ms,
     least: 50,
     describe: (ms) => `a write to its log takes ${ms} ms`,
   },
   measureWait('disk_wait_pct', 'waits for the disk'),
-  {
-    // A host may have CPUs to spare.
-    read: ({ host }) => ((host?.cpu_wait_pct ?? 100) < 10 ? 0 : host?.busiest_unit?.cpu_pct),
-    least: busyPct,
-    describe: (value, { host }) => `${host?.busiest_unit?.name} uses ${value}% of a CPU there`,
-  },
   measureWait('cpu_wait_pct', 'waits for a CPU'),
-];
-
-/** What a client can do to a node as well. */
-const effects: readonly Measure[] = [
   {
     read: (node) => node.late_pct,
     least: 50,
@@ -93,7 +93,10 @@ function findHeavyClient(
   nodes: readonly NodeFigures[],
   [first, next]: readonly ClientFigures[],
 ): readonly Outlier[] {
-  const isBusy = nodes.some(({ shed, cpu_pct }) => shed > 0 || cpu_pct >= busyPct);
+  const isBusy = nodes.some(
+    ({ shed, cpu_pct: cpu, host }) =>
+      shed > 0 || cpu + Math.min(host?.cpu_wait_pct ?? 0, 3 * cpu) >= busyPct,
+  );
   if (!isBusy || !first || !next || first.load_pct < Math.max(50, 2 * next.load_pct)) return [];
   const why = `${first.name ?? 'it'} causes ${first.load_pct}% of the load, from ${first.address}`;
   return [{ kind: 'client', name: first.client, why }];

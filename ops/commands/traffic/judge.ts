@@ -66,8 +66,10 @@ export function judgeTraffic(
   { isLate, isLimited, outlier }: Signs = {},
 ): TrafficVerdict | null {
   if (nodes.some(({ refused }) => refused > 0)) return { code: 'overloaded', node: null };
+  if (outlier?.kind === 'client' && nodes.some(({ errors }) => errors > 0))
+    return { code: 'overloaded', node: null };
   if (isLimited) return { code: 'rate-limited', node: null };
-  const disk = slowest(nodes, 'sync_ms', slowSyncMs);
+  const disk = outlier?.kind === 'client' ? undefined : slowest(nodes, 'sync_ms', slowSyncMs);
   if (disk !== undefined) return { code: 'slow-disk', node: disk };
   const cause = outlier?.kind === 'node' ? outlier.name : undefined;
   const [failing] = nodes.toSorted((left, right) => right.errors - left.errors);

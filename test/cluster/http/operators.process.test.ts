@@ -124,6 +124,19 @@ test('the lag of a replica that does not answer is the age of what it lacks', as
   }
 });
 
+test('a primary that does not report in time has a row in the lag', async () => {
+  const hasRow = async (): Promise<boolean> => {
+    const late = await primary(cluster.node(0));
+    const asked = cluster.nodes.find((node) => node !== late) ?? late;
+    late.signal('SIGSTOP');
+    const rows = await asked
+      .get('getReplicationLag', endpoints.getReplicationLag.path)
+      .finally(() => late.signal('SIGCONT'));
+    return rows.some(({ unanswered, primary_node: node }) => unanswered && node === late.id);
+  };
+  await waitUntil(hasRow, 30_000, 'the row of the late primary');
+});
+
 test('metrics are text for everybody, and JSON for who asks for it', async () => {
   const node = cluster.node(0);
   const json = await node.ask('GET', '/metrics', undefined, { accept: 'application/json' });

@@ -259,3 +259,17 @@ test.each([
   }
   expect(reports()).toEqual(expected);
 });
+
+test('seeds that do not resolve come before the majority that is lost without them', () => {
+  const { facts, host, reports } = cluster();
+  for (const { api } of facts.nodes) Object.assign(api.partition ?? {}, { majority: false });
+  host('db-a').network.names['db-b'] = [];
+  expect(reports()).toEqual(['name-unresolved db-a', 'majority-lost cluster']);
+});
+
+test('a failed service has its last error quoted, whoever wrote it', () => {
+  const { facts, host, stop } = cluster();
+  stop('db-b', 'failing');
+  host('db-b').log = ['T wrapper: 3: vault: not found', 'T engram.service: Failed with result'];
+  expect(diagnose(facts)[0]?.evidence).toContain('Last error, at T: wrapper: 3: vault: not found');
+});

@@ -1,0 +1,43 @@
+// `alert check` as a command, on a cluster without clients.
+import { expect, onTestFinished, test } from 'vitest';
+import { conditions } from '../../../ops/checks/condition/alerts.ts';
+import { needsPrograms } from '../../support/needs.ts';
+import { createOps } from '../support/ops.ts';
+
+async function startCluster(...more: readonly string[]) {
+  const ops = await createOps();
+  onTestFinished(() => ops.dispose());
+  await ops.json(['cluster', 'up', '--nodes', '3', '--json', ...more]);
+  return { ops, check: (line: string) => ops.run(['alert', 'check', ...line.split(' ')]) };
+}
+
+const saying = (code: number, text: string) => ({ code, out: expect.stringContaining(text) });
+
+test('a stopped node is still wrong, and what only it knows cannot be measured', async () => {
+  const { ops, check } = await startCluster();
+  expect(await check('EngramNodeDown,EngramClockSkew')).toMatchObject(
+    saying(0, 'The condition is over\n'),
+  );
+  await ops.run(['node', 'stop', 'node-2']);
+  expect(await check('EngramNodeDown')).toMatchObject(
+    saying(1, 'suspect: node-2 is down\nStill wrong: 1 symptom\n'),
+  );
+  expect(await check('EngramClockSkew')).toMatchObject(saying(3, 'Could not measure: node-2'));
+  expect(await check('EngramWatchdog --within 1h')).toMatchObject(saying(3, 'needs Prometheus'));
+  expect((await check('constructor')).code).toBe(2);
+});
+
+test('Prometheus evaluates the condition of every alert', {
+  ...needsPrograms('prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'),
+  tags: 'full',
+  timeout: 240_000,
+}, async () => {
+  const { check } = await startCluster('--monitoring', '--keys', '--tls');
+  expect(await check('service EngramWatchdog --within 90s')).toMatchObject(
+    saying(0, 'and Prometheus'),
+  );
+  const all = JSON.parse((await check(`${Object.keys(conditions).join()} --json`)).out);
+  expect(all.measured_from).toContain('Prometheus');
+  expect(all.symptoms).toContainEqual(expect.objectContaining({ kind: 'snapshot' }));
+  expect(all.symptoms).not.toContainEqual(expect.objectContaining({ kind: 'monitoring' }));
+});

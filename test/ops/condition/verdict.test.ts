@@ -1,0 +1,161 @@
+import { expect, test } from 'vitest';
+import { measureNode } from '../../../ops/checks/comparison/figures.ts';
+import { readHostLoad } from '../../../ops/checks/comparison/hosts.ts';
+import { findOutliers } from '../../../ops/checks/comparison/outliers.ts';
+import { findSuspect } from '../../../ops/checks/comparison/suspect.ts';
+import type { Look, Reading } from '../../../ops/checks/condition/look.ts';
+import { parseMetrics } from '../../../ops/checks/condition/metrics.ts';
+import { dropRepeats, serviceKinds } from '../../../ops/checks/condition/symptom.ts';
+import { judgeLooks, listGaps, type Question } from '../../../ops/checks/condition/verdict.ts';
+
+const ids = ['a', 'b', 'c'];
+
+/** Counters are totals since the start. */
+type State = Partial<Record<'writes' | 'late' | 'far' | 'errors' | 'resent', number>> & {
+  readonly seen?: readonly string[];
+  readonly misses?: Reading['misses'];
+};
+/** Null: it is down. */
+type Story = (second: number, node: string) => State | null;
+
+function buildReading(node: string, second: number, state: State): Reading {
+  const {
+    writes = 2 * second,
+    far = 0,
+    late = far,
+    errors = 0,
+    resent = 0,
+    seen = ids,
+    misses = [],
+  } = state;
+  const time = 'engram_memory_operation_duration_seconds';
+  const metrics = parseMetrics(`engram_cluster_partition_total 3
+engram_cluster_partition_reachable ${seen.length}
+${ids.map((id) => `engram_cluster_member_state{member="${id}"} ${seen.includes(id) ? 0 : 2}`).join('\n')}
+engram_operations_total ${writes}
+engram_operation_errors_total ${errors}
+engram_tcp_sent_segments_total ${70 * second}
+engram_tcp_retransmitted_segments_total ${resent}
+${time}_count{operation="store"} ${writes}
+${time}_bucket{le="0.05",operation="store"} ${writes - late}
+${time}_bucket{le="0.2",operation="store"} ${writes - far}`);
+  return { node, metrics, misses, between: [0, 0], isWritable: true, recent: null, missing: [] };
+}
+
+function watch(story: Story, proof: Question['proof'] = 'normal') {
+  const looks: Look[] = [];
+  for (let at = 0; ; at += 1) {
+    const all = ids.map((node) => ({ node, state: story(at, node) }));
+    const look = {
+      at,
+      readings: all.flatMap(({ node, state }) => (state ? buildReading(node, at, state) : [])),
+      silent: all.flatMap(({ node, state }) => (state ? [] : { node, why: 'refused' })),
+    };
+    looks.push(look);
+    const symptoms = judgeLooks(looks, { kinds: serviceKinds, proof, isExcused: () => false });
+    if (symptoms === undefined) continue;
+    const figures = look.readings.map((one) => measureNode(looks, one, null));
+    const suspect = findSuspect(symptoms, look, findOutliers(figures, []));
+    return {
+      look,
+      figures,
+      seconds: at,
+      kinds: dropRepeats(symptoms).map(({ kind }) => kind),
+      suspect,
+    };
+  }
+}
+
+test('a glance at a healthy cluster is one look, but not after a bad minute', () => {
+  expect(watch(() => ({}), 'glance')).toMatchObject({ seconds: 0, kinds: [] });
+  expect(watch(() => ({ errors: 9 }), 'glance')).toMatchObject({ seconds: 5, kinds: [] });
+});
+
+test.each<[string, Story]>([
+  ['a cluster without clients', () => ({ writes: 0 })],
+  ['a few writes just over the objective', (at) => ({ late: Math.floor(at / 3) })],
+  ['one stall', (at) => ({ writes: 100 * at, far: at > 3 ? 90 : 0 })],
+  ['the errors of a failover', (at) => ({ errors: Math.min(at, 4) })],
+  ['one missed scrape', (at, node) => (at === 5 && node === 'b' ? null : {})],
+])('%s is no symptom', (_, story) => {
+  expect(watch(story).kinds).toEqual([]);
+});
+
+test.each<[string, Story]>([
+  ['2 % of many writes are late', (at) => ({ writes: 50 * at, late: at })],
+  ['the few writes of probes are all late', (at) => ({ writes: at >> 2, late: at >> 2 })],
+])('latency is a symptom if %s', (_, story) => {
+  expect(watch(story)).toMatchObject({ kinds: ['writes'], suspect: null });
+});
+
+test('of nodes that are all slow, the one that retransmits most is the suspect', () => {
+  const lossy: Story = (at, node) => ({ far: at >> 1, resent: at * (node === 'b' ? 6 : 3) });
+  expect(watch(lossy).suspect).toEqual({ kind: 'running', name: 'b' });
+});
+
+test('the count falls with each node that returns, and only the last one is a suspect', () => {
+  const results = [0, 1, 2, 3]
+    .map((count) => ids.slice(0, count))
+    .map((seen) => watch((_, node) => (seen.includes(node) ? { seen } : null)));
+  expect(results.map(({ kinds }) => kinds.length)).toEqual([7, 5, 2, 0]);
+  expect(results.map(({ suspect }) => suspect)).toEqual([
+    null,
+    null,
+    { kind: 'down', name: 'c' },
+    null,
+  ]);
+});
+
+test('the node that is cut off is the suspect, and not those that miss it', () => {
+  const { suspect } = watch((_, node) => ({ seen: node === 'a' ? ['a'] : ['b', 'c'] }));
+  expect(suspect).toEqual({ kind: 'down', name: 'a' });
+});
+
+test('the primary whose reads fail is the suspect, and not the nodes that forward them', () => {
+  const misses = [{ status: 503, why: '', primary: 'c' }];
+  expect(watch((_, node) => (node === 'c' ? {} : { misses })).suspect?.name).toBe('c');
+});
+
+test('refusals on two nodes are two symptoms without a suspect', () => {
+  const refused: Story = (_, node) => (node === 'a' ? {} : { misses: [{ status: 429, why: '' }] });
+  expect(watch(refused)).toMatchObject({ kinds: ['refusals', 'refusals'], suspect: null });
+});
+
+test('a silent node leaves its disk unknown, but not the majority', () => {
+  const { look } = watch((_, node) => (node === 'c' ? null : { seen: ['a', 'b'] }));
+  expect(listGaps(look, ['disk'])).toContain('c cannot be scraped (refused)');
+  expect(listGaps(look, ['majority'])).toEqual([]);
+});
+
+test.each([
+  [20, ['report.service uses 90% of a CPU there']],
+  [0, []],
+])('a busy unit is named only if the node waits for a CPU: %d percent', (wait, reasons) => {
+  const sample = (at: number, busy: number) => `time ${at}
+system.slice/report.service/cpu.stat:usage_usec ${at * busy * 10_000}
+system.slice/engram.service/cpu.pressure ${at * wait * 10_000}
+`;
+  const nodes = watch(() => ({})).figures.map((one, index) => ({
+    ...one,
+    host: readHostLoad(sample(0, 0) + sample(3, index === 0 ? 90 : 1)),
+  }));
+  expect(findOutliers(nodes, []).map(({ why }) => why)).toEqual(reasons);
+});
+
+test.each([
+  [70, 'reader'],
+  [10, 'a'],
+])('slow syncs at %d percent of a CPU are blamed on %s', (cpu_pct, name) => {
+  const nodes = watch(() => ({})).figures.map((one, index) => ({
+    ...one,
+    ...(index === 0 ? { cpu_pct, sync_ms: 90 } : { sync_ms: 9 }),
+  }));
+  const clients = Object.entries({ reader: 80, app: 20 }).map(([client, load_pct]) => ({
+    client,
+    load_pct,
+    name: null,
+    address: client,
+    requests: load_pct,
+  }));
+  expect(findOutliers(nodes, clients)[0]?.name).toBe(name);
+});
