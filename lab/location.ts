@@ -8,5 +8,9 @@ export function scriptPath(
   return fileURLToPath(new URL(`../lab/${folder}/${name}`, import.meta.url));
 }
 
+export function bundlePath(program: string): string {
+  return fileURLToPath(new URL(`../build/${program}.cjs`, import.meta.url));
+}
+
 /** Starts the running `runbook-lab` again. */
 export const labProgram = [process.execPath, process.argv[1] ?? ''] as const;

@@ -5,6 +5,7 @@ import { firewallPackages } from '../lived-in/habits.ts';
 import { provideDebian } from '../machines/debian.ts';
 import { providePackages } from '../machines/packages.ts';
 import { probeMachines } from '../machines/probe.ts';
+import { provideProgram } from '../machines/program-layer.ts';
 import { labsFolder, layersFolder } from '../state/labs.ts';
 import type { LabSpec } from '../supervisor/protocol.ts';
 import { LabError } from '../system/error.ts';
@@ -30,8 +31,9 @@ export async function prepare({ hosts }: LabPlan): Promise<LabSpec['layers']> {
   // Another seed needs other firewalls.
   if (hosts.some(({ furnishing }) => furnishing))
     await Promise.all(Object.values(firewallPackages).map(provide));
-  for (const { name, packages, furnishing } of hosts)
+  for (const { name, packages, programs = [], furnishing } of hosts)
     layers[name] = [
+      ...(await Promise.all(programs.map((program) => provideProgram(debian, program)))),
       ...new Set([
         ...(await provide(packages)).slice(0, -1),
         ...(await provide(firewallPackages[furnishing?.firewall ?? 'none'])),

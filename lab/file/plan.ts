@@ -15,6 +15,8 @@ export type PlannedHost = {
   readonly group: string;
   readonly address: string;
   readonly packages: readonly string[];
+  /** Of this package. */
+  readonly programs?: readonly string[];
   readonly files: readonly PlannedFile[];
   readonly setup: string | undefined;
   readonly service: Service | undefined;

@@ -27,6 +27,7 @@ export type ReadOptions = {
   readonly onNote?: (note: string) => void;
 };
 
+type HostEntry = Contents & Partial<LabFile['hosts'][string] & LabFile['operator']>;
 type Groups = ReadonlyMap<string, readonly string[]>;
 
 export function readLab(path: string, options: ReadOptions = {}): LabPlan {
@@ -43,7 +44,7 @@ export function readLab(path: string, options: ReadOptions = {}): LabPlan {
   const hosts: PlannedHost[] = [];
   const add = (
     at: KeyPath,
-    { packages, files, setup, service, livedIn }: Contents & Partial<LabFile['hosts'][string]>,
+    { packages, files, setup, service, livedIn, programs }: HostEntry,
     more: readonly PlannedFile[] = [],
   ): void => {
     const group = String(at.at(-1));
@@ -59,6 +60,7 @@ export function readLab(path: string, options: ReadOptions = {}): LabPlan {
         group,
         address,
         packages,
+        ...(programs && { programs }),
         setup,
         service,
         variables,

@@ -82,11 +82,20 @@ export const labFileSchema = z.strictObject({
       group,
     )
     .describe('Groups of identical hosts. They are set up in this order.'),
-  operator: z.strictObject(contents).prefault({}).describe('The host on which pages run.'),
+  operator: z
+    .strictObject({
+      ...contents,
+      programs: z
+        .array(z.enum(['runbook-changes']))
+        .default([])
+        .describe('Programs of this package that the pages use.'),
+    })
+    .prefault({})
+    .describe('The host on which pages run.'),
   ready: script.describe("A command that succeeds on the operator's host once the system works."),
   monitoring: monitoring.optional().describe('The host that watches the others in a drill.'),
 });
 
 export type LabFile = z.infer<typeof labFileSchema>;
-export type Contents = LabFile['operator'];
+export type Contents = Omit<LabFile['operator'], 'programs'>;
 export type Service = z.infer<typeof service>;

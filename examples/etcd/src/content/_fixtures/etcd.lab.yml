@@ -1,5 +1,10 @@
 operator:
   packages: [etcd-client, zsh]
+  programs: [runbook-changes]
+  files:
+    /usr/local/bin/etcd-changes: ../../../bin/etcd-changes
+    /usr/local/bin/etcd-check: ../../../bin/etcd-check
+    /usr/local/bin/etcd-restart: ../../../bin/etcd-restart
   setup: |
     cd /mnt/shared
     issue() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj "/CN=$1" -keyout "$1.key" -out "$1.pem" "${@:2}"; }
@@ -11,6 +16,7 @@ operator:
     cat > /etc/profile.d/etcd.sh <<END
     export ETCDCTL_ENDPOINTS=$(printf 'https://%s:2379\n' $LAB_HOSTS_ETCD | paste -sd,)
     export ETCDCTL_CACERT=/etc/etcd/ca.pem ETCDCTL_CERT=/etc/etcd/client.pem ETCDCTL_KEY=/etc/etcd/client.key
+    $(! grep -qw monitoring /etc/hosts || echo export PROMETHEUS_URL=http://monitoring:9090)
     END
 
 hosts:
@@ -29,7 +35,7 @@ hosts:
     count: 0
     service: { unit: etcd, start: false }
 
-ready: etcdctl endpoint health
+ready: etcdctl endpoint health && etcd-changes install --data /var/lib/etcd/default
 
 monitoring:
   prometheus: ../../../monitoring/prometheus.yml
