@@ -96,7 +96,13 @@ async function connectToHosts(options: Options): Promise<Connection> {
 }
 
 export async function listNodeChanges(options: Options): Promise<void> {
-  const inquiry = await prepareInquiry(await connectToHosts(options), options);
+  const connection = await connect(options);
+  if (connection.statefulSet) {
+    const { listPodChanges } = await import('./pods.ts');
+    const { json, text } = await listPodChanges(connection.statefulSet, options.node);
+    return printReport({ json, lines: [text] }, options);
+  }
+  const inquiry = await prepareInquiry(connection, options);
   printReport(await listChanges(inquiry).catch(throwAsFailure), options);
 }
 

@@ -1,5 +1,5 @@
 // Ranks the changes, and words the answer. Pure functions.
-import { visibleText } from '../../../../cluster/contract/functions.ts';
+import { quoteText } from '../../../../changes/index.ts';
 import { withoutSecrets } from '../../../checks/without-secrets.ts';
 import { hideAssignments } from './diff.ts';
 import { type Facts, type PodChange, ties } from './facts.ts';
@@ -15,18 +15,18 @@ export function reportChanges(facts: Facts, node: string | undefined) {
     .filter(({ pods }) => node === undefined || pods.length === 0 || pods.includes(node))
     .map((change) => ({
       ...change,
-      what: quoteText(change.what),
-      who: change.who && quoteText(change.who),
-      diff: change.diff.map(quoteText),
+      what: showText(change.what),
+      who: change.who && showText(change.who),
+      diff: change.diff.map(showText),
     }));
   const pods = facts.members
     .filter(({ name, health }) => health !== 'ready' && name === (node ?? name))
     .map(({ name, health, lastError }) => ({
       name,
       health,
-      lastError: quoteText(hideAssignments(lastError)),
+      lastError: showText(hideAssignments(lastError)),
     }));
-  const unchecked = facts.unchecked.map(quoteText);
+  const unchecked = facts.unchecked.map(showText);
   const advice = giveAdvice(changes[0]);
   const lines = [
     ...pods.map(({ name, health, lastError }) => `${name} is ${health}: ${lastError}`),
@@ -80,10 +80,6 @@ function giveAdvice(first: PodChange | undefined): string {
     : `Ask the owner: ${nameChange(first)}`;
 }
 
-/** Pages decide by the words of the advice, so text from the cluster must not contain them. */
-function quoteText(text: string): string {
-  return visibleText(withoutSecrets(text).replaceAll(/\s+/g, ' ').slice(0, 500)).replaceAll(
-    /Template to go|Ask the owner|Nothing to try|Worth trying/g,
-    (words) => words.replaceAll(' ', '_'),
-  );
+function showText(text: string): string {
+  return quoteText(withoutSecrets(text));
 }
