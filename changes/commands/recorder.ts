@@ -12,6 +12,7 @@ export type RecorderReport = Report & {
 
 const sentences: Readonly<Record<string, string>> = {
   recorded: 'has a new record',
+  pending: 'its settings were edited after its last start, so they are untested',
   kept: 'keeps its records',
   unhealthy: 'the service is not healthy, so the next healthy start makes the record',
   'no-recorder': 'has no recorder; `install` adds it',

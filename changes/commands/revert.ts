@@ -117,6 +117,9 @@ export async function revertChange(
     lines: [
       ...notes,
       ...hosts.flatMap(({ host, diff }) => [`${host}:`, ...diff.map((line) => `    ${line}`)]),
+      ...(first.diff.some((line) => /^- .*(?:0\.0\.0\.0|\[::\])/.test(line))
+        ? ['the service will listen on all addresses again']
+        : []),
       ...(first.owner ? [`tell ${quoteBytes(first.owner)}, whom the file names`] : []),
       `${result} on ${hosts.map(({ host }) => host).join(' ')}`,
       restart,

@@ -26,6 +26,7 @@ function weighLine(context: Context, line: string): number {
     ? /drop|reject|[ds]nat|redirect|masquerade| set |limit|notrack|queue/i
     : /accept/i;
   if (!hinders.test(rule) || /forward\S*: |-A FORWARD/i.test(line)) return ties.none;
+  if (isNew && /accept$|jump \S+$/.test(rule)) return ties.remote;
   const [, not, ports] = /[sd]ports? (!= )?(\{.*?\}|\S+)/.exec(rule) ?? [];
   const device = readOption(rule, '[io]if(?:name)?|-[io]')?.replaceAll('"', '');
   const hasAddress = findNetworks(rule).length > 0;

@@ -127,6 +127,15 @@ function judgeSetting({ unit, settings, now }: Context, group: Group): Verdict {
   const isCosmetic = group.every((edit) =>
     /(?<![a-z])(?:log|logging|description|labels?)(?![a-z])/i.test(nameEdit(edit)),
   );
+  // DB_POOL_SIZE is `--pool-size` in an error.
+  const options = isRead
+    ? variables.map((name) =>
+        name
+          .toLowerCase()
+          .replace(/^[^_]*/, '-')
+          .replaceAll('_', '-'),
+      )
+    : [];
   const words = group.flatMap((edit) => [
     ...(edit.kind === 'other' ? [] : [nameEdit(edit), /[_-]/.test(edit.name) ? edit.name : '']),
     ...(edit.edit === 'added'
@@ -136,7 +145,7 @@ function judgeSetting({ unit, settings, now }: Context, group: Group): Verdict {
   return {
     tie: isRead ? (isCosmetic ? ties.possible : ties.applied) : ties.remote,
     why: isRead ? 'read by the service' : undefined,
-    clues: words.filter((word) => word.length > 3),
+    clues: [...words, ...options].filter((word) => word.length > 3),
     isReadAtStart: readProperty(now, 'CanReload') !== 'yes',
   };
 }

@@ -66,7 +66,11 @@ export function parseStatements(file: string, hasTrailingComments: boolean): rea
   return statements;
 }
 
-const identify = (one: Statement): string => `${one.kind} ${keyOf(one)} ${one.value}`;
+const tightenList = (value: string): string =>
+  value.startsWith('[')
+    ? value.replace(new RegExp(`(${quoted.source})|, ?(?=\\])| `, 'g'), '$1')
+    : value;
+const identify = (one: Statement): string => `${one.kind} ${keyOf(one)} ${tightenList(one.value)}`;
 
 export function listEdits(
   before: readonly Statement[],
@@ -118,6 +122,13 @@ export function revertEdits(edits: readonly Edit[], chosen: readonly Edit[]): st
   const isChosen = (one: Edit): boolean => {
     if (chosen.includes(one)) return true;
     if (one.kind !== 'header') return false;
+    // Lines that somebody appends to a drop-in later need its header.
+    if (
+      one.edit === 'added' &&
+      /^(?:Service|Unit|Slice)$/.test(one.section) &&
+      one === edits.find(({ kind }) => kind === 'header')
+    )
+      return false;
     const members = listMembers(edits, one);
     return members.some(isChosen) && (one.edit === 'removed' || members.every(isChosen));
   };

@@ -80,7 +80,7 @@ function adaptPeer(peer: Snapshot, now: Snapshot): Snapshot {
         (text, name, at) => text.replaceAll(name, ours[at] ?? name),
         line,
       );
-      return renamed !== line && !own.includes(line) ? renamed : line;
+      return own.includes(renamed) ? renamed : line;
     });
   const files = [...peer.files].map(([path, file]): [string, FileEntry] => {
     const own = now.files.get(path);
@@ -111,7 +111,7 @@ export function guessChanges(
 ): { readonly context: Context; readonly changes: readonly Change[] } {
   const peer = surveys.find((one) => one.now !== now && isHealthy(one.now));
   const context = createContext(subject, peer ? adaptPeer(peer.now, now) : now, now, surveys);
-  const remedy = { reason: 'the host has no record to go back to' };
+  const remedy = { reason: 'the host has no record of a healthy state' };
   const differences = compareStates(context).map((change) => ({
     ...change,
     what: peer ? `${change.what}, compared with a peer` : change.what,

@@ -17,7 +17,7 @@ sum_facts() {
 # Twelve records, six of them from the last day: a restart loop replaces its own. The last planned one always stays.
 prune_records() {
   list_records | awk -F - -v now="$(date +%s)" '{ name[NR] = $0; today += $1 / 1000 > now - 86400 } $2 == "planned" { planned = NR }
-    END { if (today > 6) print name[planned == NR - 1 ? NR - 2 : planned ? (planned > NR - today + 1 ? NR - today + 1 : NR - 1) : NR - 1]
+    END { if (today > 6) print name[(planned > NR - today + 1) ? NR - today + 1 : NR - 1]
           else if (NR > 12) print name[planned == 1 ? 2 : 1] }' |
     while read -r name; do rm -r "$STORE/records/${name:?}"; done
 }
@@ -44,8 +44,8 @@ write_record() (
 # Runs beside each start of the service, for at most half an hour.
 record_start() {
   tries=0
-  while [ $((tries += 1)) -le 200 ]; do
-    sleep $((tries <= 20 ? 1 : 10))
+  while [ $((tries += 1)) -le 600 ]; do
+    sleep $((tries <= 20 ? 1 : 3))
     case $(systemctl is-active "$UNIT.service") in inactive | failed) return 0 ;; esac
     if is_healthy && write_record start; then return 0; fi
   done
@@ -53,7 +53,11 @@ record_start() {
 
 record_planned() {
   if [ ! -e "$STORE/profile" ]; then echo no-recorder
-  elif is_healthy; then write_record planned && echo recorded
+  elif is_healthy; then
+    write_record planned || return
+    awk -F '\t' '$2 ~ /^Started=/ { started = substr($2, 9) + 1 } $1 == "config" && $2 !~ /key/ { own[$2] = 1 }
+      $1 == "file" && own[$2] && $7 > started { print "pending"; exit }' "$STORE/records/$(list_records | tail -n 1)/facts"
+    echo recorded
   else
     # Nobody may go back across this work, even without a record of it.
     list_records | tail -n 1 >"$STORE/superseded"

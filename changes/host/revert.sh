@@ -14,7 +14,7 @@ replace_file() {
   draft=${1%/*}/.runbook-changes-$$
   reload=true
   case $1 in */systemd/*) ! may_reload || reload='systemctl daemon-reload' ;; esac
-  if [ ! -e "$2" ]; then rm "$1" && $reload; return; fi
+  if [ ! -e "$2" ]; then rm "$1" && { $reload || true; }; return; fi
   if [ -e "$1" ]; then cp -a --remove-destination "$1" "$draft"; else install -D -o "${3%:*}" -g "${3#*:}" -m "$4" /dev/null "$draft"; fi &&
     dd if="$2" of="$draft" oflag=nofollow conv=fsync status=none && mv -fT "$draft" "$1" && { $reload || true; } && return
   rm -f "$draft"
@@ -46,7 +46,10 @@ set_access() {
   [ -e "$1" ] || return 0
   case $(stat -c '%U:%G:%a %u:%g:%a %U:%g:%a %u:%G:%a' "$1" | sed 's/.*/ & /') in
     *" $3 "*) ;;
-    *" $2 "*) chown -h "${3%:*}" "$1" && [ ! -L "$1" ] && chmod "00${3##*:}" "$1" ;;
+    *" $2 "*)
+      [ ! -L "$1" ] && chown -h "${3%:*}" "$1" || return
+      chmod "00${3##*:}" "$1" || { chown -h "${2%:*}" "$1"; return 1; }
+      ;;
     *) refuse "the owner or mode of $1 has changed again" ;;
   esac
 }

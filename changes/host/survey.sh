@@ -7,7 +7,7 @@ keep_wanted() {
 }
 
 print_logs() {
-  if is_healthy; then printf 'run\tHealthy=yes\n'; fi
+  journalctl -q -u "$UNIT.service" -p err -n 10 -o short-unix --no-hostname | cut -c 1-2000 | tag severe
   journalctl -q -u "$UNIT.service" -n 200 -o short-unix --no-hostname | cut -c 1-2000 | tag log
   journalctl -q -t sudo -n 1500 -o short-unix --no-hostname | grep COMMAND= | grep -v runbook-changes | cut -c 1-400 | tag sudo
   tail -n 2000 /var/log/dpkg.log | grep -E '^[^ ]+ [^ ]+ (install|upgrade|remove) ' | tail -n 50 | tag installed
@@ -18,7 +18,9 @@ print_logs() {
 
 print_survey() {
   records=$(list_records)
-  now=$(print_facts "$(cat "$STORE"/records/*/facts | sed -nE "s/^(config|program|uses|data)$tab//p" | sort -u)")
+  earlier=$(cat "$STORE"/records/*/facts | sed -nE "s/^(config|program|uses|data)$tab//p" | sort -u)
+  # The health check runs meanwhile, because it is slow on a sick host.
+  now=$({ is_healthy && printf 'run\tHealthy=yes\n'; } | { print_facts "$earlier" </dev/null; cat; })
   # Most facts are the same everywhere, and are sent once.
   parts=$({
     for name in $records; do printf 'part\t%s\n' "$name"; cat "$STORE/records/$name/facts"; done

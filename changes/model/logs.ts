@@ -26,6 +26,7 @@ function parseLog(now: Snapshot, kind: string): readonly LogLine[] {
 export function listErrors(now: Snapshot): readonly LogLine[] {
   const lines = parseLog(now, 'log');
   const isRunning = readProperty(now, 'SubState') === 'running';
+  const hasFailed = /^(?:failed|auto-restart)/.test(readProperty(now, 'SubState'));
   const starts = lines.filter(
     ({ source, text }) => source === 'systemd' && /^Start(?:ing|ed) /.test(text),
   );
@@ -36,9 +37,24 @@ export function listErrors(now: Snapshot): readonly LogLine[] {
       !lines[at - 1]?.text.includes('Scheduled restart'),
   );
   const since = Math.max(starts.at(-4)?.at ?? 0, lastOrder?.at ?? 0, isRunning ? now.at - 900 : 0);
-  return lines
+  // A service that gives its lines priorities has said which of them count.
+  const lastOwn = lines.findLast(({ source }) => source !== 'systemd')?.at ?? 0;
+  const severe = parseLog(now, 'severe').findLast(
+    ({ at, source }) => source !== 'systemd' && at >= Math.max(since, lastOwn - 10),
+  );
+  const counted =
+    severe && !isRunning
+      ? [...lines.filter(({ source }) => source === 'systemd'), severe].sort(
+          (left, right) => left.at - right.at,
+        )
+      : lines;
+  return counted
     .filter(({ at, text }) => at >= since && !/level"?[:=] ?"?(?:info|debug)/i.test(text))
-    .filter(({ source, text }) => trouble.test(text) || (!isRunning && source !== 'systemd'))
+    .filter(
+      ({ source, text }) =>
+        trouble.test(text) ||
+        (!isRunning && source !== 'systemd' && (severe !== undefined || hasFailed)),
+    )
     .slice(-60);
 }
 

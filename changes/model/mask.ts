@@ -35,7 +35,7 @@ export function maskLine(line: string): string {
       option !== undefined ||
       /^--user$/.test(name ?? word ?? '') ||
       secretName.test(name ?? word ?? '');
-    if (isSecret && !systemPath.test(unquote(value)))
+    if (isSecret && !/^(?:true|false)$/.test(unquote(value)) && !systemPath.test(unquote(value)))
       return maskTokens(line.slice(0, index + whole.length)) + hidden;
   }
   return maskTokens(line);

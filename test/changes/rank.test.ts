@@ -166,3 +166,15 @@ test('nothing is offered that would start the service without its data', () => {
   const now = { facts: ['run\tHealthy=no', 'run\tLoadState=loaded', 'run\tActiveState=inactive'] };
   expect(examine(before, now).offered).toEqual([]);
 });
+
+test('a line of high priority outweighs those that only echo the settings', () => {
+  const fatal = '1001.2 db[1]: --pool-size is too small';
+  const facts = [
+    'run\tSubState=failed',
+    'log\t1001.1 db[1]: using DB_COLOUR=red',
+    `log\t${fatal}`,
+    `severe\t${fatal}`,
+  ];
+  const files = { [config]: 'rate = 900\nDB_COLOUR=red\nDB_POOL_SIZE=0\n' };
+  expect(examine(good, { files, facts }).offered).toEqual(['DB_POOL_SIZE']);
+});
