@@ -53,6 +53,15 @@ function previewRevert({ diff, remedy, object }: Finding): readonly string[] {
   return [...lines, ...commands].map(quoteBytes);
 }
 
+function listCautions({ diff, owner }: Finding): readonly string[] {
+  return [
+    ...(diff.some((line) => /^- .*(?:0\.0\.0\.0|\[::\])/.test(line))
+      ? ['the service will listen on all addresses again']
+      : []),
+    ...(owner ? [`tell ${quoteBytes(owner)}, whom the file names`] : []),
+  ];
+}
+
 export async function revertChange(
   inquiry: Inquiry,
   id: string,
@@ -117,10 +126,7 @@ export async function revertChange(
     lines: [
       ...notes,
       ...hosts.flatMap(({ host, diff }) => [`${host}:`, ...diff.map((line) => `    ${line}`)]),
-      ...(first.diff.some((line) => /^- .*(?:0\.0\.0\.0|\[::\])/.test(line))
-        ? ['the service will listen on all addresses again']
-        : []),
-      ...(first.owner ? [`tell ${quoteBytes(first.owner)}, whom the file names`] : []),
+      ...listCautions(first),
       `${result} on ${hosts.map(({ host }) => host).join(' ')}`,
       restart,
     ],
