@@ -9,12 +9,19 @@ import { pageNeeds } from './pages.ts';
 const root = resolve(import.meta.dirname, '../../..');
 /** They work on any server. */
 const general = ['api', 'conformance'];
+/** Commands use these if a server has them. */
+const optional = /\/cluster\/clients$|^engram_(tcp|rate_limited)_/;
 
 export function needsFile(): GeneratedFile {
   const commands = new Map([...commandNeeds(root)].filter(([name]) => !general.includes(name)));
   const sorted = (all: ReadonlyMap<string, readonly string[]>) =>
     Object.fromEntries(
-      [...all.keys()].sort().map((name) => [name, [...new Set(all.get(name))].sort()]),
+      [...all.keys()]
+        .sort()
+        .map((name) => [
+          name,
+          [...new Set(all.get(name))].filter((need) => !optional.test(need)).sort(),
+        ]),
     );
   const needs = {
     commands: sorted(commands),
