@@ -17,6 +17,8 @@ const optionsSchema = z
     groups: z.record(z.string(), z.string()).default({}),
     /** An Astro component to show below each alert of a page. It gets the alert as its `name` property. */
     alertDetails: z.string().optional(),
+    /** An Astro component to show on the status page, below the table of runbooks. */
+    statusDetails: z.string().optional(),
     /** Results to show for the alerts whose drill has not run in this checkout. */
     shippedDrills: z.string().optional(),
     /** The folder with the SVG files that `<!-- drawing: NAME -->` names. */

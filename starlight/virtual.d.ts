@@ -4,5 +4,6 @@ declare module 'virtual:runbooks/settings' {
 }
 
 declare module 'virtual:runbooks/components' {
+  export const StatusDetails: ((props: Record<string, never>) => unknown) | undefined;
   export const AlertDetails: ((props: { readonly name: string }) => unknown) | undefined;
 }

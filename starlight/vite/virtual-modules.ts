@@ -17,7 +17,7 @@ export const settingsModule = '\0virtual:runbooks/settings';
 
 /** A plugin for Vite. */
 export function virtualModules(options: Options, site: Site) {
-  const { shippedDrills, llms, alertDetails, escalation, groups, offline } = options;
+  const { shippedDrills, llms, alertDetails, statusDetails, escalation, groups, offline } = options;
   const settings: Settings = {
     ...site,
     shippedDrills,
@@ -26,13 +26,16 @@ export function virtualModules(options: Options, site: Site) {
     groups,
     hasOfflineCopy: offline !== undefined,
   };
+  const exportComponent = (name: string, file: string | undefined): string =>
+    file === undefined
+      ? `export const ${name} = undefined;`
+      : `export { default as ${name} } from ${JSON.stringify(resolve(site.root, file))};`;
   const modules = new Map([
     [settingsModule, `export const settings = ${JSON.stringify(settings)};`],
     [
       '\0virtual:runbooks/components',
-      alertDetails === undefined
-        ? 'export const AlertDetails = undefined;'
-        : `export { default as AlertDetails } from ${JSON.stringify(resolve(site.root, alertDetails))};`,
+      exportComponent('AlertDetails', alertDetails) +
+        exportComponent('StatusDetails', statusDetails),
     ],
     ['\0empty', 'export default {};'],
   ]);
