@@ -5,4 +5,5 @@ export type { Report } from './commands/report.ts';
 export { revertChange, undoRevert } from './commands/revert.ts';
 export { type Fleet, type Profile, unsupportedCode } from './host/call.ts';
 export { ChangesError } from './model/error.ts';
+export { quoteText } from './model/mask.ts';
 export { readProperty } from './model/snapshot.ts';
