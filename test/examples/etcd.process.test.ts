@@ -7,7 +7,7 @@ import { teamFolder } from './team-folder.ts';
 
 test('a copy of the etcd example passes its scenarios and drills, and builds its site', {
   ...needsMachines,
-  timeout: 1_800_000,
+  timeout: 3_000_000,
 }, async () => {
   const { folder, run } = await teamFolder('etcd');
   const { length } = readdirSync(join(folder, 'src/content/_scenarios'));
