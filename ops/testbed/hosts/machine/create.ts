@@ -1,6 +1,7 @@
 // Creates the machines of a cluster: one per node, and one for the operator. Runs in the supervisor's own mount,
 // network and pid namespaces, so everything ends with the supervisor.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { quoteWord } from '../../../cli/shell-quote.ts';
 import { basename, join } from 'node:path';
 import {
   allowReboots,
@@ -178,7 +179,7 @@ async function install(
 function writeEntrances(machine: Machine, folder: string): void {
   const { enter, login } = nodeFiles(folder, machine.name);
   writeScript(enter, asRoot(machine));
-  writeScript(login, machine.enter(asOperator));
+  writeScript(login, machine.enter(asOperator).map(quoteWord));
 }
 
 /** Begins to follow the `engram` unit of every node, with an empty log. */
