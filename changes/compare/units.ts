@@ -8,7 +8,7 @@ import {
   subtract,
   ties,
 } from '../model/change.ts';
-import { listFacts, readProperty, type Snapshot } from '../model/snapshot.ts';
+import { isHealthy, listFacts, readProperty, type Snapshot } from '../model/snapshot.ts';
 import { type Context, diffFacts, listCodeLines, pairFacts, splitWords } from './context.ts';
 import { findFamily, parseLimit } from './directives.ts';
 import { isOwnSettings, judgeForeignLines } from './files.ts';
@@ -34,7 +34,7 @@ export function compareOwnUnit({ unit, before, now, error }: Context): readonly 
       },
     ];
   const isFrozen = readProperty(now, 'FreezerState') === 'frozen';
-  if (isFrozen || readProperty(now, 'State').startsWith('T')) {
+  if (!isHealthy(now) && (isFrozen || readProperty(now, 'State').startsWith('T'))) {
     const step = isFrozen
       ? order('thaw', 'freeze')
       : order('kill --signal=CONT', 'kill --signal=STOP');

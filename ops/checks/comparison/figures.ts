@@ -14,6 +14,8 @@ export type NodeFigures = {
   /** Operations over their objective. */
   readonly late_pct: number | null;
   readonly sync_ms: number | null;
+  /** The median time of our own requests, which includes waits that the node cannot see. */
+  readonly answer_ms: number | null;
   readonly shed: number;
   /** Requests over a rate limit, of the node or of their key. */
   readonly limited: number;
@@ -69,6 +71,7 @@ export function measureNode(
     write_p99_ms: findQuantile('writes'),
     late_pct: divide(100 * late, count('reads') + count('writes')),
     sync_ms: divide(1_000 * grow(`${syncs}_sum`), grow(`${syncs}_count`)),
+    answer_ms: timeAnswers(looks, node),
     shed: grow('engram_shed_requests_total'),
     limited: grow('engram_rate_limited_requests_total'),
     cpu_pct: divide(100 * grow('process_cpu_seconds_total'), seconds) ?? 0,
@@ -77,6 +80,14 @@ export function measureNode(
     retransmitted_pct: segments ? divide(100 * segments.retransmitted, segments.sent) : null,
     host,
   };
+}
+
+function timeAnswers(looks: readonly Look[], node: string): number | null {
+  const times = looks
+    .flatMap(({ readings }) => readings.filter((one) => one.node === node))
+    .map(({ between: [asked, answered] }) => Math.round(1_000 * (answered - asked)))
+    .sort((a, b) => a - b);
+  return times[Math.floor(times.length / 2)] ?? null;
 }
 
 /** The heaviest first. */

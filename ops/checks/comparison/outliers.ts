@@ -65,6 +65,11 @@ const effects: readonly Measure[] = [
     least: 50,
     describe: (share) => `${share}% of its operations are late`,
   },
+  {
+    read: (node) => node.answer_ms,
+    least: 30,
+    describe: (ms) => `it takes ${ms} ms to answer, so it lacks CPU time or its link is slow`,
+  },
   { read: (node) => node.cpu_pct, least: 70, describe: (share) => `it uses ${share}% of a CPU` },
   { read: (node) => node.memory_mib, least: 1_024, describe: (size) => `it uses ${size} MiB` },
 ];

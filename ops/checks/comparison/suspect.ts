@@ -3,7 +3,7 @@
 import type { Look } from '../condition/look.ts';
 import { sumMetric } from '../condition/metrics.ts';
 import { findStates, listMajority } from '../condition/states.ts';
-import type { Symptom } from '../condition/symptom.ts';
+import { type Symptom, serviceKinds } from '../condition/symptom.ts';
 import { rateKinds } from '../condition/verdict.ts';
 import type { Outlier } from './outliers.ts';
 
@@ -19,7 +19,8 @@ export function findSuspect(
   look: Look | undefined,
   outliers: readonly Outlier[],
 ): Suspect | null {
-  if (look === undefined || symptoms.length === 0) return null;
+  // An old certificate or a disk that is filling up is no reason to take a node out.
+  if (look === undefined || !symptoms.some(({ kind }) => serviceKinds.includes(kind))) return null;
   const states = findStates(look);
   if (states.some(({ kind }) => kind === 'majority' || kind === 'quorum')) return null;
   const lost = states.filter(({ kind, peers }) => kind === 'down' || (kind === 'cut' && !peers));

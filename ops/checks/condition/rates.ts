@@ -110,7 +110,8 @@ function findLatency(
     .map((node) => ({ node, steps: listGrowth(looks, countLate, node) }))
     .filter(({ node, steps }) => sumUp(steps) > 0.7 * sumGrowth(looks, countAll, node));
   const allowed = allowedShare * all;
-  const least = all >= sampleMin ? allowed + 3 * Math.sqrt(allowed) : lateMin;
+  const fewest = sumUp(late) > all / 3 ? lateMin / 2 : lateMin;
+  const least = all >= sampleMin ? allowed + 3 * Math.sqrt(allowed) : fewest;
   const isWrong =
     (sumUp(late) >= least && goesOn(late)) ||
     (sumUp(far) >= farMin && goesOn(far)) ||

@@ -54,8 +54,9 @@ export function judgeLooks(
   const countIn = (lists: typeof states, { text }: Symptom): number =>
     lists.filter((list) => list.some((one) => one.text === text)).length;
   const isSteady = latest.flat().every((one) => countIn(latest, one) === looksMin);
-  // While a node is down, rates add nothing that is worth the wait.
-  if (isSteady && (!hasRates || current.some(({ kind }) => kind === 'down'))) return current;
+  // While a node is down or cut off, rates add nothing that is worth the wait.
+  const isAway = current.some(({ kind, peers }) => kind === 'down' || (kind === 'cut' && !peers));
+  if (isSteady && (!hasRates || isAway)) return current;
   const seconds = (question.proof === 'strict' ? 2 : 1) * calmSeconds;
   const start = looks.findLastIndex(({ at }) => last.at - at >= seconds);
   const period = start < 0 ? [] : looks.slice(start);

@@ -11,7 +11,7 @@ import { judgeLooks, listGaps, type Question } from '../../../ops/checks/conditi
 const ids = ['a', 'b', 'c'];
 
 /** Counters are totals since the start. */
-type State = Partial<Record<'writes' | 'late' | 'far' | 'errors' | 'resent', number>> & {
+type State = Partial<Record<'writes' | 'late' | 'far' | 'errors' | 'resent' | 'took', number>> & {
   readonly seen?: readonly string[];
   readonly misses?: Reading['misses'];
 };
@@ -39,7 +39,15 @@ engram_tcp_retransmitted_segments_total ${resent}
 ${time}_count{operation="store"} ${writes}
 ${time}_bucket{le="0.05",operation="store"} ${writes - late}
 ${time}_bucket{le="0.2",operation="store"} ${writes - far}`);
-  return { node, metrics, misses, between: [0, 0], isWritable: true, recent: null, missing: [] };
+  return {
+    node,
+    metrics,
+    misses,
+    between: [0, state.took ?? 0],
+    isWritable: true,
+    recent: null,
+    missing: [],
+  };
 }
 
 function watch(story: Story, proof: Question['proof'] = 'normal') {
@@ -83,6 +91,7 @@ test.each<[string, Story]>([
 
 test.each<[string, Story]>([
   ['2 % of many writes are late', (at) => ({ writes: 50 * at, late: at })],
+  ['half of a few writes are late', (at) => ({ writes: at, late: at >> 1 })],
   ['the few writes of probes are all late', (at) => ({ writes: at >> 2, late: at >> 2 })],
 ])('latency is a symptom if %s', (_, story) => {
   expect(watch(story)).toMatchObject({ kinds: ['writes'], suspect: null });
@@ -91,6 +100,11 @@ test.each<[string, Story]>([
 test('of nodes that are all slow, the one that retransmits most is the suspect', () => {
   const lossy: Story = (at, node) => ({ far: at >> 1, resent: at * (node === 'b' ? 6 : 3) });
   expect(watch(lossy).suspect).toEqual({ kind: 'running', name: 'b' });
+});
+
+test('a starved node is the suspect, although its own figures look no worse', () => {
+  const story: Story = (at, node) => ({ far: at >> 1, took: node === 'b' ? 0.09 : 0.01 });
+  expect(watch(story).suspect).toEqual({ kind: 'running', name: 'b' });
 });
 
 test('the count falls with each node that returns, and only the last one is a suspect', () => {
