@@ -6,7 +6,7 @@ sum_file() { if [ -e "$1" ] || [ -L "$1" ]; then sha256sum <"$1" | cut -c 1-64; 
 
 # A reload puts everybody's edits of units into effect, so it is left to the operator if there are any.
 may_reload() {
-  ! systemctl show '*.service' '*.timer' '*.socket' -p Id,NeedDaemonReload | grep -B1 '=yes$' | grep ^Id= | grep -qvxF "Id=$UNIT.service"
+  ! systemctl show '*.service' '*.timer' '*.socket' --all -p Id,NeedDaemonReload | grep -B1 '=yes$' | grep ^Id= | grep -qvxF "Id=$UNIT.service"
 }
 
 # replace_file PATH CONTENT [OWNER MODE]: atomically. An existing file keeps its owner, mode and labels.

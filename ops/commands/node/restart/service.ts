@@ -48,7 +48,7 @@ const [notStarted, othersStaged] = [47, 48];
  * A reload puts everybody's edits of units into effect. After `enable --no-reload`, systemd calls all units outdated,
  * even its own, which says nothing about edits.
  */
-const reloadScript = `staged=$(systemctl show engram '*.service' '*.timer' '*.socket' -p Id,NeedDaemonReload 2> /dev/null |
+const reloadScript = `staged=$(systemctl show engram '*.service' '*.timer' '*.socket' --all -p Id,NeedDaemonReload 2> /dev/null |
   grep -B1 '=yes$' | sed -n 's/^Id=//p' | sort -u | tr '\\n' ' ')
 case " $staged" in
   ' ' | ' engram.service ' | *' systemd-journald.socket '*) sudo -n systemctl daemon-reload || exit ;;
