@@ -5,8 +5,9 @@ import type { Step } from '../model/runbook.ts';
 import type { WalkEvent } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
 import type { RunState } from './run-state.ts';
+import { withSettledRow } from './settled-row.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
-import { type Visit, withSettledRow } from './visit.ts';
+import type { Visit } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read'> {

@@ -11,8 +11,9 @@ import { auditStep } from './audited.ts';
 import { NoShell } from './no-shell.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
 import type { RunState } from './run-state.ts';
+import { withSettledRow } from './settled-row.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
-import { type Visit, withSettledRow } from './visit.ts';
+import type { Visit } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface PhaseShell {

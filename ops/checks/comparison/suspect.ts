@@ -20,7 +20,8 @@ export function findSuspect(
   outliers: readonly Outlier[],
 ): Suspect | null {
   // An old certificate or a disk that is filling up is no reason to take a node out.
-  if (look === undefined || !symptoms.some(({ kind }) => serviceKinds.includes(kind))) return null;
+  if (look === undefined || !symptoms.some(({ kind }) => serviceKinds.some((one) => one === kind)))
+    return null;
   const states = findStates(look);
   if (states.some(({ kind }) => kind === 'majority' || kind === 'quorum')) return null;
   const lost = states.filter(({ kind, peers }) => kind === 'down' || (kind === 'cut' && !peers));

@@ -1,7 +1,6 @@
 // Creates the machines of a cluster: one per node, and one for the operator. Runs in the supervisor's own mount,
 // network and pid namespaces, so everything ends with the supervisor.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import { basename, join } from 'node:path';
 import {
   allowReboots,
@@ -21,6 +20,7 @@ import {
   writeHostNames,
 } from '../../../../lab/index.ts';
 import { namespaceOf } from '../../../cli/process-identity.ts';
+import { quoteWord } from '../../../cli/shell-quote.ts';
 import { writeScript } from '../../nodes/enter-script.ts';
 import { NodeHost } from '../../nodes/node-host.ts';
 import { gateway } from '../../nodes/prepare.ts';
