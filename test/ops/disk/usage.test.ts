@@ -29,3 +29,10 @@ test('another service’s file is named with its owner and user, and is never of
     /\nnot the node's: \/v\/a.+b, .*owner pay, open in pay.service$/,
   );
 });
+
+test('a small neighbour is not blamed when most of the volume is the node’s own', () => {
+  const format = (own: number) =>
+    formatUsage(read(`part|${own}|engram|/v/data/wal-archive`, `other|${900 - own}|pay|/v/db`));
+  expect(format(800)).toContain("mostly the node's own data: wal-archive");
+  expect(format(300)).not.toContain('mostly');
+});

@@ -19,6 +19,7 @@ others() { timeout 20 du -0x --exclude="$data/wal*" --exclude="$data/checkpoints
   --exclude="$data/reserve" --exclude="$data/snapshots" --exclude="$snapshots/snap_*" "$@" "$top" | sort -znr; }
 say volume "$figures" '' "$top"; set -- $figures
 du -0sB1 "$data" | label data
+du -0sB1 "$data"/wal* "$data/checkpoints" "$data/patterns" "$data/snapshots" | sort -znr | label part
 du -0sB1 "$data/reserve" | label reserve
 [ "$(stat -c %m "$snapshots")" != "$top" ] || for one in "$snapshots"/snap_*; do
   [ ! -f "$one/manifest.json" ] || du -0sB1 "$one"
@@ -80,6 +81,7 @@ export function readUsage(output: string) {
     mount_point: records[0]?.path ?? '',
     state: isFull(bytes) || (inodes.size > 0 && inodes.free < fewestInodes) ? 'full' : lack,
     ...{ bytes, inodes, data: data ?? null, reserve: select('reserve')[0] ?? null },
+    parts: select('part'),
     // The share must keep room for backups.
     movable: own.filter(({ amount }) => helps && amount * 2 < (select('spare')[0]?.amount ?? 0)),
     others: [
@@ -92,12 +94,20 @@ export function readUsage(output: string) {
 }
 
 export function formatUsage(usage: Usage): string {
-  const { mount_point, state, bytes, inodes, data, reserve, movable, others } = usage;
+  const { mount_point, state, bytes, inodes, data, reserve, movable, others, parts } = usage;
+  const isOwn =
+    bytes.free < bytes.size * shortShare &&
+    2 * parts.reduce((sum, { amount }) => sum + amount, 0) > bytes.size - bytes.free;
   const size = (amount: number) => `${Math.round(amount / 2 ** 20)} MiB`;
   const lines = [
     `${mount_point}: ${size(bytes.free)} of ${size(bytes.size)} and ${inodes.free} of ${inodes.size} inodes are free`,
     `state: ${state}, ${reserve ? `with a reserve of ${size(reserve.amount)}` : 'without a reserve'}`,
     ...(data ? [`data directory: ${data.path}, ${size(data.amount)}`] : []),
+    ...(isOwn
+      ? [
+          `mostly the node's own data: ${parts.map(({ path, amount }) => `${path.replace(/.*\//, '')} ${size(amount)}`).join(', ')}`,
+        ]
+      : []),
     ...movable.slice(0, 5).map(({ path, amount }) => `can be moved: ${path}, ${size(amount)}`),
     ...others.map(({ path, amount, unit, owner, open_in }) => {
       const use = open_in.length === 0 ? '' : `, open in ${open_in.join(', ')}`;
