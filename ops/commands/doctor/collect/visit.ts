@@ -84,6 +84,8 @@ export function idOf(visit: Visit, visits: readonly Visit[]): string {
   const member = members.find(
     ({ id, url }) => visit.isCalled(id) || hostOf(url) === visit.login.host,
   );
+  // The file of a node that is down may be what is wrong.
+  if (member && !visit.api?.health && !members.some(({ id }) => id === visit.id)) return member.id;
   return (
     visit.id ??
     member?.id ??
