@@ -57,7 +57,7 @@ export function judgeForeignLines(
   if (!all.some(isAbout)) return { tie: ties.none };
   const stops =
     /\b(?:p?kill(?:all)?|systemctl\b.* (?:(?:try-)?restart|stop|freeze|set-property)|Conflicts|prlimit|iptables|nft)\b/;
-  const alters = /\b(?:rm|mv|chown|chmod|truncate|delete|sed -i|fallocate)\b/;
+  const alters = /\b(?:rm|mv|chown|chmod|truncate|delete|sed -i|fallocate|flock)\b/;
   const acts = all.some(
     (line) =>
       (stops.test(line) && (isAbout(line) || line.includes('$'))) ||

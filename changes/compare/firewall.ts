@@ -1,4 +1,4 @@
-// Changes of the packet filter. They are named and never taken back, because that could widen access.
+// Changes of the packet filter and of IPsec policies. They are named and never taken back, because that could widen access.
 import { type Change, formatDiff, groupBy, subtract, ties } from '../model/change.ts';
 import { listFacts, type Snapshot } from '../model/snapshot.ts';
 import { type Context, coversPeer, coversPort, findNetworks } from './context.ts';
@@ -23,7 +23,7 @@ function weighLine(context: Context, line: string): number {
   if (/ set \S+: /.test(line))
     return coversPeer(context, rule) || coversPort(context, rule) ? ties.likely : ties.none;
   const hinders = isNew
-    ? /drop|reject|[ds]nat|redirect|masquerade| set |limit|notrack|queue/i
+    ? /drop|reject|[ds]nat|redirect|masquerade| set |limit|notrack|queue|tmpl|action block/i
     : /accept/i;
   if (!hinders.test(rule) || /forward\S*: |-A FORWARD/i.test(line)) return ties.none;
   if (isNew && /accept$|jump \S+$/.test(rule)) return ties.remote;
@@ -51,7 +51,11 @@ export function compareFirewall(context: Context): readonly Change[] {
       why: tie >= ties.applied ? "matches the service's ports or peers" : undefined,
       remedy: {
         reason: reasons.access,
-        command: diff[0].includes(' *') ? 'sudo iptables-save' : 'sudo nft --handle list ruleset',
+        command: diff[0].includes(' xfrm ')
+          ? 'sudo ip xfrm policy'
+          : diff[0].includes(' *')
+            ? 'sudo iptables-save'
+            : 'sudo nft --handle list ruleset',
       },
     };
   });

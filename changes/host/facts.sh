@@ -93,6 +93,8 @@ print_network() {
   {
     nft --stateless list ruleset
     if ! command -v nft >/dev/null || grep -q . /proc/net/ip_tables_names; then iptables-save | sed '/^#/d; s/ \[[0-9:]*\]$//'; fi
+    echo 'table xfrm'
+    ip -o xfrm policy | grep -v socket | tr -s '\\\t' '  '
   } | head -n 5000 | tag firewall
 }
 

@@ -22,6 +22,13 @@ function parseLog(now: Snapshot, kind: string): readonly LogLine[] {
   });
 }
 
+/** The last line before an exit is often only an effect of the one before. */
+function joinLastBurst(lines: readonly LogLine[]): LogLine | undefined {
+  const last = lines.at(-1);
+  const texts = lines.filter(({ at }) => at > (last?.at ?? 0) - 0.5).map(({ text }) => text);
+  return last && { ...last, text: [...new Set(texts)].slice(-4).join(' / ') };
+}
+
 /** Those of the present run, and of the one that failed just before. Oldest first. */
 export function listErrors(now: Snapshot): readonly LogLine[] {
   const lines = parseLog(now, 'log');
@@ -39,8 +46,10 @@ export function listErrors(now: Snapshot): readonly LogLine[] {
   const since = Math.max(starts.at(-4)?.at ?? 0, lastOrder?.at ?? 0, isRunning ? now.at - 900 : 0);
   // A service that gives its lines priorities has said which of them count.
   const lastOwn = lines.findLast(({ source }) => source !== 'systemd')?.at ?? 0;
-  const severe = parseLog(now, 'severe').findLast(
-    ({ at, source }) => source !== 'systemd' && at >= Math.max(since, lastOwn - 10),
+  const severe = joinLastBurst(
+    parseLog(now, 'severe').filter(
+      ({ at, source }) => source !== 'systemd' && at >= Math.max(since, lastOwn - 10),
+    ),
   );
   const counted =
     severe && !isRunning

@@ -178,3 +178,13 @@ test('a line of high priority outweighs those that only echo the settings', () =
   const files = { [config]: 'rate = 900\nDB_COLOUR=red\nDB_POOL_SIZE=0\n' };
   expect(examine(good, { files, facts }).offered).toEqual(['DB_POOL_SIZE']);
 });
+
+test('the line that explains an exit counts, although its effect is logged after it', () => {
+  const lines = ['1001.2 db[1]: --pool-size is too small', '1001.3 db[1]: request cancelled'];
+  const facts = [
+    'run\tSubState=failed',
+    ...lines.flatMap((line) => [`log\t${line}`, `severe\t${line}`]),
+  ];
+  const files = { [config]: 'rate = 900\nDB_COLOUR=red\nDB_POOL_SIZE=0\n' };
+  expect(examine(good, { files, facts }).offered).toEqual(['DB_POOL_SIZE']);
+});
