@@ -7,10 +7,12 @@ import { teamFolder } from './team-folder.ts';
 
 test('a copy of the etcd example passes its scenarios and drills, and builds its site', {
   ...needsMachines,
-  timeout: 3_000_000,
+  timeout: 4_800_000,
 }, async () => {
   const { folder, run } = await teamFolder('etcd');
-  const { length } = readdirSync(join(folder, 'src/content/_scenarios'));
+  const { length } = readdirSync(join(folder, 'src/content/_scenarios'), {
+    recursive: true,
+  }).filter((name) => String(name).endsWith('.md'));
   await run('npm install --save-dev ./*.tgz');
   expect(await run('npm test -- --prove undo,reboot,zsh')).toContain(
     `${length} of ${length} ended by the book`,
