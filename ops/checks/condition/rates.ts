@@ -119,8 +119,18 @@ function findLatency(
   const isFew = sumUp(late) < lateMin / 5 && all < sampleMin / 3;
   if (!isWrong && sumUp(far) === 0 && isFew && mostly.length === 0) return [];
   const text = `the P99 of ${kind} is over ${1_000 * seconds} ms`;
-  const detail = `${sumUp(late)} of ${all} took longer, ${sumUp(far)} over ${1_000 * farFactor * seconds} ms`;
+  const detail = `${sumUp(late)} of ${all} took longer, ${sumUp(far)} over ${1_000 * farFactor * seconds} ms${kind === 'writes' ? describeSyncs(looks) : ''}`;
   return [{ kind, node: null, text, detail, level: isWrong ? 'wrong' : 'doubt' }];
+}
+
+/** No node stands out when all disks are slow. */
+function describeSyncs(looks: readonly Look[]): string {
+  const grow = (part: string) =>
+    sumGrowth(looks, (metrics) => sumMetric(metrics, `engram_wal_sync_duration_seconds_${part}`));
+  const mean = grow('sum') / grow('count');
+  return mean > limits.write / 2
+    ? `; a sync to disk takes ${Math.round(1_000 * mean)} ms on average`
+    : '';
 }
 
 function findLag(looks: readonly Look[]): readonly Rated[] {
