@@ -58,3 +58,11 @@ test('the Verification of every page with an alert measures that alert', () => {
   });
   expect(wrong.map(({ runbook }) => runbook.file)).toEqual([]);
 });
+
+test('no page ends in a section of another, where no Verification would follow', () => {
+  expect(
+    pages.flatMap(
+      ({ text }) => text.match(/\| [^|]*continue with \[[^\]]*\]\(\/[^)]*#.* \|$/gim) ?? [],
+    ),
+  ).toEqual([]);
+});

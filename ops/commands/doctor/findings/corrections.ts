@@ -20,7 +20,23 @@ export function addCorrection(one: Finding, { nodes }: Facts): Finding {
   const peers = nodes.filter((other) => other !== node && other.api.health?.initialized);
   const { key, suggestion } = findCorrection(one, node, peers) ?? {};
   if (key === undefined) return one;
-  return { ...one, object: { kind: 'key', name: key }, ...(suggestion && { suggestion }) };
+  const isSafe = one.code === 'config-differs' || !lacksMore(node, peers);
+  return {
+    ...one,
+    object: { kind: 'key', name: key },
+    ...(isSafe && suggestion && { suggestion }),
+  };
+}
+
+/** One corrected key would start it on its data without API keys, or outside its cluster. */
+function lacksMore(node: NodeFacts, peers: readonly NodeFacts[]): boolean {
+  const own = settingsOf(node);
+  return peers
+    .map(settingsOf)
+    .some(
+      (peer) =>
+        (peer?.keysFile && own?.keysFile === null) || (peer?.clustered && own?.clustered === false),
+    );
 }
 
 function findCorrection(
