@@ -9,6 +9,7 @@ export const siteOptions = {
   groups: operationLabels,
   contentPolicy: true,
   alertDetails: 'src/components/AlertPictures.astro',
+  statusDetails: 'src/components/UnseenCauses.astro',
   shippedDrills: 'src/assets/drills/results.json',
   drawings: 'src/drawings',
   search: {
