@@ -116,7 +116,7 @@ function findLatency(
     (sumUp(late) >= least && goesOn(late)) ||
     (sumUp(far) >= farMin && goesOn(far)) ||
     mostly.some(({ steps }) => goesOn(steps));
-  const isFew = sumUp(late) < lateMin / 5 && all < sampleMin / 3;
+  const isFew = sumUp(late) < lateMin / 5 && fewest === lateMin && all < sampleMin / 3;
   if (!isWrong && sumUp(far) === 0 && isFew && mostly.length === 0) return [];
   const text = `the P99 of ${kind} is over ${1_000 * seconds} ms`;
   const detail = `${sumUp(late)} of ${all} took longer, ${sumUp(far)} over ${1_000 * farFactor * seconds} ms${kind === 'writes' ? describeSyncs(looks) : ''}`;
