@@ -48,6 +48,20 @@ describe('on machines', { ...needsMachines, tags: 'full' }, () => {
     );
   });
 
+  test('a needed node that systemd has brought back counts as restarted, until its settings change', async () => {
+    const restart = 'engram-ops node restart node-1 2>&1';
+    const readPid = () => operator('ssh node-1 systemctl show engram -p MainPID --value');
+    await operator('ssh node-3 sudo systemctl stop engram');
+    await operator('ssh node-1 sudo systemctl kill -s KILL engram');
+    await expect.poll(() => operator(`${restart} --dry-run`)).toContain('would cost the majority');
+    const pid = await readPid();
+    expect(await operator(restart)).toMatch(/^node-1 restarted\n.*not stopped again/);
+    await operator('ssh node-1 sudo touch /etc/engram/engram.toml');
+    expect(await operator(restart)).toMatch(/^refused/);
+    expect(await readPid()).toBe(pid);
+    expect(await operator('engram-ops node restart node-3')).toBe('node-3 restarted\n');
+  });
+
   test('stand-ins for ssh, sudo and systemctl say what the real ones say', {
     timeout: 180_000,
   }, async () => {

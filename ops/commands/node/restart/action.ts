@@ -11,7 +11,7 @@ import { connect } from '../../../connect/connect.ts';
 import { assessRestart, type Permission, type Subject } from './assess.ts';
 import { awaitComeback } from './comeback.ts';
 import { type OwnDrain, openDrain } from './drain.ts';
-import { explainAbsence, readService, restartService } from './service.ts';
+import { explainAbsence, hasRestartedByItself, readService, restartService } from './service.ts';
 import { findAlive, type Look, lookAtCluster } from './views.ts';
 
 type Options = ConnectOptions &
@@ -21,7 +21,8 @@ type Options = ConnectOptions &
     readonly wait: boolean;
     readonly within?: string;
   };
-type Plan = Permission & { readonly look: Look };
+/** `servesAt`: the URL of a node that has restarted already. */
+type Plan = Permission & { readonly look: Look; readonly servesAt?: string };
 type Restart = Subject & { readonly options: Options; readonly notes: string[] };
 
 /** Under load, a copy is behind or a node is suspect for a moment. */
@@ -55,7 +56,9 @@ export async function restartNode(name: string, options: Options): Promise<void>
     throw new Refusal(`refused: the service of ${node} is ${enabled}, so it would not come back`, {
       hint: 'find out who did that, and why, before you change it',
     });
-  const plan = await requirePermission(restart);
+  const plan = await requirePermission(restart).catch((error: unknown) =>
+    acceptAutomaticRestart(restart, error),
+  );
   if (options.wait && plan.look.views.some((view) => view.node === node))
     await requireValidConfig(restart);
   if (!dryRun) await runRestart(restart, plan, withinMs, reboot ? bootId : null);
@@ -63,6 +66,20 @@ export async function restartNode(name: string, options: Options): Promise<void>
   if (options.json) printJson({ node, restarted: !dryRun, reboot, reason: plan.reason, notes });
   else print(dryRun ? `${node} can be restarted: ${plan.reason}` : `${node} restarted`);
   for (const note of new Set(notes)) process.stderr.write(`note: ${note}\n`);
+}
+
+/** A crashing node may come back between its fix and this command, and be needed for a majority at once. */
+async function acceptAutomaticRestart(restart: Restart, refusal: unknown): Promise<Plan> {
+  const { node, connection, options, notes } = restart;
+  if (!(refusal instanceof Refusal) || options.reboot || options.dryRun) throw refusal;
+  const look = await lookAtCluster(await connection.targets('named'));
+  const own = look.views.find((view) => view.node === node);
+  const startedAt = own && findAlive(own, node)?.started_at;
+  if (!startedAt || !(await hasRestartedByItself(restart, startedAt))) throw refusal;
+  notes.push(
+    `systemd restarted ${node} at ${startedAt}, after the last edit of its settings; the cluster needs it, so it was not stopped again`,
+  );
+  return { reason: 'systemd has restarted it already', look, servesAt: own.url };
 }
 
 async function requirePermission(subject: Subject): Promise<Plan> {
@@ -131,6 +148,7 @@ async function runRestart(
 ): Promise<void> {
   const { node, options, notes } = restart;
   const drain = await openDrain(restart, notes);
+  if (plan.servesAt) return await drain.end(plan.servesAt);
   const hasStarted = await drainAndRestart(restart, plan, drain);
   const finish = async (timeoutMs: number): Promise<void> => {
     if (!hasStarted) throw await explainAbsence(restart, 'its service did not start');
