@@ -9,18 +9,20 @@ export async function addOutsider(address: string): Promise<void> {
   await run(['ip', 'address', 'replace', `${toOutsider(address)}/24`, 'dev', 'br0']);
 }
 
-/** The kernel answers at once, however busy the machine is. Further attempts outlast a lost packet. */
+/** The kernel answers at once, however busy the machine is. Further attempts outlast a lost packet or a full queue. */
 export async function acceptsOutsider(
   host: string,
   port: number,
   attempts: number,
+  timeoutMs = 100,
 ): Promise<boolean> {
   const socket = connect({ host, port, localAddress: toOutsider(host) });
   const isAccepted = await new Promise<boolean>((resolve) => {
     socket.once('connect', () => resolve(true)).on('error', () => resolve(false));
     // If this process was busy, the timer comes before an answer that is there already.
-    socket.setTimeout(100, () => setImmediate(resolve, false));
+    socket.setTimeout(timeoutMs, () => setImmediate(resolve, false));
   });
   socket.destroy();
-  return isAccepted || (attempts > 1 && (await acceptsOutsider(host, port, attempts - 1)));
+  if (isAccepted || attempts <= 1) return isAccepted;
+  return await acceptsOutsider(host, port, attempts - 1, timeoutMs * 2);
 }
