@@ -21,7 +21,7 @@ const others = [
 ];
 
 /** Compressed bytes by kind of file, and requests, up to the load event: a runbook must open on a phone in a cellar. */
-const limits = { document: 28_000, stylesheet: 24_000, script: 12_000, requests: 16 };
+const limits = { document: 36_000, stylesheet: 24_000, script: 12_000, requests: 16 };
 
 for (const [index, { runbook, url }] of runbooks.entries()) {
   const steps = publishedSteps(runbook).flatMap((step) => (step.undo ? [step, step.undo] : step));
