@@ -72,7 +72,7 @@ export const siteLabels = {
     'This is the status of the pages, not of your system. The runs are available as JSON at',
   'status.runbook': 'Runbook',
   'status.result': 'Last run',
-  'status.took': 'Took',
+  'status.took': 'All tests took',
   'status.planFor': 'Plan for',
   'status.runs': 'Runs',
   'status.reused.all': 'reused from {{day}}',
