@@ -83,6 +83,16 @@ export async function goToNext(session: Session): Promise<void> {
   if (place) await followUrl(session, findStepUrl(session, place));
 }
 
+/** Call it before the page grows, and its result afterward. Browsers do not reliably keep the target of a link in place. */
+export function pinTarget(): () => void {
+  const target = findTarget();
+  const top = target?.getBoundingClientRect().top ?? -1;
+  return () => {
+    if (target && top >= 0 && top < innerHeight)
+      scrollBy(0, target.getBoundingClientRect().top - top);
+  };
+}
+
 /** With the text above the step, which often has a warning. */
 export function revealTarget(): void {
   const step = findTarget()?.closest<HTMLElement>('.step');

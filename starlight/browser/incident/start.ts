@@ -8,7 +8,7 @@ import { startBar } from './bar.ts';
 import { startLoop, startRemedyEnd } from './blocks.ts';
 import { startFilling } from './fill-text.ts';
 import { startGuideButton } from './guide-button.ts';
-import { revealTarget, startNavigation } from './navigation.ts';
+import { pinTarget, revealTarget, startNavigation } from './navigation.ts';
 import { openIncident, startChooser } from './open.ts';
 import { showResult } from './result.ts';
 import { Session } from './session.ts';
@@ -30,6 +30,7 @@ export async function startIncident(
   removeOldIncidents();
   await openIncident(session, first);
   startNavigation(session);
+  const restoreTarget = pinTarget();
   for (const page of pages) {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
@@ -40,6 +41,7 @@ export async function startIncident(
     else followPage(session, page);
   }
   startBar(session);
+  restoreTarget();
   revealTarget();
   addEventListener(
     'hashchange',

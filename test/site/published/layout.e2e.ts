@@ -47,3 +47,10 @@ test('the table of contents follows the reader through a runbook', async ({ page
     .evaluate((table) => table.scrollIntoView());
   await expect(page.locator('starlight-toc [aria-current="true"]')).toHaveText('Troubleshooting');
 });
+
+for (const anchor of ['restart-the-node', 'when-to-escalate', 'tests'])
+  test(`#${anchor} stays in view when the steps above it get their controls`, async ({ page }) => {
+    await page.goto(`/operations/cluster-management/unplanned-node-failure/#${anchor}`);
+    await expect(page.getByText('Continue an incident')).toBeVisible();
+    await expect(page.locator(`#${anchor}`)).toBeInViewport();
+  });
