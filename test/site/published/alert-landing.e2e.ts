@@ -36,7 +36,7 @@ for (const rule of rules) {
     await expect(alert.locator('.alert-name')).toHaveText(rule.name);
     await expect(alert.locator('.severity')).toHaveText(rule.severity ?? '');
     await expect(alert.getByText('fires when')).toHaveText(
-      `fires when ${rule.expression} holds${rule.pendingFor === '0s' ? '' : ` for ${durationInWords(rule.pendingFor)}`}`,
+      `fires when ${rule.expression} is true${rule.pendingFor === '0s' ? '' : ` for ${durationInWords(rule.pendingFor)}`}`,
     );
   });
 }
