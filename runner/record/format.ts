@@ -67,18 +67,20 @@ export function formatRecord(runs: readonly RecordedRun[]): string {
     `${file} ${scenario?.file ?? branch ?? ''}`;
   const sorted = structuredClone(runs).toSorted((a, b) => (name(a) < name(b) ? -1 : 1));
   // A page's own runs first, and among them that of the first row: tables begin with the most frequent cause.
+  // Hand-overs come last, or the example of a check would be the output that stops the page.
   const visits = sorted
     .flatMap((each) =>
       Object.entries(each.pages).map(([file, page]) => ({
         ...page,
         file,
+        hasStopped: each.end === 'handed-over',
         rank:
           file === each.file
             ? (page.steps.find(({ row }) => row !== undefined)?.row ?? 0)
             : Number.MAX_SAFE_INTEGER,
       })),
     )
-    .toSorted((a, b) => a.rank - b.rank);
+    .toSorted((a, b) => Number(a.hasStopped) - Number(b.hasStopped) || a.rank - b.rank);
   const shown = new Set<string>();
   for (const { file, digest, steps } of visits)
     for (const each of steps.filter(({ example }) => example)) {
