@@ -37,7 +37,7 @@ export async function findDifference(
   library: SiteLibrary,
   run: RunbookReport,
 ): Promise<string | undefined> {
-  const steps = run.steps.filter(({ phase, outcome }) => phase === 'steps' && outcome === 'pass');
+  const steps = listReaderSteps(run);
   const incident = describeStart(library, run, steps);
   const replay = () => new Replay(library, incident);
   for (const ran of steps) {
@@ -54,6 +54,16 @@ export async function findDifference(
   return offered === run.handOver?.step
     ? undefined
     : `the run ended at ${run.handOver?.step}, the browser at ${offered}`;
+}
+
+/** `--prove undo` makes a change, undoes it and makes it again. A reader makes it once. */
+function listReaderSteps({ steps, proofs }: RunbookReport): readonly StepReport[] {
+  const passed = steps.filter(({ phase, outcome }) => phase === 'steps' && outcome === 'pass');
+  if (!proofs?.includes('undo')) return passed;
+  const ran = passed.filter(({ id }) => !id.startsWith('audit-undo-'));
+  const isProof = (at: number): boolean =>
+    ran[at]?.id === `undo-${ran[at - 1]?.id}` && ran[at + 1]?.id === ran[at - 1]?.id;
+  return ran.filter((_, at) => !isProof(at) && !isProof(at + 1));
 }
 
 function isInRollback(library: SiteLibrary, { file, id }: StepReport): boolean {
