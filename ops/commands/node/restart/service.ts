@@ -43,15 +43,16 @@ export async function readService(host: Host, url?: string): Promise<Service> {
 }
 
 /**
- * Whether systemd has restarted the service by itself within the last minute, after the last edit of its settings and
- * its unit. `startedAt` is by the host's clock. The JSON files need no restart.
+ * Whether systemd has restarted the service by itself within the last minute, after the last edit of its settings,
+ * its unit and the link to its release. `startedAt` is by the host's clock. The JSON files need no restart.
  */
 export async function hasRestartedByItself(host: Host, startedAt: string): Promise<boolean> {
   const start = quoteWord(startedAt);
   const script = `[ "$(systemctl show engram -p NRestarts --value)" -gt 0 ] &&
 age=$(($(date +%s) - $(date -d ${start} +%s))) && [ "$age" -ge 0 ] && [ "$age" -lt 60 ] &&
 newer=$(sudo -n find -L /etc/engram/ /etc/systemd/system/engram.service* ! -path /etc/engram/ ! -name '*.json' -newerct ${start}) &&
-[ -z "$newer" ]`;
+switched=$(find /opt/engram/current -maxdepth 0 -newerct ${start}) &&
+[ -z "$newer$switched" ]`;
   return (await runOnHost(host, script)).code === 0;
 }
 
