@@ -31,7 +31,7 @@ export interface Disk {
   space(path: string): Promise<DiskSpace | null>;
 }
 
-/** In bytes. `free` is what the node may still write, without what the system keeps for the administrator. */
+/** In bytes. Neither includes what the system keeps for the administrator, so their ratio agrees with `df`. */
 export type DiskSpace = { readonly size: number; readonly free: number };
 
 export interface AppendFile {

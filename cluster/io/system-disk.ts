@@ -76,7 +76,8 @@ async function readSpace(path: string): Promise<DiskSpace | null> {
   if (found === null || found.blocks === 0) return null;
   // Older versions of Node have no `frsize`; it differs from `bsize` on few file systems.
   const blockBytes = found.frsize ?? found.bsize;
-  return { size: found.blocks * blockBytes, free: found.bavail * blockBytes };
+  const usable = found.blocks - found.bfree + found.bavail;
+  return { size: usable * blockBytes, free: found.bavail * blockBytes };
 }
 
 class SystemFile implements AppendFile {

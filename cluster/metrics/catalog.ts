@@ -260,7 +260,10 @@ export const catalog = {
     'engram_disk_free_bytes',
     'What the node can still write to the file system of its data directory.',
   ),
-  diskSize: gauge('engram_disk_size_bytes', 'Size of the file system of the data directory.'),
+  diskSize: gauge(
+    'engram_disk_size_bytes',
+    'Size of the file system of the data directory, without its reserved blocks.',
+  ),
   certificateExpiry: gauge(
     'engram_certificate_expiry_timestamp_seconds',
     'Unix time at which the TLS certificate that this node uses expires. No series without TLS.',

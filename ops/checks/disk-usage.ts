@@ -24,14 +24,14 @@ export function largestOf<Place extends { readonly path: string; readonly amount
   return spread.filter((one) => !spread.some((outer) => isIn(one, outer))).slice(0, 3);
 }
 
-/** `figures`: the output of `stat -f -c '%S %b %a %c %d'`. */
+/** `figures`: the output of `stat -f -c '%S %b %a %c %d %f'`. */
 export function readRoom(figures: string): { readonly bytes: Room; readonly inodes: Room } {
-  const [block = 0, blocks = 0, free = 0, inodes = 0, freeInodes = 0] = figures
+  const [block = 0, blocks = 0, free = 0, inodes = 0, freeInodes = 0, unused = free] = figures
     .split(' ')
     .map(Number);
-  // Blocks that the node may not use count as used, as in the alert.
+  // Reserved blocks are neither used nor free, as in `df` and the alert.
   return {
-    bytes: { size: blocks * block, free: free * block },
+    bytes: { size: (blocks - unused + free) * block, free: free * block },
     inodes: { size: inodes, free: freeInodes },
   };
 }

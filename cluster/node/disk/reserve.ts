@@ -46,13 +46,13 @@ async function measureFolder(path: string): Promise<number> {
 async function fillReserve(dataRoot: string, limit: number): Promise<void> {
   const { wal, checkpoints } = dataFolder(dataRoot);
   const folder = `${dataRoot}/reserve`;
-  const { bsize, blocks, bavail, files, ffree } = await statfs(dataRoot);
+  const { bsize, blocks, bfree, bavail, files, ffree } = await statfs(dataRoot);
   const held = await measureFile(`${folder}/space`);
   const data = (await measureFolder(wal)) + (await measureFolder(checkpoints));
   // File systems without a fixed number of inodes report 0 of 0.
   const hasInodes = files === 0 || ffree - inodes > files * freeShare;
   const wanted = planReserve(
-    { size: blocks * bsize, free: hasInodes ? bavail * bsize : 0, data, held },
+    { size: (blocks - bfree + bavail) * bsize, free: hasInodes ? bavail * bsize : 0, data, held },
     limit,
   );
   if (wanted === held) return;

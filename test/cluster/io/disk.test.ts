@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { constants, readFileSync, readlinkSync } from 'node:fs';
 import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -55,6 +56,13 @@ test('the system disk tells its size and what is left of it, a full one how litt
   disk.setFaults([{ kind: 'full', bytesLeft: 5 }]);
   expect(await disk.space(directory)).toEqual({ size, free: 5 });
   expect(await disk.space(`${directory}/none`)).toBeNull();
+});
+
+test('the system disk is as full as `df` says, whatever its file system reserves', async () => {
+  const { size = 0, free = 0 } = (await createSystemDisk().space(tmpdir())) ?? {};
+  const percent = Number(/(\d+)%/.exec(String(execFileSync('df', ['-P', tmpdir()])))?.[1]);
+  // `df` rounds up, and other tests write meanwhile.
+  expect(Math.abs(100 * (1 - free / size) - percent)).toBeLessThan(2);
 });
 
 test.runIf(process.platform === 'linux')(

@@ -36,3 +36,11 @@ test('a small neighbour is not blamed when most of the volume is the node’s ow
   expect(format(800)).toContain("mostly the node's own data: wal-archive");
   expect(format(300)).not.toContain('mostly');
 });
+
+test('reserved blocks count as neither used nor free, as in `df`', () => {
+  const format = (available: number, free: number) =>
+    formatUsage(readUsage(`volume\t1048576 1000 ${available} 0 0 ${free}\t\t/v`));
+  expect(format(150, 850)).toContain('150 MiB of 300 MiB');
+  expect(format(150, 850)).not.toContain('filling up');
+  expect(format(50, 750)).toContain('filling up');
+});

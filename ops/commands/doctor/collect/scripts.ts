@@ -169,7 +169,7 @@ while [ ! -e "$near" ]; do near=$(dirname "$near"); done`;
 set -- $(stat -f -c '${column}' "$near"); [ $(($1 * 100)) -lt $(($2 * ${shortShare * 100})) ] || exit 0
 top=$(stat -c %m "$near")`;
   return {
-    volume: `${data}\necho "$data"; stat -c %m "$near"; stat -f -c '%S %b %a %c %d' "$near"`,
+    volume: `${data}\necho "$data"; stat -c %m "$near"; stat -f -c '%S %b %a %c %d %f' "$near"`,
     identity: `[ ! -e ${quoteWord(`${path}/node.json`)} ] || cat ${quoteWord(`${path}/node.json`)}`,
     // Asks as the service's user, so that groups, ACLs and attributes count. Other people's files there do not matter.
     access: `${data}
@@ -187,9 +187,9 @@ cd "$data" 2>/dev/null || exit 0
 ${asUser} find "$data/node.json" "$data/wal" "$data/wal-archive" "$data/checkpoints" "$data/patterns" \\
   '(' ! -readable -o -type d ! '(' -writable -executable ')' -o -path "$data/wal/*" ! -writable ')' \\
   -exec stat -c '%U %a %n' {} + -prune 2>/dev/null | head -n 10`,
-    largest: `${ifShort('%a %b')}\ntimeout 3 du -xak --threshold=512K "$top" 2>/dev/null | sort -rn | head -n 200`,
+    largest: `${ifShort('%a (%b-%f+%a)')}\ntimeout 3 du -xak --threshold=512K "$top" 2>/dev/null | sort -rn | head -n 200`,
     files: `${ifShort('%d %c')}\ntimeout 3 du -xS --inodes "$top" 2>/dev/null | sort -rn | head -n 3`,
-    held: `${ifShort('%a %b')}
+    held: `${ifShort('%a (%b-%f+%a)')}
 device=$(stat -c %d "$near")
 find /proc/[0-9]*/fd -lname '/* (deleted)' 2>/dev/null | head -n 200 | while read -r link; do
   [ "$(stat -Lc %d "$link" 2>/dev/null)" = "$device" ] || continue

@@ -11,7 +11,7 @@ import {
 /** Takes the data directory, the snapshots' folder and the spare folder. Prints `KIND AMOUNT OWNER PATH`, with tabs and a final NUL. */
 export const usageScript = `set +e; data=$(readlink -m "$1") snapshots=$(readlink -m "$2") spare=$3; near=$data
 while [ ! -e "$near" ]; do near=$(dirname "$near"); done
-top=$(stat -c %m "$near") && figures=$(stat -f -c '%S %b %a %c %d' "$near") || exit
+top=$(stat -c %m "$near") && figures=$(stat -f -c '%S %b %a %c %d %f' "$near") || exit
 say() { printf '%s\\t%s\\t%s\\t%s\\0' "$@"; }
 label() { xargs -0r sh -c 'for line; do file=/\${line#*/}
   printf "%s\\t%s%s\\t%s\\0" "$0" "\${line%%/*}" "$(stat -c %U "$file")" "$file"; done' "$1"; }
@@ -29,7 +29,7 @@ find "$data" -maxdepth 1 -type f -name 'core*' -user engram -mmin +1 \\
 case $(timeout 5 findmnt -nf -o FSTYPE,TARGET -T "$spare") in '' | *tmpfs* | ramfs* | *' /' | *" $top") ;;
   *) [ ! -d "$spare" ] || [ ! -w "$spare" ] || say spare $(($(stat -f -c '%S * %a' "$spare"))) '' "$spare" ;;
 esac
-others -aB1 --threshold=$(($1 * $2 / 200 + 1)) | head -zn 200 | label other
+others -aB1 --threshold=$(($1 * ($2 - $6 + $3) / 200 + 1)) | head -zn 200 | label other
 [ $(($5 * 100)) -ge $(($4 * ${shortShare * 100})) ] || others -S --inodes | head -zn 3 | label crowded
 timeout 10 find -L /proc/[0-9]*/fd -maxdepth 1 -type f -size +1M -printf '%D %b %n %u %p\\n' | grep "^$(stat -c %d "$near") " |
   sort -k2,2nr | head -n 100 | while read -r _ blocks links owner link; do
