@@ -57,7 +57,7 @@ describe('on machines', { ...needsMachines, tags: 'full' }, () => {
     const pid = await readPid();
     expect(await operator(restart)).toMatch(/^node-1 restarted\n.*not stopped again/);
     await operator('ssh node-1 sudo touch /etc/engram/engram.toml');
-    expect(await operator(restart)).toMatch(/^refused/);
+    expect(await operator(restart)).toMatch(/^refused.*takes effect at its next start/s);
     expect(await readPid()).toBe(pid);
     expect(await operator('engram-ops node restart node-3')).toBe('node-3 restarted\n');
   });

@@ -75,7 +75,14 @@ async function acceptAutomaticRestart(restart: Restart, refusal: unknown): Promi
   const look = await lookAtCluster(await connection.targets('named'));
   const own = look.views.find((view) => view.node === node);
   const startedAt = own && findAlive(own, node)?.started_at;
-  if (!startedAt || !(await hasRestartedByItself(restart, startedAt))) throw refusal;
+  if (!startedAt || !(await hasRestartedByItself(restart, startedAt)))
+    throw new Refusal(refusal.message as `refused: ${string}`, {
+      details: [
+        ...refusal.details,
+        `${node} keeps running. Any change to its files, or undo of a fix, takes effect at its next start`,
+      ],
+      hint: refusal.hint,
+    });
   notes.push(
     `systemd restarted ${node} at ${startedAt}, after the last edit of its settings; the cluster needs it, so it was not stopped again`,
   );
