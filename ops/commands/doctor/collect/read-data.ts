@@ -33,7 +33,7 @@ export function readData(sections: Sections): Data | null {
 
 export function readVolume(sections: Sections): Volume | null {
   const [path = '', mountPoint = '', figures = ''] = linesOf(sections, 'volume');
-  if (!/^\d+( \d+){4}$/.test(figures)) return null;
+  if (!/^\d+( \d+){4,5}$/.test(figures)) return null;
   const above = (name: string) =>
     mountsOf(linesOf(sections, name))
       .filter(({ target }) => `${path}/`.startsWith(target.replace(/\/?$/, '/')))
