@@ -5,9 +5,11 @@ import { type AddressInfo, createServer } from 'node:net';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { readSections, sectionScript } from '../../../ops/client/sections.ts';
+import { readVolume } from '../../../ops/commands/doctor/collect/read-data.ts';
 import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import {
   connectCommand,
+  dataCommands,
   firstCommands,
   firstPrelude,
 } from '../../../ops/commands/doctor/collect/scripts.ts';
@@ -80,4 +82,13 @@ test('systemd is asked once, and only the known variables of the unit leave the 
     variables: { lines: ['ENGRAM_DATA_DIR=/d', 'ENGRAM_AUTH_MODE=none'] },
   });
   expect(await readFile(`${folder}/calls`, 'utf8')).toBe('show\n');
+});
+
+test('a volume is as full as `df` says', async () => {
+  const folder = await scratchFolder();
+  const { volume } = dataCommands(folder, '');
+  const sections = await run({ volume, df: `df --output=pcent '${folder}' | tr -dc 0-9` }, 60);
+  const { size = 0, free = 0 } = readVolume(sections)?.bytes ?? {};
+  // `df` rounds up, and other tests write meanwhile.
+  expect(Math.abs(100 * (1 - free / size) - Number(sections.get('df')?.lines[0]))).toBeLessThan(2);
 });

@@ -162,7 +162,7 @@ since=$({ started --timestamp=us || started; } | sort -k 2 | tail -n 1)
   };
 }
 
-function dataCommands(path: string, asUser: string) {
+export function dataCommands(path: string, asUser: string) {
   const data = `data=$(readlink -m -- ${quoteWord(path)}); near=$data
 while [ ! -e "$near" ]; do near=$(dirname "$near"); done`;
   const ifShort = (column: string) => `${data}
