@@ -11,10 +11,16 @@ export default defineConfig({
     include: [
       `test/runner/${runner}/**/*.test.ts`,
       'test/runner/samples.test.ts',
+      // They test the routes and undos of `plan/` and `parse/`.
+      'test/runner/walk/*.test.ts',
       `test/cluster/${cluster}/**/*.test.ts`,
     ],
-    // A line that only a simulation reaches has no test that says what it is for.
-    exclude: ['**/*.process.test.ts', '**/*simulation*', '**/simulation/**'],
+    exclude: [
+      // The taint tracker runs in its test's own process, which starts bash only to learn the right answers.
+      '**/!(taint).process.test.ts',
+      // A line that only a simulation reaches has no test that says what it is for.
+      ...['**/*simulation*', '**/simulation/**'],
+    ],
     testTimeout: 120_000,
     isolate: false,
     coverage: {

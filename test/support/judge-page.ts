@@ -1,6 +1,6 @@
 // A step and its expectations as they stand on a page, judged on what a shell could have printed.
 import { judgeStep } from '../../runner/judge/judge-step.ts';
-import type { Ending } from '../../runner/model/observation.ts';
+import type { Ending, Observation } from '../../runner/model/observation.ts';
 import type { Step } from '../../runner/model/runbook.ts';
 import type { Verdict } from '../../runner/model/verdict.ts';
 import { parseRunbook } from '../../runner/parse/parse-runbook.ts';
@@ -32,27 +32,26 @@ export interface Printed {
 }
 
 /** `blocks` stand below a step on line 5; the first of them opens on line 9. */
-export function judgeBlocks(blocks: string, printed: Printed | string, attributes = ''): Verdict {
+export function parseStep(blocks: string, attributes = ''): Step {
   const [step] = stepsOf(`\`\`\`bash ${attributes}\ntrue\n\`\`\`\n\n${blocks}`);
   if (step === undefined) throw new Error('a page with a step');
-  const {
-    stdout = '',
-    stderr = '',
-    exitCode = 0,
-    ...rest
-  } = typeof printed === 'string' ? { stdout: printed } : printed;
-  return judgeStep(
-    step,
-    {
-      ending: rest.ending ?? { kind: 'completed', exitCode },
-      stdout: Buffer.from(stdout),
-      stderr: Buffer.from(stderr),
-      droppedStdoutBytes: 0,
-      droppedStderrBytes: 0,
-      durationMs: rest.durationMs ?? 1,
-    },
-    rest.variables ?? {},
-  );
+  return step;
+}
+
+export function observe({ stdout = '', stderr = '', exitCode = 0, ...rest }: Printed): Observation {
+  return {
+    ending: rest.ending ?? { kind: 'completed', exitCode },
+    stdout: Buffer.from(stdout),
+    stderr: Buffer.from(stderr),
+    droppedStdoutBytes: 0,
+    droppedStderrBytes: 0,
+    durationMs: rest.durationMs ?? 1,
+  };
+}
+
+export function judgeBlocks(blocks: string, printed: Printed | string, attributes = ''): Verdict {
+  const whole = typeof printed === 'string' ? { stdout: printed } : printed;
+  return judgeStep(parseStep(blocks, attributes), observe(whole), whole.variables ?? {});
 }
 
 /** `pass`, or the outcome and its reason. */
