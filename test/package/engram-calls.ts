@@ -203,5 +203,6 @@ export const inLab: readonly Call[] = [
     'runbook-lab fault inject pause --host app-1; runbook-lab fault list; runbook-lab fault clear --all',
     'pause',
   ],
+  [`runbook-lab record | jq '.hosts["app-1"].objects | length > 0'`, 'true'],
   ['runbook-lab down; runbook-lab list', 'no lab'],
 ];

@@ -231,7 +231,7 @@ export const removalCauses: readonly Cause[] = [
     name: 'a node was added to the cluster, and not to Prometheus',
     reports: ['node-not-monitored node-6'],
     shows: /no alert covers it/,
-    make: `on node-6 <<<'ln -sfn releases/0.3.0 /opt/engram/current'
+    make: `on node-6 <<<"ln -sfn $(ssh node-1 readlink /opt/engram/current) /opt/engram/current"
 ssh node-1 sudo tar -C /etc/engram -c api_keys.json cluster-secret faults.json | ssh node-6 sudo tar -C /etc/engram -x
 engram-ops config set CLUSTER_NODES node-1; engram-ops node add node-6`,
     end: '',
