@@ -122,7 +122,7 @@ trap "kill $!" EXIT; engram-ops upgrade run --to 0.3.0 --finalize`)
     // One call can outlast most of the upgrade, so another starts when the first node has the new release.
     const countNew = () =>
       desk.does(
-        `engram-ops api GET /cluster/nodes | jq '[.nodes[] | select(.version == "0.3.0")] | length' || echo 0`,
+        `engram-ops api GET /cluster/nodes | jq 'map(select(.version == "0.3.0")) | length' || echo 0`,
       );
     const midway = vi
       .waitUntil(async () => Number(await countNew()) > 0, patience)
