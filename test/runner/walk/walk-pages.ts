@@ -19,6 +19,7 @@ export const undo = (code: string, more = '') => fence(`bash undo ${more}`, code
 export const table = (...rows: string[]) =>
   `| If it reports | Then |\n| --- | --- |\n${rows.map((row) => `| ${row} |\n`).join('')}\n`;
 export const loop = (each = 'NODE') => `### Each ${each}\n\n<!-- each="${each}" -->\n\n`;
+export const tab = (name: string) => `### ${name}\n\n<!-- tab: ON=${name} -->\n\n`;
 
 /** `parameters`: by name, their keys in YAML. */
 export function page(body: string, parameters: Record<string, string> = {}): string {
