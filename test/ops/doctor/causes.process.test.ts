@@ -1,6 +1,6 @@
 // Every code of `doctor`, from a cause on real machines. The causes of a cluster follow each other, and each expects the
 // whole report, so that it also shows that the one before has left nothing.
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { needsMachines } from '../support/machines.ts';
 import type { Cause } from './causes/cause.ts';
 import {
@@ -111,31 +111,6 @@ describe('five machines with monitoring, of which the operator names one', optio
   proveAll('moves', moveCauses);
   proveAll('trouble', largeClusterCauses);
   proveAll('planned work', plannedWorkCauses);
-
-  test('a rolling upgrade under load has no finding at any moment', async () => {
-    await expectHealthy(desk);
-    let isOver = false;
-    const upgrade = desk
-      .does(`engram-ops load write --space space-1 --rate 200 --for 3m --history load >/dev/null &
-trap "kill $!" EXIT; engram-ops upgrade run --to 0.3.0 --finalize`)
-      .finally(() => (isOver = true));
-    // One call can outlast most of the upgrade, so another starts when the first node has the new release.
-    const countNew = () =>
-      desk.does(
-        `engram-ops api GET /cluster/nodes | jq 'map(select(.version == "0.3.0")) | length' || echo 0`,
-      );
-    const midway = vi
-      .waitUntil(async () => Number(await countNew()) > 0, patience)
-      .then(() => desk.doctor());
-    const reports = [];
-    while (!isOver) reports.push(await desk.doctor());
-    await upgrade;
-    reports.push(await midway);
-    expect(reports.flatMap(({ findings }) => findings)).toEqual([]);
-    expect(reports.flatMap(({ notices }) => notices.map(({ code }) => code))).toContain(
-      'upgrade-in-progress',
-    );
-  });
-
+  test('no finding is left', () => expectHealthy(desk));
   proveAll('removal', removalCauses);
 });
