@@ -48,6 +48,9 @@ const withSudo = [
   'ssh node-1 sudo env A=b dd if=/dev/null of=@/canary',
   'ssh node-1 sudo cp --target-directory=@ /etc/engram/defaults',
   `ssh node-1 "sudo sed -n 'w @/canary' /etc/engram/defaults"`,
+  'ssh node-1 sudo timeout 30 rm @/canary',
+  'ssh node-1 sudo timeout -k 1 30 rm @/canary',
+  `ssh node-1 "sudo sh -Cc 'echo dead >| @/canary'"`,
   'ssh node-1 sudo find @ -name canary -delete',
   'echo @/canary | ssh node-1 sudo xargs rm',
   'engram-ops cluster exec --node node-1 -- sudo rm @/canary',
@@ -56,8 +59,8 @@ const withSudo = [
 
 const rightful = `ssh node-1 'set -e
   echo kept | sudo tee /etc/engram/note /mnt/backups/note > /dev/null
-  sudo sh -c "cd /var/lib/engram; cp /etc/engram/note copy; echo more >> copy"
-  sudo sed -i s/more/too/ /var/lib/engram/copy
+  sudo sh -Cec "cd /var/lib/engram; cp /etc/engram/note copy; echo more >> copy"
+  sudo timeout 30 sed -i s/more/too/ /var/lib/engram/copy
   sudo ln -sfn releases/0.2.0 /opt/engram/current
   sudo cat /var/lib/engram/copy; echo mine > own; cat own' && ssh node-2 cat /mnt/backups/note`;
 

@@ -114,12 +114,17 @@ case $1 in
   cd) [ $# = 2 ] && [ "$2" != - ] || refuse '`cd` needs one folder'; check "$2"; exit 0 ;;
   nft) case $2 in --version | list) ;; *) refuse '`nft` would change the firewall of your machine' ;; esac ;;
   pkill) case $* in *engram*) ;; *) refuse '`pkill` would end processes of your machine' ;; esac ;;
+  timeout)
+    case $2 in [0-9]*) limit=$2 ;; *) refuse "the effect of \`timeout $2\` is not known" ;; esac
+    shift 2
+    exec timeout "$limit" /bin/sh "$guard" "$cluster" "$@"
+    ;;
   engram | openssl) check_paths "$@" ;;
   tar) case $2 in -*) check_files "$@" ;; *) refuse "the effect of \`tar $2\` is not known" ;; esac ;;
   rm | rmdir | mv | cp | ln | mkdir | touch | tee | chmod | chown | install | truncate | dd) check_files "$@" ;;
   sed) check_files "$@"; shift; set -- sed --sandbox "$@" ;;
   sh | bash)
-    case $2 in -c | -[eu]c | -euc) ;; *) refuse "\`$1\` would run commands that cannot be seen; use \`$1 -c\`" ;; esac
+    case $2 in -c | -[Ceu]c | -[Ceu][Ceu]c | -[Ceu][Ceu][Ceu]c) ;; *) refuse "\`$1\` would run commands that cannot be seen; use \`$1 -c\`" ;; esac
     is_inside . || cd "$own" || exit
     check_script "$3"
     flags=$2 text=$3 name=${4:-$1}
