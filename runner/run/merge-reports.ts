@@ -17,9 +17,11 @@ export function mergeReports(
     parts.flatMap((part) => part.unproved ?? []),
     runbooks,
   );
+  // An empty shard says nothing about the pages of the others.
+  const judged = runbooks.length === 0 ? parts : parts.filter((part) => !isEmptyShard(part));
   return {
     schema: 1,
-    outcome: worstOutcome(parts.map(({ outcome }) => outcome)),
+    outcome: worstOutcome(judged.map(({ outcome }) => outcome)),
     startedAt,
     durationMs: Math.max(...parts.map(endOf)) - Date.parse(startedAt),
     totals: countTotals(runbooks),
@@ -59,4 +61,8 @@ function joinFacts(all: readonly Readonly<Record<string, string>>[]): Record<str
       return [name, [...new Set(values)].join(' | ')];
     }),
   );
+}
+
+function isEmptyShard({ outcome, runbooks }: RunReport): boolean {
+  return outcome === 'skip' && runbooks.length === 0;
 }

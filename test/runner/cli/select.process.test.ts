@@ -126,6 +126,14 @@ describe('a shard', () => {
     const { stdout } = await runCli(folder, ['run', '.', '--json', '--shard', '2/2']);
     expect(JSON.parse(stdout)).toMatchObject({ shard: { index: 2, of: 2 } });
   });
+
+  test('without pages does not turn a merged pass into a skip', async () => {
+    const folder = await scratchFolder({ 'a.md': tagged('x'), ...config });
+    for (const at of [1, 2])
+      await runCli(folder, ['run', '.', '--shard', `${at}/2`, '--report', `${at}.json`]);
+    const { stdout } = await runCli(folder, ['merge', '1.json', '2.json', '--json']);
+    expect(JSON.parse(stdout).outcome).toBe('pass');
+  });
 });
 
 describe('a step', () => {
