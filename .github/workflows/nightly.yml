@@ -44,7 +44,8 @@ jobs:
           - --part kubernetes
           - --part kubernetes-controls
           - --part browser
-          - --part mutants
+          - --part mutants walk
+          - --part mutants policy reuse masking judging
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
