@@ -106,12 +106,12 @@ async function runAll(
   options: DrillCommandOptions & Omit<DrillContext, 'inTurn'>,
   io: Io,
 ) {
-  // A lab with its monitoring mostly waits: it needs a quarter of a CPU, and a gigabyte.
+  // A lab with its monitoring and page needs half a CPU and a gigabyte. With less, labs set off each other's alerts.
   const {
     repeat,
     env,
     keeper,
-    jobs = Math.min(4 * availableParallelism(), Math.ceil(totalmem() / 1.5e9)),
+    jobs = Math.min(2 * availableParallelism(), Math.ceil(totalmem() / 1.5e9)),
   } = options;
   const total = drills.length * repeat;
   await io.stderr.write(

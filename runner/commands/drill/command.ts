@@ -24,7 +24,7 @@ export function addDrill(program: Command, io: Io, onExit: OnExit): void {
     )
     .option(
       '--jobs <n>',
-      'number of drills to run in parallel (default: four per CPU, as memory allows)',
+      'number of drills to run in parallel (default: two per CPU, as memory allows)',
       wholeNumber(1),
     )
     .option(...seedOption)
