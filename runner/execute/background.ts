@@ -12,8 +12,7 @@ import {
   startText,
 } from './background-shell.ts';
 import { randomWord } from './random-word.ts';
-import type { Session } from './session.ts';
-import type { Attempt } from './shell-session.ts';
+import type { Attempt, Session } from './session.ts';
 import type { StepContext, StepExecution } from './step-execution.ts';
 
 /** Input of the matchers: the step with the expectations that apply while it runs. */

@@ -9,8 +9,8 @@ import { graceDefaultMs } from './process-group.ts';
 import { randomWord } from './random-word.ts';
 import { RemoteConnection, type RemoteMark, type RemoteOptions } from './remote-connection.ts';
 import { againRequest, killRequest, remoteScratch, stepRequest } from './remote-prelude.ts';
-import type { Session } from './session.ts';
-import { type Attempt, emptyObservation } from './shell-session.ts';
+import type { Attempt, Session } from './session.ts';
+import { emptyObservation } from './shell-session.ts';
 
 /** Timeout for connection, login and start of the shell, in milliseconds. */
 const startLimitMs = 30_000;

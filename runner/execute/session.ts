@@ -1,7 +1,18 @@
 // Interface of the shell that runs the steps, local or remote.
-import type { Observation } from '../model/observation.ts';
+import type { Ending, Observation } from '../model/observation.ts';
 import type { Lifetime } from './lasting-processes.ts';
-import type { Attempt } from './shell-session.ts';
+
+export interface Attempt {
+  readonly code: string;
+  /** Line of the first command in the Markdown file. */
+  readonly line: number;
+  /** `again` repeats the code of the preceding `repeatable` attempt. */
+  readonly mode: 'once' | 'repeatable' | 'again';
+  /** Time limit in milliseconds; when it is reached, `ending` is reported. */
+  readonly limitMs: number;
+  readonly endingAtLimit: Ending;
+  readonly signal?: AbortSignal | undefined;
+}
 
 export interface Session {
   /** Resolves when the shell is ready, or with the reason why it is not. */

@@ -6,6 +6,7 @@ import { elsewhereCode, exitLine, exportText, repeatableStepLine, stepLine } fro
 import { endProcessGroup, graceDefaultMs } from './process-group.ts';
 import { quoteForBash } from './quote.ts';
 import { randomWord } from './random-word.ts';
+import type { Attempt } from './session.ts';
 import { type ShellExit, type ShellOptions, ShellProcess } from './shell-process.ts';
 import { ShellStreams } from './shell-streams.ts';
 
@@ -14,18 +15,6 @@ const startLimitMs = 30_000;
 
 // Each repetition adds a nesting level in bash, whose stack is limited.
 const repetitionsPerLine = 1000;
-
-export interface Attempt {
-  readonly code: string;
-  /** Line of the first command in the Markdown file. */
-  readonly line: number;
-  /** `again` repeats the code of the preceding `repeatable` attempt. */
-  readonly mode: 'once' | 'repeatable' | 'again';
-  /** Time limit in milliseconds; when it is reached, `ending` is reported. */
-  readonly limitMs: number;
-  readonly endingAtLimit: Ending;
-  readonly signal?: AbortSignal | undefined;
-}
 
 interface InFlight {
   /** In milliseconds on the monotonic clock, like `endsAt`. */

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { RemoteSession } from '../../runner/execute/remote-session.ts';
-import type { Session } from '../../runner/execute/session.ts';
+import type { Attempt, Session } from '../../runner/execute/session.ts';
 import type { ShellOptions } from '../../runner/execute/shell-process.ts';
-import { type Attempt, ShellSession } from '../../runner/execute/shell-session.ts';
+import { ShellSession } from '../../runner/execute/shell-session.ts';
 import type { Observation } from '../../runner/model/observation.ts';
 import { currentEnvironment } from './current-environment.ts';
 
