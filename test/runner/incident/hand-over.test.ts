@@ -5,7 +5,6 @@ import { unified } from 'unified';
 import { expect, test } from 'vitest';
 import { createIncidentLink } from '../../../runner/incident/from-report.ts';
 import { decodeIncident, parseIncident, writeLog } from '../../../runner/incident/index.ts';
-import { maskLikelySecrets } from '../../../runner/mask/likely-secrets.ts';
 import { runPlans } from '../../support/run-plan.ts';
 import { change, look, page, planPages, table } from '../walk/walk-pages.ts';
 import { createReader } from './reader.ts';
@@ -75,26 +74,4 @@ test('a record that is too large, cut off or of another kind is refused with the
   await expect(decodeIncident(fragment)).rejects.toThrow('larger than 4 MB');
   await expect(decodeIncident(fragment.slice(0, 50))).rejects.toThrow('incomplete');
   expect(() => parseIncident('{"schema":1}')).toThrow('not an incident in format 1');
-});
-
-test.each([
-  'DB_PASSWORD=hunter22',
-  '"api_key": "a hunter22"',
-  'cluster_secret = "hunter22"',
-  'Authorization: Bearer hunter22',
-  'postgres://app:hunter22@db/x',
-  'client --token hunter22',
-  'key Zk3_hunter22-Q9xLw7TbV1mN8pRs4YcH6jD0',
-  '-----BEGIN PRIVATE KEY-----\nhunter22\n-----END PRIVATE KEY-----',
-])('%j is masked', (text) => {
-  expect(maskLikelySecrets(text)).not.toContain('hunter22');
-});
-
-test.each([
-  'tls_key = "/etc/db/node.key"',
-  'Bearer $KEY',
-  '20d652a5-9a23-4956-864c-2c6263893b61',
-  '/var/lib/db/data/snapshots/snap_20260105T031200Z',
-])('%j is not masked', (text) => {
-  expect(maskLikelySecrets(text)).toBe(text);
 });

@@ -59,6 +59,8 @@ function pageWith(text: string): RunbookReport {
     each: { NODE: text },
     row: { index: 0, line: 2, when: text, action: text },
     warnings: [text],
+    captured: { COPY: text },
+    changed: [{ host: text, object: text, kind: 'own', diff: [text] }],
     code: text,
     stdout: text,
     stderr: text,
@@ -71,6 +73,7 @@ function pageWith(text: string): RunbookReport {
     reason: text,
     handOver: { kind: 'escalation', reason: text, file: 'a.md', step: 'a', line: 1 },
     scenario: { ...scenario, labels: { node: text }, source: text },
+    leftOut: [{ file: 'a.md', steps: ['b'], elements: [text], reason: text }],
     steps: [step],
   };
 }
