@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { Command } from 'commander';
 import { execa } from 'execa';
+import { conditions } from '../ops/checks/condition/alerts.ts';
 import { incidents } from '../ops/commands/train/incidents.ts';
 import { config } from '../runbook.config.ts';
 import { readAlertRules } from '../runner/index.ts';
@@ -47,6 +48,15 @@ if (rules !== undefined) {
     readFileSync(path, 'utf8').replace(/(?<=^rule_files:\n)(?: {2}- .*\n)+/m, sorted),
   );
   console.log(`Added the rule file to ${path}`);
+}
+if (alert !== undefined && !Object.hasOwn(conditions, alert)) {
+  const path = 'ops/checks/condition/alerts.ts';
+  const entry = `  ${alert}: { kinds: ['drain'] },\n`;
+  writeFileSync(
+    path,
+    readFileSync(path, 'utf8').replace(/(?<=^export const conditions\b.*\n)/m, entry),
+  );
+  console.log(`Added a drained node as the alert's condition to ${path}. Change it with the rule`);
 }
 await execa(process.execPath, ['scripts/write-reference.ts']);
 console.log(

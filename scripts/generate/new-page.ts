@@ -58,6 +58,7 @@ ${fence}
 | --- | --- |
 | \`draining: true\` | [End the drain](#end-the-drain) |
 | \`draining: false\` | [Verification](#verification) |
+| still the same | Stop: the node stays drained |
 
 ### End the drain
 
@@ -70,7 +71,7 @@ engram-ops node drain "$NODE" --retry
 ${fence}
 
 ## Verification
-
+${alert ? writeAlertCheck(alert) : ''}
 ${fence}bash name=verify risk=read-only within=2m
 engram-ops health
 ${fence}
@@ -83,6 +84,19 @@ ${fence}
 ## Rollback
 
 Run \`engram-ops node drain "$NODE"\`.
+`;
+}
+
+function writeAlertCheck(alert: string): string {
+  return `
+${fence}bash name=verify-alert risk=read-only timeout=5m
+engram-ops alert check ${alert} --within 2m
+${fence}
+
+${fence}text expect
+...
+The condition is over
+${fence}
 `;
 }
 

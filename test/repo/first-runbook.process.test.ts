@@ -29,5 +29,6 @@ test('its page passes on a cluster and is in the sidebar, and its alert passes t
   await run({
     cwd: join(copy, 'deployments/prometheus'),
   })`promtool test rules cache-cold-alerts.test.yml`;
-  await run`node_modules/.bin/vitest run --project unit test/deployments test/content test/repo/needs test/repo/monitoring`;
+  await run`npm run -s runbook -- run content/operations/monitoring/cache-cold.md`;
+  await run`node_modules/.bin/vitest run --project unit test/deployments test/content test/repo/needs test/repo/monitoring test/ops/condition`;
 }, 900_000);
