@@ -37,12 +37,14 @@ test('a node that writes its log and does not sync it is caught', async () => {
   const folder = await mkdtemp(join(root, 'node_modules/.cache/unsynced-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const marker = join(folder, 'unsynced');
+  // A node sees a checkout below /tmp through an overlay, which remembers that a file was missing.
+  await writeFile(marker, '');
   const story = await Story.begin(['--nodes', '3'], {
     ENGRAM_BIN: join(import.meta.dirname, 'unsynced-engram'),
     ENGRAM_UNSYNCED: marker,
   });
   try {
-    await writeFile(marker, '');
+    await writeFile(marker, 'on');
     const outcome = await losePower(story, 1);
     printOutcome('unsynced node', outcome);
     expect(outcome.verdict.lost).toBeGreaterThan(0);
