@@ -3,8 +3,6 @@ import { compareNodes } from '../../checks/comparison/compare.ts';
 import { describeOutlier } from '../../checks/comparison/outliers.ts';
 import { findSuspect, mayBeLoad } from '../../checks/comparison/suspect.ts';
 import { conditions } from '../../checks/condition/alerts.ts';
-import { findGauges } from '../../checks/condition/gauges.ts';
-import { listLabel } from '../../checks/condition/metrics.ts';
 import { evaluateAlerts } from '../../checks/condition/prometheus.ts';
 import { dropRepeats, limits, type Symptom, serviceKinds } from '../../checks/condition/symptom.ts';
 import { chooseNextProof } from '../../checks/condition/verdict.ts';
@@ -17,6 +15,7 @@ import { finding } from './findings/finding.ts';
 import { quoteLastError } from './findings/last-error.ts';
 import { isInMaintenance, isRemoved, isSettling } from './findings/situation.ts';
 import { type Diagnosis, listUnanswered } from './next-look.ts';
+import { followsUpgrade } from './upgrade-effects.ts';
 
 type Terms = {
   readonly connection: Connection;
@@ -38,7 +37,7 @@ export async function addUnexplained(
   const targets = nodes.map(({ id, url }) => ({ node: id, url }));
   const { looks, gaps, symptoms: seen } = await watchService(facts, targets, terms);
   const all = seen.length > 0 ? seen : await watchAlerts(facts, targets, terms);
-  const symptoms = all.filter((one) => !followsUpgrade(one, looks, facts));
+  const symptoms = all.filter((one) => !followsUpgrade(one, looks, facts.cluster.version));
   const unanswered = listUnanswered(facts);
   if (symptoms.length === 0 && unanswered.length === 0) {
     const excused = all.map(({ text }) => `${text}, while an upgrade restarts the nodes`);
@@ -79,22 +78,6 @@ function isPlanned({ kind, node: id, drained }: Symptom, facts: Facts): boolean 
   if (node === undefined || kind === 'refusals' || kind === 'errors') return false;
   if (drained || isInMaintenance(node, facts)) return true;
   return (kind === 'copies' || kind === 'lag') && isSettling(node, facts);
-}
-
-/** The restarts of an upgrade slow operations down, and fill the last minute. One that has stalled is no excuse. */
-function followsUpgrade(
-  { kind, alert = '' }: Symptom,
-  looks: Watched['looks'],
-  facts: Facts,
-): boolean {
-  if (kind !== 'reads' && kind !== 'writes' && !conditions[alert]?.now) return false;
-  const versions = looks
-    .flatMap(({ readings }) => readings)
-    .flatMap(({ metrics }) => listLabel(metrics, 'engram_build_info', 'version'));
-  return (
-    versions.some((one) => one !== (facts.cluster.version ?? versions[0])) &&
-    looks.flatMap(findGauges).some((one) => one.kind === 'restarted')
-  );
 }
 
 async function watchService(
