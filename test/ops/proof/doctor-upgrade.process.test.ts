@@ -1,5 +1,6 @@
 // @module-tag full
-// This cluster needs the machine to itself: beside other tests it is overloaded, and doctor rightly says so.
+// This cluster needs the machine to itself, and its writes alone can fill two slow cores. Overloaded nodes refuse
+// requests, and doctor rightly says so.
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { expectHealthy, openDesk, patience } from '../doctor/desk.ts';
 import { needsMachines } from '../support/machines.ts';
