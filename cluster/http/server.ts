@@ -3,7 +3,7 @@
  * upgrade their connections, which `server-connection.ts` serves.
  */
 import { once } from 'node:events';
-import type { Server, ServerOptions } from 'node:http';
+import type { Server, ServerOptions, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { toEnvelope } from '../contract/envelope.ts';
 import { ApiError, StartError, sentenceOf } from '../errors.ts';
@@ -58,7 +58,15 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
   });
-  server.on('request', (request, response) => options.handle(request, response, arrivals.turn));
+  // The latest of each connection.
+  const responses = new Map<Socket, ServerResponse>();
+  server.on('request', (request, response) => {
+    const { socket } = request;
+    if (!responses.has(socket)) socket.once('close', () => responses.delete(socket));
+    responses.set(socket, response);
+    if (!server.listening) endKeepAlive(response);
+    options.handle(request, response, arrivals.turn);
+  });
   const lines = new ServerConnections(options.peers);
   server.on('upgrade', (_request, socket: Socket, first: Buffer) => lines.take(socket, first));
   server.on('clientError', refuseMalformed);
@@ -77,7 +85,10 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   const bound = server.address();
   return {
     port: typeof bound === 'object' && bound !== null ? bound.port : options.port,
-    close: (graceMs) => close(server, { lines, sockets }, graceMs),
+    close: (graceMs) => {
+      for (const response of responses.values()) endKeepAlive(response);
+      return close(server, { lines, sockets }, graceMs);
+    },
   };
 }
 
@@ -124,6 +135,11 @@ function refuseMalformed(error: Error & { readonly code?: string }, socket: Sock
     'connection: close',
   ];
   socket.end(`${head.join('\r\n')}\r\n\r\n${body}`);
+}
+
+/** Otherwise the client would go on sending to a stopping node, and be refused until the grace period is over. */
+function endKeepAlive(response: ServerResponse): void {
+  if (!response.headersSent) response.setHeader('connection', 'close');
 }
 
 async function close(
