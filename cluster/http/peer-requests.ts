@@ -4,6 +4,7 @@ import { Deadline } from '../io/deadline.ts';
 import { catalogGroup } from '../model/ids.ts';
 import type { InitializeAnswer, InitializeRequest } from '../node/membership/initialize.ts';
 import type { NodeParts } from '../node/parts.ts';
+import { failedCommand } from '../node/spaces/refusal.ts';
 import { check, type Handler } from '../rpc/check.ts';
 import { isGetManyRequest, isOperationsRequest } from '../rpc/check-operations.ts';
 import * as internal from '../rpc/messages.ts';
@@ -26,10 +27,18 @@ const diskPatienceMs = 20;
 
 export function createInternalHandler(parts: NodeParts): InternalHandler {
   const { primaryHandler, spaces, catalogClient, reports, maintenance, inFlight } = parts;
+  const runCommand = (body: unknown): Promise<internal.CommandAnswer> =>
+    inFlight.during(() => primaryHandler.command(check(schema.commandRequest, body)));
   const handlers: Readonly<Record<string, Handler>> = {
     [internal.replicationPath]: (body, from) => deliver(parts, body, from),
-    [internal.commandPath]: (body) =>
-      inFlight.during(() => primaryHandler.command(check(schema.commandRequest, body))),
+    [internal.commandPath]: runCommand,
+    // The writes are from different clients, so one that fails must not fail the others.
+    [internal.commandsPath]: (body) =>
+      Promise.all(
+        check(schema.commandsRequest, body).map((one) =>
+          runCommand(one).catch(() => ({ kind: 'unknown', reason: failedCommand })),
+        ),
+      ),
     [internal.catalogPath]: (body) => catalogClient.answer(check(schema.catalogCommand, body)),
     [internal.readPath]: (body) => primaryHandler.read(check(schema.readRequest, body)),
     [internal.operationsPath]: (body) =>

@@ -38,6 +38,7 @@ import type { Security } from './security.ts';
 import { Signal } from './signal.ts';
 import type { Checkpointer } from './snapshots/checkpointer.ts';
 import { composeBackup, composeSnapshotStore } from './snapshots/compose-backup.ts';
+import { Forwarder } from './spaces/forwarder.ts';
 import { Memories } from './spaces/memories.ts';
 import { PrimaryHandler } from './spaces/primary-handler.ts';
 import { PrimaryLocator } from './spaces/primary-locator.ts';
@@ -107,7 +108,8 @@ export function compose(needs: ComposeNeeds): Composed {
   const catalogClient = new CatalogClient({ groups, peers, changed, clock, logger });
   const upgrade = new Upgrade({ release: needs.release, groups, peers, catalogClient, condition });
   const routing = new Routing();
-  const locator = new PrimaryLocator({ groups, peers, spaces, routing });
+  const forwarder = new Forwarder(peers, clock);
+  const locator = new PrimaryLocator({ groups, peers, forwarder, spaces, routing });
   const requireWritable = (): void => condition.requireWritable();
   const hasLastingIds = (): boolean => upgrade.allows('lasting-operation-ids');
   const primaryHandler = new PrimaryHandler({ groups, hasLastingIds });

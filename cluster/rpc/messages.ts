@@ -11,6 +11,10 @@ import type { OperationResult } from '../store/record.ts';
 
 export const replicationPath = '/internal/v1/replication';
 export const commandPath = '/internal/v1/command';
+/** A list of up to `commandsMax` requests for `commandPath`, answered by a list in the same order. */
+export const commandsPath = '/internal/v1/commands';
+/** So many of the longest fit into a frame. */
+export const commandsMax = 64;
 export const catalogPath = '/internal/v1/catalog';
 export const readPath = '/internal/v1/read';
 export const operationsPath = '/internal/v1/operations';

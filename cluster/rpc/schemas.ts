@@ -8,6 +8,7 @@ import { embedding } from '../contract/recall.ts';
 import { entryTypes } from '../model/entry.ts';
 import { catalogGroup } from '../model/ids.ts';
 import { settingNames } from '../placement/settings.ts';
+import { commandsMax } from './messages.ts';
 import { noteMoveCommand } from './placement-schemas.ts';
 
 const epoch = z.int().nonnegative();
@@ -43,6 +44,9 @@ export const commandRequest = z.discriminatedUnion('type', [
     payload: z.strictObject({ memoryId, operationId }),
   }),
 ]);
+
+/** Each is checked by itself. */
+export const commandsRequest = z.array(z.unknown()).max(commandsMax);
 
 /** Without a space: all of them. */
 export const reportRequest = z.object({ space: spaceId.optional() });

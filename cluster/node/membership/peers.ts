@@ -115,8 +115,17 @@ export class Peers {
 
   #success(node: NodeId, path: string, answer: PeerAnswer): unknown {
     if (answer.status === 200) return answer.body;
-    const message = `\`${node}\` answered \`${path}\` with status ${answer.status}.`;
-    throw new PeerError(message, true, null);
+    throw new PeerStatusError(node, path, answer.status);
+  }
+}
+
+/** The peer answered with another status than 200. */
+export class PeerStatusError extends PeerError {
+  readonly status: number;
+
+  constructor(node: NodeId, path: string, status: number) {
+    super(`\`${node}\` answered \`${path}\` with status ${status}.`, true, null);
+    this.status = status;
   }
 }
 

@@ -4,6 +4,7 @@ import type { CatalogSpace } from '../../placement/catalog.ts';
 import type { CommandAnswer, OperationsAnswer, ReadAnswer } from '../../rpc/messages.ts';
 import type { Groups } from '../groups/groups.ts';
 import { type Peers, toFailedAttempt } from '../membership/peers.ts';
+import type { Forwarder } from './forwarder.ts';
 import { RetryQueue } from './retry-queue.ts';
 import type { Attempt } from './route-to-primary.ts';
 import type { RoutedOperation, Routing } from './routing.ts';
@@ -12,6 +13,7 @@ import type { Spaces } from './spaces.ts';
 export type PrimaryLocatorDeps = {
   readonly groups: Groups;
   readonly peers: Peers;
+  readonly forwarder: Forwarder;
   readonly spaces: Spaces;
   readonly routing: Routing;
 };
@@ -68,13 +70,13 @@ export class PrimaryLocator {
     answerHere: () => Promise<Reply>,
   ): Promise<Reply | Attempt<never>> {
     const { space, node, path, body, deadlineMs } = request;
-    const { peers } = this.#deps;
+    const { peers, forwarder } = this.#deps;
     try {
       const answer =
         node === peers.self
           ? await answerHere()
           : // Peers run this program, so the reply is what `answerHere` would return.
-            ((await peers.ask(node, path, body, deadlineMs)) as Reply);
+            ((await forwarder.ask(node, path, body, deadlineMs)) as Reply);
       this.#note(space, node, answer);
       return answer;
     } catch (thrown) {

@@ -4,6 +4,7 @@ import type { RefusalReason } from '../../replication/effect.ts';
 export const steppedDown = 'stopped being the primary before the write was confirmed';
 export const notCoordinator = 'is not the coordinator';
 export const noReply = 'did not reply';
+export const failedCommand = 'could not process the write';
 export const unreachable = 'cannot be reached';
 
 const texts: Readonly<Record<RefusalReason | 'no-copy', string>> = {

@@ -121,3 +121,22 @@ describe('many operations in one request', () => {
     );
   });
 });
+
+test('single writes that are forwarded together each get their own answer', async () => {
+  const space = 'forwarded';
+  for (const node of cluster.nodes) {
+    const ids = Array.from({ length: 30 }, (_, index) => `${node.id}-${index}`);
+    const stored = ids.filter((_, index) => index % 3 === 0);
+    await Promise.all(
+      stored.map((id) =>
+        node.ask('POST', '/api/v1/memories/remember', { id, content: id, memory_space_id: space }),
+      ),
+    );
+    const answers = await Promise.all(
+      ids.map((id) => node.ask('DELETE', `/api/v1/memories/${id}?space=${space}`)),
+    );
+    expect(answers.map(({ status }) => status)).toEqual(
+      ids.map((id) => (stored.includes(id) ? 200 : 404)),
+    );
+  }
+});
