@@ -57,12 +57,13 @@ export function setGuard(next: Guard | undefined): void {
 }
 
 /** Resolves with the response, whatever its status. Rejects with NoAnswer if there is none in time. */
-export function call(options: Call): Promise<Answer> {
+export function call(options: Call, send = sendRequest): Promise<Answer> {
   const isToNode = options.socketPath === undefined && !options.anonymous;
-  return guard && isToNode ? guard(options, sendRequest) : sendRequest(options);
+  return guard && isToNode ? guard(options, send) : send(options);
 }
 
-function sendRequest(options: Call): Promise<Answer> {
+/** With Node's client, and without the guard: commands use `call`. */
+export function sendRequest(options: Call): Promise<Answer> {
   if (!isKnownAddress(options.url))
     return Promise.reject(new NoAnswer('no running node knows its address', false));
   const { promise, resolve, reject } = Promise.withResolvers<Answer>();

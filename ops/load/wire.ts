@@ -16,6 +16,16 @@ export type WireRequest = {
 
 type Waiting = { readonly settle: (result: WireAnswer | WireFailure) => void };
 
+/** `start` and `end`: the byte range of the body. `isLast`: the server closes the connection after it. */
+type Head = {
+  readonly status: number;
+  readonly start: number;
+  readonly end: number;
+  readonly isLast: boolean;
+};
+
+export const unreadable = 'the answer is not HTTP/1.1 with a content length';
+
 /** A node closes a connection after 15 idle seconds, and a request sent at that moment would be lost. */
 const idleMaxMs = 10_000;
 
@@ -38,8 +48,7 @@ export class Wire {
   #waiting: Waiting | undefined;
   #received: Buffer[] = [];
   #bytes = 0;
-  /** Byte range of the incoming body, once its headers have been read. */
-  #expected: { readonly status: number; readonly start: number; readonly end: number } | undefined;
+  #expected: Head | undefined;
 
   constructor(url: string) {
     const { host, hostname, port, protocol } = new URL(url);
@@ -80,6 +89,11 @@ export class Wire {
     this.#lose('the load ended');
   }
 
+  /** The current connection no longer keeps the process alive. */
+  unref(): void {
+    this.#socket?.unref();
+  }
+
   #open(): Socket {
     if (this.#socket !== undefined) return this.#socket;
     const socket = this.#connect().setNoDelay();
@@ -92,6 +106,7 @@ export class Wire {
       if (this.#socket === socket) this.#lose(reason);
     };
     socket.on('error', (error: NodeJS.ErrnoException) => lost(error.code ?? error.message));
+    socket.on('end', () => lost('the connection was closed'));
     socket.on('close', () => lost('the connection was closed'));
     return socket;
   }
@@ -114,27 +129,30 @@ export class Wire {
 
   #lose(reason: string): void {
     const sent = this.#connected;
+    this.#disconnect();
+    this.#clear();
+    this.#finish({ reason, sent });
+  }
+
+  #disconnect(): void {
     this.#socket?.destroy();
     this.#socket = undefined;
     this.#connected = false;
-    this.#clear();
-    this.#finish({ reason, sent });
   }
 
   #hear(part: Buffer): void {
     this.#received.push(part);
     this.#bytes += part.length;
     this.#expected ??= this.#readHead();
-    const { status, start, end } = this.#expected ?? { status: 0, start: 0, end: 0 };
-    if (end === 0 || this.#bytes < end) return;
+    if (this.#expected === undefined || this.#bytes < this.#expected.end) return;
+    const { status, start, end, isLast } = this.#expected;
+    if (isLast) this.#disconnect();
     const body = this.#joined().toString('utf8', start, end);
     this.#clear();
     this.#finish({ status, body });
   }
 
-  #readHead():
-    | { readonly status: number; readonly start: number; readonly end: number }
-    | undefined {
+  #readHead(): Head | undefined {
     const bytes = this.#joined();
     const end = bytes.indexOf('\r\n\r\n');
     if (end === -1) return undefined;
@@ -142,10 +160,11 @@ export class Wire {
     const status = /^HTTP\/1\.1 (\d{3})/.exec(head)?.[1];
     const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1];
     if (status === undefined || length === undefined) {
-      this.#lose('the answer is not HTTP/1.1 with a content length');
+      this.#lose(unreadable);
       return undefined;
     }
-    return { status: Number(status), start: end + 4, end: end + 4 + Number(length) };
+    const isLast = /\r\nconnection: *close/i.test(head);
+    return { status: Number(status), start: end + 4, end: end + 4 + Number(length), isLast };
   }
 
   #joined(): Buffer {

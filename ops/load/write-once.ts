@@ -4,6 +4,7 @@ import type { Answer } from '../client/http.ts';
 import { call, NoAnswer } from '../client/http.ts';
 import { errorOf } from '../client/node-api.ts';
 import type { Outcome } from './history.ts';
+import { sendOverWires } from './wire-pool.ts';
 
 export type WriteTarget = { readonly id: string; readonly url: string };
 
@@ -157,7 +158,10 @@ async function attemptWrite(
   try {
     const url = `${target.url}/api/v1/memories/remember`;
     const within = Math.max(1, Math.ceil(timeoutMs));
-    const answer = await call({ method: 'POST', url, body, timeoutMs: within, signal });
+    const answer = await call(
+      { method: 'POST', url, body, timeoutMs: within, signal },
+      sendOverWires,
+    );
     const attempt = judgeAnswer(answer);
     // The success of another program, such as a login page, says nothing about the write.
     const isForeign = foreignOf('POST', url, answer) !== undefined;

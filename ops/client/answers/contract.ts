@@ -7,15 +7,16 @@ import { differenceOf } from './shape.ts';
 /** The operation of a request. As in a node, a fixed path takes precedence over one with parameters. */
 export function routeOf(method: string, path: string): Route | undefined {
   const [bare = ''] = path.split('?');
+  const fixed = routes.find((route) => route.path === bare && route.method === method);
+  if (fixed !== undefined) return fixed;
   const parts = bare.split('/');
-  const fitting = routes.filter((route) => {
+  return routes.find((route) => {
     const own = route.method === method ? route.path.split('/') : [];
     return (
       own.length === parts.length &&
       own.every((part, index) => part.startsWith(':') || part === parts[index])
     );
   });
-  return fitting.find((route) => route.path === bare) ?? fitting[0];
 }
 
 /** Undefined if the text is not JSON. */

@@ -27,7 +27,8 @@ export function differenceOf(value: unknown, shape: Shape, path = ''): string | 
     return found.includes(undefined) ? undefined : found[0];
   }
   const type = value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
-  const types = [shape.type ?? type].flat().map((one) => (one === 'integer' ? 'number' : one));
+  const listed = typeof shape.type === 'object' ? shape.type : [shape.type ?? type];
+  const types = listed.map((one) => (one === 'integer' ? 'number' : one));
   if (!types.includes(type)) return `${name} is of type ${type}, expected ${types.join(' or ')}`;
   if (shape.enum?.includes(value) === false) return `${name} is none of ${shape.enum.join(', ')}`;
   if (typeof value === 'string' && formats[shape.format ?? '']?.(value) === false)

@@ -121,3 +121,55 @@ test('attempts that are still open when the write is acknowledged are closed', a
   expect(await write(targets, 600_000)).toEqual({ outcome: 'ok', node: 'b' });
   expect(await isClosed).toBe('closed');
 });
+
+/** The first write is acknowledged, so that the later ones go over wires. */
+async function serveAfterFirst(later: RequestListener): Promise<WriteTarget> {
+  let answer = accept;
+  const target = await serve('a', (request, response) => answer(request, response));
+  expect((await write([target], 5_000)).outcome).toBe('ok');
+  answer = later;
+  return target;
+}
+
+const acceptWith =
+  (name: string, value: string): RequestListener =>
+  (request, response) =>
+    accept(request, response.setHeader(name, value));
+
+test.each<[string, string, RequestListener]>([
+  ['is not answered', 'unknown', hang],
+  ['is cut off', 'unknown', reset],
+  ['gets a login page', 'unknown', (_request, response) => response.end('<html>')],
+  ['is refused', 'fail', refuse(503, 'not_applied')],
+])('a later write that %s ends as %s', async (_name, outcome, answer) => {
+  expect(await write([await serveAfterFirst(answer)])).toMatchObject({ outcome });
+});
+
+test('a proxy that begins to answer in chunks is still understood', async () => {
+  const target = await serveAfterFirst(acceptWith('transfer-encoding', 'chunked'));
+  expect((await write([target], 5_000)).outcome).toBe('ok');
+});
+
+test('no write is sent into a connection that the server is closing', async () => {
+  const targets = [
+    await serveAfterFirst(acceptWith('connection', 'close')),
+    await serve('b', accept),
+  ];
+  for (let round = 0; round < 3; round += 1)
+    expect(await write(targets, 5_000)).toEqual({ outcome: 'ok', node: 'a' });
+});
+
+test('writes never wait for a connection, and reuse those that are free', async () => {
+  const sockets = new Set();
+  const held: (() => void)[] = [];
+  const target = await serveAfterFirst((request, response) => {
+    sockets.add(request.socket);
+    if (held.push(() => accept(request, response)) === 300)
+      for (const answer of held.splice(0)) answer();
+  });
+  for (let round = 0; round < 2; round += 1) {
+    const results = await Promise.all(Array.from({ length: 300 }, () => write([target], 10_000)));
+    expect(results.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
+  }
+  expect(sockets.size).toBe(300);
+});
