@@ -78,6 +78,15 @@ export async function evaluateAlerts(
   }
 }
 
+/** The releases that these nodes have run in the last two minutes. */
+export async function listRecentVersions(
+  base: string,
+  targets: readonly Target[],
+): Promise<readonly string[]> {
+  const series = await runQuery(base, 'max_over_time(engram_build_info{job="engram"}[2m])');
+  return series.filter((one) => findNode(one, targets)).flatMap(({ version }) => version ?? []);
+}
+
 function findNode({ instance, replica }: Labels, targets: readonly Target[]): string | undefined {
   const host = (replica ?? instance ?? '').replace(/:\d+$/, '');
   return targets.find(

@@ -3,7 +3,7 @@ import { compareNodes } from '../../checks/comparison/compare.ts';
 import { describeOutlier } from '../../checks/comparison/outliers.ts';
 import { findSuspect, mayBeLoad } from '../../checks/comparison/suspect.ts';
 import { conditions } from '../../checks/condition/alerts.ts';
-import { evaluateAlerts } from '../../checks/condition/prometheus.ts';
+import { evaluateAlerts, listRecentVersions } from '../../checks/condition/prometheus.ts';
 import { dropRepeats, limits, type Symptom, serviceKinds } from '../../checks/condition/symptom.ts';
 import { chooseNextProof } from '../../checks/condition/verdict.ts';
 import { type Watched, watchNodes } from '../../checks/condition/watch.ts';
@@ -37,7 +37,12 @@ export async function addUnexplained(
   const targets = nodes.map(({ id, url }) => ({ node: id, url }));
   const { looks, gaps, symptoms: seen } = await watchService(facts, targets, terms);
   const all = seen.length > 0 ? seen : await watchAlerts(facts, targets, terms);
-  const symptoms = all.filter((one) => !followsUpgrade(one, looks, facts.cluster.version));
+  // Without an answer there is no excuse, and the alert is reported.
+  const recent =
+    terms.prometheus && all.some(({ alert }) => alert)
+      ? await listRecentVersions(terms.prometheus, targets).catch(() => [])
+      : [];
+  const symptoms = all.filter((one) => !followsUpgrade(one, looks, facts.cluster.version, recent));
   const unanswered = listUnanswered(facts);
   if (symptoms.length === 0 && unanswered.length === 0) {
     const excused = all.map(({ text }) => `${text}, while an upgrade restarts the nodes`);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Reading } from '../../../ops/checks/condition/look.ts';
 import { parseMetrics } from '../../../ops/checks/condition/metrics.ts';
-import { serviceKinds } from '../../../ops/checks/condition/symptom.ts';
+import { type Symptom, serviceKinds } from '../../../ops/checks/condition/symptom.ts';
 import { followsUpgrade } from '../../../ops/commands/doctor/upgrade-effects.ts';
 
 function buildReading(node: string, version: string, upSeconds: number): Reading {
@@ -31,4 +31,19 @@ test('an upgrade does not explain the copies of a node that it has not restarted
 test('neither a stalled upgrade nor a plain restart explains a symptom', () => {
   expect(listExcused('new', buildReading('new', '0.3.0', 600))).toEqual([]);
   expect(listExcused('new', buildReading('new', '0.2.0', 5))).toEqual([]);
+});
+
+test('a finalized upgrade explains the slow minute behind an alert, but nothing that goes on', () => {
+  const isExcused = (symptom: Pick<Symptom, 'kind' | 'alert'>, recent: string[], upSeconds = 5) => {
+    const looks = [{ at: 0, silent: [], readings: [buildReading('new', '0.3.0', upSeconds)] }];
+    return followsUpgrade({ ...symptom, node: null, text: '' }, looks, '0.3.0', recent);
+  };
+  const slow = { kind: 'writes', alert: 'EngramLatencySLOBreach' } as const;
+  const both = ['0.2.0', '0.3.0'];
+  expect(isExcused(slow, both)).toBe(true);
+  expect(isExcused(slow, both, 100)).toBe(false);
+  expect(isExcused(slow, ['0.3.0'])).toBe(false);
+  expect(isExcused({ kind: 'writes' }, both)).toBe(false);
+  expect(isExcused({ kind: 'errors', alert: 'EngramErrorRateHigh' }, both)).toBe(false);
+  expect(isExcused({ kind: 'restarted', alert: 'EngramNodeCrashLoop' }, both)).toBe(false);
 });
