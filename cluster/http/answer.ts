@@ -35,7 +35,7 @@ import { recallRoutes } from './routes/recall.ts';
 import { spaceRoutes } from './routes/spaces.ts';
 import { statusRoutes } from './routes/status.ts';
 import { upgradeRoutes } from './routes/upgrade.ts';
-import { sendError } from './send.ts';
+import { prepareError } from './send.ts';
 
 export type Answering = {
   /** Handles requests from clients, over HTTP. */
@@ -157,11 +157,13 @@ export function refuseRequests(nodeId: string): Answering {
     outcome: 'not_applied',
   });
   const headers = { 'x-engram-node': nodeId };
+  // Keeps the connection open, or all clients would reconnect just when the node is slowest.
+  const sendRefusal = prepareError(starting);
   const refuse = (): never => {
     throw starting;
   };
   return {
-    handle: (request, response) => sendError(response, starting, request, headers),
+    handle: (request, response) => sendRefusal(request, response, headers),
     peers: { admit: refuse, answer: async () => refuse() },
   };
 }

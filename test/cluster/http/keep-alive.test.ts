@@ -3,6 +3,7 @@ import type { ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import { refuseRequests } from '../../../cluster/http/answer.ts';
 import { startHttpServer } from '../../../cluster/http/server.ts';
 
 const request = 'GET / HTTP/1.1\r\nhost: node\r\n\r\n';
@@ -35,7 +36,7 @@ test('a stopping server answers the request in flight, and tells the client to l
   await closed;
 });
 
-test('so it does with a request that was still arriving', async () => {
+test('a stopping server also closes a connection whose request was still arriving', async () => {
   const { server, socket, response, nextResponse } = await startRequest(
     request + request.slice(0, 20),
   );
@@ -45,4 +46,19 @@ test('so it does with a request that was still arriving', async () => {
   (await nextResponse()).end('done');
   expect(await text(socket)).toMatch(/first.*connection: close.*done$/is);
   await closed;
+});
+
+test('a starting node refuses a write, and keeps the connection for the next one', async () => {
+  const server = await startHttpServer({
+    host: '127.0.0.1',
+    port: 0,
+    tls: null,
+    ...refuseRequests('node-1'),
+  });
+  onTestFinished(() => server.close(0));
+  const socket = connect(server.port, '127.0.0.1');
+  const post = (connection: string) =>
+    `POST / HTTP/1.1\r\nhost: node\r\nconnection: ${connection}\r\ncontent-length: 2\r\n\r\n{}`;
+  socket.write(post('keep-alive') + post('close'));
+  expect((await text(socket)).match(/The node is starting/g)).toHaveLength(2);
 });
