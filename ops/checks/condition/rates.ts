@@ -44,11 +44,13 @@ export function sumGrowth(looks: readonly Look[], count: Counter, only?: string)
   return sumUp(listGrowth(looks, count, only));
 }
 
-/** It happened in at least three steps, and in both halves of the period. */
+/** It happened in at least three steps, in both halves of the period, and not just briefly around its middle. */
 function goesOn(steps: readonly number[]): boolean {
   const half = Math.floor(steps.length / 2);
   const isOften = steps.filter((count) => count > 0).length >= eventsMin;
-  return isOften && sumUp(steps.slice(0, half)) > 0 && sumUp(steps.slice(half)) > 0;
+  const span = steps.findLastIndex(Boolean) - steps.findIndex(Boolean) + 1;
+  const isLong = span >= steps.length / 3;
+  return isOften && isLong && sumUp(steps.slice(0, half)) > 0 && sumUp(steps.slice(half)) > 0;
 }
 
 /** Counts the operations of a kind that took longer; all of them without `seconds`. */

@@ -97,6 +97,22 @@ test.each<[string, Story]>([
   expect(watch(story)).toMatchObject({ kinds: ['writes'], suspect: null });
 });
 
+/** Slow writes keep the watch going for all 15 seconds. */
+function findsErrors(seconds: readonly number[]): boolean {
+  const story: Story = (at) => ({ far: at, errors: seconds.filter((one) => one <= at).length });
+  return watch(story).kinds.includes('errors');
+}
+
+test('the errors of a failover are no symptom, wherever they fall in the period', () => {
+  const starts = Array.from({ length: 12 }, (_, index) => index + 1);
+  expect(starts.filter((at) => findsErrors([at, at + 1, at + 2, at + 3]))).toEqual([]);
+});
+
+test('errors that last or return are a symptom', () => {
+  expect(findsErrors([6, 7, 8, 9, 10])).toBe(true);
+  expect(findsErrors([2, 3, 12])).toBe(true);
+});
+
 test('of nodes that are all slow, the one that retransmits most is the suspect', () => {
   const lossy: Story = (at, node) => ({ far: at >> 1, resent: at * (node === 'b' ? 6 : 3) });
   expect(watch(lossy).suspect).toEqual({ kind: 'running', name: 'b' });
