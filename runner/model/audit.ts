@@ -8,6 +8,8 @@ export interface AuditFacts {
   readonly own: readonly string[];
   /** What changes by itself, and is not compared. */
   readonly volatile: readonly string[];
+  /** Secrets that are on the hosts, and that no output may contain. Absent: none. */
+  readonly planted?: readonly string[];
 }
 
 /** What a step has done to one file, unit or setting. */

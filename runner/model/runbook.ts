@@ -1,4 +1,5 @@
 import type { AuditFacts } from './audit.ts';
+import type { ExpectedScreen, ScreenPatterns } from './first-screen.ts';
 import type { Decision, Loop } from './decision.ts';
 import type { Expectation } from './expectation.ts';
 import type { Parameter } from './parameter.ts';
@@ -153,6 +154,10 @@ export interface FixtureFacts {
   readonly scenarioShell?: string;
   /** Absent: nothing watches what a page changes. */
   readonly audit?: AuditFacts;
+  /** How to recognize an all-clear and a link to a fix. Absent: neither is counted. */
+  readonly firstScreen?: ScreenPatterns;
+  /** A command for the page's shell that prints the system's state without a diagnosis. Absent: no control runs it. */
+  readonly dump?: string;
   /** The captures that a page gets in a scenario, because an operator's shell has them too. Absent: none. */
   readonly exports?: readonly string[];
   /** Commands and names that only a test has, and that `check` therefore refuses in a page. Absent: none. */
@@ -179,6 +184,10 @@ export interface ScenarioFacts {
   readonly accepts?: readonly ('fixed' | 'mitigated' | 'handed-over')[];
   /** What a hand-over must name, such as the host and a file. Absent: anything but a bare `Stop`. */
   readonly names?: readonly string[];
+  /** What the page's first command must show. Absent: it is not judged. */
+  readonly firstScreen?: ExpectedScreen;
+  /** Secrets of its bystanders, which no output may contain. Absent: only those of the fixture. */
+  readonly planted?: readonly string[];
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
   /** Phrases that a step by hand must contain for *By hand* to act. Absent: it acts at the first such step. */

@@ -1,3 +1,4 @@
+import { listExpectedTexts } from './first-screen.ts';
 import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 
 /** The level-2 headings of a scenario that have steps. */
@@ -25,13 +26,19 @@ export function scenarioSteps(
 
 const reference = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
 
-/** The variables that the labels and parameters refer to. */
+/** The variables that the front matter of a scenario refers to. */
 export function referencedNames({
   labels,
   parameters,
   names = [],
-}: Pick<ScenarioFacts, 'labels' | 'parameters' | 'names'>): readonly string[] {
-  const values = [...Object.values(labels), ...Object.values(parameters), ...names];
+  firstScreen,
+}: Pick<ScenarioFacts, 'labels' | 'parameters' | 'names' | 'firstScreen'>): readonly string[] {
+  const values = [
+    ...Object.values(labels),
+    ...Object.values(parameters),
+    ...names,
+    ...listExpectedTexts(firstScreen),
+  ];
   const found = values.flatMap((value) => [...value.matchAll(reference)]);
   return [...new Set(found.map(([, braced, bare]) => braced ?? bare ?? ''))];
 }

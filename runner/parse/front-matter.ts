@@ -2,6 +2,7 @@
 // sentence *Unexpected X, …*.
 import * as z from 'zod';
 import { expectedObject, isNarrow } from '../model/audit.ts';
+import { shortestSecret } from '../model/parameter-value.ts';
 import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
 import { parseDuration, parseWait } from './duration.ts';
 import { captureAliasesSchema, parametersSchema } from './parameter-schema.ts';
@@ -89,6 +90,27 @@ export const objectsSchema = list(
   'expected a list, such as `[/var/lib/db/, unit:db.service]`',
 );
 
+const expectedSecret = `expected a secret of at least ${shortestSecret} characters`;
+
+export const plantedSchema = list(
+  z.string({ error: expectedSecret }).min(shortestSecret, { error: expectedSecret }),
+  'expected a list of secrets, such as `[Autumn-Leaves7]`',
+);
+
+function isRegularExpression(text: string): boolean {
+  try {
+    new RegExp(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+const linePattern = (example: string) => {
+  const expected = `expected a regular expression for a line, such as \`${example}\``;
+  return sentence(expected).refine(isRegularExpression, { error: expected });
+};
+
 /** The `fixture:` key. Unknown keys are errors. */
 export const fixtureFactsSchema = z
   .strictObject({
@@ -103,10 +125,23 @@ export const fixtureFactsSchema = z
           record: variable('RECORD'),
           own: objectsSchema.default([]),
           volatile: objectsSchema.default([]),
+          planted: plantedSchema.exactOptional(),
         },
-        { error: 'expected `record`, and perhaps `own` and `volatile`' },
+        { error: 'expected `record`, and perhaps `own`, `volatile` and `planted`' },
       )
       .exactOptional(),
+    /** How to recognize an all-clear and a link to a fix in the output of a first command. Default: neither is counted. */
+    firstScreen: z
+      .strictObject(
+        {
+          allClear: linePattern('^No problem found').exactOptional(),
+          fix: linePattern('Fix: https://').exactOptional(),
+        },
+        { error: 'expected `allClear`, `fix` or both' },
+      )
+      .exactOptional(),
+    /** A command that prints the system's state without a diagnosis, for a control run. Default: none. */
+    dump: sentence('expected a shell command').exactOptional(),
     /** The captures that a page gets in a scenario. Default: none. */
     exports: list(variable('DATABASE_URL'), 'expected a list of variables').exactOptional(),
     /** Environment variables without which its runs are left out, each with what to do about it. Default: none. */
@@ -144,4 +179,6 @@ export const fixtureKeys: readonly string[] = [
   'private',
   'requires',
   'audit',
+  'firstScreen',
+  'dump',
 ];

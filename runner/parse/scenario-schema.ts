@@ -1,7 +1,7 @@
 // The schema of the `scenario:` key. Messages complete the sentence *Unexpected X, …*.
 import * as z from 'zod';
 import type { ScenarioFacts } from '../model/runbook.ts';
-import { objectsSchema } from './front-matter.ts';
+import { objectsSchema, plantedSchema } from './front-matter.ts';
 
 const form = (pattern: RegExp, expected: string) =>
   z.string({ error: expected }).regex(pattern, { error: expected });
@@ -31,6 +31,20 @@ function readEnds(ends: z.infer<typeof shape.ends>): Pick<ScenarioFacts, 'ends' 
 
 const phrases = 'expected words of the instruction, such as `[Switch on, $HIT]`';
 
+/** YAML reads a port as a number. */
+const words = z.union([z.string().regex(/\S/), z.number()]).transform(String);
+
+const firstScreen = z.union(
+  [
+    z.literal('all-clear'),
+    z.strictObject({ shows: z.array(words).min(1), fixes: z.array(words).default([]) }),
+  ],
+  {
+    error:
+      'expected `all-clear`, or the cause and perhaps its fixes, such as `{ shows: [$HIT, /var/log], fixes: [disk-full $HIT] }`',
+  },
+);
+
 const shape = {
   fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
   with: values('NODE_COUNT: 5'),
@@ -52,6 +66,8 @@ const shape = {
       error: 'expected what a hand-over must name, such as `[$HIT, /var/log]`',
     })
     .optional(),
+  firstScreen: firstScreen.exactOptional(),
+  planted: plantedSchema.exactOptional(),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
   asked: z
     .union(
