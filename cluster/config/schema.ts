@@ -63,7 +63,7 @@ const test = z.strictObject({
   faults_file: path
     .optional()
     .describe(
-      'A JSON file with the faults to start with, in the form of `POST /__test__/faults`. Default: none.',
+      'A JSON file with the faults to start with, in the form of `POST /__test__/faults`. Default: the file of a test machine, if there is one.',
     ),
   time_scale: z
     .number()

@@ -1,6 +1,7 @@
 /** Handles all requests to the node, from clients and from other nodes, before it is ready and after. */
 import { hostname } from 'node:os';
 import type { NodeConfig } from '../config.ts';
+import { setFaults } from '../contract/faults.ts';
 import { endpoints } from '../contract.ts';
 import { ApiError } from '../errors.ts';
 import type { Logger } from '../io/logger.ts';
@@ -102,6 +103,8 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
     },
     onFinished: (finished) => {
       if (isOperation(finished.endpoint)) parts.inFlight.leave();
+      // An injected fault stands for a real one, which would not announce itself in the log or the metrics.
+      if (finished.endpoint === setFaults && finished.error === null) return;
       countFinished(metrics.live, finished);
       countClient(clients, finished);
       logFinished(log, finished);

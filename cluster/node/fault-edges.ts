@@ -1,4 +1,5 @@
 /** Injects faults at the edges of a test node: links, disk, clock, content of a store. The cores are unaware of it. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { type NodeFaults, nodeFaults } from '../contract/faults.ts';
 import { StartError, sentenceOf } from '../errors.ts';
@@ -55,9 +56,13 @@ export class FaultEdges {
   }
 }
 
-/** The initial faults: those of the file, or none. */
-export async function readInitialFaults(file: string | null): Promise<NodeFaults> {
-  if (file === null) return nodeFaults.parse({});
+/** Where a test machine has the faults of its node. No configuration names it, so an exercise does not lead there. */
+const defaultFile = '/var/lib/misc/.test-node/faults.json';
+
+/** The initial faults: those of the configured file, which must exist, or else those of the default file, if it does. */
+export async function readInitialFaults(configured: string | null): Promise<NodeFaults> {
+  if (configured === null && !existsSync(defaultFile)) return nodeFaults.parse({});
+  const file = configured ?? defaultFile;
   try {
     return nodeFaults.parse(JSON.parse(await readFile(file, 'utf8')));
   } catch (cause) {

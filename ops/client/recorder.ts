@@ -18,7 +18,7 @@ const profile: Profile = {
   healthy,
   config: [configPath],
   data: ['/var/lib/engram/data'],
-  ignore: [markPath, '/etc/engram/faults.json'],
+  ignore: [markPath],
 };
 
 export const recordedService = { unit: 'engram', profile } as const;

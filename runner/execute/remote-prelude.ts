@@ -7,7 +7,7 @@
 // opening `/dev/stderr`) and one `cat` each to the agent's two output streams.
 //
 // Descriptors of the page's shell, as locally: 20 gate, 21 and 22 the steps' output and error, 26 lifeline.
-// Descriptors of the agent: 24 and 25 those two pipes, 28 the gate, 29 the lifeline.
+// Descriptors of the agent: 24 and 25 those two pipes, 23 and 27 the script, 28 the gate, 29 the lifeline.
 
 import { countStep, failureTraps } from './failed-commands.ts';
 import { duringGrace, endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
@@ -51,11 +51,13 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
     `( exec 24>&- 25>&- ${isolated} </dev/null; exec cat <"$__rb_d/e" >&2 ) & __rb_c="$__rb_c $!"`,
     'exec >/dev/null 2>&1',
     `builtin printf %s ${quoteForBash(pageShellPrelude(mark, sessionId, isLive))} >"$__rb_d/script"`,
+    // The script keeps no name, because the person in an exercise must not find the code of its Cause.
+    'exec 23<"$__rb_d/script" 27>>"$__rb_d/script"; command rm -f -- "$__rb_d/script"',
     ...(isLive ? [`builtin printf %s ${quoteForBash(sortMembers)} >"$__rb_d/sort"`] : []),
     // Job control gives the page's shell its own process group and the default signal handlers.
     'set -m',
     '( set -m; exec 30<"$__rb_d/l"',
-    `  command env ${unset} RB_SESSION=${quoteForBash(sessionId)} __rb_d="$__rb_d" bash --norc --noprofile -s <"$__rb_d/script" 24>&- 25>&- 30<&- &`,
+    `  command env ${unset} RB_SESSION=${quoteForBash(sessionId)} __rb_d="$__rb_d" bash --norc --noprofile -s <&23 23<&- 24>&- 25>&- 27>&- 30<&- &`,
     '  builtin printf %s $! >"$__rb_d/pid"',
     '  wait $!; __rb_x=$?',
     `  builtin printf '${mark} X\\n' >&25; builtin printf '${mark} X %s\\n' $__rb_x >&24`,
@@ -64,7 +66,7 @@ export function agentScript({ nonce, runId, graceMs, isLive = false }: RemoteNam
     `) </dev/null ${isolated} & __rb_w=$!`,
     'set +m',
     // Requests. The gate works with single bytes, as in the local shell.
-    '__rb_s() { builtin printf %s "$2" >>"$__rb_d/script"; builtin printf %s "$1" >&28; }',
+    '__rb_s() { builtin printf %s "$2" >&27; builtin printf %s "$1" >&28; }',
     isLive ? lastingRequests(graceMs) : endGroupRequest(graceMs),
     // At the end of the input, for any reason, everything is ended and removed.
     `trap '__rb_k; ${isLive ? '__rb_o; ' : ''}kill -KILL -- -$__rb_w; kill -KILL $__rb_c; command rm -rf -- "$__rb_d"' EXIT`,

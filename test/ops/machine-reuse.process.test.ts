@@ -62,7 +62,7 @@ describe('machines that are used again', needsMachines, () => {
     expect(await boot()).toBe(first);
     expect(await operator(traces)).toBe('');
     expect(await operator('ssh node-1 "ls /etc/engram; engram --version"')).toBe(
-      'engram.toml\nfaults.json\nengram 0.3.0\n',
+      'engram.toml\nengram 0.3.0\n',
     );
   });
 

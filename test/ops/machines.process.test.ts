@@ -48,6 +48,27 @@ describe('on machines', { ...needsMachines, tags: 'full' }, () => {
     );
   });
 
+  test('a fault survives a restart of its node, and does not show where an operator looks', async () => {
+    await ops.run(['fault', 'inject', 'clock-skew', '--node', 'node-3', '--by', '1234ms']);
+    onTestFinished(async () => void (await ops.run(['fault', 'clear', '--all'])));
+    const ask = (path: string) =>
+      operator(`source ~/.config/engram-ops.env
+      curl -fks --retry 30 --retry-delay 1 --retry-all-errors -H "Authorization: Bearer $ENGRAM_API_KEY" https://node-3:7432${path}`);
+    const metrics = await ask('/metrics');
+    expect(metrics).toContain('engram_');
+    expect(metrics).not.toContain('__test__');
+    await operator('ssh node-3 sudo systemctl restart engram');
+    const faults = await ask('/__test__/faults');
+    expect(JSON.parse(faults)).toMatchObject({ clock_offset_ms: 1234 });
+    const seen = await operator(
+      `ssh node-3 'sudo grep -r "" /etc/engram; systemctl cat engram; sudo journalctl -o cat'`,
+    );
+    expect(seen).toContain('faults = true');
+    const recent = await operator('ssh node-3 sudo find /etc /var/lib -mmin -5');
+    expect(recent).not.toMatch(/faults|test-node/);
+    expect(seen).not.toMatch(/clock_offset_ms"?:1234|faults\.json|faults_file|__test__/);
+  });
+
   test('a needed node that systemd has brought back counts as restarted, until its settings change', async () => {
     const restart = 'engram-ops node restart node-1 2>&1';
     const readPid = () => operator('ssh node-1 systemctl show engram -p MainPID --value');

@@ -1,6 +1,7 @@
 // Generates the engram.toml that `cluster up` writes on every host, with the documented addresses.
 import { ports } from '../../client/ports.ts';
 import type { HostRecord, Profile } from '../state/record.ts';
+import { defaultFaultsFile } from './faults-file.ts';
 
 /** Paths as the node sees them; absent ones are not configured. */
 export type NamedFiles = {
@@ -83,11 +84,11 @@ data_root = ${JSON.stringify(data)}
 
 /** Enables `engram-ops fault` for the node. */
 function testTable(faults: string): string {
+  const file = faults === defaultFaultsFile ? '' : `faults_file = ${JSON.stringify(faults)}\n`;
   return `
 [test]
 faults = true
-faults_file = ${JSON.stringify(faults)}
-`;
+${file}`;
 }
 
 /** The same file after years in an editor: comments, on most hosts a list of several lines, and settings of this host. */

@@ -60,6 +60,13 @@ test('an agent that is killed takes the shell of the page with it, and its files
   expect(await pollUntil(() => !existsSync(out), 30_000)).toBe(true);
 });
 
+test('the code of earlier steps is in no file that another shell on the target could find', async () => {
+  const { run } = remoteShell('env', path).openShell();
+  await run(': the hidden cause');
+  const found = await run(`grep -rl --devices=skip 'the hidden [c]ause' "$__rb_d"; echo searched`);
+  expect(found.out).toBe('searched\n');
+});
+
 test('a target without a place for its files is refused in words', async () => {
   const { openShell } = remoteShell('env', '--ignore-environment', 'PATH=/nosuch', '/bin/env');
   expect(await openShell().session.start()).toMatch(/^Cannot start the shell with `env /);

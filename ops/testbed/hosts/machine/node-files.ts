@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { attachVolume, type DataVolume, type Machine } from '../../../../lab/index.ts';
+import { defaultFaultsFile } from '../../nodes/faults-file.ts';
 import { nodeFiles } from '../../state/layout.ts';
 import type { ClusterSpec } from '../../state/spec.ts';
 
@@ -13,13 +14,11 @@ export const dataVolume: DataVolume = {
   sizeMiB: 256,
 };
 export const configOnMachine = '/etc/engram/engram.toml';
-/** The path of the faults file inside the machine. */
-const faultsOnMachine = '/etc/engram/faults.json';
 
 /** Paths in the node's configuration, as they are inside the machine. */
 export const filesOnMachine = {
   data: dataOnMachine,
-  faults: faultsOnMachine,
+  faults: defaultFaultsFile,
   keys: '/etc/engram/api_keys.json',
   secret: '/etc/engram/cluster-secret',
   ca: '/etc/engram/ca.pem',
@@ -39,7 +38,7 @@ export function linkNodeFiles(folder: string, id: string): void {
   const files = nodeFiles(folder, id);
   const links = [
     [files.config, configOnMachine.slice(1)],
-    [dirname(files.faults), dirname(faultsOnMachine).slice(1)],
+    [dirname(files.faults), dirname(defaultFaultsFile).slice(1)],
     [files.state, dirname(dataOnMachine).slice(1)],
     [files.home, 'opt/engram'],
     [files.keys, filesOnMachine.keys.slice(1)],
@@ -49,6 +48,7 @@ export function linkNodeFiles(folder: string, id: string): void {
     [files.certificateKey, filesOnMachine.certificateKey.slice(1)],
   ] as const;
   for (const [link, target] of links) symlinkSync(join('root', target), link);
+  mkdirSync(join(files.root, 'root', dirname(defaultFaultsFile)), { recursive: true });
 }
 
 /** Starts the node when its machine boots, like `systemctl enable engram`. */

@@ -232,7 +232,7 @@ export const removalCauses: readonly Cause[] = [
     reports: ['node-not-monitored node-6'],
     shows: /no alert covers it/,
     make: `on node-6 <<<"ln -sfn $(ssh node-1 readlink /opt/engram/current) /opt/engram/current"
-ssh node-1 sudo tar -C /etc/engram -c api_keys.json cluster-secret faults.json | ssh node-6 sudo tar -C /etc/engram -x
+ssh node-1 sudo tar -C /etc/engram -c api_keys.json cluster-secret | ssh node-6 sudo tar -C /etc/engram -x
 engram-ops config set CLUSTER_NODES node-1; engram-ops node add node-6`,
     end: '',
   },
