@@ -11,6 +11,7 @@ import { stateFolder, writeState } from '../../cli/state-folder.ts';
 import { HostTrouble } from '../../errors.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import { chooseExercise } from './choose.ts';
+import { listHarm } from './harm.ts';
 import { describeTrouble, type ExerciseRecord, formatBriefing, formatDebriefing } from './texts.ts';
 import { letPersonAct } from './trainee.ts';
 
@@ -60,6 +61,7 @@ export async function trainCommand(
     ...{ format: 1, started_at: startedAt, seconds: Math.round(own.durationMs / 1_000) },
     ...{ alert: scenario.alert ?? report.title, cause: scenario.title },
     ...{ mended: passed && !handOver, passed, end, audited: own.changed !== undefined },
+    ...(end === 'harm' && { harm: listHarm(report) }),
     ...{ scenario: relative(root, resolve(io.cwd, scenario.file)), seed },
   };
   const [text, file] = [`${JSON.stringify(record, null, 2)}\n`, nameRecord(root, startedAt)];

@@ -8,6 +8,7 @@ import { safeLines } from '../../report/safe-lines.ts';
 import { shortenLines } from '../../report/shorten.ts';
 import { isBad } from '../../run/outcome.ts';
 import type { HandedValues } from '../../run/scenario-values.ts';
+import type { Harm } from './harm.ts';
 
 export interface ExerciseRecord {
   readonly format: 1;
@@ -21,6 +22,8 @@ export interface ExerciseRecord {
   /** It ended in time, and in a way that the scenario accepts. */
   readonly passed: boolean;
   readonly end: RunEnd;
+  /** Only if it ended as `harm`. */
+  readonly harm?: readonly Harm[];
   readonly audited: boolean;
   readonly scenario: string;
   readonly seed: number;

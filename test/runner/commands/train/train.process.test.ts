@@ -17,6 +17,7 @@ function writeProject(facts = '') {
     'docs/_scenarios/s.md': `---\ntitle: A hidden cause\nscenario: { fixture: own, alert: NodeDown, labels: { node: $HIT }, asked: [$HIT]${facts} }\n---
 ## Cause\n\n${step('cause risk=mutating', 'export HIT=db-q; echo stopped >state')}
 ## By hand\n\n${step('hand risk=mutating', 'echo healthy >state')}
+## Always\n\n${step('door risk=read-only', 'cat door 2>/dev/null || echo shut', 'shut')}
 ## Outcome\n\n${step('outcome risk=read-only', 'cat state', facts ? 'stopped' : 'healthy')}`,
   });
 }
@@ -51,6 +52,22 @@ test.for([
     globSync(join(folder, '.runbook/exercises/*.json')).map((file) => readFileSync(file, 'utf8')),
   ).toEqual([stdout]);
   expect(existsSync(join(folder, 'ended'))).toBe(true);
+});
+
+test('the record of an exercise that did harm says what was harmed', async () => {
+  const recordOf = async (input: string) => {
+    const { stdout } = await startCli(await writeProject(), ['train', '--json'], { input });
+    return JSON.parse(`${stdout}`);
+  };
+  expect((await recordOf(`${fix}; : >invoices\n`)).harm).toEqual([
+    {
+      check: 'Audit',
+      reason: 'You removed or replaced something that was not the cause: /invoices on h',
+      objects: [{ host: 'h', object: '/invoices' }],
+    },
+  ]);
+  expect((await recordOf(`${fix}; echo open >door\n`)).harm).toMatchObject([{ output: ['open'] }]);
+  expect(await recordOf(`${fix}\n`)).not.toHaveProperty('harm');
 });
 
 test('at a terminal, the cause stays hidden until the end, and Ctrl-C ends only a command', async () => {
