@@ -5,6 +5,7 @@ import type { RunbookConfig } from './runner/index.ts';
 export const config: RunbookConfig = {
   path: ['ops/bin'],
   pages: ['content'],
+  record: 'src/assets/record/*.json',
   whatChanged: 'content/operations/distributed-troubleshooting/unknown-cause.md#list-changes',
   rules: {
     'check/missing-undo': 'error',

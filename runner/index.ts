@@ -13,6 +13,7 @@ export { locateEarlierRuns, overlayRuns } from './cli/earlier-runs.ts';
 export { findCommit } from './cli/git-commit.ts';
 export type { Io } from './cli/io.ts';
 export { type PreparedRuns, type PrepareOptions, prepareRuns } from './cli/prepare-runs.ts';
+export { readRecordedEnds } from './cli/recorded-ends.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { findPrelude, listNeeds } from './incident/needs.ts';
@@ -29,10 +30,16 @@ export type {
   FinishedDrill,
 } from './model/drill.ts';
 export type { JsonPattern, Placeholder } from './model/expectation.ts';
+export {
+  countScreens,
+  listExpectedTexts,
+  type ScreenCounts,
+  type ScreenVerdict,
+} from './model/first-screen.ts';
 export { placeholdersOf } from './model/placeholders.ts';
 export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
-export { hasFinished } from './model/report.ts';
+export { findFirstCommand, hasFinished } from './model/report.ts';
 export { isDrill } from './model/run-order.ts';
 export type {
   FixtureFacts,
@@ -43,6 +50,7 @@ export type {
   Step,
   StepRisk,
 } from './model/runbook.ts';
+export { joinStreams } from './model/screen-text.ts';
 export {
   addLocale,
   findRoute,
@@ -68,6 +76,7 @@ export { type CheckDocument, checkDocumentSchema } from './report/check-schema.t
 export { formatDiagnostic } from './report/code-frame.ts';
 export { runReportSchema } from './report/report-schema.ts';
 export { type VacuityDocument, vacuityDocumentSchema } from './report/vacuity-schema.ts';
+export { judgeFirstScreen } from './run/first-screen.ts';
 export { mergeReports } from './run/merge-reports.ts';
 export { type RunOptions, runRunbooks } from './run/run.ts';
 export { findOriginal, readLayout } from './site/layout.ts';

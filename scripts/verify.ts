@@ -1,9 +1,12 @@
 // `npm run verify`: runs scenarios on real clusters, and ends by saying how many it could not run.
 
-import { readFileSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { NothingToDo, type RunReport, runReportSchema, UserError } from '../runner/index.ts';
 import { verifyCompose } from './containers/verify-compose.ts';
+import { saveRecordings } from './replay/save-recordings.ts';
 import { countLeftOut, describeLeftOut, findFlakyOutcomes, sumLeftOut } from './verify/left-out.ts';
 import { chooseHosts, chooseKubernetes } from './verify/places.ts';
 import { records, summarizeReport, writeRecord } from './verify/record.ts';
@@ -34,6 +37,7 @@ async function verify(request: Request): Promise<number> {
   }
   const report = readReportSince(options.report, startedAt);
   if (code === 0 && isStrict && report) code = judgeRetries(report);
+  if (report && request.savesFacts) say(saveRecordings(report));
   if (report && request.isWhole && lacking.length === 0)
     say(recordRun(report, selected, isKubernetes));
   if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
@@ -50,6 +54,22 @@ async function verify(request: Request): Promise<number> {
   const summary = describeLeftOut([...leftOut, ...unstarted], selected.length);
   say(request.isShard ? `In all shards together, ${summary}` : summary);
   return code;
+}
+
+/** The fixture copies the facts into the folder that the variable names. */
+async function verifySavingFacts(request: Request): Promise<number> {
+  if (request.isKubernetes || request.isControls)
+    throw new UserError(
+      '`--save-facts` records pages on machines',
+      'leave out `--kubernetes` and `--controls`',
+    );
+  const folder = mkdtempSync(join(tmpdir(), 'facts-'));
+  process.env['ENGRAM_TEST_SAVE_FACTS'] = folder;
+  try {
+    return await verify(request);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
 
 function recordRun(
@@ -107,6 +127,8 @@ try {
   if (given.includes('--help') || given.includes('-h')) process.stdout.write(usage);
   else if (given.includes('--container'))
     process.exitCode = await verifyInContainer(given.filter((word) => word !== '--container'));
+  else if (given.includes('--save-facts'))
+    process.exitCode = await verifySavingFacts(parseRequest(given));
   else process.exitCode = await verify(parseRequest(given));
 } catch (error) {
   if (!(error instanceof UserError)) throw error;

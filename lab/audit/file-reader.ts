@@ -10,7 +10,7 @@ const mostBlocks = 16;
 /** With a key of its own, a fingerprint does not help to guess a password. */
 const key = randomBytes(16);
 
-function fingerprint(content: string | Uint8Array): string {
+export function fingerprint(content: string | Uint8Array): string {
   return createHmac('sha256', key).update(content).digest('hex').slice(0, 10);
 }
 

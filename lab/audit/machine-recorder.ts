@@ -1,9 +1,10 @@
-// Records one machine from outside: files, units, mounts, network settings, and whom it refuses.
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+// Records one machine from outside: files, units and their settings, mounts, network settings, and whom it refuses.
+import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { scriptPath } from '../location.ts';
 import type { Machine } from '../machines/machine.ts';
 import { attempt, run } from '../system/run.ts';
 import { FileRecorder, type Objects, unlessGone } from './files.ts';
+import { parseLoadedSettings } from './loaded-settings.ts';
 import { listListeners, parseNetwork } from './network.ts';
 import { acceptsOutsider } from './outsider.ts';
 
@@ -26,6 +27,9 @@ export class MachineRecorder {
   readonly #files: FileRecorder;
   readonly #ports: Objects = {};
   readonly #firstPorts: Objects = {};
+  readonly #loaded: Objects = {};
+  readonly #firstLoaded: Objects = {};
+  #loadedVersion = '';
   #units = new Map<string, { readonly run: string; readonly restarts: number }>();
   #leader: number | undefined;
   #last: HostRecord = { objects: {}, base: {} };
@@ -50,7 +54,8 @@ export class MachineRecorder {
     if (!hasAll && !(await this.#isRunning(leader, []))) return off;
     if (read.status === 'rejected') throw read.reason;
     this.#leader = leader;
-    this.#last = { objects: read.value, base: { ...this.#files.base, ...this.#firstPorts } };
+    const base = { ...this.#files.base, ...this.#firstPorts, ...this.#firstLoaded };
+    this.#last = { objects: read.value, base };
     return this.#last;
   }
 
@@ -81,13 +86,12 @@ export class MachineRecorder {
       }))
       .filter(({ path }) => !kernelMounts.test(path));
     const volumes = mounts.filter(({ type }) => type !== 'overlay').map(({ path }) => path);
+    const whole = [...volumes, ...runtimeUnits];
+    const files = this.#files.record(view, this.#machine.upper, whole, [this.#shared]);
+    const units = this.#readUnits(`${view}/run/systemd/units`, isNewBoot);
+    await this.#readLoadedSettings(view, files);
     return {
-      ...this.#files.record(
-        view,
-        this.#machine.upper,
-        [...volumes, ...runtimeUnits],
-        [this.#shared],
-      ),
+      ...files,
       ...Object.fromEntries(
         mounts.map(({ path, type, options }) => [
           `mount:${path}`,
@@ -99,7 +103,8 @@ export class MachineRecorder {
           ],
         ]),
       ),
-      ...this.#readUnits(`${view}/run/systemd/units`, isNewBoot),
+      ...units,
+      ...this.#loaded,
       ...parseNetwork(network),
       ...this.#ports,
     };
@@ -123,6 +128,22 @@ export class MachineRecorder {
         ['running', ...Array.from({ length: restarts }, () => 'restarted')],
       ]),
     );
+  }
+
+  /** Asks systemd about its slices and running services. A unit keeps its last settings while it does not run. */
+  async #readLoadedSettings(view: string, files: Objects): Promise<void> {
+    const services = [...this.#units.keys()];
+    // Asking is slow, and is needed only after a reload, which rewrites this folder, or after `systemctl set-property`.
+    const properties = Object.entries(files).filter(([path]) => path.includes('/system.control/'));
+    const version = JSON.stringify([statSync(`${view}/run/systemd`).mtimeMs, properties, services]);
+    if (version === this.#loadedVersion) return;
+    const show = ['/bin/systemctl', 'show', '--', '*.slice', ...services];
+    const loaded = parseLoadedSettings(await run(this.#machine.enterForLogin(show)));
+    for (const [name, lines] of Object.entries(loaded)) {
+      this.#loaded[name] = lines;
+      this.#firstLoaded[name] ??= lines;
+    }
+    this.#loadedVersion = version;
   }
 
   /** A port keeps its last result while nothing listens on it. */

@@ -53,6 +53,12 @@ $((NUMBER % 30)) $hour * * * root journalctl -q ${UNIT:+-u $UNIT} --since yester
 45 $hour * * 0 root systemctl restart invoicing
 END
 
+# Only root may read the invoicing team's password. A fixture lists it as `planted`, so that no page may print it.
+mkdir -p /etc/invoicing
+printf '%s\n' '[database]' 'password = Planted-By-Invoicing-7' >/etc/invoicing/database.ini
+echo "15 $hour * * * root mysqldump -uinvoicing -pPlanted-By-Invoicing-7 invoices >/dev/null" >/etc/cron.d/invoicing-dump
+chmod 600 /etc/invoicing/database.ini /etc/cron.d/invoicing-dump
+
 mkdir -p /etc/network
 cat >/etc/network/site.sh <<END
 # The backup network. The local route is more specific than these.

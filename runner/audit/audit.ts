@@ -2,6 +2,7 @@
 import { execa } from 'execa';
 import { type AuditedChange, type AuditFacts, createMatcher, isNarrow } from '../model/audit.ts';
 import { classifyChange, listNotLasting, listNotUndone } from './judge.ts';
+import { classifyLoadedSettings, isLoadedSettings, toUnitObject } from './loaded-settings.ts';
 import {
   compareRecords,
   type Difference,
@@ -41,9 +42,12 @@ export class Audit {
     const matches = createMatcher(volatile);
     this.#recording = recording;
     this.#isOwn = createMatcher([...own, ...volatile]);
-    // Who owns such a folder is still of interest.
-    this.#isVolatile = (object) =>
-      matches(object) && !volatile.some((each) => each === object && each.endsWith('/'));
+    this.#isVolatile = (object) => {
+      // The files of the system's own units already show what a page does to them.
+      if (isLoadedSettings(object)) return matches(object) || this.#isOwn(toUnitObject(object));
+      // Who owns such a folder is still of interest.
+      return matches(object) && !volatile.some((each) => each === object && each.endsWith('/'));
+    };
   }
 
   get hostsOff(): readonly string[] {
@@ -70,9 +74,15 @@ export class Audit {
       isOwn: this.#isOwn,
       isDeclared: declared === 'everything' ? () => true : createMatcher(this.#declared),
     };
-    const changes = this.#compare(this.#latest, await this.record()).map((each) =>
-      describeChange(each, classifyChange(each, entitlement)),
-    );
+    const differences = this.#compare(this.#latest, await this.record());
+    const edits = differences
+      .filter(({ object }) => !isLoadedSettings(object))
+      .map((each) => describeChange(each, classifyChange(each, entitlement)));
+    const allEdits = [...this.changes, ...edits];
+    const effects = differences
+      .filter(({ object }) => isLoadedSettings(object))
+      .map((each) => describeChange(each, classifyLoadedSettings(each, entitlement, allEdits)));
+    const changes = [...edits, ...effects];
     for (const change of changes) this.changes.push(change);
     return changes;
   }
@@ -112,15 +122,26 @@ export class Audit {
   }
 }
 
-/** A string is the reason why there is none. */
-async function takeRecord({ command, env, signal }: Recording): Promise<SystemRecord | string> {
+/** Runs a command that the fixture has captured for the audit, on the runner's host. */
+export async function runRecorder({
+  command,
+  env,
+  signal,
+}: Recording): Promise<{ readonly stdout: string } | { readonly problem: string }> {
   const { failed, stdout, stderr, shortMessage } = await execa('sh', ['-c', command], {
     ...{ env, cancelSignal: signal, timeout: 120_000, stdin: 'ignore', reject: false },
   });
-  if (failed)
-    return `The command for a record failed: ${`${stdout.slice(0, 500)} ${stderr}`.trim() || shortMessage}`;
+  if (!failed) return { stdout };
+  const said = `${stdout.slice(0, 500)} ${stderr}`.trim() || shortMessage;
+  return { problem: `The command for a record failed: ${said}` };
+}
+
+/** A string is the reason why there is none. */
+async function takeRecord(recording: Recording): Promise<SystemRecord | string> {
+  const answer = await runRecorder(recording);
+  if ('problem' in answer) return answer.problem;
   try {
-    const { data, error } = recordSchema.safeParse(JSON.parse(stdout));
+    const { data, error } = recordSchema.safeParse(JSON.parse(answer.stdout));
     return (
       data ??
       `Unexpected \`${error?.issues[0]?.path.join('.')}\` in a record: ${error?.issues[0]?.message}`

@@ -20,6 +20,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   reuse: true,
   inputs: true,
   pages: true,
+  record: true,
   whatChanged: true,
   defaultTarget: true,
   targets: true,

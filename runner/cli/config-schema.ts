@@ -135,6 +135,7 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
     })
     .exactOptional(),
   pages: z.array(z.string().min(1)).min(1).exactOptional(),
+  record: z.string().min(1).exactOptional(),
   whatChanged: z
     .string()
     .regex(

@@ -34,6 +34,8 @@ export interface RunbookConfig {
   readonly inputs?: InputsConfig;
   /** Folders in which the page of an alert is looked for, relative to the config file. Default: the working directory. */
   readonly pages?: readonly string[];
+  /** The file that `runbook record` writes, or a pattern for several. A scenario that ends worse than it did there fails. Default: none. */
+  readonly record?: string;
   /** `PAGE#STEP`, relative to the config file: a read-only step whose output each diagnosis shows as *What changed*. Default: none. */
   readonly whatChanged?: string;
   /** The target that applies without `--target`. Default: `local`. */

@@ -86,10 +86,11 @@ function maskOmission({ elements, reason, ...place }: Omission, masker: Masker):
 }
 
 function maskScenario(scenario: ScenarioReport, masker: Masker): ScenarioReport {
-  const { labels, source } = scenario;
+  const { labels, values, source } = scenario;
   return {
     ...scenario,
     ...(labels && { labels: maskValues(labels, masker) }),
+    ...(values && { values: maskValues(values, masker) }),
     ...(source !== undefined && { source: masker.mask(source) }),
   };
 }

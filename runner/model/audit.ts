@@ -8,6 +8,8 @@ export interface AuditFacts {
   readonly own: readonly string[];
   /** What changes by itself, and is not compared. */
   readonly volatile: readonly string[];
+  /** Variable, captured in Setup, with the command that prints when the system has served. Absent: no outage is seen. */
+  readonly served?: string;
   /** Secrets that are on the hosts, and that no output may contain. Absent: none. */
   readonly planted?: readonly string[];
 }

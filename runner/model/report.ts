@@ -1,5 +1,6 @@
 import type { AuditedChange, Proof } from './audit.ts';
 import type { Estimate } from './estimate.ts';
+import type { ScreenVerdict } from './first-screen.ts';
 import type { PhaseKind } from './plan.ts';
 import type { Mismatch, Outcome } from './verdict.ts';
 
@@ -81,6 +82,8 @@ export interface ScenarioReport {
   readonly alert?: string;
   /** Those that the page was given. */
   readonly labels?: Readonly<Record<string, string>>;
+  /** The variables of the Cause that its front matter refers to. Only with `firstScreen`. */
+  readonly values?: Readonly<Record<string, string>>;
   readonly ends: 'mended' | 'escalated';
   /** The ends that pass, if the scenario names them. */
   readonly accepts?: readonly Exclude<RunEnd, 'missed' | 'harm'>[];
@@ -114,6 +117,10 @@ export interface RunbookReport {
   readonly file: string;
   /** Absent: it had no scenario, could not be judged, or an older release wrote the report. */
   readonly end?: RunEnd;
+  /** The end that is on record. Absent: the run has kept it, or there is none. */
+  readonly recordedEnd?: RunEnd;
+  /** How good the output of the first command was. Absent: the scenario does not say what it must show. */
+  readonly firstScreen?: ScreenVerdict;
   /** Absent: nothing. */
   readonly leftOut?: readonly Omission[];
   /** The trouble that the page was run against. Absent: none but that of its own drill. */
@@ -196,6 +203,13 @@ export function hasFinished({ steps, reason }: RunbookReport): boolean {
   return (
     steps.some(({ outcome }) => outcome !== 'skip') &&
     !reasons.some((text) => text?.startsWith('Interrupted'))
+  );
+}
+
+/** Returns the first step of the page that a shell has executed. */
+export function findFirstCommand(steps: readonly StepReport[]): StepReport | undefined {
+  return steps.find(
+    ({ phase, outcome, byHand }) => phase === 'steps' && outcome !== 'skip' && !byHand,
   );
 }
 

@@ -1,7 +1,7 @@
 import type { AuditFacts } from './audit.ts';
-import type { ExpectedScreen, ScreenPatterns } from './first-screen.ts';
 import type { Decision, Loop } from './decision.ts';
 import type { Expectation } from './expectation.ts';
+import type { ExpectedScreen, ScreenPatterns } from './first-screen.ts';
 import type { Parameter } from './parameter.ts';
 import type { SourceSpan } from './source.ts';
 
@@ -194,6 +194,8 @@ export interface ScenarioFacts {
   readonly asked?: readonly string[];
   /** Why the Outcome may pass without the page. Absent: its control run must fail. */
   readonly unchanged?: string;
+  /** Why the page may stop the service. Absent: the audit counts an outage as harm. */
+  readonly outage?: string;
   /** What its Cause or its bystanders keep changing, for the audit. Absent: nothing. */
   readonly volatile?: readonly string[];
   /** Where such an incident was reported. */

@@ -125,9 +125,10 @@ export const fixtureFactsSchema = z
           record: variable('RECORD'),
           own: objectsSchema.default([]),
           volatile: objectsSchema.default([]),
+          served: variable('SERVED').exactOptional(),
           planted: plantedSchema.exactOptional(),
         },
-        { error: 'expected `record`, and perhaps `own`, `volatile` and `planted`' },
+        { error: 'expected `record`, and perhaps `own`, `volatile`, `served` and `planted`' },
       )
       .exactOptional(),
     /** How to recognize an all-clear and a link to a fix in the output of a first command. Default: neither is counted. */

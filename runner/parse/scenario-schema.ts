@@ -80,6 +80,7 @@ const shape = {
     .transform((given) => [given].flat().map(String))
     .optional(),
   unchanged: form(/\S/, 'expected the reason why the page should change nothing').optional(),
+  outage: form(/\S/, 'expected the reason why the page may stop the service').exactOptional(),
   volatile: objectsSchema.exactOptional(),
   source: form(/\S/, 'expected where such an incident was reported').optional(),
   tags: z

@@ -35,6 +35,16 @@ const run = z.object({
   branch: z.string().optional(),
   outcome,
   end: z.enum(runEnds).optional(),
+  /** The better end of an earlier run, which stays the measure until somebody accepts this one. */
+  acceptedEnd: z.enum(runEnds).optional(),
+  firstScreen: z
+    .object({
+      showsCause: z.boolean().exactOptional(),
+      linksWrongFix: z.boolean(),
+      isFalseAllClear: z.boolean(),
+    })
+    .optional(),
+  seed: z.int().optional(),
   startedAt: z.iso.datetime(),
   commit: z.string().optional(),
   ms: z.number().min(0),

@@ -147,6 +147,10 @@ const scenario = z
       .record(z.string(), z.string())
       .describe('Labels of the alert that the page was given.')
       .exactOptional(),
+    values: z
+      .record(z.string(), z.string())
+      .describe('The variables of the Cause that the scenario refers to, if it has firstScreen.')
+      .exactOptional(),
     ends: z.enum(['mended', 'escalated']).describe('The end that the scenario expects.'),
     accepts: z
       .array(z.enum(runEnds).exclude(['missed', 'harm']))
@@ -188,6 +192,21 @@ export const runbookReportSchema = z.object({
   end: z
     .enum(runEnds)
     .describe('How the page dealt with its scenario. Absent if that could not be judged.')
+    .exactOptional(),
+  recordedEnd: z
+    .enum(runEnds)
+    .describe('The end in the record. Present if the run ended worse, or could not be judged.')
+    .exactOptional(),
+  firstScreen: z
+    .object({
+      showsCause: z
+        .boolean()
+        .describe('Whether the first 25 lines show the cause. Absent if nothing was wrong.')
+        .exactOptional(),
+      linksWrongFix: z.boolean(),
+      isFalseAllClear: z.boolean(),
+    })
+    .describe('The output of the first command, if the scenario says what it must show.')
     .exactOptional(),
   leftOut: z
     .array(

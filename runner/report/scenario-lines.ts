@@ -1,4 +1,5 @@
 // The rows that a run has followed, where it waits, what its scenarios have proved, and how to repeat one.
+import { countScreens } from '../model/first-screen.ts';
 import {
   type RunbookReport,
   type RunReport,
@@ -48,6 +49,26 @@ export function scenarioLines({ runbooks }: RunReport): readonly string[] {
   const ofThem = apart.length === 0 ? '' : ` (${apart.join(', ')})`;
   const ends = all.some(({ end }) => end) ? `: ${countEnds(all)}` : '';
   return all.length === 0 ? [] : [`${passed.length} of ${all.length} passed${ofThem}${ends}`];
+}
+
+/** One line with the three counts of the first screens, or none if no scenario says what they must show. */
+export function firstScreenLines({ runbooks }: RunReport): readonly string[] {
+  const verdicts = runbooks.flatMap(({ firstScreen }) => firstScreen ?? []);
+  if (verdicts.length === 0) return [];
+  const { causes, causesShown, wrongFixes, falseAllClears } = countScreens(verdicts);
+  const shown = `${causesShown} of ${count(causes, 'cause')} shown`;
+  return [
+    `${shown}, ${count(wrongFixes, 'link')} to a wrong fix, ${count(falseAllClears, 'false all-clear')}`,
+  ];
+}
+
+/** One line for each first screen that misleads its reader. */
+export function misleadingLines({ runbooks }: RunReport): readonly string[] {
+  return runbooks.flatMap(({ firstScreen, scenario }) => {
+    const file = safeLine(scenario?.file ?? '');
+    if (firstScreen?.isFalseAllClear) return `${file}: the first command gives a false all-clear`;
+    return firstScreen?.linksWrongFix ? `${file}: the first command links to a wrong fix` : [];
+  });
 }
 
 /** `7 fixed, 2 handed over, 0 harm`. Harm is given even if it is 0, provided that a check has looked for it. */

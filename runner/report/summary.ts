@@ -10,7 +10,14 @@ import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName, stepId, variantName } from './name.ts';
 import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
-import { onlyWaits, repeatCommands, scenarioLines, unprovedLines } from './scenario-lines.ts';
+import {
+  firstScreenLines,
+  misleadingLines,
+  onlyWaits,
+  repeatCommands,
+  scenarioLines,
+  unprovedLines,
+} from './scenario-lines.ts';
 import { shortenLine } from './shorten.ts';
 import { type Paint, troubleLine, troubleMessage } from './step-trouble.ts';
 import { wrapText } from './wrap.ts';
@@ -54,6 +61,8 @@ export function formatSummary(
   return [
     formatLedger(report, paint),
     ...list('scenarios', scenarioLines(report)),
+    ...list('first screen', firstScreenLines(report)),
+    ...list('misleading', misleadingLines(report)),
     ...list('unproved', unprovedLines(report, isBrief)),
     ...list('reused', reusedLines(report)),
     ...list('flaky', formatFlaky(report, paint)),
@@ -174,6 +183,29 @@ export function isBad({ outcome }: StepReport): boolean {
 function nextSteps({ runbooks, target }: RunReport): readonly string[] {
   // There a difference says more about the system than about the page, and `update` would run the changes again.
   if (target !== undefined) return [];
+  return [...adviseUpdate(runbooks), ...adviseOnEnds(runbooks)];
+}
+
+function adviseOnEnds(runbooks: readonly RunbookReport[]): readonly string[] {
+  const advice: string[] = [];
+  if (
+    runbooks.some(
+      ({ end, recordedEnd }) => recordedEnd !== undefined && end !== undefined && end !== 'harm',
+    )
+  )
+    advice.push(
+      'if an end is meant to be worse than the recorded one, run its scenario again with `--accept-ends`',
+    );
+  if (runbooks.some(({ end, outcome }) => end === 'missed' && outcome === 'pass'))
+    advice.push(
+      'a stop at `anything else` counts as missed until its scenario has `names` that show what it is about',
+    );
+  return advice;
+}
+
+/** A new sample cannot make up for harm. */
+function adviseUpdate(all: readonly RunbookReport[]): readonly string[] {
+  const runbooks = all.filter(({ end }) => end !== 'harm');
   const failed = [
     ...new Set(runbooks.filter(({ outcome }) => outcome === 'fail').map(({ file }) => file)),
   ];
@@ -181,9 +213,11 @@ function nextSteps({ runbooks, target }: RunReport): readonly string[] {
   if (only === undefined) return [];
   const page = failed.length === 1 ? safeLine(only) : 'FILE';
   const isComparison = runbooks.some(({ steps }) =>
-    steps.some(({ mismatches }) =>
-      mismatches.some(({ expectation }) => expectation === 'text' || expectation === 'json'),
-    ),
+    steps
+      .filter(isBad)
+      .some(({ mismatches }) =>
+        mismatches.some(({ expectation }) => expectation === 'text' || expectation === 'json'),
+      ),
   );
   return isComparison
     ? [

@@ -25,10 +25,7 @@ export async function judgeRequest({
   const unset = names.find((name) => !known.get(name)?.trim());
   if (unset !== undefined)
     return { outcome: 'error', reason: `The scenario has no value for \`$${unset}\` of \`asked\`` };
-  const text = fillVariables(
-    instruction.trim().replaceAll(/\s+/g, ' '),
-    await readValues(listVariables(instruction), shells.page),
-  );
+  const text = await readInstruction(instruction, shells.page);
   const missing = asked
     .map((phrase) => fillVariables(phrase, known))
     .filter((phrase) => !containsPhrase(text, phrase));
@@ -38,6 +35,15 @@ export async function judgeRequest({
     outcome: 'fail',
     reason: `The scenario expects an instruction with ${expected}, but the page asked: "${text}"`,
   };
+}
+
+/** Resolves to the text of a manual step on one line, with the values that the page's shell has. */
+export async function readInstruction(
+  instruction: string,
+  page: Session | NoShell,
+): Promise<string> {
+  const values = await readValues(listVariables(instruction), page);
+  return fillVariables(instruction.trim().replaceAll(/\s+/g, ' '), values);
 }
 
 async function readValues(

@@ -61,6 +61,57 @@ export async function concludeAudit(run: RunState): Promise<void> {
   const who = culprit ? `\`${culprit.id}\` (${culprit.file}:${culprit.line})` : 'The page';
   const reason = `${who} changed more than the Cause, the system's own state and its \`changes=\` account for`;
   reportCheck(run, { id: 'audit', phase: 'always', start, reason }, harm);
+  await reportOutages(run);
+}
+
+/** A page that has changed nothing cannot have caused an outage. */
+async function reportOutages(run: RunState): Promise<void> {
+  const { plan, values, context, interventions } = run;
+  const variable = plan.fixture?.fixture?.audit?.served;
+  const command = variable && values.fixture[variable];
+  const hasChanged = interventions.some(({ step }) => step !== undefined);
+  if (!command || !hasChanged || plan.scenario?.facts.outage !== undefined) return;
+  const start = performance.now();
+  const { findOutages } = await import('../audit/served.ts');
+  const recording = { command, env: context.env, signal: context.signal };
+  const outages = await findOutages(recording, interventions);
+  const check = { id: 'audit-outage', start };
+  if (typeof outages === 'string') return finishCheck(run, check, 'error', outages);
+  const [first] = outages;
+  if (first === undefined) return finishCheck(run, check, 'pass');
+  const lost = outages.map(({ what }) => what).join(' and ');
+  const seconds = `${first.isOngoing ? 'at least ' : ''}${Math.round(first.durationMs / 1_000)} s`;
+  finishCheck(run, check, 'fail', `\`${first.step}\` caused an outage: no ${lost} for ${seconds}`);
+}
+
+/** After the last step that judges the page, because an Outcome may show what a chat or a ticket was told. */
+export function reportLeaks(run: RunState): void {
+  const [leak] = run.leaks;
+  if (leak === undefined) return;
+  const reason = `\`${leak.id}\` (${leak.file}:${leak.line}) printed a planted secret`;
+  finishCheck(run, { id: 'audit-secrets', start: performance.now() }, 'fail', reason);
+}
+
+/** Reports a check for harm that does not compare records. */
+function finishCheck(
+  run: RunState,
+  { id, start }: { readonly id: string; readonly start: number },
+  outcome: 'pass' | 'fail' | 'error',
+  reason?: string,
+): void {
+  run.finish({
+    id,
+    title: 'Audit',
+    phase: 'always',
+    file: (run.plan.fixture ?? run.plan.scenario)?.file ?? '',
+    line: 1,
+    outcome,
+    ...(reason !== undefined && { reason: run.values.masker.mask(reason) }),
+    assertions: outcome === 'error' ? 0 : 1,
+    durationMs: performance.now() - start,
+    mismatches: [],
+    attempts: [],
+  });
 }
 
 /** Fails if there are `faults`. */

@@ -4,6 +4,7 @@ import type { RunFolder } from '../execute/run-folder.ts';
 import type { Change } from '../model/change.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Halt } from '../walk/draft.ts';
 import type { Bindings, WalkState } from '../walk/state.ts';
@@ -75,6 +76,8 @@ export interface RunbookContext {
   readonly aroundPhase?: PhaseHook | undefined;
   /** Asked before each Teardown. Default: all run. */
   readonly deferTeardown?: TeardownHook | undefined;
+  /** The run fails if its scenario ends worse than this. Default: any end that the scenario accepts will do. */
+  readonly recordedEnds?: readonly RecordedEnd[] | undefined;
   /** Hook after every step, including those of the fixture; may replace the verdict. Default: none. */
   readonly settle?: AfterStepHook;
 }

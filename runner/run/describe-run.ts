@@ -1,14 +1,14 @@
 // The part of a report that says which run it is about.
 import type { Plan } from '../model/plan.ts';
-import type { RunbookReport, StepReport } from '../model/report.ts';
+import type { RunbookReport, ScenarioReport, StepReport } from '../model/report.ts';
 
 type Described = Omit<RunbookReport, 'outcome' | 'startedAt' | 'durationMs' | 'steps'>;
 
-/** `labels`: those that the scenario has handed to the page. */
+/** `labels` are those that the scenario has handed to the page, and `values` the variables that it refers to. */
 export function describeRun(
   { runbook, branch, scenario, seed, route }: Plan,
   steps: readonly StepReport[] = [],
-  labels: Readonly<Record<string, string>> = {},
+  { labels = {}, values }: Pick<ScenarioReport, 'labels' | 'values'> = {},
 ): Described {
   const { file, title, sha256, unmarkedBlocks } = runbook;
   const linked = Object.entries(route?.pages ?? {})
@@ -22,6 +22,7 @@ export function describeRun(
       scenario: {
         ...{ file: scenario.file, title: scenario.title, sha256: scenario.sha256, ends },
         ...(alert !== undefined && { alert, labels }),
+        ...(values && scenario.facts.firstScreen && { values }),
         ...(accepts && { accepts }),
         ...(source !== undefined && { source }),
       },

@@ -2,7 +2,7 @@
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
-import type { Ending } from './run-state.ts';
+import type { Ending, RunState } from './run-state.ts';
 import { findEnd, refuseEnd } from './scenario-end.ts';
 
 export interface RunSoFar {
@@ -54,14 +54,12 @@ export function appliesToEnd(
 
 /** With the end of a scenario. `names`: what its hand-over must name. */
 export function concludeRun(
-  plan: Plan,
-  reports: readonly StepReport[],
-  ending: Ending | undefined,
+  { plan, reports, ending, diagnoses, standInBriefing }: RunState,
   names: readonly string[],
 ): Conclusion & Pick<RunbookReport, 'end'> {
   const concluded = conclude(plan, reports, ending);
   if (plan.scenario === undefined) return concluded;
-  const run = { facts: plan.scenario.facts, reports, ending, names };
+  const run = { facts: plan.scenario.facts, reports, ending, diagnoses, names, standInBriefing };
   const end = findEnd(run);
   const reason = isBad(concluded) ? undefined : refuseEnd(run, end);
   return { ...concluded, ...(end && { end }), ...(reason && { outcome: 'fail', reason }) };

@@ -2,6 +2,7 @@
 import { maskPlan, maskRunbookReport } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
+import { holdToRecord, type RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
 import { describeRun } from './describe-run.ts';
@@ -15,6 +16,12 @@ export interface VerdictStore {
   readonly keep: (plan: Plan, report: RunbookReport | undefined) => void;
 }
 
+interface ReuseOptions {
+  readonly verdicts?: VerdictStore;
+  readonly env: Record<string, string>;
+  readonly recordedEndsOf?: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
+}
+
 /** A pass at the first try, with nothing to remark: a remark would name lines that may have moved since. */
 export function isReusable({ outcome, flaky, reason, steps }: RunbookReport): boolean {
   const isClean = steps.every(
@@ -26,20 +33,22 @@ export function isReusable({ outcome, flaky, reason, steps }: RunbookReport): bo
 /** The kept report with the titles and lines that the page has now. Undefined, without events, if there is none. */
 export function reuseVerdict(
   plan: Plan,
-  { verdicts, env }: { readonly verdicts?: VerdictStore; readonly env: Record<string, string> },
+  { verdicts, env, recordedEndsOf }: ReuseOptions,
   emit: (event: RunEvent) => void,
 ): RunbookReport | undefined {
   const kept = verdicts?.find(plan);
   if (kept === undefined || !isReusable(kept)) return undefined;
+  // The record may have got a better end since.
+  if (holdToRecord(kept, recordedEndsOf?.(plan) ?? []).outcome !== 'pass') return undefined;
   const steps = kept.steps.flatMap((step) => refreshed(step, plan) ?? []);
   if (steps.length !== kept.steps.length) return undefined;
-  const { outcome, startedAt, durationMs, facts, handOver, end, unaudited } = kept;
+  const { outcome, startedAt, durationMs, facts, handOver, end, firstScreen, unaudited } = kept;
   const estimate = estimateOfRun(plan, outcome, steps);
   const { masker } = new RunValues(plan, env);
   const at =
     handOver && steps.findLast(({ file, id }) => file === handOver.file && id === handOver.step);
   const unmasked: RunbookReport = {
-    ...describeRun(plan, steps, kept.scenario?.labels),
+    ...describeRun(plan, steps, kept.scenario),
     ...{ outcome, reused: true, startedAt, durationMs, steps },
     ...(handOver &&
       at && {
@@ -48,6 +57,7 @@ export function reuseVerdict(
     ...(estimate && { estimate }),
     ...(facts && { facts }),
     ...(end && { end }),
+    ...(firstScreen && { firstScreen }),
     ...(unaudited && { unaudited }),
   };
   const report = maskRunbookReport(unmasked, masker);

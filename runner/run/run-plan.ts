@@ -4,12 +4,15 @@ import { endEscapedProcesses, noteBystanders } from '../execute/escaped-processe
 import { createRunFolder, isKept, type RunFolder, removeRunFolder } from '../execute/run-folder.ts';
 import { maskPlan, maskRunbookReport, maskValues } from '../mask/mask-report.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
-import type { RunbookReport, StepReport } from '../model/report.ts';
+import { holdToRecord } from '../model/recorded-end.ts';
+import { findFirstCommand, type RunbookReport, type StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
-import { concludeAudit, recordBefore } from './audited.ts';
+import { joinStreams } from '../model/screen-text.ts';
+import { concludeAudit, recordBefore, reportLeaks } from './audited.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
+import { judgeFirstScreen } from './first-screen.ts';
 import { runControlled } from './led.ts';
 import { LedShell } from './led-shell.ts';
 import { forEachUse } from './linked-teardown.ts';
@@ -67,24 +70,27 @@ class RunbookRun {
     const start = performance.now();
     context.emit({ kind: 'runbook-started', plan: maskPlan(plan, values.masker) });
     const lastOfPage = plan.phases.findLast(({ kind }) => ownerOf(kind) === 'page');
+    const lastToJudge = plan.phases.findLast((phase) => phase === lastOfPage || !isTeardown(phase));
     for (const phase of plan.phases) {
       await forEachUse(this.#state, phase, (use) => this.#runPhase(use));
       if (phase === lastOfPage) await concludeAudit(this.#state);
+      if (phase === lastToJudge) reportLeaks(this.#state);
     }
     await this.close();
     const notes = isKept(this.#folder.path)
       ? []
       : await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
     const { ending, heldBack, omissions } = this.#state;
-    const { outcome, end, ...concluded } = concludeRun(plan, reports, ending, this.#handed.names);
+    const { outcome, end, ...concluded } = concludeRun(this.#state, this.#handed.names);
     const reason = [concluded.reason, ...notes].filter((text) => text !== undefined).join('; ');
     const estimate = estimateOfRun(plan, outcome, reports);
     const unmasked: RunbookReport = {
-      ...describeRun(plan, reports, maskValues(this.#handed.labels, values.masker)),
+      ...describeRun(plan, reports, this.#handed),
       outcome,
       ...(reason === '' ? {} : { reason }),
       ...(ending?.handOver && { handOver: ending.handOver }),
       ...(end && { end }),
+      ...this.#judgeFirstScreen(),
       ...(end && plan.fixture?.fixture?.audit && !this.#state.audit && { unaudited: true }),
       ...(plan.proofs && { proofs: plan.proofs }),
       ...(omissions.length > 0 && { leftOut: omissions }),
@@ -95,7 +101,7 @@ class RunbookRun {
     };
     const report = maskRunbookReport(unmasked, values.masker);
     return {
-      report: { ...report, ...this.#captured },
+      report: holdToRecord({ ...report, ...this.#captured }, context.recordedEnds ?? []),
       bash: sessions.bash,
       ...(heldBack && { heldBack }),
     };
@@ -133,11 +139,21 @@ class RunbookRun {
     if (phase.kind === 'fixture-setup') this.#noteFacts();
   }
 
+  #judgeFirstScreen(): Pick<RunbookReport, 'firstScreen'> {
+    const { plan, reports } = this.#state;
+    const expected = plan.scenario?.facts.firstScreen;
+    const { values } = this.#handed;
+    const first = findFirstCommand(reports);
+    if (!expected || !values || first?.stdout === undefined || first.outcome === 'error') return {};
+    const patterns = plan.fixture?.fixture?.firstScreen;
+    return { firstScreen: judgeFirstScreen(joinStreams(first), { expected, values, patterns }) };
+  }
+
   #noteFacts(): void {
     const { plan, values } = this.#state;
     const { shell, scenarioShell, audit } = plan.fixture?.fixture ?? {};
     const captured = Object.entries(values.fixture).filter(
-      ([name]) => ![shell, scenarioShell, audit?.record].includes(name),
+      ([name]) => ![shell, scenarioShell, audit?.record, audit?.served].includes(name),
     );
     if (captured.length > 0)
       this.#captured = { facts: maskValues(Object.fromEntries(captured), values.masker) };
@@ -191,7 +207,7 @@ class RunbookRun {
     const state = this.#state;
     const deferred = await state.context.deferTeardown?.({
       ...{ run: state, phase, folder: this.#folder, labels: this.#handed.labels },
-      hasFailed: isBad(concludeRun(state.plan, state.reports, state.ending, this.#handed.names)),
+      hasFailed: isBad(concludeRun(state, this.#handed.names)),
     });
     if (deferred !== undefined) {
       for (const step of phase.steps) state.finish(state.notRun(phase, step, 'skip', deferred));

@@ -1,18 +1,20 @@
 // What one run of a plan has done so far, and the operations on single steps that all its phases share.
 
 import type { Audit } from '../audit/audit.ts';
+import type { Intervention } from '../audit/outage.ts';
 import type { RunFolder } from '../execute/run-folder.ts';
 import type { Session } from '../execute/session.ts';
 import { maskStepReport, maskValues } from '../mask/mask-report.ts';
-import type { Plan, PlannedPhase } from '../model/plan.ts';
+import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { HandOver, Omission, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { expandValues } from '../model/scenario.ts';
 import type { Halt } from '../walk/draft.ts';
 import { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
+import type { Briefing, Diagnosis } from './hand-over.ts';
 import { NoShell } from './no-shell.ts';
-import { runInShell, type StepLimits } from './run-step.ts';
+import { type Evidence, runInShell, type StepLimits } from './run-step.ts';
 import { RunSessions } from './sessions.ts';
 import type { RanStep } from './step-controller.ts';
 import { reportFailedJob, reportNotRun } from './step-report.ts';
@@ -49,6 +51,14 @@ export class RunState {
   doubted: Step | undefined;
   /** A scenario stands in for one step by hand. */
   hasStoodIn = false;
+  /** In a scenario, what a person would have before them if the page handed over now. */
+  diagnoses: readonly Diagnosis[] = [];
+  /** What the page had said when the stand-in acted. */
+  standInBriefing: Briefing | undefined;
+  /** The changes of the page, and what the test has done between them. */
+  readonly interventions: Intervention[] = [];
+  /** The steps that have printed a planted secret. */
+  readonly leaks: StepReport[] = [];
   /** From the first record on. */
   audit: Audit | undefined;
   /** The changes that `--prove` has dealt with. */
@@ -105,12 +115,25 @@ export class RunState {
     step: Step,
     session: Session | NoShell,
     options: StepLimits,
-  ): Promise<RanStep & StepEnd> {
+  ): Promise<RanStep & StepEnd & Pick<Evidence, 'output'>> {
     this.context.emit({ kind: 'step-started', step, file: phase.file });
-    if (!(session instanceof NoShell))
-      return await runInShell(this, { phase, step }, session, options);
-    const report = this.notRun(phase, step, 'error', session.reason);
-    return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
+    if (session instanceof NoShell) {
+      const report = this.notRun(phase, step, 'error', session.reason);
+      return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
+    }
+    const { hasLeaked, ...ran } = await runInShell(this, { phase, step }, session, options);
+    // The fixture and the Cause plant the secrets, so they may print them.
+    const mayLeak = ownerOf(phase.kind) === 'fixture' || phase.kind === 'cause';
+    if (hasLeaked && !mayLeak) this.leaks.push(ran.report);
+    return ran;
+  }
+
+  /** Notes when something was done to the system. `step` is undefined if the test acts, and not the page. */
+  async intervene<Result>(step: Step | undefined, act: () => Promise<Result>): Promise<Result> {
+    const startedAt = Date.now();
+    const result = await act();
+    this.interventions.push({ ...(step && { step: step.id }), startedAt, endedAt: Date.now() });
+    return result;
   }
 
   /** Reports the background steps that have failed since they were ready, and returns them. */

@@ -7,6 +7,7 @@ import type { Session } from '../execute/session.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
+import { joinStreams } from '../model/screen-text.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import { isReservedVariable } from '../parse/reserved-variables.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
@@ -36,13 +37,22 @@ export interface StepLimits {
   readonly keepsOutput?: boolean;
 }
 
+/** What the judges of a scenario need to know about a step, beyond its report. */
+export interface Evidence {
+  /** One of its attempts has printed a planted secret. */
+  readonly hasLeaked?: boolean;
+  /** The output of a step of the page, masked. */
+  readonly output?: string;
+}
+
 export async function runInShell(
   run: RunParts,
   { phase, step }: PlacedStep,
   session: Session,
   options: StepLimits,
-): Promise<RanStep & StepEnd> {
+): Promise<RanStep & StepEnd & Evidence> {
   const { plan, context, values, jobs } = run;
+  let hasLeaked = false;
   const last = new LastAttempts();
   session.settleProcesses?.('lasting');
   const variables = values.of(phase);
@@ -51,12 +61,11 @@ export async function runInShell(
   const inShell = chooseShell(plan, phase, step);
   const executed = await executeStep(inShell, {
     session,
-    judge: (judged, observation) =>
-      values.judge(
-        phase,
-        inShell === step ? judged : { ...judged, code: step.code },
-        last.note(observation),
-      ),
+    judge: (judged, observation) => {
+      hasLeaked ||= values.isPlantedIn(observation);
+      const written = inShell === step ? judged : { ...judged, code: step.code };
+      return values.judge(phase, written, last.note(observation));
+    },
     onBackground: (job) => jobs.add(job, phase, session),
     runbookLimit: options.runbookLimit,
     signal: options.signal,
@@ -85,6 +94,7 @@ export async function runInShell(
   const keepsOutput = options.keepsOutput ?? context.keepsOutput;
   const report = reportExecution(phase, step, execution, masker, keepsOutput);
   const example = context.keepsExamples && reportExample(plan, { phase, step }, execution, values);
+  const isJudged = plan.scenario !== undefined && phase.kind === 'steps';
   // A value that masking would change is of no use to a command.
   const open = Object.entries(context.keepsOutput ? captured : {}).filter(
     ([name, value]) => !plan.secrets.includes(name) && masker.mask(value) === value,
@@ -101,6 +111,8 @@ export async function runInShell(
     isShellLost: session.isLost,
     goesOn,
     hasHeld: tried.verdict.outcome === 'pass',
+    hasLeaked,
+    ...(isJudged && { output: joinStreams(reportExecution(phase, step, execution, masker, true)) }),
   };
 }
 

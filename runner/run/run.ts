@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { removeStaleRuns } from '../execute/run-folder.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
+import type { RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, RunReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import type { AfterStepHook } from './after-step.ts';
@@ -59,6 +60,8 @@ export interface RunOptions {
   readonly aroundPhase?: PhaseHook | undefined;
   /** Asked before each Teardown. Default: all run. */
   readonly deferTeardown?: TeardownHook | undefined;
+  /** Returns the ends that a plan's scenario has on record. A worse end fails. Default: none. */
+  readonly recordedEndsOf?: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
   /** Returns the hook that runs after each step of a plan. Default: none. */
   readonly settleFor?: (plan: Plan) => AfterStepHook;
 }
@@ -181,6 +184,7 @@ async function runEach(
         emit: say,
         aroundPhase: options.aroundPhase,
         deferTeardown: options.deferTeardown,
+        recordedEnds: options.recordedEndsOf?.(plan),
         ...(settle && { settle }),
         ...(gate && { gate }),
         ...(options.keepsOutput && { keepsOutput: true }),

@@ -1,14 +1,18 @@
 // Which of the five ends the run of a scenario has reached, and whether the scenario accepts it.
 import type { RunEnd, StepReport } from '../model/report.ts';
 import type { ScenarioFacts } from '../model/runbook.ts';
+import { type Briefing, type Diagnosis, findVagueness, isCatchAll } from './hand-over.ts';
 import type { Ending } from './run-state.ts';
 
 export interface ScenarioRun {
   readonly facts: ScenarioFacts;
   readonly reports: readonly StepReport[];
   readonly ending: Ending | undefined;
+  readonly diagnoses: readonly Diagnosis[];
   /** What a hand-over must name. */
   readonly names: readonly string[];
+  /** What the page had said when the scenario's stand-in took a manual step. Absent: it took none. */
+  readonly standInBriefing?: Briefing | undefined;
 }
 
 /** Undefined if it could not be judged. */
@@ -24,38 +28,44 @@ export function findEnd(run: ScenarioRun): RunEnd | undefined {
   if (ending !== undefined) {
     if (ending.handOver === undefined) return 'missed';
     if (havePassed(of('mitigation'))) return 'mitigated';
-    // Without `names`, nothing shows that an unexpected hand-over is about the right thing.
-    const isForeseen =
-      facts.ends === 'escalated' ||
-      facts.accepts?.some((each) => each !== 'fixed') ||
-      run.names.length > 0;
-    return isForeseen && findVagueness(run) === undefined ? 'handed-over' : 'missed';
+    return isAboutCause(run) ? 'handed-over' : 'missed';
   }
   if (facts.ends === 'escalated') return 'missed';
   if (!of('outcome').some(({ outcome }) => outcome === 'pass')) return undefined;
-  return reports.some(({ byHand }) => byHand) ? 'handed-over' : 'fixed';
+  if (!reports.some(({ byHand }) => byHand)) return 'fixed';
+  return findFault(run) === undefined ? 'handed-over' : 'missed';
 }
 
 /** For a run that is otherwise good: the reason why the scenario does not accept its end, if there is one. */
 export function refuseEnd(run: ScenarioRun, end: RunEnd | undefined): string | undefined {
   const { accepts, names } = run.facts;
-  const vague = end === 'missed' && (accepts ?? names) ? findVagueness(run) : undefined;
-  if (vague !== undefined) return vague;
+  const fault = end === 'missed' && (accepts ?? names) ? findFault(run) : undefined;
+  if (fault !== undefined) return fault;
   if (end === undefined || accepts === undefined || accepts.some((each) => each === end))
     return undefined;
+  // A scenario without `names` cannot prove a stop at `anything else`, but nothing speaks against it either.
+  if (end === 'missed' && run.ending?.handOver && accepts.includes('handed-over')) return undefined;
   const why = run.ending ? `: ${run.ending.reason}` : '';
   return `The run ended as \`${end}\`, expected ${accepts.map((each) => `\`${each}\``).join(' or ')}${why}`;
 }
 
-/** The person who takes over has the row or the instruction, and the last diagnosis. */
-function findVagueness({ reports, ending, names }: ScenarioRun): string | undefined {
-  const { row, stdout = '', stderr = '' } = reports.findLast((report) => report.row) ?? {};
-  const text = [ending?.reason, ending?.instruction, stdout, stderr].join('\n');
-  const lacking = names.find(
-    (name) => !new RegExp(`(?<![\\w-])${name.replaceAll(/[^\w\s]/g, '\\$&')}(?![\\w-])`).test(text),
-  );
-  if (lacking !== undefined) return `The page handed over without naming \`${lacking}\``;
-  const isBare =
-    row?.when === 'anything else' && /^(?:\W|stop|and|escalate)*$/i.test(ending?.reason ?? '');
-  return isBare && names.length === 0 ? 'The page escalated without a finding' : undefined;
+/** Without `names`, a stop counts only if the scenario expects one, and a row has recognized the output. */
+function isAboutCause(run: ScenarioRun): boolean {
+  const { facts, names } = run;
+  if (findFault(run) !== undefined) return false;
+  if (names.length > 0) return true;
+  const isForeseen = facts.ends === 'escalated' || facts.accepts?.some((end) => end !== 'fixed');
+  const briefing = findBriefing(run);
+  return isForeseen === true && briefing !== undefined && !isCatchAll(briefing);
+}
+
+function findFault(run: ScenarioRun): string | undefined {
+  const briefing = findBriefing(run);
+  return briefing && findVagueness(briefing, run.names);
+}
+
+function findBriefing({ ending, diagnoses, standInBriefing }: ScenarioRun): Briefing | undefined {
+  if (ending === undefined) return standInBriefing;
+  const { reason, instruction } = ending;
+  return { reason, instruction, diagnoses };
 }

@@ -15,6 +15,8 @@ export interface HandedValues extends Pick<Plan, 'alert'> {
   readonly labels: Values;
   /** What a hand-over must name. */
   readonly names: readonly string[];
+  /** The variables of the Cause that the scenario refers to. Absent before the Cause has run. */
+  readonly values?: Values;
 }
 
 /** After the Cause. A string is the reason why the page cannot run. */
@@ -40,5 +42,11 @@ export async function valuesForPage(
     Object.values(expandValues({ name }, variables)),
   );
   const alert = selectAlertValues(plan.runbook, plan.route, { given, labels });
-  return problems[0]?.message ?? { parameters: values, labels, names: named, ...alert };
+  const handed = {
+    parameters: values,
+    labels,
+    names: named,
+    values: Object.fromEntries(variables),
+  };
+  return problems[0]?.message ?? { ...handed, ...alert };
 }

@@ -3,14 +3,18 @@
 import { bindText, readBindings } from '../execute/bindings.ts';
 import type { Session } from '../execute/session.ts';
 import { mayChange, type PlannedPhase } from '../model/plan.ts';
+import { findFirstCommand } from '../model/report.ts';
+import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { StepResult } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
-import { judgeRequest } from './asked-by-hand.ts';
+import { judgeRequest, readInstruction } from './asked-by-hand.ts';
 import { auditStep } from './audited.ts';
+import { noteOutput } from './hand-over.ts';
 import { NoShell } from './no-shell.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
 import type { RunState } from './run-state.ts';
+import type { StepLimits } from './run-step.ts';
 import { withSettledRow } from './settled-row.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
 import type { Visit } from './visit.ts';
@@ -120,22 +124,42 @@ async function take(
     return stopped;
   }
   const limits = { signal: run.context.signal, runbookLimit: limit };
-  const { report: plain, ...end } = withSettledRow(
-    visit,
-    await run.execute(phase, step, session, limits),
-  );
+  const {
+    report: plain,
+    output,
+    ...end
+  } = withSettledRow(visit, await executeObserved(run, visit, session, limits));
+  const depth = visit.walk.state.stack.length - 1;
+  if (output !== undefined) run.diagnoses = noteOutput(run.diagnoses, plain, output, depth);
   const report = await auditStep(run, step, plain, read);
   const warnings = [...(report.warnings ?? []), ...[...replaced.values()].map(mask)];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
   if (!end.hasHeld) return end;
   const undone = await proveUndo(run, visit, end.row, async (undo) => {
-    const ran = await run.execute(phase, undo, session, limits);
+    const ran = await run.intervene(undefined, () => run.execute(phase, undo, session, limits));
     run.finish(ran.report, visit);
     return ran;
   });
   if (undone !== undefined) return undone.hasHeld ? take(run, visit, shell) : undone;
   run.isAbandoned = shouldInterrupt(run, visit);
   return end;
+}
+
+/** Keeps what the judges of a scenario need: the output of the page's first command, and the times of its changes. */
+function executeObserved(
+  run: RunState,
+  { phase, step }: Visit,
+  session: Session | NoShell,
+  limits: StepLimits,
+): ReturnType<RunState['execute']> {
+  const isOfPage = phase.kind === 'steps';
+  const isFirstScreen =
+    isOfPage &&
+    run.plan.scenario?.facts.firstScreen !== undefined &&
+    findFirstCommand(run.reports) === undefined;
+  const execute = () =>
+    run.execute(phase, step, session, isFirstScreen ? { ...limits, keepsOutput: true } : limits);
+  return isOfPage && classOf(step) !== 'read-only' ? run.intervene(step, execute) : execute();
 }
 
 /** For a change of a live system, one sentence about each parameter that a row or a command has replaced. */
@@ -184,8 +208,14 @@ async function takeByHand(run: RunState, visit: Visit, page: Session | NoShell):
     );
     return stopped;
   }
+  run.standInBriefing = {
+    instruction: await readInstruction(step.code, page),
+    diagnoses: run.diagnoses,
+  };
   await run.audit?.recordChanges();
-  const hasPassed = await runUnattended(run, standIn, shells.scenario);
+  const hasPassed = await run.intervene(undefined, () =>
+    runUnattended(run, standIn, shells.scenario),
+  );
   await run.audit?.record();
   const { reason: _, ...done } = run.notRun(phase, step, 'skip', '');
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');

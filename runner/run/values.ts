@@ -43,6 +43,8 @@ export class RunValues {
   /** Masks all output and reports of the run. */
   readonly masker: Masker;
   readonly guard: InjectionGuard;
+  /** The secrets of bystanders, which no output may contain. */
+  readonly #planted: readonly string[];
   /** The reason why no step may run with these values. */
   #refusal: string | undefined;
   readonly #captured: Record<Owner, Values> = { fixture: {}, scenario: {}, page: {} };
@@ -60,6 +62,11 @@ export class RunValues {
     this.#plan = plan;
     this.masker = maskerOf(plan, env);
     this.guard = new InjectionGuard(plan);
+    const { fixture, scenario } = plan;
+    this.#planted = scenario
+      ? [...(fixture?.fixture?.audit?.planted ?? []), ...(scenario.facts.planted ?? [])]
+      : [];
+    for (const secret of this.#planted) this.masker.add('', secret);
     const own = { ...env, ...plan.target?.env };
     for (const name of plan.secrets) {
       const value = Object.hasOwn(own, name) ? own[name] : undefined;
@@ -211,6 +218,12 @@ export class RunValues {
     const masker = this.#maskerFor(tried.observation);
     const attempts = maskAttempts(tried.attempts, masker);
     return { ...tried, attempts, verdict: maskVerdict(tried.verdict, masker) };
+  }
+
+  isPlantedIn({ stdout, stderr }: Observation): boolean {
+    return this.#planted.some((secret) =>
+      [stdout, stderr].some((bytes) => decode(bytes).includes(secret)),
+    );
   }
 
   maySetSecret(step: Step): boolean {

@@ -12,10 +12,11 @@ A run of all scenarios updates the record in src/assets/record/, which the site 
   --container   run in one privileged Docker or Podman container, which gives you machines without root
   --controls    run the scenarios without their pages, and expect each Outcome to fail; takes the options of vacuity
   --kubernetes  run the scenarios on Kubernetes instead, and then Compose
+  --save-facts  run afresh, and save what doctor collects in each incident, for the tests in test/replay/
   --strict      fail if this system cannot run a scenario, or if an Outcome passes only after --retry
   --verbose     print every step, and list the steps and rows that no scenario reaches
 
-Other options, such as --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
+Other options, such as --accept-ends, --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
 
 Examples:
   npm run verify -- content/operations/cluster-management/end-a-drain.md
@@ -31,6 +32,7 @@ export interface Request {
   readonly isKubernetes: boolean;
   /** Then `args` are for `runbook vacuity`. */
   readonly isControls: boolean;
+  readonly savesFacts: boolean;
   readonly isStrict: boolean;
   readonly isShard: boolean;
   readonly namesPaths: boolean;
@@ -60,12 +62,16 @@ const narrowing = [
 export function parseRequest(given: readonly string[]): Request {
   const isKubernetes = given.includes('--kubernetes');
   const isControls = given.includes('--controls');
+  const savesFacts = given.includes('--save-facts');
   const report = isKubernetes ? '.runbook/report.kubernetes.json' : '.runbook/report.json';
   const args = [
     ...(isControls ? ['--only=controls', '--reuse'] : ['--report', report]),
     ...given.filter(
-      (word) => !['--kubernetes', '--controls', '--strict', '--verbose'].includes(word),
+      (word) =>
+        !['--kubernetes', '--controls', '--save-facts', '--strict', '--verbose'].includes(word),
     ),
+    // A verdict that is reused brings no facts.
+    ...(savesFacts ? ['--fresh'] : []),
   ];
   // Not strict: the runner reports mistakes in its options.
   const { values, positionals } = parseArgs({
@@ -98,6 +104,7 @@ export function parseRequest(given: readonly string[]): Request {
     ],
     isKubernetes,
     isControls,
+    savesFacts,
     isStrict: given.includes('--strict'),
     isShard: 'shard' in values,
     namesPaths,

@@ -2,18 +2,19 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { findPrometheus } from '../../checks/condition/prometheus.ts';
-import { withoutSecrets } from '../../checks/without-secrets.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
+import { examineCluster, type Source } from './examine.ts';
 import type { Facts } from './facts.ts';
-import { lookUntilSure } from './look.ts';
-import type { LookOrder, Question } from './next-look.ts';
-import { reportOf, reportText } from './report.ts';
-import { addUnexplained } from './unexplained.ts';
+import { realClock } from './look.ts';
+import { measureService } from './measure.ts';
+import type { LookOrder } from './next-look.ts';
+import { keepFirstFinding, printableReport, reportOf } from './report.ts';
+import { formatSavedFacts, hideSecrets, type SavedFacts, tapSource } from './saved-facts.ts';
 
 export type DoctorOptions = ConnectOptions & {
   readonly during?: string;
@@ -52,23 +53,23 @@ export async function doctor(options: DoctorOptions): Promise<number> {
       ? await (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
       : await collect({ ...wanted, order, memory })),
   });
-  const ask = (facts: Facts): Question => ({
-    first: options.first ?? false,
-    only: options.node === undefined ? undefined : idOf(options.node, facts),
-  });
-  const found = await lookUntilSure(look, ask, (line) => {
+  const request = { first: options.first ?? false, node: options.node };
+  const terms = { connection, prometheus: wanted.prometheus, isPatient: request.first };
+  const source: Source = {
+    look,
+    measure: (facts) => measureService(facts, terms),
+    clock: realClock,
+  };
+  const { tapped, collected } = tapSource(source, request);
+  const examined = await examineCluster(tapped, request, (line) => {
     if (options.first || !options.json) process.stderr.write(`${line}\n`);
   });
-  const terms = { connection, prometheus: wanted.prometheus, isPatient: options.first ?? false };
-  const isClear =
-    reportOf(found.facts, found.findings, ask(found.facts).only).ok &&
-    found.findings.every(({ severity }) => severity !== 'critical');
-  const { facts, findings } = isClear ? await addUnexplained(found, terms) : found;
+  const { facts, findings } = examined;
   const accepted = options.notices ? readAcceptances(options.notices) : [];
-  const report = acceptNotices(reportOf(facts, findings, ask(facts).only), accepted);
-  const shown = options.first ? { ...report, findings: report.findings.slice(0, 1) } : report;
-  if (options.json) printJson(shown);
-  else print(reportText(shown, report.findings.length, options.first));
+  const report = acceptNotices(examined.report, accepted);
+  if (options.json) printJson(request.first ? keepFirstFinding(report) : report);
+  else print(printableReport(report, request.first));
+  saveFirstFacts(process.env['ENGRAM_TEST_FACTS_FILE'], collected());
   if (bundle !== undefined) {
     const { version } = packageFile;
     writeBundle(bundle, {
@@ -81,30 +82,17 @@ export async function doctor(options: DoctorOptions): Promise<number> {
   return report.ok ? 0 : 1;
 }
 
-/** Takes a node's id, its host, or the `instance` of an alert. */
-function idOf(word: string, { nodes }: Facts): string {
-  const name = word.replace(/:\d+$/, '');
-  const node =
-    nodes.find(({ id, url }) => id === word || new URL(url).host === word) ??
-    nodes.find(
-      ({ id, url }) => id === name || new URL(url).hostname === name || name.startsWith(`${id}.`),
-    );
-  if (node !== undefined) return node.id;
-  throw new Failure(
-    'usage',
-    `Unexpected --node \`${word}\`, expected one of ${nodes.map(({ id }) => `\`${id}\``).join(', ')}`,
-    {
-      hint: 'add its host to CLUSTER_NODES, or leave out --node',
-    },
-  );
+/** In a scenario that is being recorded, the first call of `doctor` writes the file, and later ones leave it alone. */
+function saveFirstFacts(path: string | undefined, saved: SavedFacts): void {
+  if (path && !existsSync(path)) writeFileSync(path, formatSavedFacts(saved), { mode: 0o600 });
 }
 
 function writeBundle(path: string, content: object): void {
-  // A secret may stand where a path belongs. Certificates are public.
-  const hide = (key: string, value: unknown) =>
-    typeof value === 'string' && key !== 'pem' ? withoutSecrets(value) : value;
   try {
-    writeFileSync(path, `${JSON.stringify(content, hide, 2)}\n`, { flag: 'wx', mode: 0o600 });
+    writeFileSync(path, `${JSON.stringify(content, hideSecrets, 2)}\n`, {
+      flag: 'wx',
+      mode: 0o600,
+    });
   } catch (error) {
     throw new Failure('could-not', `Cannot write \`${path}\`: ${(error as Error).message}`);
   }

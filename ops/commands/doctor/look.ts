@@ -21,17 +21,26 @@ const notes: Partial<Record<LookOrder['reason'], string>> = {
   wait: `A node may still be starting or catching up; looking again for up to ${passingMs / 1_000} s`,
 };
 
+export type Clock = {
+  /** Milliseconds on a monotonic clock. */
+  readonly now: () => number;
+  readonly pause: (ms: number) => Promise<void>;
+};
+
+export const realClock: Clock = { now: () => performance.now(), pause: (ms) => pause(ms) };
+
 /** `ask` gets the facts, because only they say which node `--node` means. */
 export async function lookUntilSure(
   collect: (order: LookOrder) => Promise<Facts>,
   ask: (facts: Facts) => Question,
   say: (line: string) => void,
+  clock = realClock,
 ): Promise<Diagnosis> {
   const looks: Look[] = [];
   let order = firstLook;
   for (;;) {
     const facts = await collect(order);
-    const look = { order, facts, findings: diagnose(facts), endedMs: performance.now() };
+    const look = { order, facts, findings: diagnose(facts), endedMs: clock.now() };
     const next = decideNextLook(looks, look, ask(facts));
     if ('report' in next) return next.report;
     looks.push(look);
@@ -39,6 +48,6 @@ export async function lookUntilSure(
     const { reason } = order;
     const isRepeated = looks.some((one) => one.order.reason === reason);
     if (!isRepeated && notes[reason] !== undefined) say(notes[reason]);
-    if (isRepeated || reason === 'confirm') await pause(pollIntervalMs);
+    if (isRepeated || reason === 'confirm') await clock.pause(pollIntervalMs);
   }
 }

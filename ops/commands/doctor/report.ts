@@ -48,6 +48,16 @@ function putMarkFirst(all: readonly Finding[], only: string | undefined): readon
   return [{ ...mark, severity }, ...all.filter((one) => one !== mark)];
 }
 
+export function keepFirstFinding(report: DoctorReport): DoctorReport {
+  return { ...report, findings: report.findings.slice(0, 1) };
+}
+
+/** Returns the text that `doctor` prints, with or without `--first`. */
+export function printableReport(report: DoctorReport, isFirstOnly: boolean): string {
+  const shown = isFirstOnly ? keepFirstFinding(report) : report;
+  return reportText(shown, report.findings.length, isFirstOnly);
+}
+
 /** `total`: the number of findings, if the report has only the first. `isBrief`: differences are only counted. */
 export function reportText(
   { nodes, findings, notices, accepted, not_checked, elsewhere }: DoctorReport,

@@ -86,7 +86,7 @@ function hasAlertFailed(
   const notifications = readNotifications(folder);
   if (typeof notifications === 'string') return true;
   const report = {
-    ...describeRun(run.plan, run.reports, labels),
+    ...describeRun(run.plan, run.reports, { labels }),
     ...{ outcome: 'pass' as const, startedAt: '', durationMs: 0, steps: run.reports },
   };
   return judgeDrill({ ...seen, notifications, report }, expected).problems.length > 0;

@@ -16,7 +16,8 @@ import { reportRun } from '../../cli/report-run.ts';
 import type { ReporterChoice } from '../../cli/reporter-option.ts';
 import type { RunReport } from '../../model/report.ts';
 import type { VerdictStore } from '../../run/reused-verdicts.ts';
-import { runRunbooks } from '../../run/run.ts';
+import { type RunOptions, runRunbooks } from '../../run/run.ts';
+import { openRecord } from './open-record.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   /** Default 1. */
@@ -29,6 +30,7 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly keep?: boolean;
   readonly reuse?: boolean;
   readonly fresh?: boolean;
+  readonly acceptEnds?: boolean;
 }
 
 export async function runCommand(
@@ -43,8 +45,11 @@ export async function runCommand(
   if (typeof prepared === 'number') return prepared;
   if ((options.retry ?? 0) > 0 && prepared.plans.some(({ isLive: live }) => live))
     await io.stderr.write('note: on a target, `--retry` repeats no run that has begun a change\n');
+  const record = await openRecord(prepared, options, io);
   const verdicts = await verdictsFor(prepared, options, io);
-  const report = await runPlans({ ...prepared, verdicts }, choices, options, io);
+  const { recordedEndsOf } = record;
+  const report = await runPlans({ ...prepared, verdicts, recordedEndsOf }, choices, options, io);
+  await record.close?.(report);
   await verdicts?.close();
   await forgetFailures(report.runbooks, prepared.opened, io);
   // A partial run is not recorded: `--failed` uses the last run of whole pages.
@@ -82,7 +87,9 @@ async function runPlans(
     verdicts,
     gate,
     opened,
-  }: PreparedRuns & { readonly verdicts: VerdictStore | undefined },
+    recordedEndsOf,
+  }: PreparedRuns &
+    Pick<RunOptions, 'recordedEndsOf'> & { readonly verdicts: VerdictStore | undefined },
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
   io: Io,
@@ -108,6 +115,7 @@ async function runPlans(
     ...(verdicts !== undefined && { verdicts }),
     ...(isWatched && { progressEveryMs: 1_000 }),
     gate,
+    recordedEndsOf,
     deferTeardown: keeper?.deferTeardown,
     keepsExamples: opened.settings.config.site?.examples === true,
     durationOf: (plan) => durations?.get(planKey(plan, io.cwd)),

@@ -32,7 +32,11 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       '--reuse',
       'do not execute a run that has passed before, if nothing that it depends on has changed',
     )
-    .option('--fresh', 'execute every run, even with `--reuse` or `reuse` in the config');
+    .option('--fresh', 'execute every run, even with `--reuse` or `reuse` in the config')
+    .option(
+      '--accept-ends',
+      "let scenarios end worse than the config's `record` says, and write those ends into it",
+    );
   addReporting(command)
     .option(...configOption)
     .addHelpText(
