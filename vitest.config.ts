@@ -108,7 +108,7 @@ export default defineConfig({
           // Namespaces and loopback clusters mostly wait.
           maxConcurrency:
             availableParallelism() *
-            (/^(?:scenarios|remedies|interruptions)$/.test(`${process.env['TEST_PART']}`) ? 2 : 3),
+            (/^(?:scenarios|interruptions)$/.test(`${process.env['TEST_PART']}`) ? 2 : 3),
         },
       },
     ],

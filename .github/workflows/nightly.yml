@@ -28,12 +28,10 @@ jobs:
       matrix:
         choice:
           - --part checks --part unit --part coverage
-          - --part scenarios --shard 1/3
-          - --part scenarios --shard 2/3
-          - --part scenarios --shard 3/3
-          - --part remedies --shard 1/3
-          - --part remedies --shard 2/3
-          - --part remedies --shard 3/3
+          - --part scenarios --shard 1/4
+          - --part scenarios --shard 2/4
+          - --part scenarios --shard 3/4
+          - --part scenarios --shard 4/4
           - --part interruptions
           - --part controls --shard 1/2
           - --part controls --shard 2/2

@@ -1,7 +1,7 @@
 // The command line of the three test commands.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { parts } from './full/parts.ts';
+import { partAliases, parts } from './full/parts.ts';
 
 export interface Options {
   readonly size: 'quick' | 'check' | 'full';
@@ -33,6 +33,7 @@ For test:full:
   --shard I/N  only every Nth file or scenario of each part
   --part NAME  only this part; may be repeated:
                ${names.join(', ')}
+               (remedies is another name for scenarios)
 
 Examples:
   npm test -- runner/parse
@@ -69,7 +70,8 @@ export function parseOptions(args: readonly string[]): Options {
     throw new Error('--resume, --part and --shard belong to `npm run test:full`');
   if (resume && (fresh || seed))
     throw new Error('--resume continues a run as it was, so it takes neither --fresh nor --seed');
-  const unknown = part?.find((name) => !names.includes(name));
+  const chosen = part?.map((name) => partAliases.get(name) ?? name);
+  const unknown = chosen?.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`There is no part \`${unknown}\``);
   return {
     size: full ? 'full' : values.check || onlyChecks ? 'check' : 'quick',
@@ -79,7 +81,7 @@ export function parseOptions(args: readonly string[]): Options {
     onlyChecks,
     seed: parseSeed(seed),
     resumes: resume,
-    parts: onlyChecks ? ['checks'] : (part ?? names),
+    parts: onlyChecks ? ['checks'] : (chosen ?? names),
     shard: parseShard(shard),
   };
 }

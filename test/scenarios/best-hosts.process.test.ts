@@ -1,11 +1,13 @@
 // @module-tag full
 // Every scenario with TLS, on the best hosts that this system has. Its pages must not pass if they lie, and a
-// browser that is given the same outputs must offer the same commands.
+// browser that is given the same outputs must offer the same commands. On machines, the same boot proves its undos
+// and a reboot, and zsh runs the page. Bash runs the pages in `npm run verify` and in the other parts.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
+import type { Proof } from '../../runner/model/audit.ts';
 import { saveRecordParts } from '../../scripts/verify/record.ts';
 import { listAllScenarios } from '../../scripts/verify/scenarios.ts';
 import { expectGreen, expectNoClusterIn } from '../content/expect-scenarios.ts';
@@ -17,6 +19,7 @@ import { findDifference, readLibrary } from '../site/support/replay-run.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { firstSeed } from '../support/seeds.ts';
 import { testEachScenario } from './chosen.ts';
+import { removeProofs } from './without-proofs.ts';
 
 /** For all scenarios together. */
 const mutantsMin = 300;
@@ -29,28 +32,49 @@ beforeAll(async () => {
   clusters = await mkdtemp(join(tmpdir(), 'clusters-'));
 });
 
+function hasTag(file: string, tag: string): boolean {
+  return all.some((one) => one.file === file && one.tags.includes(tag));
+}
+
 function findNeeds(file: string) {
-  const onMachines =
-    hasMachines || all.some((one) => one.file === file && one.tags.includes('machines'));
-  return onMachines ? needsMachines : needsNamespaces;
+  return hasMachines || hasTag(file, 'machines') ? needsMachines : needsNamespaces;
+}
+
+function runScenario(file: string, proofs: readonly Proof[] | undefined) {
+  const env = {
+    ...currentEnvironment(),
+    ENGRAM_OPS_HOME: clusters,
+    ENGRAM_TEST_HOSTS: hasMachines ? 'machines' : 'namespaces',
+    ENGRAM_TEST_REUSE_WHILE: String(process.pid),
+    // The other runs prove these pages without TLS.
+    ENGRAM_TEST_TLS: 'yes',
+  };
+  return record(file, firstSeed, env, proofs);
+}
+
+function chooseProofs(file: string): readonly Proof[] | undefined {
+  if (!hasMachines) return undefined;
+  return hasTag(file, 'undo-costs-majority') ? ['reboot', 'zsh'] : ['undo', 'reboot', 'zsh'];
+}
+
+/** The first repair restores a bare majority, so its undo must not stop that node again. */
+async function expectRefusedUndo(file: string): Promise<void> {
+  const { report } = await runScenario(file, ['undo']);
+  const undos = report.runbooks[0]?.steps.filter(({ id }) => id.startsWith('undo-'));
+  expect(JSON.stringify(undos)).toMatch(/would cost the majority.*takes effect at its next start/);
 }
 
 testEachScenario(
-  'passes, and fails for every lie about what comes out',
+  'passes with its proofs, and fails for every lie about what comes out',
   findNeeds,
   async (file) => {
-    const { report, tried } = await record(file, firstSeed, {
-      ...currentEnvironment(),
-      ENGRAM_OPS_HOME: clusters,
-      ENGRAM_TEST_HOSTS: hasMachines ? 'machines' : 'namespaces',
-      ENGRAM_TEST_REUSE_WHILE: String(process.pid),
-      // The other runs prove these pages without TLS.
-      ENGRAM_TEST_TLS: 'yes',
-    });
-    saveRecordParts(report);
+    const { report, tried } = await runScenario(file, chooseProofs(file));
+    saveRecordParts(removeProofs(report));
     expectGreen(report, hasMachines ? 'machine' : 'namespace');
     expect(await liar.findSurvivors(tried)).toEqual([]);
     for (const run of report.runbooks) expect(await findDifference(library, run)).toBeUndefined();
+    // A refused undo ends the run, so it needs a boot of its own.
+    if (hasMachines && hasTag(file, 'undo-costs-majority')) await expectRefusedUndo(file);
     proved += 1;
   },
 );

@@ -85,6 +85,10 @@ test('the seed is fixed unless a new one is asked for', () => {
   expect(parseOptions(['--full', '--seed', 'new']).seed).toBeGreaterThan(1);
 });
 
+test('`remedies` is another name for the part `scenarios`', () => {
+  expect(parseOptions(['--full', '--part', 'remedies']).parts).toEqual(['scenarios']);
+});
+
 test.for([
   '--resume',
   '--full --part nope',

@@ -48,15 +48,17 @@ function defineScenarios(
 const runsAnywhere = (tags: readonly string[]): boolean =>
   !tags.includes('machines') && !tags.includes('kubernetes');
 
+/** Other names that `--part` accepts. The part `scenarios` also proves the undos and reboots. */
+export const partAliases: ReadonlyMap<string, string> = new Map([['remedies', 'scenarios']]);
+
 /** The scenarios come early: they find the most. */
 export const parts: readonly Part[] = [
   { name: 'checks', list: () => checks.map(({ name }) => name), run: runChecks, isByName: true },
   defineFiles('unit'),
   defineScenarios('scenarios', 'best-hosts', (tags) => !tags.includes('kubernetes')),
-  defineScenarios('remedies', 'proofs', (tags) => !tags.includes('kubernetes')),
   defineScenarios(
     'interruptions',
-    'proofs',
+    'interruptions',
     (tags) => tags.includes('interruptible') && !tags.includes('kubernetes'),
   ),
   defineScenarios('controls', 'controls', (tags) => !tags.includes('kubernetes')),

@@ -9,7 +9,10 @@ export type Fate = 'refused' | 'failed' | 'survived';
 export async function fateOf(mutant: Mutant, path: string, seen: AttemptedStep): Promise<Fate> {
   const { runbook, diagnostics } = parseRunbook({ path, text: mutant.text });
   if (diagnostics.some(({ severity }) => severity === 'error')) return 'refused';
-  const step = runbook.sections.flatMap(({ steps }) => steps).find(({ id }) => id === seen.step.id);
+  const step = runbook.sections
+    .flatMap(({ steps }) => steps)
+    .flatMap((each) => (each.undo ? [each, each.undo] : [each]))
+    .find(({ id }) => id === seen.step.id);
   if (step === undefined) throw new Error(`No step \`${seen.step.id}\` in ${path}`);
   const { outcome } = await judgeStep(step, seen.observation, seen.variables);
   return outcome === 'pass' ? 'survived' : 'failed';

@@ -1,4 +1,5 @@
 // Runs pages as `runbook run` does, and keeps what their steps did: what is judged anew needs no second run.
+import type { Proof } from '../../../runner/model/audit.ts';
 import type { RunReport } from '../../../runner/model/report.ts';
 import type { AttemptedStep } from '../../../runner/run/after-step.ts';
 import { runRunbooks } from '../../../runner/run/run.ts';
@@ -14,8 +15,9 @@ export async function record(
   scenario: string,
   seed: number,
   env: Readonly<Record<string, string>>,
+  prove?: readonly Proof[],
 ): Promise<Recording> {
-  const prepared = await planQuietly([scenario], { seed }, env);
+  const prepared = await planQuietly([scenario], { seed, ...(prove && { prove }) }, env);
   const tried: AttemptedStep[] = [];
   const events = runRunbooks(prepared.plans, {
     env: prepared.env,
