@@ -22,9 +22,29 @@ export interface OpenedVerdicts extends VerdictStore {
 
 /** `isFresh`: finds nothing, but keeps the new verdicts. */
 export function openVerdicts(prepared: PreparedRuns, isFresh: boolean, io: Io): OpenedVerdicts {
+  return openStore(prepared, makeKeys(prepared, 'page', io.cwd), isFresh, io);
+}
+
+/**
+ * A control tests its scenario, and not the system or the page. Its verdict therefore outlasts changes of `inputs.files`,
+ * other builds of this version of the runner, and failures of the page.
+ */
+export function openControlVerdicts(
+  prepared: PreparedRuns,
+  isFresh: boolean,
+  io: Io,
+): OpenedVerdicts {
+  return openStore(prepared, makeKeys(prepared, 'control', io.cwd), isFresh, io);
+}
+
+function openStore(
+  prepared: PreparedRuns,
+  keys: ReadonlyMap<Plan, KeyedRun>,
+  isFresh: boolean,
+  io: Io,
+): OpenedVerdicts {
   const { folder } = prepared.opened.settings;
   const store = join(folder, verdictFolder);
-  const keys = makeKeys(prepared, io.cwd);
   const notes = new Set<string>();
   return {
     find(plan) {
@@ -63,9 +83,15 @@ interface KeyedRun {
 }
 
 /** Reads all files now, before a run can change them. */
-function makeKeys({ opened, env, plans }: PreparedRuns, cwd: string): ReadonlyMap<Plan, KeyedRun> {
+function makeKeys(
+  { opened, env, plans }: PreparedRuns,
+  kind: 'page' | 'control',
+  cwd: string,
+): ReadonlyMap<Plan, KeyedRun> {
   const { config, folder } = opened.settings;
-  const declared = readInputFiles(config.inputs?.files ?? [], folder);
+  const isControl = kind === 'control';
+  const declared = readInputFiles(isControl ? [] : (config.inputs?.files ?? []), folder);
+  const build = isControl ? undefined : buildId;
   const names = [...(config.inputs?.env ?? []), ...Object.keys(config.env ?? {})];
   const byFolder = new Map<string, InputFiles | undefined>();
   const readOnce = (parent: string) => {
@@ -80,12 +106,12 @@ function makeKeys({ opened, env, plans }: PreparedRuns, cwd: string): ReadonlyMa
     const required = Object.keys(plan.fixture?.fixture?.requires ?? {});
     const key = verdictKey(plan, {
       fixed: [
-        [version, buildId, process.versions.node, process.platform, process.arch],
+        [version, build, process.versions.node, process.platform, process.arch],
         [relative(folder, cwd), config.path, inputs.map(({ hash }) => hash), config.site?.examples],
       ],
       variables: [...names, ...required].map((name) => [name, env[name]] as const),
     });
-    const run = identifyRun({ ...plan, file: plan.runbook.file }, folder, cwd);
+    const run = isControl ? kind : identifyRun({ ...plan, file: plan.runbook.file }, folder, cwd);
     return { key: key && `${run}-${key}`, inputs };
   };
   return new Map(plans.map((plan) => [plan, makeKey(plan)]));

@@ -20,6 +20,9 @@ import {
 import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 
+/** In a control run, the fixture and the scenario find `yes` in it. */
+export const controlVariable = 'RUNBOOK_CONTROL';
+
 export interface ScenarioFiles {
   readonly scenario: Runbook;
   readonly fixture?: Runbook;
@@ -112,6 +115,7 @@ export function collectTestNames(tests: readonly ScenarioFiles[]): TestNames {
       seedVariable,
       runSeedVariable,
       alertVariable,
+      controlVariable,
       drillVariable,
       fixturesVariable,
       tagsVariable,

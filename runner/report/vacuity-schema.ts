@@ -43,6 +43,8 @@ export interface VacuityDocument {
   readonly assertions: readonly VacuityAssertion[];
   readonly controlTotals?: Readonly<z.infer<typeof controlTotals>>;
   readonly controls?: readonly VacuityControl[];
+  readonly handOverTotals?: Readonly<z.infer<typeof controlTotals>>;
+  readonly handOverControls?: readonly VacuityControl[];
 }
 
 const counter = z.int().min(0);
@@ -93,6 +95,10 @@ const control = z.object({
   exemption: z.enum(['false-alarm', 'escalated', 'read-only', 'stated']).exactOptional(),
   step: z.string().describe('The step of the Outcome that failed, or its first.').exactOptional(),
   line: place.describe('For vacuous: the line of that step.').exactOptional(),
+  end: z
+    .enum(['fixed', 'mitigated', 'handed-over', 'missed', 'harm'])
+    .describe('In handOverControls: how the run ended.')
+    .exactOptional(),
   stderr: z.string().describe('Of the step that did not pass, truncated.').exactOptional(),
   reused: z.literal(true).describe('The verdict is that of an earlier run.').exactOptional(),
 });
@@ -109,7 +115,7 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   outcome: z
     .enum(['pass', 'fail', 'error'])
     .describe(
-      'pass: every assertion can fail. fail: an assertion or an Outcome is vacuous. error: one could not be examined, or there were none.',
+      'pass: every assertion can fail. fail: an assertion or a scenario is vacuous. error: one could not be examined, or there were none.',
     ),
   durationMs: z.number().min(0),
   totals: z
@@ -138,5 +144,12 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   controls: z
     .array(control)
     .describe('For each scenario, its run without the page. Absent without scenarios.')
+    .exactOptional(),
+  handOverTotals: controlTotals.describe('Absent without handOverControls.').exactOptional(),
+  handOverControls: z
+    .array(control)
+    .describe(
+      "For each scenario that accepts a hand-over, its run with a page that prints the fixture's dump and stops. can-fail: it ended as missed, as it should. vacuous: the scenario accepted it. Absent if there is no such run.",
+    )
     .exactOptional(),
 });

@@ -1,5 +1,5 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
-// checks for each scenario that its Outcome fails without the page.
+// checks for each scenario that its Outcome fails without the page, and that it refuses a hand-over that says nothing.
 
 import { describeEnvironment } from '../../cli/environment.ts';
 import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
@@ -12,7 +12,7 @@ import type { RunReport } from '../../model/report.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
 import { runRunbooks } from '../../run/run.ts';
 import { hasOutcome } from './control/plan-control.ts';
-import { type ControlOptions, runControls } from './control/run-controls.ts';
+import { type ControlOptions, noControls, runControls } from './control/run-controls.ts';
 import { addControls, toDocument, withoutAssertions } from './document.ts';
 import { Ledger } from './examine/ledger.ts';
 import { examineRun } from './examine-run.ts';
@@ -43,7 +43,9 @@ export async function vacuityCommand(
   await forgetFailures(report?.runbooks ?? [], prepared.opened, io);
   const start = performance.now();
   const controls =
-    only === 'assertions' || io.signal.aborted ? [] : await runControls(prepared, options, io);
+    only === 'assertions' || io.signal.aborted
+      ? noControls
+      : await runControls(prepared, options, io);
   const examined = report ? toDocument(ledger, report) : withoutAssertions;
   const document = addControls(examined, controls, performance.now() - start);
   if (options.json) await io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);

@@ -5,6 +5,7 @@ import type {
   VacuityControl,
   VacuityDocument,
 } from '../../report/vacuity-schema.ts';
+import type { Controls } from './control/run-controls.ts';
 import type { AssertionFinding, Ledger } from './examine/ledger.ts';
 
 export function toDocument(ledger: Ledger, report: RunReport): VacuityDocument {
@@ -47,25 +48,35 @@ export const withoutAssertions: VacuityDocument = {
 
 export function addControls(
   document: VacuityDocument,
-  controls: readonly VacuityControl[],
+  { idle: controls, 'hand-over': handOverControls }: Controls,
   durationMs: number,
 ): VacuityDocument {
-  if (controls.length === 0) return document;
+  if (controls.length === 0 && handOverControls.length === 0) return document;
+  const { vacuous, notExamined } = countControls([...controls, ...handOverControls]);
+  const hasFailed = vacuous > 0 || document.outcome === 'fail';
+  return {
+    ...document,
+    outcome: hasFailed ? 'fail' : notExamined > 0 ? 'error' : document.outcome,
+    durationMs: document.durationMs + durationMs,
+    controlTotals: countControls(controls),
+    controls,
+    ...(handOverControls.length > 0 && {
+      handOverTotals: countControls(handOverControls),
+      handOverControls,
+    }),
+  };
+}
+
+function countControls(
+  controls: readonly VacuityControl[],
+): NonNullable<VacuityDocument['controlTotals']> {
   const countResults = (wanted: VacuityControl['result']): number =>
     controls.filter(({ result }) => result === wanted).length;
-  const controlTotals = {
+  return {
     canFail: countResults('can-fail'),
     vacuous: countResults('vacuous'),
     notExamined: countResults('not-examined'),
     exempt: countResults('exempt'),
-  };
-  const hasFailed = controlTotals.vacuous > 0 || document.outcome === 'fail';
-  return {
-    ...document,
-    outcome: hasFailed ? 'fail' : controlTotals.notExamined > 0 ? 'error' : document.outcome,
-    durationMs: document.durationMs + durationMs,
-    controlTotals,
-    controls,
   };
 }
 

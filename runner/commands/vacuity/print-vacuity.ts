@@ -38,11 +38,14 @@ export function formatFindings(
 ): string {
   const vacuous = document.assertions.filter(({ result }) => result === 'vacuous');
   const unknown = document.assertions.filter(({ result }) => result === 'not-examined');
+  const { controlTotals, handOverTotals } = document;
   const blocks = [
     ...vacuous.map((one) => formatVacuous(one, sources.get(one.file) ?? '', color)),
     ...formatUnknown(unknown, color),
     ...formatControlFindings(document.controls ?? [], color),
-    ...(document.controlTotals ? [formatControlTotals(document.controlTotals, color)] : []),
+    ...formatControlFindings(document.handOverControls ?? [], color),
+    ...(controlTotals ? [formatControlTotals('idle', controlTotals, color)] : []),
+    ...(handOverTotals ? [formatControlTotals('hand-over', handOverTotals, color)] : []),
     ...(document.totals.runbooks > 0 ? [formatLedger(document, color)] : []),
   ];
   return `\n${blocks.join('\n\n')}\n`;

@@ -67,6 +67,35 @@ test('a good control outlasts an edit of the page, and no other', async () => {
   expect(await isReused(' --fresh')).toBe(false);
 });
 
+test('a good control outlasts a change of the inputs and a failure of the page, but no other seed or variable', async () => {
+  const config = `export const config = { template: [], rules: { 'check/unverified-change': 'off' }, inputs: { files: ['program.txt'], env: ['FLAVOR'] } };`;
+  const { runbook, folder } = await createProject({
+    page: step('false'),
+    setup: step('echo "$RUNBOOK_SEED" >seed'),
+    files: { 'program.txt': '1', 'runbook.config.mjs': config },
+  });
+  const isReused = async (words = '', env = {}) =>
+    JSON.parse((await runbook(`${only} --reuse${words}`, env)).stdout).controls[0].reused === true;
+  expect(await isReused()).toBe(false);
+  await writeFile(`${folder}/program.txt`, '2');
+  expect(await isReused()).toBe(true);
+  expect((await runbook('run .')).exitCode).toBe(1);
+  expect(await isReused()).toBe(true);
+  expect(await isReused(' --seed 2')).toBe(false);
+  expect(await isReused('', { FLAVOR: 'spicy' })).toBe(false);
+});
+
+test('the fixture and the scenario know that a run is a control', async () => {
+  const tell = (who: string) => `echo "${who}:$RUNBOOK_CONTROL" >>effects`;
+  const { runbook } = await createProject({
+    setup: step(tell('fixture')),
+    cause: step(`echo down >state; ${tell('scenario')}`),
+    teardown: step('true'),
+  });
+  const { effects } = await runbook('vacuity .');
+  expect(effects).toEqual(['fixture:', 'scenario:', 'fixture:yes', 'scenario:yes']);
+});
+
 test('controls without any scenario are not a pass', async () => {
   const { exitCode, stderr } = await (await livePage(check('look', 'ok'))).runbook(only);
   expect([exitCode, stderr]).toEqual([3, expect.stringContaining('no control to run')]);

@@ -3,6 +3,8 @@ import type { RunbookReport, StepReport } from '../../../model/report.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 import type { AttemptedStep, StepResult } from '../../../run/after-step.ts';
 
+export type ControlVerdict = Omit<VacuityControl, 'scenario' | 'file'>;
+
 /** Turns the failure of an Outcome into an error if its commands gave no answer. */
 export function requireAnswer(tried: AttemptedStep): StepResult {
   const { phase, verdict } = tried;
@@ -22,14 +24,10 @@ function hasAnswered({ observation, previous }: AttemptedStep): boolean {
 export function judgeControl({
   steps,
   reason = 'The Outcome did not run',
-}: RunbookReport): Pick<VacuityControl, 'result' | 'reason' | 'step' | 'line' | 'stderr'> {
-  const bad = steps.filter(({ outcome }) => outcome === 'fail' || outcome === 'error');
-  const broken = bad.find(({ phase, outcome }) => phase !== 'outcome' || outcome === 'error');
-  if (broken !== undefined) {
-    const where = `Step \`${broken.id}\` (${broken.file}:${broken.line})`;
-    return { result: 'not-examined', reason: `${where}: ${broken.reason}`, ...quoteErrors(broken) };
-  }
-  const [failed] = bad;
+}: RunbookReport): ControlVerdict {
+  const broken = findBrokenStep(steps);
+  if (broken !== undefined) return broken;
+  const failed = steps.find(({ outcome }) => outcome === 'fail');
   if (failed !== undefined) {
     return {
       result: 'can-fail',
@@ -42,6 +40,16 @@ export function judgeControl({
   if (passed === undefined) return { result: 'not-examined', reason };
   const { id: step, line } = passed;
   return { result: 'vacuous', reason: 'The Outcome passes without the page', step, line };
+}
+
+/** Only the Outcome may fail. After any other trouble, the control has no verdict. */
+export function findBrokenStep(steps: readonly StepReport[]): ControlVerdict | undefined {
+  const broken = steps.find(
+    ({ phase, outcome }) => outcome === 'error' || (outcome === 'fail' && phase !== 'outcome'),
+  );
+  if (broken === undefined) return undefined;
+  const where = `Step \`${broken.id}\` (${broken.file}:${broken.line})`;
+  return { result: 'not-examined', reason: `${where}: ${broken.reason}`, ...quoteErrors(broken) };
 }
 
 function quoteErrors({ stderr }: StepReport): Pick<VacuityControl, 'stderr'> {

@@ -5,6 +5,8 @@ import { routedSteps } from '../../../model/route.ts';
 import type { Runbook } from '../../../model/runbook.ts';
 import { classOf } from '../../../model/step-class.ts';
 import { parseRunbook } from '../../../parse/parse-runbook.ts';
+import { controlVariable } from '../../../plan/check-scenario.ts';
+import { planRoute } from '../../../plan/route.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 
 export type ScenarioPlan = Plan & { readonly scenario: PlannedScenario };
@@ -37,41 +39,64 @@ export function findExemption({
 }
 
 const before: readonly PhaseKind[] = ['fixture-setup', 'cause'];
-const after: readonly PhaseKind[] = ['outcome', 'scenario-teardown', 'fixture-teardown'];
 
-/** None of the page's steps is left, so its verdict outlasts their edits. */
-export function planControl({ route: _, ...plan }: ScenarioPlan): ScenarioPlan {
-  const { runbook, timeoutMs } = createIdlePage(plan.runbook);
+const idleSteps = `\`\`\`bash name=do-nothing risk=read-only
+true
+\`\`\`
+`;
+
+export function planControl(plan: ScenarioPlan): ScenarioPlan {
+  return replacePage(plan, idleSteps, ['outcome', 'scenario-teardown', 'fixture-teardown']);
+}
+
+/**
+ * None of the page's steps is left, so the verdict outlasts their edits. `markdown` has the steps that take their
+ * place, and `after` the phases that follow them.
+ */
+export function replacePage(
+  { route: _, ...plan }: ScenarioPlan,
+  markdown: string,
+  after: readonly PhaseKind[],
+): ScenarioPlan {
+  const { runbook, timeoutMs } = createPage(plan.runbook, markdown);
+  const steps = allSteps(runbook);
+  const route = planRoute(runbook, steps, undefined);
+  const { facts } = plan.scenario;
   return {
     ...plan,
     runbook,
     timeoutMs,
-    scenario: { ...plan.scenario, standIn: [], facts: { ...plan.scenario.facts, asked: [] } },
+    ...(route && { route }),
+    scenario: {
+      ...plan.scenario,
+      standIn: [],
+      facts: { ...facts, asked: [], with: { ...facts.with, [controlVariable]: 'yes' } },
+    },
     phases: [
       ...plan.phases.filter(({ kind }) => before.includes(kind)),
-      { kind: 'steps', file: runbook.file, steps: allSteps(runbook) },
+      { kind: 'steps', file: runbook.file, steps },
       ...plan.phases.filter(({ kind }) => after.includes(kind)),
     ],
   };
 }
 
-const idleText = `---
-title: Do nothing
+const frontMatter = `---
+title: Control
 runbook: { risk: low, duration: 1m, timeout: 5m, prerequisites: [], rollback: None. }
 ---
-
-\`\`\`bash name=do-nothing risk=read-only
-true
-\`\`\`
 `;
 
 /** It keeps the tags, which the fixture may read. */
-function createIdlePage({ file, title, runbook }: Runbook): Pick<Plan, 'runbook' | 'timeoutMs'> {
-  const { runbook: idle, diagnostics } = parseRunbook({ path: file, text: idleText });
-  if (idle.runbook === undefined || diagnostics.length > 0)
-    throw new Error('The idle page is not a runbook');
+function createPage(
+  { file, title, runbook }: Runbook,
+  markdown: string,
+): Pick<Plan, 'runbook' | 'timeoutMs'> {
+  const text = `${frontMatter}\n${markdown}`;
+  const { runbook: page, diagnostics } = parseRunbook({ path: file, text });
+  if (page.runbook === undefined || diagnostics.some(({ severity }) => severity === 'error'))
+    throw new Error('The page of a control is not a runbook');
   return {
-    runbook: { ...idle, title, runbook: { ...idle.runbook, tags: runbook?.tags ?? [] } },
-    timeoutMs: idle.runbook.timeoutMs,
+    runbook: { ...page, title, runbook: { ...page.runbook, tags: runbook?.tags ?? [] } },
+    timeoutMs: page.runbook.timeoutMs,
   };
 }

@@ -1,13 +1,14 @@
-// Runs the control of each scenario that needs one, and has no stored verdict.
+// Runs each control that a scenario needs, unless it has a stored verdict.
 import { describeEnvironment } from '../../../cli/environment.ts';
 import { type Io, wantsColor } from '../../../cli/io.ts';
-import { openVerdicts } from '../../../cli/open-verdicts.ts';
+import { openControlVerdicts } from '../../../cli/open-verdicts.ts';
 import type { PreparedRuns } from '../../../cli/prepare-runs.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 import { runRunbooks } from '../../../run/run.ts';
 import { Progress } from '../progress.ts';
-import { judgeControl, requireAnswer } from './judge-control.ts';
-import { findExemption, hasOutcome, planControl, type ScenarioPlan } from './plan-control.ts';
+import { type ControlVerdict, requireAnswer } from './judge-control.ts';
+import { type ControlKind, type PlannedControl, planControls } from './kinds.ts';
+import { hasOutcome } from './plan-control.ts';
 import { formatControl } from './print-controls.ts';
 
 export interface ControlOptions {
@@ -18,35 +19,37 @@ export interface ControlOptions {
   readonly fresh?: boolean;
 }
 
+export type Controls = Readonly<Record<ControlKind, readonly VacuityControl[]>>;
+
+export const noControls: Controls = { idle: [], 'hand-over': [] };
+
 /** Those that need no run come first. */
 export async function runControls(
   prepared: PreparedRuns,
   { jobs = 1, json, reuse, fresh = false }: ControlOptions,
   io: Io,
-): Promise<readonly VacuityControl[]> {
-  const plans = prepared.plans.filter(hasOutcome);
-  if (plans.length === 0) return [];
+): Promise<Controls> {
+  const planned = prepared.plans.filter(hasOutcome).flatMap(planControls);
+  if (planned.length === 0) return noControls;
   const reuses = reuse ?? prepared.opened.settings.config.reuse;
-  const planned = new Map(plans.map((plan) => [plan, planControl(plan)]));
-  const store = reuses
-    ? openVerdicts({ ...prepared, plans: [...planned.values()] }, fresh, io)
-    : undefined;
+  const plans = planned.map(({ plan }) => plan);
+  const store = reuses ? openControlVerdicts({ ...prepared, plans }, fresh, io) : undefined;
   const progress = json ? undefined : new Progress(io);
-  const controls: VacuityControl[] = [];
-  const add = async (plan: ScenarioPlan, verdict: Omit<VacuityControl, 'scenario' | 'file'>) => {
+  const controls: Record<ControlKind, VacuityControl[]> = { idle: [], 'hand-over': [] };
+  const add = async ({ kind, plan }: PlannedControl, verdict: ControlVerdict) => {
     const control = { scenario: plan.scenario.file, file: plan.runbook.file, ...verdict };
-    controls.push(control);
-    await progress?.print(formatControl(control, wantsColor(io.stdout, io.env)));
+    controls[kind].push(control);
+    await progress?.print(formatControl(kind, control, wantsColor(io.stdout, io.env)));
   };
-  const left: ScenarioPlan[] = [];
-  for (const [plan, control] of planned) {
-    const exemption = findExemption(plan);
-    const kept = store?.find(control);
-    if (exemption) await add(plan, { result: 'exempt', ...exemption });
-    else if (kept) await add(plan, { ...judgeControl(kept), reused: true });
+  const left: PlannedControl[] = [];
+  for (const control of planned) {
+    const kept = store?.find(control.plan);
+    if (control.exemption) await add(control, { result: 'exempt', ...control.exemption });
+    else if (kept) await add(control, { ...control.judge(kept), reused: true });
     else left.push(control);
   }
-  const events = runRunbooks([...left], {
+  const plansToRun = left.map(({ plan }) => plan);
+  const events = runRunbooks(plansToRun, {
     ...{ env: prepared.env, signal: io.signal, environment: describeEnvironment(io), jobs },
     settleFor: () => requireAnswer,
   });
@@ -54,11 +57,11 @@ export async function runControls(
     await progress?.on(event);
     if (event.kind !== 'runbook-finished') continue;
     // Runs finish in the order of their plans.
-    const plan = left.shift();
-    if (plan === undefined) throw new Error('A run ended without a plan');
-    const verdict = judgeControl(event.report);
-    store?.keep(plan, verdict.result === 'can-fail' ? event.report : undefined);
-    await add(plan, verdict);
+    const control = left.shift();
+    if (control === undefined) throw new Error('A run ended without a plan');
+    const verdict = control.judge(event.report);
+    store?.keep(control.plan, verdict.result === 'can-fail' ? event.report : undefined);
+    await add(control, verdict);
   }
   await store?.close();
   return controls;
