@@ -72,23 +72,33 @@ export async function drillCommand(
       ...(drill.diagnosis?.judge(plain, report) ?? plain),
       file: relative(root, resolve(io.cwd, report.file)),
     };
-    const isChecked = first && report.outcome === 'pass' && !io.signal.aborted;
-    judged.push(isChecked ? await check(result, { ...drill, first }) : result);
+    const isChecked = first && report.outcome === 'pass';
+    judged.push(
+      isChecked ? await undisturbed(() => check(result, { ...drill, first }), io) : result,
+    );
   }
   const bad = judged.filter(({ problems }) => problems.length > 0).length;
-  if (bad === 0 || io.signal.aborted) rmSync(folder, { recursive: true });
+  if (bad === 0) rmSync(folder, { recursive: true });
   else await io.stderr.write(`Reports and notifications are in ${folder}\n`);
   if (keeper) await io.stderr.write(keeper.summarize(bad > 0));
-  if (io.signal.aborted) return exitCodes.interrupted;
+  if (io.signal.aborted && judged.length === 0) return exitCodes.interrupted;
   const results = worstOf(judged);
   keepDrills(root, results);
   await io.stdout.write(
     `${options.json ? JSON.stringify({ schema: 1, drills: results }, null, 2) : resultTable(results)}\n`,
   );
+  if (io.signal.aborted) return exitCodes.interrupted;
   if (bad === 0) return exitCodes.pass;
   return bad > ran.filter(({ report }) => report.outcome === 'error').length
     ? exitCodes.fail
     : exitCodes.error;
+}
+
+/** Ctrl-C also ends the programs that a check has started, so a check that it has hit is made again. */
+async function undisturbed(check: () => Promise<DrillResult>, io: Io): Promise<DrillResult> {
+  const wasInterrupted = io.signal.aborted;
+  const result = await check();
+  return io.signal.aborted === wasInterrupted ? result : await check();
 }
 
 /** A drill without a result counts as long. */
@@ -132,6 +142,8 @@ async function runAll(
     const context = { folder, env, keeper, inTurn, diagnosis };
     const observed = await runDrill(drill, expect(drill), context, io);
     await diagnosis?.finish();
+    // A drill that was cut short says nothing about its alert, and must not replace an earlier result.
+    if (io.signal.aborted) return;
     ran.push({ ...observed, folder, diagnosis });
     const problems = safeLine(judgeDrill(observed, expect(drill)).problems.join('; '));
     await io.stderr.write(
@@ -149,5 +161,7 @@ async function runAll(
         runOne,
       );
   }
+  if (io.signal.aborted && ran.length > 0)
+    await io.stderr.write(`Interrupted; checking ${count(ran.length, 'finished drill')}\n`);
   return ran;
 }

@@ -1,5 +1,5 @@
 // `runbook drill` with a fixture that is no lab: its monitoring is a shell function.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -21,7 +21,7 @@ const usual = {
   args: [] as string[],
 };
 
-async function drill(changes: Partial<typeof usual> = {}) {
+async function drill(changes: Partial<typeof usual> = {}, interruptAt?: string) {
   const { setup, cause, outcome, link, check, ends, within, args, diagnosed, fix } = {
     ...usual,
     ...changes,
@@ -39,8 +39,49 @@ async function drill(changes: Partial<typeof usual> = {}) {
     'docs/_fixtures/own.md': `---\ntitle: Own\nfixture: {}\n---\n## Setup\n${step(setup)}\n## Before each scenario\n${step('. "$RUNBOOK_FIXTURES/notify.sh"')}\n## Teardown\n${step(':')}`,
     'docs/_scenarios/s.md': `---\ntitle: S\nscenario: { fixture: own, alert: Full, labels: { host: $HIT }, ends: ${ends} }\n---\n## Cause\n${step(`read -r HIT _ <<< 'b a'; ${cause}`)}\n## Outcome\n${step(outcome)}`,
   });
-  return await execa(program, ['drill', ...args], { cwd, reject: false, all: true });
+  const child = execa(program, ['drill', ...args], { cwd, reject: false, all: true });
+  if (interruptAt !== undefined) {
+    await expect.poll(() => existsSync(join(cwd, interruptAt))).toBe(true);
+    child.kill('SIGINT');
+  }
+  return await child;
 }
+
+const hang = 'touch hanging; tail -f /dev/null';
+
+test('an interrupted run checks, prints and keeps the drills that have finished, and no other', async () => {
+  const { exitCode, all, stdout, cwd } = await drill(
+    {
+      cause: `if [ -e once ]; then ${hang}; fi; touch once; notify firing`,
+      check: "({ problems: ['checked'] })",
+      args: ['--repeat', '3', '--jobs', '1'],
+    },
+    'hanging',
+  );
+  expect(exitCode, all).toBe(130);
+  expect(stdout).toMatch(/^Full +chat .* checked$/m);
+  expect(JSON.parse(readFileSync(join(cwd, '.runbook/drills.json'), 'utf8'))).toMatchObject([
+    { alert: 'Full', runs: 1, problems: ['checked'] },
+  ]);
+});
+
+test('a run that is interrupted in its first drill has no result', async () => {
+  const { exitCode, stdout, cwd } = await drill({ cause: hang }, 'hanging');
+  expect([exitCode, stdout]).toEqual([130, '']);
+  expect(existsSync(join(cwd, '.runbook/drills.json'))).toBe(false);
+});
+
+test('a check that the interruption has disturbed is made again', async () => {
+  const check = `globalThis.isDisturbed ? { problems: [] } : new Promise((resolve) => {
+    globalThis.isDisturbed = true;
+    const deadline = setTimeout(resolve, 60_000);
+    process.once('SIGINT', () => { clearTimeout(deadline); resolve({ problems: ['disturbed'] }); });
+    process.getBuiltinModule('node:fs').writeFileSync('checking', '');
+  })`;
+  const { exitCode, all, stdout } = await drill({ check }, 'checking');
+  expect(exitCode, all).toBe(130);
+  expect(stdout).toMatch(/^Full +chat .* passed$/m);
+});
 
 test('a drill passes on its fixture whatever the default target is, and keeps its result for the site', async () => {
   const { exitCode, all, stdout, cwd } = await drill({ args: ['--json', '--repeat', '2'] });
