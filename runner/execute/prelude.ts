@@ -23,6 +23,9 @@ export const elsewhereCode = 98;
 /** First byte of an end marker, before the nonce: a control character that does not occur in text output. */
 export const markByte = '\x1e';
 
+/** Pages sign hand-overs and maintenance marks with `$USER`, which cron and containers do not set. */
+export const provideUser = '[[ $USER ]] || builtin export USER="$(command id -un)"';
+
 /**
  * First line of the script. The order matters, because the runner may die at any moment:
  * 1. Creates the named pipes and opens them for reading and writing, which never blocks.
@@ -46,6 +49,7 @@ export function preludeLine(names: PreludeNames): string {
     `( set -m; ( trap '' HUP INT QUIT TERM; exec 20<&- 21>&- 22>&- 24>&- 25>&- 27>&- </dev/null; builtin read -r -n1 -u26 || builtin kill -KILL -$$ ) & )`,
     'exec 26<&-',
     `builtin export RB_SESSION=${quoteForBash(names.runId)}`,
+    provideUser,
     // A pipeline fails if any part of it fails, so that `curl … | jq` with a dead server is not a success.
     'shopt -s expand_aliases; set -o pipefail',
     '__rb_r=0',

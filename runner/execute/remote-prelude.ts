@@ -11,7 +11,7 @@
 
 import { countStep, failureTraps } from './failed-commands.ts';
 import { duringGrace, endWithoutAgent, lastingRequests, sortMembers } from './lasting-processes.ts';
-import { markByte } from './prelude.ts';
+import { markByte, provideUser } from './prelude.ts';
 import { quoteForBash } from './quote.ts';
 import { agentFolder } from './run-folder.ts';
 
@@ -106,6 +106,7 @@ function pageShellPrelude(mark: string, runId: string, isLive: boolean): string 
     `( ( trap '' HUP INT QUIT TERM; exec 20<&- 21>&- 22>&- </dev/null; builtin read -r -n1 -u26 || ${isLive ? endWithoutAgent : 'builtin kill -KILL 0'} ) & )`,
     'exec 26<&-',
     `builtin export -n __rb_d; builtin export RB_SESSION=${quoteForBash(runId)}`,
+    provideUser,
     'shopt -s expand_aliases; set -o pipefail',
     '__rb_r=0',
     '__rb_p() { [[ $- == *e* ]] || return $__rb_r; }',
