@@ -1,4 +1,5 @@
 // Runs pages as `runbook run` does, and keeps what their steps did: what is judged anew needs no second run.
+import { readRecordedEnds } from '../../../runner/index.ts';
 import type { Proof } from '../../../runner/model/audit.ts';
 import type { RunReport } from '../../../runner/model/report.ts';
 import type { AttemptedStep } from '../../../runner/run/after-step.ts';
@@ -19,11 +20,15 @@ export async function record(
 ): Promise<Recording> {
   const prepared = await planQuietly([scenario], { seed, ...(prove && { prove }) }, env);
   const tried: AttemptedStep[] = [];
+  const { config, folder } = prepared.opened.settings;
+  const place = { root: folder, cwd: process.cwd() };
   const events = runRunbooks(prepared.plans, {
     env: prepared.env,
     signal: new AbortController().signal,
     environment: {},
     keepsExamples: true,
+    recordedEndsOf:
+      config.record === undefined ? undefined : readRecordedEnds(config.record, place),
     settleFor: () => (step) => {
       tried.push(step);
       return { verdict: step.verdict };
