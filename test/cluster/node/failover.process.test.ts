@@ -41,10 +41,14 @@ async function idsOn(node: LiveNode): Promise<Set<string>> {
   }
 }
 
+/** The comparison leaves out a node that does not count as alive at that moment, so it must name every copy. */
 async function waitForConvergence(node: LiveNode): Promise<void> {
   const converged = async () => {
     const answer = await node.get('getConvergence', '/api/v1/cluster/convergence');
-    return answer.converged && answer.per_space.length > 0;
+    const hasEveryCopy = answer.per_space.every(
+      ({ roots }) => Object.keys(roots).length === cluster.nodes.length,
+    );
+    return answer.converged && answer.per_space.length > 0 && hasEveryCopy;
   };
   await waitUntil(converged, 60_000, 'all copies to be equal');
 }
