@@ -1,7 +1,7 @@
 // Browser tests of the site, in two parts: `published` over dist/, the site as it goes out, and `sample` over pages
 // and a report made for the tests. Both are served by `astro preview` on a free port of the loopback interface.
 import { defineConfig, devices } from '@playwright/test';
-import { chromiumPath } from './scripts/processes/chromium-path.ts';
+import { lightChromiumPath } from './scripts/processes/chromium-path.ts';
 import { freePort } from './scripts/processes/free-port.ts';
 import { isFull } from './test/support/scope.ts';
 
@@ -47,7 +47,7 @@ export default defineConfig({
   reporter: [['list']],
   use: {
     ...devices['Desktop Chrome'],
-    launchOptions: { executablePath: chromiumPath, args },
+    launchOptions: { executablePath: lightChromiumPath, args },
     // It would fetch the whole site for each test. Tests that are about it allow it.
     serviceWorkers: 'block',
     permissions: ['clipboard-read', 'clipboard-write'],

@@ -52,6 +52,8 @@ export default defineConfig({
           sequence: { groupOrder: 0 },
           // Modules are loaded once a worker instead of once a file.
           isolate: false,
+          // Node reads the sources itself, as it does for the programs. No test mocks a module.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
           maxWorkers: 2,
         },
       },

@@ -6,3 +6,7 @@ export const chromiumPath =
   findProgram('chromium') ??
   findProgram('google-chrome') ??
   '/usr/bin/chromium';
+
+/** The same engine without the browser's own interface, which costs more CPU time than most pages do. */
+export const lightChromiumPath =
+  process.env['CHROMIUM_PATH'] ?? findProgram('chromium-headless-shell') ?? chromiumPath;

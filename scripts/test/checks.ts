@@ -84,9 +84,9 @@ export const checks: readonly Check[] = [
   },
   {
     name: 'runbooks',
+    // The bundle remembers the pages that it has read, also for the scenarios that run afterward.
     command: [
-      'node',
-      'runner/cli/main.ts',
+      'runner/bin/runbook',
       'check',
       '--strict',
       'content',

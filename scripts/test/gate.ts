@@ -7,12 +7,13 @@ import type { Options } from './options.ts';
 import { readKeys, readPassed, remember, writePassed } from './passed.ts';
 import { showStage } from './progress.ts';
 import { isQuick } from './quick.ts';
-import { prepareHosts, runBrowser, runVitest, type SuiteRun } from './suites.ts';
+import { buildSite, forgetSiteBuild } from './site-build.ts';
+import { needsSiteBuild, prepareHosts, runBrowser, runVitest, type SuiteRun } from './suites.ts';
 
 const stages = [
   { name: 'checks', title: 'checks', run: runChecks },
-  { name: 'unit', title: 'unit tests', run: runVitest },
   { name: 'runbooks', title: 'runbooks on real clusters', run: runVitest },
+  { name: 'unit', title: 'unit tests', run: runVitest },
   { name: 'process', title: 'tests with real processes', run: runVitest },
   { name: 'machines', title: 'tests on machines', run: runVitest },
   { name: 'proof', title: 'containers and faults', run: runVitest },
@@ -21,7 +22,10 @@ const stages = [
 
 export async function runGate(options: Options): Promise<Outcome> {
   const { size, filters, seed } = options;
-  if (options.isFresh) writePassed({});
+  if (options.isFresh) {
+    writePassed({});
+    forgetSiteBuild();
+  }
   const keys = await readKeys(seed);
   const known = size === 'check' && filters.length === 0 ? readPassed() : {};
   const { unchanged = [], due = [] } = Object.groupBy(chooseTests(options), (id) =>
@@ -33,6 +37,8 @@ export async function runGate(options: Options): Promise<Outcome> {
   for (const { name, title, run } of stages) {
     const ids = due.filter((id) => (isTestFile(id) ? findProject(id) : 'checks') === name);
     if (ids.length === 0) continue;
+    // The build uses the core that the first stages leave idle. Only Astro's check cannot run beside it.
+    if (needsSiteBuild(due) && !ids.includes('types of the site')) void buildSite();
     const suite: Omit<SuiteRun, 'onResult'> = {
       isFull: false,
       seed,

@@ -36,8 +36,7 @@ export function writePassed(passed: Passed): void {
 export async function readKeys(seed: number): Promise<ReadonlyMap<string, string> | undefined> {
   const tree = await readTree();
   if (tree === undefined) return undefined;
-  const env = Object.entries(process.env).filter(([name]) => variables.test(name));
-  const also = [process.version, process.getuid?.(), env.toSorted(), seed];
+  const also = [process.version, process.getuid?.(), readVariables(), seed];
   const ofChecks = checks.map(({ name, ignores }): [string, string] => {
     const paths = [...tree.keys()].filter((path) => !matchesAny(path, ignores));
     return [name, keyOf(paths, tree, also)];
@@ -76,6 +75,20 @@ export async function hashTree(): Promise<string> {
         tree,
         null,
       );
+}
+
+/** Of all files but the tests. Outside a git checkout it is new each time. */
+export async function hashSiteInputs(): Promise<string> {
+  const tree = await readTree();
+  if (tree === undefined) return randomUUID();
+  const paths = [...tree.keys()].filter((path) => !path.startsWith('test/'));
+  return keyOf(paths, tree, [process.version, readVariables()]);
+}
+
+function readVariables(): readonly (readonly [string, string | undefined])[] {
+  return Object.entries(process.env)
+    .filter(([name]) => variables.test(name))
+    .toSorted();
 }
 
 async function readTree(): Promise<Tree | undefined> {

@@ -3,12 +3,18 @@
 import { findProject } from './files.ts';
 import { matchesAny } from './keys.ts';
 
+/** Each takes several seconds, so `npm run check` runs them, whenever their inputs have changed. */
 export const slowUnitTests = [
   'test/cluster/node/simulation.test.ts',
+  'test/cluster/replication/{simulation,simulation-moves}.test.ts',
   'test/cluster/swim/simulation-{anything,faults}.test.ts',
-  'test/repo/{rooms,needs}.test.ts',
+  'test/content/released-names.test.ts',
+  'test/ops/load/{open-loop,write-once}.test.ts',
+  'test/repo/{corrections,needs,openapi,package,rooms}.test.ts',
   'test/runner/commands/update/properties.test.ts',
-  'test/runner/parse/any-input.test.ts',
+  'test/runner/judge/{jq,properties}.test.ts',
+  'test/runner/parse/{any-input,damaged-pages}.test.ts',
+  'test/scripts/groups.test.ts',
 ];
 
 export const quickTests = [

@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { execa } from 'execa';
-import { docsUrl } from '../../ops/cli/docs.ts';
 import { chromiumPath } from '../processes/chromium-path.ts';
 import {
   countBrowserFile,
@@ -12,6 +11,7 @@ import {
   type PlaywrightReport,
 } from './browser-tests.ts';
 import { addCounts, type Count, countFailure, type OnResult } from './count.ts';
+import { buildSite, siteUrl } from './site-build.ts';
 import { countResult, countVitest, type VitestMessage } from './vitest.ts';
 
 export interface SuiteRun {
@@ -70,24 +70,25 @@ export async function runVitest(files: readonly string[], suite: SuiteRun): Prom
   return countVitest(messages, exitCode, isFull, all);
 }
 
+export function needsSiteBuild(files: readonly string[]): boolean {
+  return existsSync(chromiumPath) && files.some((file) => file.startsWith('test/site/published/'));
+}
+
 /** Builds only the sites that the files open. */
 export async function runBrowser(files: readonly string[], suite: SuiteRun): Promise<Count> {
   const sites = ['published', 'sample'].filter((site) =>
     files.some((file) => file.startsWith(`test/site/${site}/`)),
   );
   const path = `${suite.log}.json`;
-  // The tests expect the site at the root of a host, whatever `homepage` says. One builds its own below a path.
   const env = {
-    SITE_URL: new URL(docsUrl).origin,
+    SITE_URL: siteUrl,
     PLAYWRIGHT_JSON_OUTPUT_NAME: path,
     SITES: sites.join(' '),
   };
   const run = createStarter({ ...suite, env });
   const hasBrowser = existsSync(chromiumPath);
-  if (hasBrowser && sites.includes('published')) {
-    const { failed, all } = await run('astro', ['build', '--force']);
-    if (failed) return countFailure('astro build failed', all);
-  }
+  const failure = needsSiteBuild(files) ? await buildSite() : undefined;
+  if (failure !== undefined) return failure;
   rmSync(path, { force: true });
   const { exitCode, all } = await run('playwright', [
     ...['test', '--reporter=list,json', '--pass-with-no-tests', ...files],

@@ -3,6 +3,7 @@ import type { Outcome } from '../count.ts';
 import { matchesFilters } from '../files.ts';
 import type { Options } from '../options.ts';
 import { hashTree } from '../passed.ts';
+import { forgetSiteBuild } from '../site-build.ts';
 import { prepareHosts } from '../suites.ts';
 import { type Part, parts } from './parts.ts';
 import { listDue, loadResult, type PartRun, resetPart, runPart } from './run-part.ts';
@@ -20,6 +21,8 @@ export async function runFull(options: Options): Promise<Outcome> {
   }
   // All at the start: a run that is interrupted must not find the passes of an older one.
   if (!options.resumes) runs.forEach(resetPart);
+  // The site also shows the verdicts of local runs, which no hash of the checkout covers.
+  forgetSiteBuild();
   const [due, all] = [runs.flatMap(listDue).length, runs.flatMap(({ ids }) => ids).length];
   console.log(`Running ${due} of ${all} files and scenarios; results and logs are in ${results}/`);
   if (runs.some((run) => run.part.usesHosts && listDue(run).length > 0)) await prepareHosts();

@@ -23,7 +23,13 @@ export async function expectAccessible(
 
 /** Of the page as it is now. */
 export async function expectNoViolation(page: Page): Promise<void> {
-  const { violations, passes } = await new AxeBuilder({ page }).withTags(rules).analyze();
+  // Every rule judges every element, but only violations are described in full. The site has no frames,
+  // so the results need not pass through a second page, which the legacy mode leaves out.
+  const { violations, passes } = await new AxeBuilder({ page })
+    .options({ resultTypes: ['violations'] })
+    .withTags(rules)
+    .setLegacyMode()
+    .analyze();
   const found = violations.map(
     ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`,
   );
