@@ -15,6 +15,7 @@ export type { Io } from './cli/io.ts';
 export { type PreparedRuns, type PrepareOptions, prepareRuns } from './cli/prepare-runs.ts';
 export { readRecordedEnds } from './cli/recorded-ends.ts';
 export type { RunbookConfig } from './cli/runbook-config.ts';
+export { limitToStep } from './cli/step-limit.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { findPrelude, listNeeds } from './incident/needs.ts';
 export { publishPage } from './incident/publish.ts';

@@ -87,6 +87,9 @@ if [ "$1" = test ]; then
     fi
     missing="$missing chromium fonts-liberation"
   fi
+  if [ -z "${CHROMIUM_PATH:-}" ] && [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; then
+    command -v chromium-headless-shell >/dev/null 2>&1 || want 'browser tests are slower' chromium-headless-shell
+  fi
 fi
 [ -n "$missing" ] || exit 0
 

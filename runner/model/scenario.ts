@@ -67,6 +67,9 @@ export const tagsVariable = 'RUNBOOK_TAGS';
 /** In a drill, the folder to which the fixture's monitoring writes; otherwise empty. */
 export const drillVariable = 'RUNBOOK_DRILL';
 
+/** `yes` in a control run, in which nothing repairs the system; otherwise it is not set. */
+export const controlVariable = 'RUNBOOK_CONTROL';
+
 /** The folder of the fixture, for the files beside it. */
 export const fixturesVariable = 'RUNBOOK_FIXTURES';
 

@@ -9,6 +9,7 @@ import type { Runbook, Step } from '../model/runbook.ts';
 import {
   alertVariable,
   beforeEach,
+  controlVariable,
   drillVariable,
   fixturesVariable,
   referencedNames,
@@ -19,9 +20,6 @@ import {
 } from '../model/scenario.ts';
 import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
-
-/** In a control run, the fixture and the scenario find `yes` in it. */
-export const controlVariable = 'RUNBOOK_CONTROL';
 
 export interface ScenarioFiles {
   readonly scenario: Runbook;

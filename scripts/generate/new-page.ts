@@ -102,7 +102,12 @@ ${fence}
 
 function scenario(id: string, alert: string | undefined): string {
   const start = alert
-    ? [`alert: ${alert}`, 'labels: { node: $HIT }', 'tags: [drill]']
+    ? [
+        `alert: ${alert}`,
+        'labels: { node: $HIT }',
+        "firstScreen: { shows: ['draining: true'] }",
+        'tags: [drill]',
+      ]
     : [`page: ../../operations/${id}.md`, 'parameters: { NODE: $HIT }', 'tags: [planned]'];
   return `---
 title: A node was left drained

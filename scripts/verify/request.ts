@@ -10,7 +10,8 @@ A run of all scenarios updates the record in src/assets/record/, which the site 
 
   PATH          pages, scenarios or folders (default: content)
   --container   run in one privileged Docker or Podman container, which gives you machines without root
-  --controls    run the scenarios without their pages, and expect each Outcome to fail; takes the options of vacuity
+  --controls    run the scenarios with a page that does nothing, and with one that prints everything, and expect both
+                to miss; takes the options of vacuity
   --kubernetes  run the scenarios on Kubernetes instead, and then Compose
   --save-facts  run afresh, and save what doctor collects in each incident, for the tests in test/replay/
   --strict      fail if this system cannot run a scenario, or if an Outcome passes only after --retry

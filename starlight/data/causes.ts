@@ -1,7 +1,7 @@
 // The scenarios of the last report: how the pages have dealt with each cause. Pure functions.
 
 import { normalize } from 'node:path/posix';
-import type { RunbookReport, RunEnd, Step } from '../../runner/index.ts';
+import type { RunbookReport, RunEnd, ScreenVerdict, Step } from '../../runner/index.ts';
 import { testLabels } from '../labels/tests.ts';
 import { english, useLabels, type Wording } from '../labels/translate.ts';
 import type { Results } from './verdict.ts';
@@ -14,6 +14,8 @@ export interface Cause {
   readonly alert: string | undefined;
   /** `none`: it could not be judged. */
   readonly end: RunEnd | 'none';
+  /** Undefined if the scenario does not say what the first screen must show. */
+  readonly firstScreen: ScreenVerdict | undefined;
   readonly isRecorded: boolean;
   /** Whether the scenario accepts that end. */
   readonly hasPassed: boolean;
@@ -39,6 +41,7 @@ export function causesOf(report: Results | undefined, file?: string): readonly C
       title,
       alert,
       end: nameEnd(run),
+      firstScreen: run.firstScreen,
       isRecorded: run.isRecorded === true,
       hasPassed: run.outcome === 'pass',
       durationMs,

@@ -23,10 +23,8 @@ export function readRecord(
 }
 
 /** Its hashes are the digests of steps, not those of whole texts. */
-function expandRun(
-  { file, scenario, branch, outcome, end, startedAt, commit, ms, hosts, pages }: RecordedRun,
-  locate: (file: string) => string,
-): ShownRun {
+function expandRun(run: RecordedRun, locate: (file: string) => string): ShownRun {
+  const { file, scenario, branch, outcome, end, startedAt, commit, ms, hosts, pages } = run;
   const visited = Object.entries(pages);
   return {
     ...{ file: locate(file), title: '', sha256: pages[file]?.digest ?? '' },
@@ -42,6 +40,7 @@ function expandRun(
     }),
     ...(branch && { branch }),
     ...(end && { end }),
+    ...(run.firstScreen && { firstScreen: run.firstScreen }),
     ...(hosts && { facts: { ISOLATION: hosts } }),
     linked: Object.fromEntries(visited.map(([page, { digest }]) => [locate(page), digest])),
     steps: visited.flatMap(([page, { steps }]) =>

@@ -83,6 +83,15 @@ export const siteLabels = {
   'status.badges': 'Badges',
   'status.badgesHelp':
     'Show the result of a runbook on another page: `{{folder}}`, the path of the runbook, and `.svg`, such as `{{example}}`.',
+  'status.screens': 'What the first command shows',
+  'status.screensHelp':
+    'In an incident, the first 25 lines of a page’s first command should show the cause, and nothing in its output should mislead you. This is how it did in the tests.',
+  'status.causesShown': 'Causes on the first screen: {{share}}',
+  'status.wrongFixes': 'Links to a wrong fix: {{number}}',
+  'status.falseAllClears': 'False all-clears: {{number}}',
+  'status.misleading': 'Incidents in which it was misleading',
+  'status.wrongFix': '{{cause}} (a wrong fix)',
+  'status.falseAllClear': '{{cause}} (a false all-clear)',
   'status.drills': 'Alerts and their drills',
   'status.drillsHelp':
     'A drill causes the fault in a test cluster, waits for the alert at a receiver, and runs the page that the alert links to.',

@@ -7,7 +7,8 @@ import { lab } from './lab.ts';
 
 const damage = `nft flush ruleset
 ip route del 10.0.0.0/9; ip neighbour flush all nud permanent; ip link set host0 mtu 1400; tc qdisc del dev backup0 root
-systemctl restart cron; mount -t tmpfs none /srv
+mkdir /run/systemd/system/cron.service.d; printf '[Service]\\nMemoryMax=64M\\n' > /run/systemd/system/cron.service.d/limit.conf
+systemctl daemon-reload; systemctl restart cron; mount -t tmpfs none /srv
 printf x | dd of=/var/lib/invoicing/invoices.db conv=notrunc status=none; echo more >> /var/log/invoicing/service.log
 rm /etc/issue; chmod 600 /etc/motd; touch /etc/profile /mnt/shared/new
 echo 'password = hunter2' > /etc/public.conf; (umask 077; echo hunter2 > /etc/private.conf)`;
@@ -41,12 +42,14 @@ test(
         '/etc/private.conf',
         '/etc/public.conf',
         '/mnt/shared/new',
+        '/run/systemd/system/cron.service.d/limit.conf',
         '/srv/',
         '/var/lib/invoicing/invoices.db',
       ],
       ...[
         'firewall',
         'interfaces',
+        'loaded:cron.service',
         'mount:/srv',
         'neighbours',
         'port:8481',
@@ -57,6 +60,10 @@ test(
       ],
     ]);
     expect(changes['port:8481']).toEqual(['- refuses outsiders', '+ accepts outsiders']);
+    expect(changes['loaded:cron.service']).toEqual([
+      '- MemoryMax=infinity',
+      '+ MemoryMax=67108864',
+    ]);
     expect(changes['/etc/motd']).toEqual(['- mode 644, owner 0:0', '+ mode 600, owner 0:0']);
     expect(JSON.stringify(after)).not.toContain('hunter2');
   },

@@ -3,9 +3,9 @@ import { allSteps } from '../../../model/outline.ts';
 import type { PhaseKind, Plan, PlannedScenario } from '../../../model/plan.ts';
 import { routedSteps } from '../../../model/route.ts';
 import type { Runbook } from '../../../model/runbook.ts';
+import { controlVariable } from '../../../model/scenario.ts';
 import { classOf } from '../../../model/step-class.ts';
 import { parseRunbook } from '../../../parse/parse-runbook.ts';
-import { controlVariable } from '../../../plan/check-scenario.ts';
 import { planRoute } from '../../../plan/route.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 
