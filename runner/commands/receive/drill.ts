@@ -122,9 +122,10 @@ export class DiagnosisDrill {
     }
   }
 
+  /** The receiver starts before the alert fires, as a real one does, so that its start does not delay the message. */
   async #passOn(phase: PlannedPhase): Promise<void> {
     const { alert, plan, folder, project, io } = this.#setting;
-    const { at, body } = await this.#awaitWebhook();
+    let notifiedAt = 0;
     const place = placeOf(plan, { ...phase, kind: 'steps' }, this.#captured);
     if (typeof place === 'string') throw new Error(place);
     const env = Object.fromEntries(
@@ -139,9 +140,9 @@ export class DiagnosisDrill {
     const chat = createServer(async (request, response) => {
       const message = (await json(request).catch(() => undefined)) as Posted | undefined;
       if (message && 'title' in message && message.title.includes(alert)) {
-        this.#posted.push({ ...message, afterMs: Date.now() - at });
+        this.#posted.push({ ...message, afterMs: Date.now() - notifiedAt });
         await io.stderr.write(
-          `${alert}: posted ${formatTime(Date.now() - at)} after the notification:\n${message.text}\n\n`,
+          `${alert}: posted ${formatTime(Date.now() - notifiedAt)} after the notification:\n${message.text}\n\n`,
         );
       }
       response.end();
@@ -161,6 +162,8 @@ export class DiagnosisDrill {
       },
     );
     try {
+      const { at, body } = await this.#awaitWebhook();
+      notifiedAt = at;
       await fetch(receiver.url, { method: 'POST', body });
       while (!this.#posted.some(isFinal) && !io.signal.aborted && Date.now() < at + longestMs)
         await pause(100);

@@ -1,0 +1,90 @@
+// The recordings are complete, current, small and free of secrets, and every scenario says what its judge needs.
+import { globSync, readFileSync, statSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { listExpectedTexts } from '../../runner/index.ts';
+import { listVariables } from '../../runner/model/instruction.ts';
+import { digestCollectors } from '../../scripts/replay/collectors.ts';
+import { locateRecording, recordingsFolder } from '../../scripts/replay/recording.ts';
+import { incidents, scenarioPlans, unrecorded } from './incidents.ts';
+
+const recordAgain = 'Record them on machines: npm run record -- SCENARIO…';
+const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => file);
+
+/**
+ * If you have changed a collector in a way that cannot change a fact, such as a rename, enter its new digest here with
+ * the digests that the recordings have. Otherwise, record the incidents again.
+ */
+const equivalentCollectors: Record<string, readonly string[]> = {};
+
+test('every scenario with an alert says what its first screen must show', () => {
+  const lacking = scenarioPlans.filter(({ facts }) => facts.alert && !facts.firstScreen);
+  expect(listFiles(lacking)).toEqual([]);
+});
+
+test('every scenario that may end as a hand-over says what that must name, beyond the host', () => {
+  const lacking = scenarioPlans.filter(({ facts, plan }) => {
+    const isByHand = (plan.scenario?.standIn.length ?? 0) > 0;
+    const mayHandOver =
+      isByHand || facts.ends === 'escalated' || facts.accepts?.includes('handed-over');
+    const objects = (facts.names ?? []).filter(
+      (name) => !/^(?:\$HIT|\$SECOND|\$THIRD|disk|tls)$/.test(name),
+    );
+    return mayHandOver && objects.length === 0;
+  });
+  expect(listFiles(lacking)).toEqual([]);
+});
+
+// Recording needs machines, which the writer of a new scenario may not have. So only the full run insists.
+test('every incident has a recording', { tags: ['full'] }, () => {
+  expect(unrecorded, recordAgain).toEqual([]);
+});
+
+test('every recording belongs to an incident', () => {
+  expect(globSync(`${recordingsFolder}/**/*.br`).sort()).toEqual(
+    incidents.map(({ file }) => locateRecording(file)).sort(),
+  );
+});
+
+test('each recording is of its page’s first command, and has the variables that its scenario needs', () => {
+  const outdated = incidents.filter(({ plan, recording }) => {
+    const first = plan.phases
+      .find(({ kind }) => kind === 'steps')
+      ?.steps.find((step) => !step.skipReason);
+    const variables = listExpectedTexts(plan.scenario?.facts.firstScreen).flatMap(listVariables);
+    return (
+      first?.code !== recording.command || !variables.every((name) => name in recording.values)
+    );
+  });
+  expect(listFiles(outdated), recordAgain).toEqual([]);
+});
+
+test('no collector has changed since the facts were saved', () => {
+  const digest = digestCollectors();
+  const current = [digest, ...(equivalentCollectors[digest] ?? [])];
+  const outdated = incidents.flatMap(({ file, recording: { doctor, commit } }) =>
+    doctor && !current.includes(doctor.collectors)
+      ? `${file} (${doctor.collectors}, commit ${commit})`
+      : [],
+  );
+  expect(outdated, `The collectors now have the digest ${digest}. ${recordAgain}`).toEqual([]);
+});
+
+test('a change of a collector’s shell counts, and a comment does not', () => {
+  const digestWith = (edit: (source: string) => string) =>
+    digestCollectors((file) => edit(readFileSync(file, 'utf8')));
+  expect(digestWith((source) => source.replace('journalctl', 'journalctl -q'))).not.toBe(
+    digestCollectors(),
+  );
+  expect(digestWith((source) => `// A comment.\n${source}`)).toBe(digestCollectors());
+});
+
+test('no recording has a key, a secret or a planted password', () => {
+  const secret = /engram_key_\w|PRIVATE KEY|Planted-By|\b[0-9a-f]{32,}\b/;
+  const leaking = incidents.filter(({ recording }) => secret.test(JSON.stringify(recording)));
+  expect(listFiles(leaking)).toEqual([]);
+});
+
+test('the recordings take less than 15 kB each on average', () => {
+  const bytes = incidents.reduce((sum, { file }) => sum + statSync(locateRecording(file)).size, 0);
+  expect(bytes / incidents.length).toBeLessThan(15_000);
+});
