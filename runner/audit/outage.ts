@@ -18,7 +18,7 @@ export interface Outage {
 /** A system that has served so shortly before a change was working when the change began. */
 const workingMs = 3_000;
 /** Peers notice a lost node, and a new setting takes effect, some seconds after the command has ended. */
-const effectMs = 5_000;
+export const effectMs = 5_000;
 
 /** Returns the longest pause in `servedAt` that began with a change of the page, in a system that worked until then. */
 export function findLongestOutage(

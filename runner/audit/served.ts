@@ -1,10 +1,10 @@
 // Asks the fixture when the system has served, and waits until it is clear whether the page has caused an outage.
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Recording, runRecorder } from './audit.ts';
-import { findLongestOutage, type Intervention, type Outage } from './outage.ts';
+import { effectMs, findLongestOutage, type Intervention, type Outage } from './outage.ts';
 
 /** A failover, or the restart of one node, takes less than this. */
-export const longestOutageMs = 15_000;
+const longestOutageMs = 15_000;
 const pollIntervalMs = 1_000;
 
 export interface NamedOutage extends Outage {
@@ -16,10 +16,12 @@ export interface NamedOutage extends Outage {
 export async function findOutages(
   recording: Recording,
   interventions: readonly Intervention[],
+  wallClockMs: () => number,
 ): Promise<readonly NamedOutage[] | string> {
   const deadline = performance.now() + 2 * longestOutageMs;
+  const changedAt = interventions.at(-1)?.endedAt ?? 0;
   for (;;) {
-    const askedAt = Date.now();
+    const askedAt = wallClockMs();
     const answer = await runRecorder(recording);
     if ('problem' in answer) return answer.problem;
     const timesByName = parseTimes(answer.stdout);
@@ -29,17 +31,21 @@ export async function findOutages(
       return outage === undefined ? [] : [{ ...outage, what }];
     });
     const tooLong = outages.filter(({ durationMs }) => durationMs > longestOutageMs);
-    const isOpen = outages.some(({ isOngoing }) => isOngoing) || hasJustChanged(timesByName);
+    const isOpen =
+      outages.some(({ isOngoing }) => isOngoing) || awaitsEffect(timesByName, changedAt, askedAt);
     if (tooLong.length > 0 || !isOpen || performance.now() > deadline) return tooLong;
     await pause(pollIntervalMs);
   }
+}
 
-  /** The page may have ended so soon after its last change that nothing has been served since. */
-  function hasJustChanged(timesByName: ReadonlyMap<string, readonly number[]>): boolean {
-    const lastChange = interventions.at(-1)?.endedAt ?? 0;
-    const isServedSince = (times: readonly number[]) => times.some((time) => time > lastChange);
-    return Date.now() - lastChange < 5_000 && ![...timesByName.values()].every(isServedSince);
-  }
+/** The page may have ended so soon after its last change that nothing has been served since. */
+function awaitsEffect(
+  timesByName: ReadonlyMap<string, readonly number[]>,
+  changedAt: number,
+  now: number,
+): boolean {
+  const isServedSince = (times: readonly number[]) => times.some((time) => time > changedAt);
+  return now - changedAt < effectMs && ![...timesByName.values()].every(isServedSince);
 }
 
 /** Each line has a word and a time in Unix milliseconds, such as `writes 1798761600123`. */

@@ -8,6 +8,7 @@ import type { Step } from '../model/runbook.ts';
 import { expandValues, referencedNames } from '../model/scenario.ts';
 import { classOf } from '../model/step-class.ts';
 import type { RunState } from './run-state.ts';
+import { wallClockMs } from './timestamp.ts';
 import type { Executor } from './walk.ts';
 
 /** Before a phase that runs. A control run has no page to judge, and in a guided one a person acts. */
@@ -74,7 +75,7 @@ async function reportOutages(run: RunState): Promise<void> {
   const start = performance.now();
   const { findOutages } = await import('../audit/served.ts');
   const recording = { command, env: context.env, signal: context.signal };
-  const outages = await findOutages(recording, interventions);
+  const outages = await findOutages(recording, interventions, wallClockMs);
   const check = { id: 'audit-outage', start };
   if (typeof outages === 'string') return finishCheck(run, check, 'error', outages);
   const [first] = outages;

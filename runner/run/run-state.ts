@@ -19,6 +19,7 @@ import { RunSessions } from './sessions.ts';
 import type { RanStep } from './step-controller.ts';
 import { reportFailedJob, reportNotRun } from './step-report.ts';
 import type { HeldBack, StepEnd } from './stop-rule.ts';
+import { wallClockMs } from './timestamp.ts';
 import { RunValues } from './values.ts';
 import type { Visit } from './visit.ts';
 
@@ -130,9 +131,9 @@ export class RunState {
 
   /** Notes when something was done to the system. `step` is undefined if the test acts, and not the page. */
   async intervene<Result>(step: Step | undefined, act: () => Promise<Result>): Promise<Result> {
-    const startedAt = Date.now();
+    const startedAt = wallClockMs();
     const result = await act();
-    this.interventions.push({ ...(step && { step: step.id }), startedAt, endedAt: Date.now() });
+    this.interventions.push({ ...(step && { step: step.id }), startedAt, endedAt: wallClockMs() });
     return result;
   }
 

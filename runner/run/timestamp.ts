@@ -5,3 +5,8 @@ export function timestamp(date = new Date()): string {
   const time = `${digits(date.getUTCHours())}:${digits(date.getUTCMinutes())}:${digits(date.getUTCSeconds())}`;
   return `${day}T${time}.${digits(date.getUTCMilliseconds(), 3)}Z`;
 }
+
+/** Unix milliseconds, only for a comparison with the times that another program has logged. */
+export function wallClockMs(): number {
+  return Date.now();
+}
