@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { execa } from 'execa';
 import { findProgram } from '../processes/find-program.ts';
 import { addCounts, type Count, countFailure } from './count.ts';
-import type { SuiteRun } from './suites.ts';
+import type { SuiteRun } from './suite-run.ts';
 
 interface Check {
   readonly name: string;

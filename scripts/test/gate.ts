@@ -8,7 +8,8 @@ import { readKeys, readPassed, remember, writePassed } from './passed.ts';
 import { showStage } from './progress.ts';
 import { isQuick } from './quick.ts';
 import { buildSite, forgetSiteBuild } from './site-build.ts';
-import { needsSiteBuild, prepareHosts, runBrowser, runVitest, type SuiteRun } from './suites.ts';
+import type { SuiteRun } from './suite-run.ts';
+import { needsSiteBuild, prepareHosts, runBrowser, runVitest } from './suites.ts';
 
 const stages = [
   { name: 'checks', title: 'checks', run: runChecks },

@@ -10,17 +10,10 @@ import {
   listSpecs,
   type PlaywrightReport,
 } from './browser-tests.ts';
-import { addCounts, type Count, countFailure, type OnResult } from './count.ts';
+import { addCounts, type Count, countFailure } from './count.ts';
 import { buildSite, siteUrl } from './site-build.ts';
+import type { SuiteRun } from './suite-run.ts';
 import { countResult, countVitest, type VitestMessage } from './vitest.ts';
-
-export interface SuiteRun {
-  readonly isFull: boolean;
-  readonly seed: number;
-  readonly log: string;
-  readonly onResult: OnResult;
-  readonly env?: Readonly<Record<string, string>>;
-}
 
 /** Empties the log, and returns an `execa` that writes to it. */
 function createStarter({ isFull, seed, log, env }: SuiteRun) {

@@ -3,7 +3,8 @@ import { checks, runChecks } from '../checks.ts';
 import type { Count } from '../count.ts';
 import { findProject, listTestFiles } from '../files.ts';
 import { mutationAreas } from '../mutation-areas.ts';
-import { measureCoverage, runBrowser, runMutants, runVitest, type SuiteRun } from '../suites.ts';
+import type { SuiteRun } from '../suite-run.ts';
+import { measureCoverage, runBrowser, runMutants, runVitest } from '../suites.ts';
 
 export interface Part {
   readonly name: string;
