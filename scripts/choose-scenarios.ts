@@ -4,7 +4,7 @@ import { parseRecord } from '../runner/index.ts';
 import { chooseCovering } from './test/covering.ts';
 import { records } from './verify/record.ts';
 
-/** This is the sum of recorded times. Four scenarios run at once on two cores, so they take about a quarter of it. */
+/** This is the sum of recorded times. Two scenarios run at once on two cores, so they take about half of it. */
 const budgetMs = 970_000;
 
 const { file } = records.scenarios;
