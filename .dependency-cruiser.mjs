@@ -55,7 +55,7 @@ export default {
         'The runner must work for any product, so it imports no other top-level folder. Put what it needs to know into the Markdown (a fixture step), or pass it in through its CLI or configuration.',
       severity: 'error',
       from: { path: folder('runner') },
-      to: { path: '^(changes|cluster|lab|ops|src|starlight|scripts|test|content|deployments)/' },
+      to: { path: '^(host|cluster|lab|ops|src|starlight|scripts|test|content|deployments)/' },
     },
     {
       name: 'cluster-imports-no-other-folder',
@@ -63,7 +63,7 @@ export default {
         'A node must not depend on who operates or tests it. Move shared shapes into cluster/contract.ts, or copy a ten-line function.',
       severity: 'error',
       from: { path: folder('cluster') },
-      to: { path: '^(changes|runner|lab|ops|src|starlight|scripts|test|content|deployments)/' },
+      to: { path: '^(host|runner|lab|ops|src|starlight|scripts|test|content|deployments)/' },
     },
     {
       name: 'ops-uses-the-contract-only',
@@ -79,17 +79,20 @@ export default {
         'The lab must work for any product. Pass what it needs to know in as an argument, from ops/testbed/.',
       severity: 'error',
       from: { path: folder('lab') },
-      to: { path: '^(changes|runner|cluster|ops|src|starlight|scripts|test|content|deployments)/' },
+      to: { path: '^(host|runner|cluster|ops|src|starlight|scripts|test|content|deployments)/' },
     },
     {
-      name: 'changes-imports-no-other-folder',
+      name: 'host-imports-only-the-masker',
       comment:
-        'changes/ must work for any service, and shares no code with the audit that judges it. Pass what it needs to know in as a profile.',
+        'host/ must work for any service, and shares no code with the audit that judges it. Pass what it needs to know in as a profile. Of the runner, it may only import runner/mask/secrets.ts.',
       severity: 'error',
-      from: { path: folder('changes') },
-      to: { path: '^(runner|cluster|lab|ops|src|starlight|scripts|test|content|deployments)/' },
+      from: { path: folder('host') },
+      to: {
+        path: '^(runner|cluster|lab|ops|src|starlight|scripts|test|content|deployments)/',
+        pathNot: '^runner/mask/secrets\\.ts$',
+      },
     },
-    ...['changes', 'lab', 'ops/testbed'].map((name) => ({
+    ...['host', 'lab', 'ops/testbed'].map((name) => ({
       name: `${name.replace('ops/', '')}-has-one-entry-point`,
       comment: `Outside ${name}/, only its index.ts may be imported. Export from there.`,
       severity: 'error',
@@ -135,16 +138,16 @@ export default {
       comment:
         'Outside cluster/, only cluster/contract.ts may be imported, and contract/functions.ts. Export the shape from there, or ask the node over HTTP.',
       severity: 'error',
-      from: { pathNot: '^(changes|cluster|test)/' },
+      from: { pathNot: '^(host|cluster|test)/' },
       to: behind('cluster', 'cluster/contract(/functions)?\\.ts'),
     },
     {
       name: 'runner-has-one-entry-point',
       comment:
-        'Outside runner/, only runner/index.ts may be imported, and runner/browser.ts or runner/incident/index.ts in a browser. Export from there, or use the CLI.',
+        'Outside runner/, only runner/index.ts may be imported, runner/mask/secrets.ts by host/, and runner/browser.ts or runner/incident/index.ts in a browser. Export from there, or use the CLI.',
       severity: 'error',
       from: { pathNot: '^(runner|test)/|^runbook\\.config\\.ts$' },
-      to: behind('runner', 'runner/(index|browser|incident/index)\\.ts'),
+      to: behind('runner', 'runner/(index|browser|incident/index|mask/secrets)\\.ts'),
     },
     {
       name: 'site-uses-the-runner-entry-point-only',
@@ -153,7 +156,7 @@ export default {
       severity: 'error',
       from: { path: folder('src') },
       to: {
-        path: '^(changes|cluster|lab|ops|scripts|test)/',
+        path: '^(host|cluster|lab|ops|scripts|test)/',
         pathNot: '^ops/(commands/capacity/(plan|usage)|validation/(html/page|report))\\.ts$',
       },
     },
@@ -163,7 +166,7 @@ export default {
         'starlight/ must work for any product. Pass what it needs to know in as an option, from src/site-options.ts.',
       severity: 'error',
       from: { path: folder('starlight') },
-      to: { path: '^(changes|cluster|ops|lab|src|scripts|test|content|deployments)/' },
+      to: { path: '^(host|cluster|ops|lab|src|scripts|test|content|deployments)/' },
     },
     {
       name: 'plugin-has-one-entry-point',
@@ -258,7 +261,7 @@ export default {
       comment:
         'All packages are devDependencies, because the npm package has them in its bundles. Tools that build and test have no place there: move the code to scripts/ or test/.',
       severity: 'error',
-      from: { path: '^(changes|runner|cluster|lab|ops|src)/' },
+      from: { path: '^(host|runner|cluster|lab|ops|src)/' },
       to: { path: `^node_modules/(${tools.join('|')})/`, dependencyTypesNot: ['type-only'] },
     },
     {

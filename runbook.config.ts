@@ -38,7 +38,7 @@ export const config: RunbookConfig = {
   inputs: {
     files: [
       ...['cluster', 'lab', 'ops', 'runner', 'deployments', 'package.json', 'package-lock.json'],
-      ...['changes', 'scripts/*.sh', 'scripts/bundle', 'scripts/bundle-programs.ts'],
+      ...['host', 'scripts/*.sh', 'scripts/bundle', 'scripts/bundle-programs.ts'],
     ],
     env: [
       ...['ENGRAM_TEST_HOSTS', 'ENGRAM_TEST_PROFILE', 'ENGRAM_TEST_TLS', 'ENGRAM_TEST_MONITORING'],

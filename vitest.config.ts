@@ -12,7 +12,7 @@ const containers = 'test/containers/*.process.test.ts';
  * a test beside them that only computes gets a tenth of a core.
  */
 const onMachines = [
-  'test/{changes,examples,lab}/*.process.test.ts',
+  'test/{host,examples,lab}/*.process.test.ts',
   'test/package/engram.process.test.ts',
   'test/ops/doctor/causes.process.test.ts',
   'test/content/{false-alarms,healthy-cluster,machines}.process.test.ts',

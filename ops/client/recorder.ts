@@ -1,5 +1,5 @@
-// What `changes/` needs to know about Engram and its hosts.
-import { type Fleet, type Profile, unsupportedCode } from '../../changes/index.ts';
+// What `host/` needs to know about Engram and its hosts.
+import { type Fleet, type Profile, unsupportedCode } from '../../host/index.ts';
 import { configPath } from './host-file.ts';
 import { markPath } from './maintenance/mark.ts';
 import { requireHost, runOverSsh } from './ssh.ts';

@@ -1,7 +1,7 @@
 // What the read-only steps of an alert's page have shown so far.
 
 import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';

@@ -1,8 +1,8 @@
 // More people read a chat or a ticket than a terminal, so a diagnosis also masks what only looks like a secret. Pure.
 import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
 import { maskRunbookReport } from '../mask/mask-report.ts';
 import { Masker } from '../mask/masker.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 import type { RunbookReport } from '../model/report.ts';
 import { safeLine } from '../report/safe-lines.ts';
 import { shortenLine } from '../report/shorten.ts';

@@ -1,7 +1,7 @@
 // What a ticket and a message begin with. All of it is masked, and it is the JSON that a plain webhook gets.
 
 import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 import type { Diagnosis, Values } from './diagnosis.ts';
 import { type Finding, pickFinding } from './finding.ts';
 import { type Incident, nameAlerts } from './incidents.ts';

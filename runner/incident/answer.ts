@@ -1,7 +1,7 @@
 // Turns pasted output, or a click, into entries of the log.
 import { canJudgePasted } from '../judge/can-judge-pasted.ts';
 import { judgePasted, type PastedVerdict } from '../judge/judge-pasted.ts';
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 import { withheldOutput } from '../mask/unknown-secret.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';

@@ -1,5 +1,5 @@
 // Hands a run over to a reader: the link opens the step at which it has stopped.
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 import type { RunbookReport } from '../model/report.ts';
 import { encodeIncident } from './link.ts';
 import { type Entry, type SharedIncident, shortenOutput } from './record.ts';

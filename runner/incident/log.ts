@@ -1,5 +1,5 @@
 // Writes an incident's log as Markdown for a post-mortem. Whatever a link or a paste has brought stands in code.
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 import { describeWhen } from '../model/decision.ts';
 import { offerStep } from './offer.ts';
 import type { Entry, EntryOf } from './record.ts';

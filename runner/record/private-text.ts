@@ -1,6 +1,6 @@
 // Recognizes output that must not be committed. Declared secrets are already masked in a report.
 import { homedir, hostname, tmpdir } from 'node:os';
-import { maskLikelySecrets } from '../mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../mask/secrets.ts';
 
 /** Returns a test for credentials, and for the folders, name and secrets of this machine. */
 export function detectPrivateText(

@@ -40,7 +40,7 @@ const programs = [
     charts,
     ...['hdr-histogram-js', 'yaml', 'zod'].map(wholePackage),
   ]),
-  programOf('runbook-changes', 'changes/main.ts', []),
+  programOf('runbook-changes', 'host/changes-main.ts', []),
   programOf('runbook-lab', 'lab/main.ts', []),
 ];
 

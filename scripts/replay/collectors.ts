@@ -7,11 +7,11 @@ import { transformSync } from 'esbuild';
 export const collectorPatterns = [
   'ops/commands/doctor/collect/*.ts',
   'ops/commands/doctor/measure.ts',
-  'ops/checks/disk-usage.ts',
-  'ops/checks/network/*.ts',
+  'host/model/disk-usage.ts',
+  'host/network/*.ts',
   'ops/checks/comparison/{compare,figures,hosts,outliers}.ts',
   'ops/checks/condition/{look,metrics,prometheus,watch}.ts',
-  'ops/client/sections.ts',
+  'host/shell/sections.ts',
 ];
 
 /** Comments, types and layout do not count, because they cannot change a fact. */

@@ -61,7 +61,7 @@ export const checks: readonly Check[] = [
       'err-long',
       'runner',
       'cluster',
-      'changes',
+      'host',
       'lab',
       'ops',
       'src',

@@ -12,12 +12,12 @@ export interface Group {
 const runner = ['runner/**', 'test/runner/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'];
 const programs = [
   ...['cluster/**', 'lab/**', 'ops/**', 'deployments/**', 'public/openapi.json', 'test/ops/**'],
-  ...['changes/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'],
+  ...['host/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'],
 ];
 const manual = ['content/guides/**', 'content/reference/**', 'public/schemas/**'];
 /** The site without its pages. It draws the calculator and a validation report with code of `ops/`. */
 const site = [
-  ...['changes/**', 'src/**', 'public/**', 'starlight/**', 'test/site/**', 'astro.config.mjs'],
+  ...['host/**', 'src/**', 'public/**', 'starlight/**', 'test/site/**', 'astro.config.mjs'],
   ...['runner/**', 'lab/**', 'ops/**', 'deployments/**', 'content/index.md', 'content/404.md'],
 ];
 
@@ -64,9 +64,9 @@ export const groups: readonly Group[] = [
     ],
   },
   {
-    name: 'changes',
-    tests: ['test/changes/**'],
-    inputs: [...programs, 'test/changes/**', 'test/cluster/**', 'test/site/support/**'],
+    name: 'host',
+    tests: ['test/host/**'],
+    inputs: [...programs, 'test/host/**', 'test/cluster/**', 'test/site/support/**'],
   },
   {
     name: 'lab',

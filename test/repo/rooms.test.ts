@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
 
 const root = resolve(import.meta.dirname, '../..');
-const rooms = ['changes', 'runner', 'cluster', 'lab', 'ops', 'src', 'starlight', 'scripts', 'test'];
+const rooms = ['host', 'runner', 'cluster', 'lab', 'ops', 'src', 'starlight', 'scripts', 'test'];
 
 interface Cruise {
   readonly summary: {
@@ -39,7 +39,7 @@ async function plant(files: Readonly<Record<string, string>>): Promise<string> {
     'cluster/node/groups.ts': 'export const groups = 1;\n',
     'cluster/http/server.ts': 'export const server = 1;\n',
     'lab/index.ts': `export * from './machine.ts';\n`,
-    'changes/rank.ts': 'export const rank = 1;\n',
+    'host/rank.ts': 'export const rank = 1;\n',
     'lab/machine.ts': 'export const machine = 1;\n',
     'ops/testbed/index.ts': importing('../../lab/index.ts'),
     'ops/testbed/record.ts': 'export const record = 1;\n',
@@ -65,8 +65,8 @@ const violations: readonly (readonly [rule: string, folder: string, text: string
   ['ops-uses-the-contract-only', 'ops', importing('../runner/index.ts')],
   ['cluster-has-one-entry-point', 'ops', importing('../cluster/start.ts')],
   ['lab-imports-no-other-folder', 'lab', importing('../cluster/contract.ts')],
-  ['changes-imports-no-other-folder', 'changes', importing('../lab/index.ts')],
-  ['changes-has-one-entry-point', 'ops', importing('../changes/rank.ts')],
+  ['host-imports-only-the-masker', 'host', importing('../lab/index.ts')],
+  ['host-has-one-entry-point', 'ops', importing('../host/rank.ts')],
   ['lab-has-one-entry-point', 'ops/testbed', importing('../../lab/machine.ts')],
   ['testbed-has-one-entry-point', 'ops/commands/cluster', importing('../../testbed/record.ts')],
   ['ops-client-imports-downwards', 'ops/client', importing('../commands/health/action.ts')],
@@ -123,5 +123,5 @@ test('what serves any system does not name Engram', async () => {
     return stdout;
   };
   expect(await filesWith('ops')).toContain('ops/main.ts');
-  expect(await filesWith('changes', 'runner', 'lab', 'starlight')).toEqual([]);
+  expect(await filesWith('host', 'runner', 'lab', 'starlight')).toEqual([]);
 });

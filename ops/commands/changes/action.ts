@@ -1,4 +1,6 @@
-// `changes …` on hosts: adds the members, their maintenance marks and their drains to `changes/`.
+// `changes …` on hosts: adds the members, their maintenance marks and their drains to `host/`.
+
+import type { ResponseOf } from '../../../cluster/contract.ts';
 import {
   ChangesError,
   type Inquiry,
@@ -10,8 +12,7 @@ import {
   revertChange,
   undoRevert,
   uninstallRecorder,
-} from '../../../changes/index.ts';
-import type { ResponseOf } from '../../../cluster/contract.ts';
+} from '../../../host/index.ts';
 import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';

@@ -1,7 +1,7 @@
 // `cluster prepare`: builds the base image of the test machines ahead of time.
 
 import { statfsSync } from 'node:fs';
-import { shortShare } from '../../checks/disk-usage.ts';
+import { shortShare } from '../../../host/index.ts';
 import { print, printJson } from '../../cli/output.ts';
 import { createHome, provideBase, provideExtraLayers, whyNoMachines } from '../../testbed/index.ts';
 

@@ -1,10 +1,7 @@
 // What `doctor` knows about a cluster: plain data without secrets, and without the terms of a service manager, so that
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
 
-import type { Block } from '../../checks/network/blocks.ts';
-import type { Interface, Listener } from '../../checks/network/host.ts';
-import type { Route } from '../../checks/network/routes.ts';
-import type { Limiter } from '../../checks/network/shaping.ts';
+import type { Block, Interface, Limiter, Listener, Route } from '../../../host/index.ts';
 import type { Mark } from '../../client/maintenance/mark.ts';
 import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
 import type { PodFacts } from './pod-facts.ts';

@@ -1,5 +1,5 @@
 // Gives a lived-in machine the recorder of `engram-ops changes`, as the installation pages do.
-import { type Fleet, installRecorder } from '../../../changes/index.ts';
+import { type Fleet, installRecorder } from '../../../host/index.ts';
 import type { Machine } from '../../../lab/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { runProgram } from '../../cli/run-program.ts';

@@ -1,7 +1,7 @@
 // Which rule, route or queue decides about the packets between two nodes.
 import { expect, test } from 'vitest';
-import { findRoute } from '../../../ops/checks/network/routes.ts';
-import { findLimiter } from '../../../ops/checks/network/shaping.ts';
+import { findRoute } from '../../../host/network/routes.ts';
+import { findLimiter } from '../../../host/network/shaping.ts';
 import { flows, nft, traceRules, ufw } from './rules.ts';
 
 const listRules = (lines: readonly string[]) => [

@@ -1,6 +1,6 @@
 // Output of hosts that the test machines cannot produce.
 import { expect, test } from 'vitest';
-import { readSections } from '../../../ops/client/sections.ts';
+import { readSections } from '../../../host/shell/sections.ts';
 import { readVolume } from '../../../ops/commands/doctor/collect/read-data.ts';
 import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import { readLog, readService } from '../../../ops/commands/doctor/collect/read-service.ts';

@@ -1,10 +1,5 @@
 // Rulesets as nft and iptables print them, on a host at 10.0.0.1 with one peer.
-import {
-  type Block,
-  findBlocks,
-  listFlows,
-  parseChains,
-} from '../../../ops/checks/network/blocks.ts';
+import { type Block, findBlocks, listFlows, parseChains } from '../../../host/network/blocks.ts';
 
 const toEnd = (address: string) => ({ address, port: 7432, swimPort: 7946 });
 

@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
-import { readSections, sectionScript } from '../../../ops/client/sections.ts';
+import { readSections, sectionScript } from '../../../host/shell/sections.ts';
 import { readVolume } from '../../../ops/commands/doctor/collect/read-data.ts';
 import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import {

@@ -1,6 +1,6 @@
 // Without a list of secrets, a value is masked for the name before it or for its form.
 import { expect, test } from 'vitest';
-import { maskLikelySecrets } from '../../../runner/mask/likely-secrets.ts';
+import { maskLikelySecrets } from '../../../runner/mask/secrets.ts';
 
 test.each([
   ['DB_PASSWORD=#', 'hunter22'],

@@ -1,5 +1,5 @@
 // Ranks the changes, and words the answer. Pure functions.
-import { quoteText } from '../../../../changes/index.ts';
+import { quoteText } from '../../../../host/index.ts';
 import { withoutSecrets } from '../../../checks/without-secrets.ts';
 import { hideAssignments } from './diff.ts';
 import { type Facts, type PodChange, ties } from './facts.ts';

@@ -1,7 +1,7 @@
 // The lines of the unit, its drop-ins and its environment files that can explain a failure, and the limits that the
 // service has run into. Of any other line only the name leaves the host, because it may hold a secret.
 
-import { linesOf, type Sections } from '../../../client/sections.ts';
+import { linesOf, type Sections } from '../../../../host/index.ts';
 import type { Directive, Limit } from '../facts.ts';
 import { nodeVariables } from './settings.ts';
 

@@ -1,8 +1,13 @@
 // Collects the facts of a host in two logins: what is installed, and then what follows from it.
 
-import { reportLogin } from '../../../checks/network/host.ts';
+import {
+  linesOf,
+  readSections,
+  reportLogin,
+  type Sections,
+  sectionScript,
+} from '../../../../host/index.ts';
 import { runProgram } from '../../../cli/run-program.ts';
-import { linesOf, readSections, type Sections, sectionScript } from '../../../client/sections.ts';
 import { loginTo } from '../../../client/ssh.ts';
 import {
   type HostFacts,

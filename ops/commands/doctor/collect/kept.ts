@@ -1,7 +1,7 @@
 // What a look takes over from the one before: the costly checks that a host has passed. The state of its service and its
 // secrets are cheap to read, and always read again. Pure.
 
-import { linesOf, type Section, type Sections } from '../../../client/sections.ts';
+import { linesOf, type Section, type Sections } from '../../../../host/index.ts';
 import type { LookOrder } from '../next-look.ts';
 
 /** The commands for a host's second login, and the output of its logins so far. */

@@ -1,7 +1,6 @@
 // From the output of a host's commands to the facts of its data directory and volume. Pure functions.
 import * as z from 'zod';
-import { largestOf, readRoom } from '../../../checks/disk-usage.ts';
-import { linesOf, type Sections } from '../../../client/sections.ts';
+import { largestOf, linesOf, readRoom, type Sections } from '../../../../host/index.ts';
 import type { Data, PathUsage, Volume } from '../facts.ts';
 import { parseJson } from './json.ts';
 

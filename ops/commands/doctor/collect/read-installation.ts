@@ -1,7 +1,7 @@
 // From the output of a host's commands to the facts of its program and configuration. Pure functions.
 
+import { linesOf, type Sections } from '../../../../host/index.ts';
 import { withoutSecrets } from '../../../checks/without-secrets.ts';
-import { linesOf, type Sections } from '../../../client/sections.ts';
 import type { Configuration, Program } from '../facts.ts';
 import { readCertificate } from './certificate.ts';
 import { readUnit } from './read-service.ts';

@@ -1,9 +1,16 @@
 // From the output of a host's commands to the facts of its network. Pure functions.
-import { type End, listFlows } from '../../../checks/network/blocks.ts';
-import { type OwnEnd, readHostNetwork } from '../../../checks/network/host.ts';
-import { findRoute } from '../../../checks/network/routes.ts';
-import { findLimiter } from '../../../checks/network/shaping.ts';
-import { linesOf, type Section, type Sections } from '../../../client/sections.ts';
+import {
+  type End,
+  findLimiter,
+  findRoute,
+  linesOf,
+  listFlows,
+  type OwnEnd,
+  readHostNetwork,
+  type Section,
+  type Sections,
+} from '../../../../host/index.ts';
+import { ports } from '../../../client/ports.ts';
 import type { Link, Network } from '../facts.ts';
 import { largeLostLine, type Peer } from './scripts.ts';
 
@@ -16,7 +23,7 @@ export function readNetwork(sections: Sections, peers: readonly Peer[]): Network
   );
   const resolved: Network['names'] = Object.fromEntries(names);
   const ends = peers.map((one) => ({ ...one, address: resolved[one.address]?.[0] ?? one.address }));
-  const { own, ...host } = readHostNetwork(sections, ends);
+  const { own, ...host } = readHostNetwork(sections, ends, ports);
   return {
     ...host,
     dropping: [

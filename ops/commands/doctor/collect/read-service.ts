@@ -1,7 +1,7 @@
 // From what systemd and its journal say to the facts of a service. Pure functions.
 
+import { linesOf, type Sections } from '../../../../host/index.ts';
 import { withoutSecrets } from '../../../checks/without-secrets.ts';
-import { linesOf, type Sections } from '../../../client/sections.ts';
 import type { Exit, Service } from '../facts.ts';
 import { readDirectives, readReachedLimits } from './directives.ts';
 

@@ -1,7 +1,6 @@
 // The commands that `doctor` runs on a host with systemd. All only read. No secret leaves the host.
 import { isIP } from 'node:net';
-import { shortShare } from '../../../checks/disk-usage.ts';
-import { firewallCommands } from '../../../checks/network/host.ts';
+import { firewallCommands, shortShare } from '../../../../host/index.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { markPath } from '../../../client/maintenance/mark.ts';
 import type { NodeSettings } from '../facts.ts';

@@ -1,5 +1,5 @@
 // Findings about the data directory and its volume.
-import { fewestInodes, isFull, shortShare } from '../../../checks/disk-usage.ts';
+import { fewestInodes, isFull, shortShare } from '../../../../host/index.ts';
 import { matchesError } from '../codes.ts';
 import type { Data, Facts, NodeFacts, Volume } from '../facts.ts';
 import { type Finding, finding, on, showLog, size } from './finding.ts';

@@ -1,7 +1,6 @@
 // Findings about the shaping and the MTU of the interface that a node uses. Without a symptom, they are notices.
 
-import { readWay } from '../../../checks/network/routes.ts';
-import { slowMs } from '../../../checks/network/shaping.ts';
+import { readWay, slowMs } from '../../../../host/index.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { type Finding, finding, list, on } from './finding.ts';
 import { type Broken, blame, brokenLinks, groupBy } from './links.ts';

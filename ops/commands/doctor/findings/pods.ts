@@ -1,6 +1,6 @@
 // Findings about nodes that are pods. They have codes of their own, because their fixes need kubectl instead of ssh.
 
-import { shortShare } from '../../../checks/disk-usage.ts';
+import { shortShare } from '../../../../host/index.ts';
 import { findLastError } from '../../../checks/pods/read-pod.ts';
 import type { Code } from '../codes.ts';
 import { matchesError } from '../codes.ts';

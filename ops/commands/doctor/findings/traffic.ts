@@ -1,6 +1,6 @@
 // Findings about traffic between the hosts: routes, packet filters, and what slows it down.
 
-import { type Block, describeRule } from '../../../checks/network/blocks.ts';
+import { type Block, describeRule } from '../../../../host/index.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { listensOnLoopback } from './addresses.ts';
 import { hasStaleSecret } from './configuration.ts';

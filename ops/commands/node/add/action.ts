@@ -1,6 +1,6 @@
 // `node add`: makes a host a member, moves its share of the data to it, and adds it to the seed lists.
 
-import { installRecorder } from '../../../../changes/index.ts';
+import { installRecorder } from '../../../../host/index.ts';
 import { parseDuration } from '../../../cli/duration.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';

@@ -1,20 +1,24 @@
 // `node allow-peers`: finds the blocking rule as `doctor` does, and adds exceptions to it.
 import { networkInterfaces } from 'node:os';
 import { visibleText } from '../../../../cluster/contract/functions.ts';
-import { type Block, describeRule } from '../../../checks/network/blocks.ts';
 import {
+  type Block,
+  describeRule,
   firewallCommands,
+  linesOf,
   type NodeEnd,
   readHostNetwork,
+  readSections,
   reportLogin,
-} from '../../../checks/network/host.ts';
+  sectionScript,
+} from '../../../../host/index.ts';
 import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../../client/connection.ts';
 import type { EditOptions } from '../../../client/edit/file.ts';
 import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
-import { linesOf, readSections, sectionScript } from '../../../client/sections.ts';
+import { ports } from '../../../client/ports.ts';
 import { requireHost } from '../../../client/ssh.ts';
 import { membersOf, type Target } from '../../../client/targets.ts';
 import { connect } from '../../../connect/connect.ts';
@@ -81,7 +85,7 @@ async function readFirewall(host: Host, peers: readonly NodeEnd[]) {
   const commands = { ...firewallCommands, sockets: 'ss -Hlntu' };
   const ran = await runOnHost(host, `${reportLogin}; sudo -n sh -s`, sectionScript(commands, 30));
   const sections = readSections(requireSuccess(host, ran, 'read the firewall'));
-  const { blocks } = readHostNetwork(sections, peers);
+  const { blocks } = readHostNetwork(sections, peers, ports);
   if (!blocks || Object.keys(commands).some((name) => sections.get(name)?.code !== 0))
     throw new Failure('could-not', `Could not read the firewall of ${host.node}`, {
       hint: '`sudo -n nft list ruleset` and `sudo -n iptables-save` must work there, if installed',

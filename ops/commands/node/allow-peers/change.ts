@@ -1,6 +1,6 @@
 // Adds exceptions to a host's firewall, and keeps on the host what is needed to remove them again.
 import * as z from 'zod';
-import type { Block } from '../../../checks/network/blocks.ts';
+import type { Block } from '../../../../host/index.ts';
 import { Failure, Refusal } from '../../../cli/failure.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Edited, type EditOptions, editFile, revertFile } from '../../../client/edit/file.ts';

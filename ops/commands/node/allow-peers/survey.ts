@@ -1,10 +1,10 @@
 // Finds out what loads the rules of a host at boot. Only reads.
 
-import type { Block } from '../../../checks/network/blocks.ts';
+import type { Block } from '../../../../host/index.ts';
+import { linesOf, readSections, sectionScript } from '../../../../host/index.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
-import { linesOf, readSections, sectionScript } from '../../../client/sections.ts';
 import type { Survey } from './plan.ts';
 
 const managers = 'firewalld shorewall ferm firehol csf arno-iptables-firewall pve-firewall';

@@ -1,12 +1,6 @@
 // Whose files fill a node's volume. The script only reads; the rest is pure.
 import { visibleText } from '../../../../cluster/contract/functions.ts';
-import {
-  fewestInodes,
-  isFull,
-  largestOf,
-  readRoom,
-  shortShare,
-} from '../../../checks/disk-usage.ts';
+import { fewestInodes, isFull, largestOf, readRoom, shortShare } from '../../../../host/index.ts';
 
 /** Takes the data directory, the snapshots' folder and the spare folder. Prints `KIND AMOUNT OWNER PATH`, with tabs and a final NUL. */
 export const usageScript = `set +e; data=$(readlink -m "$1") snapshots=$(readlink -m "$2") spare=$3; near=$data

@@ -1,11 +1,11 @@
 // `list`: what changed on the hosts since the service last worked.
 import type { Subject } from '../compare/context.ts';
 import { chooseNext, type Entry, rankChanges, type Veto } from '../compare/rank.ts';
-import { type Fleet, surveyHost } from '../host/call.ts';
 import { ChangesError, keepExpected } from '../model/error.ts';
 import { listErrors, listPastReverts, pickLastError } from '../model/logs.ts';
 import { maskLine, quoteBytes } from '../model/mask.ts';
 import { isHealthy, readProperty, type Survey } from '../model/snapshot.ts';
+import { type Fleet, surveyHost } from '../shell/call.ts';
 import { formatChange, formatTime, type Report, showChange } from './report.ts';
 
 export type Inquiry = Fleet &

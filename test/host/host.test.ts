@@ -1,7 +1,7 @@
 // The shell functions for hosts, on a scratch folder.
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
-import { operatorScript, recorderScript } from '../../changes/host/scripts.precomputed.ts';
+import { operatorScript, recorderScript } from '../../host/shell/scripts.precomputed.ts';
 import { needs } from '../support/needs.ts';
 
 async function runInFolder(script: string): Promise<string> {

@@ -1,7 +1,7 @@
 // One difference between two states of a host, with its evidence and the way to take it back.
 import type { FileEntry } from './snapshot.ts';
 
-/** Shell commands for host/revert.sh. */
+/** Shell commands for shell/revert.sh. */
 export type Step = { readonly run: string; readonly undo: string };
 export type Plan = { readonly steps: readonly Step[]; readonly needsRestart: boolean };
 /** Why only the owner may take a change back, and a command for them. */

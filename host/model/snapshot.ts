@@ -1,4 +1,4 @@
-// The states of a host, as host/survey.sh prints them. Strings have one character for each byte, so any encoding survives.
+// The states of a host, as shell/survey.sh prints them. Strings have one character for each byte, so any encoding survives.
 import { createHash } from 'node:crypto';
 import { ChangesError } from './error.ts';
 

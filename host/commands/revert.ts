@@ -1,11 +1,11 @@
 // `revert` and `undo`: one change, on one host at a time.
 import { canRevert } from '../compare/rank.ts';
 import { type Finding, listKeys } from '../compare/trace.ts';
-import { callHost, type Fleet } from '../host/call.ts';
 import { quoteWords } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
 import { quoteBytes } from '../model/mask.ts';
 import { readProperty } from '../model/snapshot.ts';
+import { callHost, type Fleet } from '../shell/call.ts';
 import { examineHosts, type Inquiry } from './list.ts';
 import { formatObject, type Report, showChange } from './report.ts';
 

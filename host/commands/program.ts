@@ -1,8 +1,8 @@
 // The command line of `runbook-changes`.
 import { Command, InvalidArgumentError } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
-import type { Fleet } from '../host/call.ts';
-import { runOverSsh } from '../host/ssh.ts';
+import type { Fleet } from '../shell/call.ts';
+import { runOverSsh } from '../shell/ssh.ts';
 import { listChanges } from './list.ts';
 import { installRecorder, recordHosts, uninstallRecorder } from './recorder.ts';
 import type { Report } from './report.ts';

@@ -1,6 +1,6 @@
 // Many commands in one login: they run side by side within a time limit, and every line says whose it is. Nothing is
 // written on the host, whose disk may be full.
-import { quoteWord } from '../cli/shell-quote.ts';
+import { quoteWords } from '../model/change.ts';
 
 export type Section = { readonly lines: readonly string[]; readonly code: number };
 
@@ -20,7 +20,7 @@ export function sectionScript(
   prelude = '',
   inTurn: readonly string[] = [],
 ): string {
-  const call = (name: string) => `section ${quoteWord(name)} ${quoteWord(commands[name] ?? '')}`;
+  const call = (name: string) => `section ${quoteWords(name)} ${quoteWords(commands[name] ?? '')}`;
   const alone = Object.keys(commands).filter((name) => !inTurn.includes(name));
   const jobs = [inTurn, ...alone.map((name) => [name])].filter((names) => names.length > 0);
   // A line is cut to what a pipe takes in one piece.
@@ -39,7 +39,7 @@ wait
   // One `timeout` ends them all, because it signals its whole process group.
   return `export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 cd /
-printf %s ${quoteWord(sections)} | timeout -k 1 ${limitSeconds} sh -s
+printf %s ${quoteWords(sections)} | timeout -k 1 ${limitSeconds} sh -s
 `;
 }
 

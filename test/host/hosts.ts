@@ -1,7 +1,7 @@
 // Made-up states of a host that runs the service `db`, in the format of its records.
-import { showChange } from '../../changes/commands/report.ts';
-import { chooseNext, rankChanges } from '../../changes/compare/rank.ts';
-import { parseSurvey, sumText } from '../../changes/model/snapshot.ts';
+import { showChange } from '../../host/commands/report.ts';
+import { chooseNext, rankChanges } from '../../host/compare/rank.ts';
+import { parseSurvey, sumText } from '../../host/model/snapshot.ts';
 
 export type State = {
   readonly files?: Record<string, string>;

@@ -1,7 +1,6 @@
 // The addresses and ports of a host, and the packets of the cluster that its rules stop. Pure.
 import { isIP } from 'node:net';
-import { ports } from '../../client/ports.ts';
-import { linesOf, type Sections } from '../../client/sections.ts';
+import { linesOf, type Sections } from '../shell/sections.ts';
 import { type Block, type End, findBlocks, listFlows, parseChains } from './blocks.ts';
 
 export type Interface = {
@@ -25,6 +24,8 @@ export type Listener = {
 
 export type NodeEnd = End & { readonly id: string };
 
+type Ports = { readonly http: number; readonly swim: number };
+
 /** For root. */
 export const firewallCommands = {
   addresses: 'ip -o address',
@@ -36,10 +37,10 @@ export const firewallCommands = {
 export const reportLogin = 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0';
 
 /** `sections`: those above, and `sockets` from `ss -Hlntu`. */
-export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[]) {
+export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[], usualPorts: Ports) {
   const interfaces = linesOf(sections, 'addresses').flatMap((line) => interfaceOf(line, sections));
   const listeners = linesOf(sections, 'sockets').flatMap(listenerOf);
-  const own = findOwnEnd(sections, interfaces, nodes);
+  const own = findOwnEnd(sections, interfaces, nodes, usualPorts);
   const blocks = own && readBlocks(sections, interfaces, listeners, { own, peers: nodes });
   return { interfaces, listeners, own, blocks };
 }
@@ -51,9 +52,10 @@ function findOwnEnd(
   sections: Sections,
   interfaces: readonly Interface[],
   peers: readonly NodeEnd[],
+  usualPorts: Ports,
 ): OwnEnd | undefined {
   const [, , address = ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
-  const { port = ports.http, swimPort = ports.swim } = peers[0] ?? {};
+  const { port = usualPorts.http, swimPort = usualPorts.swim } = peers[0] ?? {};
   return [...peers, { address, port, swimPort }].flatMap((end) => {
     const device = interfaces.find((one) => one.address === end.address)?.name;
     return device === undefined || device === 'lo' ? [] : [{ ...end, device }];

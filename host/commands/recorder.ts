@@ -1,6 +1,7 @@
 // `install`, `record` and `uninstall`.
-import { callHost, type Fleet, type Profile, writeInstallCall } from '../host/call.ts';
+
 import { ChangesError, keepExpected } from '../model/error.ts';
+import { callHost, type Fleet, type Profile, writeInstallCall } from '../shell/call.ts';
 import type { Report } from './report.ts';
 
 export type RecorderReport = Report & {
