@@ -2,7 +2,8 @@
 export { type Inquiry, listChanges } from './commands/list.ts';
 export { installRecorder, recordHosts, uninstallRecorder } from './commands/recorder.ts';
 export type { Report } from './commands/report.ts';
-export { revertChange, undoRevert } from './commands/revert.ts';
+export { revertChange } from './commands/revert.ts';
+export { undoRevert } from './commands/undo.ts';
 export { fewestInodes, isFull, largestOf, readRoom, shortShare } from './model/disk-usage.ts';
 export { ChangesError } from './model/error.ts';
 export { quoteText } from './model/mask.ts';

@@ -6,7 +6,8 @@ import { runOverSsh } from '../shell/ssh.ts';
 import { listChanges } from './list.ts';
 import { installRecorder, recordHosts, uninstallRecorder } from './recorder.ts';
 import type { Report } from './report.ts';
-import { revertChange, undoRevert } from './revert.ts';
+import { revertChange } from './revert.ts';
+import { undoRevert } from './undo.ts';
 
 type Options = { readonly unit: string; readonly json?: boolean; readonly node?: string };
 

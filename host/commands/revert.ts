@@ -1,18 +1,18 @@
-// `revert` and `undo`: one change, on one host at a time.
+// `revert`: one change, on one host at a time.
 import { canRevert } from '../compare/rank.ts';
 import { type Finding, listKeys } from '../compare/trace.ts';
 import { quoteWords } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
 import { quoteBytes } from '../model/mask.ts';
 import { readProperty } from '../model/snapshot.ts';
-import { callHost, type Fleet } from '../shell/call.ts';
+import { callHost } from '../shell/call.ts';
 import { examineHosts, type Inquiry } from './list.ts';
 import { formatObject, type Report, showChange } from './report.ts';
 
-const formatRestart = (isNeeded: boolean): string =>
+export const formatRestart = (isNeeded: boolean): string =>
   isNeeded ? 'restart needed' : 'no restart needed';
 
-function requireId(id: string): void {
+export function requireId(id: string): void {
   if (!/^[a-z\d]+-[\da-f]{6}$/.test(id))
     throw new ChangesError(
       'usage',
@@ -129,23 +129,6 @@ export async function revertChange(
       ...listCautions(first),
       `${result} on ${hosts.map(({ host }) => host).join(' ')}`,
       restart,
-    ],
-  };
-}
-
-export async function undoRevert(fleet: Fleet, id: string, host: string): Promise<Report> {
-  requireId(id);
-  const [, object, restart] = (await callHost(fleet, host, quoteWords('undo_change', id))).split(
-    '\t',
-  );
-  const needsRestart = restart === formatRestart(true);
-  return {
-    json: { id, host, changed: object !== undefined, restart_needed: needsRestart },
-    lines: [
-      object
-        ? `undone ${id}: ${object} on ${host} is as it was before the revert`
-        : `undone already, or never taken back: ${id} on ${host}`,
-      formatRestart(needsRestart),
     ],
   };
 }
