@@ -6,7 +6,7 @@ export { revertChange } from './commands/revert.ts';
 export { undoRevert } from './commands/undo.ts';
 export { fewestInodes, isFull, largestOf, readRoom, shortShare } from './model/disk-usage.ts';
 export { ChangesError } from './model/error.ts';
-export { quoteText } from './model/mask.ts';
+export { maskLikelySecrets, quoteText } from './model/mask.ts';
 export { readProperty } from './model/snapshot.ts';
 export { type Block, describeRule, type End, listFlows, policyRule } from './network/blocks.ts';
 export {

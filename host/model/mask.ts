@@ -1,4 +1,8 @@
 // Makes text from a host fit to print.
+import { maskLikelySecrets } from '../../runner/mask/secrets.ts';
+
+export { maskLikelySecrets };
+
 const hidden = '***';
 const secretName =
   /pass|pwd?(?![a-z])|secret|token|credential|bearer|auth(?![_-]mode)|(?<![a-z])(?:pin|psk|dsn|salt|community)(?![a-z])|key|cookie|webhook|licen[sc]e/i;

@@ -1,6 +1,6 @@
 // From a pod's status and its events to facts. Pure functions.
+import { maskLikelySecrets } from '../../../host/index.ts';
 import type { KubernetesEvent, Pod } from '../../client/kubernetes/objects.ts';
-import { withoutSecrets } from '../without-secrets.ts';
 
 export type PodStatus = {
   readonly state:
@@ -44,7 +44,7 @@ export function readPod(name: string, pod: Pod | undefined, around: Around): Pod
   const [state, why] = pod === undefined ? absence(name, around) : stateOf(pod, around);
   return {
     state,
-    why: withoutSecrets(why),
+    why: maskLikelySecrets(why),
     host: pod?.spec.nodeName || null,
     memoryLimit: own(pod?.spec.containers)?.resources.limits['memory'] ?? null,
     upMs: since ? around.now - Date.parse(since) : null,

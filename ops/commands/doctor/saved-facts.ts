@@ -1,5 +1,5 @@
 // Saves all that an examination has collected, and examines it again later without a cluster.
-import { withoutSecrets } from '../../checks/without-secrets.ts';
+import { maskLikelySecrets } from '../../../host/index.ts';
 import { examineCluster, type Request, type Source } from './examine.ts';
 import type { Facts } from './facts.ts';
 import { printableReport } from './report.ts';
@@ -41,7 +41,7 @@ export function tapSource(source: Source, request: Request) {
 
 /** A replacer for `JSON.stringify`. A secret may stand where a path belongs, but certificates are public. */
 export function hideSecrets(key: string, value: unknown): unknown {
-  return typeof value === 'string' && key !== 'pem' ? withoutSecrets(value) : value;
+  return typeof value === 'string' && key !== 'pem' ? maskLikelySecrets(value) : value;
 }
 
 /**

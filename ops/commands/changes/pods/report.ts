@@ -1,6 +1,5 @@
 // Ranks the changes, and words the answer. Pure functions.
-import { quoteText } from '../../../../host/index.ts';
-import { withoutSecrets } from '../../../checks/without-secrets.ts';
+import { maskLikelySecrets, quoteText } from '../../../../host/index.ts';
 import { hideAssignments } from './diff.ts';
 import { type Facts, type PodChange, ties } from './facts.ts';
 import { findSourceChanges } from './sources.ts';
@@ -81,5 +80,5 @@ function giveAdvice(first: PodChange | undefined): string {
 }
 
 function showText(text: string): string {
-  return quoteText(withoutSecrets(text));
+  return quoteText(maskLikelySecrets(text));
 }

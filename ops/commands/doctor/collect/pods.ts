@@ -1,8 +1,8 @@
 // Collects the facts of a cluster on Kubernetes: from its API, and from the nodes that run.
 
+import { maskLikelySecrets } from '../../../../host/index.ts';
 import { closedPorts } from '../../../checks/pods/network-policy.ts';
 import { readPod } from '../../../checks/pods/read-pod.ts';
-import { withoutSecrets } from '../../../checks/without-secrets.ts';
 import { describeReason } from '../../../cli/failure.ts';
 import { podTarget, type StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
 import { parseMark } from '../../../client/maintenance/mark.ts';
@@ -66,7 +66,7 @@ export async function collectPods(
       pod: {
         ...facts,
         // Without the lines of the configuration that a syntax error quotes.
-        log: withoutSecrets(log ?? '')
+        log: maskLikelySecrets(log ?? '')
           .split('\n')
           .filter((line) => !/^\s*(\d+: |$)/.test(line)),
         unreached: typeof unreached === 'string' ? [] : unreached,

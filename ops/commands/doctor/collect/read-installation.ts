@@ -1,7 +1,6 @@
 // From the output of a host's commands to the facts of its program and configuration. Pure functions.
 
-import { linesOf, type Sections } from '../../../../host/index.ts';
-import { withoutSecrets } from '../../../checks/without-secrets.ts';
+import { linesOf, maskLikelySecrets, type Sections } from '../../../../host/index.ts';
 import type { Configuration, Program } from '../facts.ts';
 import { readCertificate } from './certificate.ts';
 import { readUnit } from './read-service.ts';
@@ -52,7 +51,7 @@ export function readConfiguration(
   return {
     path: config,
     settings,
-    refusal: refusal === undefined ? null : withoutSecrets(refusal.slice('engram: '.length)),
+    refusal: refusal === undefined ? null : maskLikelySecrets(refusal.slice('engram: '.length)),
     secretChecksum: linesOf(sections, 'secret')[0]?.slice(0, 8) ?? null,
     keysChecksum: keys?.slice(0, 8) ?? null,
     keyNames: names.flatMap((line) => /: *"(.*)"$/.exec(line)?.[1] ?? []),

@@ -1,7 +1,6 @@
 // From what systemd and its journal say to the facts of a service. Pure functions.
 
-import { linesOf, type Sections } from '../../../../host/index.ts';
-import { withoutSecrets } from '../../../checks/without-secrets.ts';
+import { linesOf, maskLikelySecrets, type Sections } from '../../../../host/index.ts';
 import type { Exit, Service } from '../facts.ts';
 import { readDirectives, readReachedLimits } from './directives.ts';
 
@@ -53,7 +52,7 @@ export function readService(sections: Sections, now: number): Service | null {
       tasks: limit('TasksMax'),
       cpus: quota === undefined ? null : Number(quota) / (quotaUnit === 'ms' ? 1_000 : 1),
     },
-    directives: readDirectives(sections, withoutSecrets),
+    directives: readDirectives(sections, maskLikelySecrets),
     reached: readReachedLimits(sections, limit('LimitNOFILESoft')),
     overrides: (unit['DropInPaths'] ?? '').split(' ').filter((path) => path !== ''),
   };
@@ -123,12 +122,12 @@ function errorIn(text: string): string | null {
       text,
     );
   const error = reason ?? plain?.[1] ?? plain?.[2];
-  return error === undefined ? null : withoutSecrets(error).slice(0, 400);
+  return error === undefined ? null : maskLikelySecrets(error).slice(0, 400);
 }
 
 /** The log without the lines of the configuration that a syntax error quotes. */
 export function readLog(sections: Sections): readonly string[] {
   return entriesOf(linesOf(sections, 'log'))
     .filter(({ text }) => !/^\s*\d+: /.test(text))
-    .map(({ at, text }) => `${new Date(at).toISOString()} ${withoutSecrets(text)}`);
+    .map(({ at, text }) => `${new Date(at).toISOString()} ${maskLikelySecrets(text)}`);
 }
