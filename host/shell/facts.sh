@@ -8,6 +8,10 @@ newline='
 '
 watched='^/(etc|usr/local|run/systemd|var/spool/cron)/'
 settings='[.](conf|cnf|cfg|toml|ya?ml|json|ini|env|properties)$'
+# Copies that editors, people and package managers leave behind: db.toml.2024, default~, default.dpkg-old.
+copies="${settings%?}[._-][^/]*\$|(~|[.](bak|orig|old|save|swp|(dpkg|ucf)-[a-z]+|rpm(new|save)))\$"
+# Names of files that hold secrets, in lower case: cluster-secret, api_keys.json, node.pem.
+secrets='(secret|shadow|passw[o]|credential|token|[._/-]keys?([._-]|$))[^/]*$|[.](pem|crt|p12|jks|keytab)$'
 
 tag() { sed "/^\$/d; s/^/$1$tab/"; }
 print_lines() { printf '%s\n' "$@"; }
@@ -16,30 +20,111 @@ read_property() { print_lines "$shown" | sed -nE "s/^($1)=//p"; }
 pick_paths() { grep -oE "(^|[[:space:]=\"'])[-+!]?/[[:alnum:]_.@+-][[:alnum:]_.@+/-]*" | sed 's,^[^/]*,,; s,/*$,,'; }
 add_targets() { { print_lines "$1"; print_lines "$1" | with_lines readlink -m --; } | grep -vE '^(/(dev|proc|sys)/|$)' | sort -u; }
 
+# Prints a pattern for the lines of `ss -p` that belong to any process of the service, such as pid=(71|72),
+match_processes() {
+  members=$(systemctl show "$UNIT.service" -p ControlGroup --value)
+  {
+    systemctl show "$UNIT.service" -p MainPID --value
+    [ -z "$members" ] || find "/sys/fs/cgroup$members" -name cgroup.procs -exec cat {} + 2>/dev/null
+  } | paste -sd '|' | sed 's/.*/pid=(&),/'
+}
+
 # The command gets the service's TCP addresses in LISTEN.
 is_healthy() {
   systemctl -q is-active "$UNIT.service" || return
-  main=$(systemctl show "$UNIT.service" -p MainPID --value)
-  LISTEN=$(ss -Hlntp | awk -v own="pid=$main," 'index($0, own) { sub(/^(0.0.0.0|\*|\[::\]):/, "localhost:", $4); print $4 }') \
+  LISTEN=$(ss -Hlntp | awk -v own="$(match_processes)" '$0 ~ own { sub(/^(0.0.0.0|\*|\[::\]):/, "localhost:", $4); print $4 }') \
     timeout 3 sh -c "$HEALTHY" >/dev/null 2>&1
+}
+
+# Prints the facts of one kind from all records.
+recall_facts() { cat "$STORE"/records/*/facts | sed -n "s/^$1$tab//p" | sort -u; }
+
+# Reads paths, and keeps the text files, except for keys and certificates.
+keep_plain_texts() {
+  grep -viE "$secrets" | with_lines grep -D skip -d skip -Il '' | with_lines grep -L -e '-----BEGIN '
+}
+
+# The settings that the process names on its command line, which a wrapper hides from the unit. A service that is down has those of its records.
+list_arguments() {
+  tr '\0' ' ' <"/proc/$(read_property MainPID)/cmdline" | pick_paths | grep -E "^/etc/|$settings" | keep_plain_texts
+  [ "$(read_property SubState)" = running ] || recall_facts argument
+}
+
+# find_own_folder ETC: ETC/nginx for nginx, and ETC/postgresql/15/main for postgresql@15-main, whose neighbours are other instances.
+find_own_folder() {
+  folder=$1/${UNIT%%@*}
+  # Whoever names a part of the folder has said what counts in it.
+  [ -d "$folder" ] && ! print_lines "$CONFIG" | grep -qF "$folder/" || return 0
+  case $UNIT in *@*) ;; *) print_lines "$folder"; return ;; esac
+  instance=${UNIT#*@}
+  for part in "$folder/$instance" "$folder/$(print_lines "$instance" | tr - /)" "$folder/$instance".*; do
+    [ ! -e "$part" ] || { print_lines "$part"; return; }
+  done
+  print_lines "$folder"
+}
+
+# The settings below a folder, whatever they are called, and the small files that a record has there and that are gone.
+list_folder_settings() {
+  below=$(find "$1/" -maxdepth 6 '(' -name .git -o -name "*[$tab$newline]*" ')' -prune -o ! -type d -print | sort | head -n 2000)
+  print_lines "$below" | grep -E "$settings"
+  {
+    print_lines "$below" | grep -vE "^\$|$settings" | keep_plain_texts
+    find "$1/" -maxdepth 6 -type f -empty ! -name "*[$tab$newline]*" | head -n 200
+    recall_facts file | awk -F '\t' -v folder="$1/" 'index($1, folder) == 1 && $8 != "" { print $1 }' |
+      while read -r path; do [ -e "$path" ] || print_lines "$path"; done
+  } | grep -viE "$copies|$secrets"
+}
+
+# Reads paths of settings, and prints what they include: `include sites/*;`, `include_dir = 'conf.d'`, `!includedir /etc/mysql/conf.d/`.
+list_included() {
+  with_lines grep -D skip -HIiE '^[[:space:]]*[!.@]?include(_?dir|_if_exists|_?optional)?[[:space:]=:]' |
+    sed -nE "s,^([^:]*)/[^/:]*:[[:space:]]*[^[:space:]=:]+[[:space:]=:]+[\"']?([^[:space:]\"';#]+).*,\\1$tab\\2,p" |
+    while IFS=$tab read -r folder pattern; do
+      case $pattern in /*) ;; *) pattern=$folder/$pattern ;; esac
+      for path in $pattern; do
+        if [ -d "$path" ]; then print_lines "${path%/}"/* | grep -E "$settings"; else print_lines "$path"; fi
+      done
+    done | with_lines realpath -ms -- | grep -vE '^/(dev|proc|sys)/' | head -n 500 | keep_plain_texts
+}
+
+# Reads paths of settings, and prints the paths that their lines name.
+list_named_paths() {
+  with_lines grep -D skip -hIvE '^[[:space:]]*([#;]|Documentation|Description|[A-Za-z]*Paths=)' | pick_paths
+}
+
+# Prints the service's own settings. $1: those of its command line. $2: its data folders.
+list_settings() {
+  own=$(
+    read_property 'FragmentPath|DropInPaths|EnvironmentFiles' | pick_paths
+    read_property ExecStart | pick_paths | grep -E "^/etc/|$settings"
+    print_lines "$1"
+    print_lines "$CONFIG" "$(find_own_folder /etc)" | while read -r path; do
+      if [ -d "$path" ]; then list_folder_settings "$path"; else print_lines "$path"; fi
+    done
+  )
+  for _ in 1 2 3; do
+    own=$(print_lines "$own" "$(print_lines "$own" | list_included)" | grep . | sort -u)
+  done
+  print_lines "$own"
+  # A server may write settings into its data folder, as PostgreSQL does for ALTER SYSTEM.
+  print_lines "$2" "$(print_lines "$own" | list_named_paths)" | grep . | sort -u | while read -r folder; do
+    for path in "$folder"/*.auto.conf; do [ ! -f "$path" ] || print_lines "$path"; done
+  done
 }
 
 # What each path is to the service. $1: paths that it used earlier.
 print_roles() {
   program=$(read_property ExecStart | pick_paths | head -n 1)
-  config=$(
-    read_property 'FragmentPath|DropInPaths|EnvironmentFiles' | pick_paths
-    read_property ExecStart | pick_paths | grep -E "^/etc/|$settings"
-    print_lines "$CONFIG" | while read -r path; do
-      if [ -d "$path" ]; then find "$path/" -maxdepth 2 ! -type d | grep -E "$settings"; else print_lines "$path"; fi
-    done
-  )
-  uses=$(print_lines "$config" | with_lines grep -D skip -hIvE '^[[:space:]]*([#;]|Documentation|Description|[A-Za-z]*Paths=)' | pick_paths)
+  data=${DATA:-$(read_property StateDirectory | tr ' ' '\n' | sed 's,^.,/var/lib/&,')}
+  arguments=$(list_arguments | sort -u)
+  config=$(list_settings "$arguments" "$data")
+  uses=$(print_lines "$config" | list_named_paths)
+  print_lines "$arguments" | tag argument
   add_targets "$config$newline$(print_lines "$uses" | grep -E "^/etc/.*$settings")" | tag config
   add_targets "$program" | tag program
   add_targets "$uses" | tag uses
-  add_targets "${DATA:-$(read_property StateDirectory | tr ' ' '\n' | sed 's,^.,/var/lib/&,')}" | tag data
-  grep -hE '^(Exec|[0-9*@])' /etc/systemd/system/*.service /etc/cron.d/* | pick_paths | grep '[.]sh$' | tag job
+  add_targets "$data" | tag data
+  grep -hE '^(Exec|[0-9*@])' /etc/systemd/system/*.service /etc/cron.d/* | pick_paths | grep '[.]sh$' | grep -v /runbook-changes/ | tag job
   print_lines "$1" | tag earlier
 }
 
@@ -105,9 +190,9 @@ print_process() {
     (NR - 1) in name { print "limit\t" name[NR - 1], $2, $3 }' "/proc/$pid/limits"
   group=/sys/fs/cgroup$(read_property ControlGroup)
   grep -H . "$group/memory.max" "$group/memory.high" "$group/cpu.max" "$group/pids.max" | tag cgroup
-  ss -Hantup | awk -v own="pid=$pid," '{ name = $7; sub(/^[^"]*"/, "", name); sub(/".*/, "", name) }
-    $2 ~ /LISTEN|UNCONN/ { print (index($0, own) ? "port" : "listener") "\t" $1, $5, name }
-    $2 == "ESTAB" && index($0, own) { sub(/:[0-9]+$/, "", $6); gsub(/\[(::ffff:)?|\]/, "", $6); print "peer\t" $6 }' | sort -u | head -n 1000
+  ss -Hantup | awk -v own="$(match_processes)" '{ name = $7; sub(/^[^"]*"/, "", name); sub(/".*/, "", name) }
+    $2 ~ /LISTEN|UNCONN/ { print ($0 ~ own ? "port" : "listener") "\t" $1, $5, name }
+    $2 == "ESTAB" && $0 ~ own { sub(/:[0-9]+$/, "", $6); gsub(/\[(::ffff:)?|\]/, "", $6); print "peer\t" $6 }' | sort -u | head -n 1000
 }
 
 # Tools that a host lacks, and files that vanish meanwhile, only leave facts out.
@@ -136,9 +221,15 @@ print_facts() {
 } 2>/dev/null
 
 # Reads facts, and prints the lines of their text files, up to 16 MB. Keys and other programs' private files are left out.
+# A unit, a script or a *.conf that everybody may read holds no secret, even if it is named after one. See compare/secrets.ts.
 print_texts() {
-  awk -F '\t' '$1 == "config" { own[$2] = 1 }
-    $1 != "file" || $9 == "" || tolower($2) ~ /(secret|shadow|passw[o]|credential|token|[._\/-]keys?([._-]|$))[^\/]*$|[.](pem|crt|p12|jks|keytab)$/ { next }
+  awk -F '\t' -v secrets="$secrets" '
+    function is_script(path,  first) { getline first <path; close(path); return path ~ /[.]sh$/ || first ~ /^#!/ }
+    function is_ordinary(path, mode) {
+      return path ~ /\/systemd\/.*[.](service|socket|timer|path|mount|slice|target)$/ || (path ~ /[.]conf$/ && mode ~ /[4-7]$/) || is_script(path)
+    }
+    $1 == "config" { own[$2] = 1 }
+    $1 != "file" || $9 == "" || (tolower($2) ~ secrets && !is_ordinary($2, $4)) { next }
     ($4 ~ /[4-7]$/ || own[$2] || $2 ~ /\/(cron|systemd|sysctl)/) && (total += $9) < 16000000 { print $2 }' |
     with_lines grep -L -e 'PRIVATE KEY' | with_lines grep -IHZ '' | tr '\0' '\t' | tag text
 } 2>/dev/null
