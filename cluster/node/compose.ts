@@ -26,6 +26,7 @@ import type { ForcedMode } from './membership/forced-mode.ts';
 import { Initializer } from './membership/initialize.ts';
 import { NodeStatus } from './membership/node-status.ts';
 import { Peers } from './membership/peers.ts';
+import { logUnreachablePeers } from './membership/unreachable-log.ts';
 import { Upgrade } from './membership/upgrade.ts';
 import type { NodeIo } from './node-io.ts';
 import type { NodeParts } from './parts.ts';
@@ -169,7 +170,7 @@ function composeReplySeal({ security, fence }: ComposeNeeds): ReplySeal {
 
 function composeClient(needs: ComposeNeeds): PeerCalls {
   const { config, addresses, security, fence, clusterFence, faults, edges } = needs;
-  return edges.callPeers({
+  const client = edges.callPeers({
     nodeId: config.nodeId,
     clusterEpoch: () => epochOfRequest(fence.own),
     cluster: () => clusterFence.own,
@@ -179,6 +180,7 @@ function composeClient(needs: ComposeNeeds): PeerCalls {
     serverName: config.tls?.serverName,
     wrong: faults,
   });
+  return logUnreachablePeers(client, needs);
 }
 
 function composeCondition(

@@ -43,6 +43,16 @@ export class PeerError extends Error {
   }
 }
 
+/** The cause of a `PeerError` if the deadline of the call has passed. */
+export class PeerTimeout extends Error {
+  constructor(deadlineMs: number) {
+    super(`the deadline of ${Math.round(deadlineMs)} ms passed`);
+  }
+}
+
+/** The cause of a `PeerError` if this node has closed the connection itself. */
+export class PeerForgotten extends Error {}
+
 /**
  * A connection that was idle for longer is not reused, milliseconds: shorter than the peer keeps it (30 s), and longer
  * than the intervals of most tasks (10 s), which would otherwise open new ones every time.
@@ -91,7 +101,7 @@ export class PeerClient {
       deadlineMs: call.deadlineMs,
       perform: () => this.#exchange(call),
       late: (sent) => {
-        const reason = new Error(`the deadline of ${Math.round(call.deadlineMs)} ms passed`);
+        const reason = new PeerTimeout(call.deadlineMs);
         return new PeerError(`No answer to ${sentenceOf(call)}: ${reason.message}.`, sent, reason);
       },
     });
@@ -101,7 +111,7 @@ export class PeerClient {
     return await new Promise((resolve, reject) => {
       const connection = this.#connection(call);
       const timer = setTimeout(
-        () => connection.end(new Error(`the deadline of ${Math.round(call.deadlineMs)} ms passed`)),
+        () => connection.end(new PeerTimeout(call.deadlineMs)),
         call.deadlineMs,
       );
       const fail = (cause: unknown, sent: boolean): void => {
@@ -122,7 +132,7 @@ export class PeerClient {
 
   /** Closes all connections to a peer: after a partition, old ones wait for TCP's back-off, new ones work at once. */
   forget(base: string): void {
-    const ended = new Error('the peer is gone');
+    const ended = new PeerForgotten('the peer is gone');
     for (const lane of this.#lanes.get(base)?.values() ?? [])
       for (const connection of lane) connection.end(ended);
     this.#lanes.delete(base);
