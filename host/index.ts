@@ -6,7 +6,7 @@ export { revertChange } from './commands/revert.ts';
 export { undoRevert } from './commands/undo.ts';
 export { fewestInodes, isFull, largestOf, readRoom, shortShare } from './model/disk-usage.ts';
 export { ChangesError } from './model/error.ts';
-export { maskLikelySecrets, quoteText } from './model/mask.ts';
+export { isSecretName, maskLikelySecrets, quoteText, secretMarker } from './model/mask.ts';
 export { readProperty } from './model/snapshot.ts';
 export { type Block, describeRule, type End, listFlows, policyRule } from './network/blocks.ts';
 export {
@@ -21,6 +21,7 @@ export {
 export { findRoute, type Route, readWay } from './network/routes.ts';
 export { findLimiter, type Limiter, slowMs } from './network/shaping.ts';
 export { type Fleet, type Profile, unsupportedCode } from './shell/call.ts';
+export { type Inspected, type Inspection, inspectHosts } from './shell/inspect.ts';
 export {
   linesOf,
   readSections,

@@ -1,61 +1,34 @@
 // Makes text from a host fit to print.
-import { maskLikelySecrets } from '../../runner/mask/secrets.ts';
+import { maskSettingLine, secretMarker, systemPath, unquote } from '../../runner/mask/secrets.ts';
 
-export { maskLikelySecrets };
+export {
+  isSecretName,
+  maskLikelySecrets,
+  maskSettingLine as maskLine,
+  secretMarker,
+} from '../../runner/mask/secrets.ts';
 
-const hidden = '***';
-const secretName =
-  /pass|pwd?(?![a-z])|secret|token|credential|bearer|auth(?![_-]mode)|(?<![a-z])(?:pin|psk|dsn|salt|community)(?![a-z])|key|cookie|webhook|licen[sc]e/i;
-const systemPath = /^-?\/(?:etc|usr|var|opt|srv|run|mnt|tmp|s?bin|lib|dev|home)(?:\/[\w.@+*-]*)*$/;
+/** `30s`, `512M`, `true` or `10.0.0.1:80`. */
 const plainValue =
   /^(?:[-*/,]*\d{0,5}(?:[KMGT%smhd]|ms|min)?|true|false|yes|no|on|off|\d+(?:\.\d+){3}(?:[:/]\d+)?)$/;
+/** `systemctl`, `accept` or `[Service]`. */
 const plainWord =
   /^(?:root|systemctl|start|restart|stop|reload|p?kill|rm|find|chmod|chown|ip|route|add|replace|tcp|udp|dport|accept|drop|\[[A-Za-z]{1,12}\])$/;
-
-const unquote = (word: string): string => word.replace(/^["']+|["',;:]+$/g, '');
-
-function maskTokens(text: string): string {
-  return text
-    .replace(
-      /\b([a-z][a-z\d+]{1,20}:\/\/)(\S*@)?([^\s/?#"']*)([^\s"',]*)/gi,
-      (_, scheme, user, host, rest) =>
-        `${scheme}${user ? `${hidden}@` : ''}${host}${rest.length > 1 ? `/${hidden}` : rest}`,
-    )
-    .replace(/[\w.-]{1,64}:[^\s@/]+@/g, `${hidden}@`)
-    .replace(/\$\w{1,2}\$\S+/g, hidden)
-    .replace(/[A-Za-z\d+]{16,}|[\da-f]{8}-[\da-f-]{27}/g, (word) =>
-      /\d/.test(word) || word.length > 31 ? hidden : word,
-    );
-}
-
-/** For the service's own settings and log: hides all that follows the name of a secret, and what looks like one. */
-export function maskLine(line: string): string {
-  const named =
-    /(?<![\w./-])(?:([\w.-]+)\\?["']?\s*[=:]\s*|(--[\w-]+|^\s*[\w.-]+|bearer|password|token)\s+|(-[pua](?![\w-]*=)|--user[ =]|Basic ))(?=\s*(\S+))/gi;
-  for (const { 0: whole, 1: name, 2: word, 3: option, 4: value = '', index } of line.matchAll(
-    named,
-  )) {
-    const isSecret =
-      option !== undefined ||
-      /^--user$/.test(name ?? word ?? '') ||
-      secretName.test(name ?? word ?? '');
-    if (isSecret && !/^(?:true|false)$/.test(unquote(value)) && !systemPath.test(unquote(value)))
-      return maskTokens(line.slice(0, index + whole.length)) + hidden;
-  }
-  return maskTokens(line);
-}
 
 /** In another program's file anything may be a secret, so only names of settings, small numbers and paths are shown. */
 export function maskForeignLine(line: string, unit: string): string {
   const [, name = '', rest = ''] =
     /^((?:export |Environment="?)?[A-Za-z_][\w.-]*(?:\s*=\s*|: +)(?=[^=]))?(.*)$/s.exec(
-      maskLine(line.trim()),
+      maskSettingLine(line.trim()),
     ) ?? [];
   const isPlain = (word: string) =>
     word === unit || [systemPath, plainValue, plainWord].some((pattern) => pattern.test(word));
-  const words = rest.split(/\s+/).map((word) => (isPlain(unquote(word)) ? word : hidden));
-  if (name === '' && words.length === 1 && /^\d+$/.test(rest)) return hidden;
-  return name + words.filter((word, at) => word !== hidden || words[at - 1] !== hidden).join(' ');
+  const words = rest.split(/\s+/).map((word) => (isPlain(unquote(word)) ? word : secretMarker));
+  if (name === '' && words.length === 1 && /^\d+$/.test(rest)) return secretMarker;
+  return (
+    name +
+    words.filter((word, at) => word !== secretMarker || words[at - 1] !== secretMarker).join(' ')
+  );
 }
 
 export function isSecretPath(path: string): boolean {

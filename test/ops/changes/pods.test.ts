@@ -190,7 +190,7 @@ test('no secret of a variable, an argument, a note, a file or the log is printed
   world.replacePod(0, crashing);
   world.log = 'Error: refused password=hunter2';
   const all = JSON.stringify(await world.list());
-  expect(all).toContain('env.SMTP.value: [hidden]');
+  expect(all).toContain('env.SMTP.value: [masked]');
   expect(all).not.toContain('hunter2');
 });
 

@@ -73,5 +73,5 @@ test('a bundle has no secret that stands in the place of a path', async () => {
   await ops.run(['doctor', '--nodes', url, '--bundle', bundle]);
   const written = await readFile(bundle, 'utf8');
   expect(written).not.toContain(secret);
-  expect(written).toContain('open [hidden]');
+  expect(written).toContain('open [masked]');
 });

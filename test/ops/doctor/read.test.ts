@@ -53,7 +53,7 @@ test('the log has neither a secret that the node quotes, nor lines of its config
     '1.0 engram[5]: 12:  # was hunter2',
   ];
   expect(readLog(sections({ log }))).toEqual([
-    '1970-01-01T00:00:01.000Z engram: Cannot read `[hidden]`',
+    '1970-01-01T00:00:01.000Z engram: Cannot read `[masked]`',
   ]);
 });
 

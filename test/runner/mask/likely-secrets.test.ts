@@ -1,25 +1,59 @@
 // Without a list of secrets, a value is masked for the name before it or for its form.
 import { expect, test } from 'vitest';
-import { maskLikelySecrets } from '../../../runner/mask/secrets.ts';
+import { maskLikelySecrets, maskSettingLine } from '../../../runner/mask/secrets.ts';
 
-test.each([
+const secrets = [
+  ['password=#', 'hunter2'],
   ['DB_PASSWORD=#', 'hunter22'],
   ['"api_key": #', '"a hunter22"'],
   ['cluster_secret = #', '"hunter22"'],
   ['Authorization: Bearer #', 'hunter22'],
-  ['postgres://app:#@db/x', 'hunter22'],
+  ['Authorization: Bearer #', 'abc.def-123'],
+  ['postgres://#@db', 'app:hunter22'],
+  ['https://#@git.example', 'hunter22'],
+  ['open #', 'engram_key_abc123'],
+  ['open #', `engram_key_${'aB'.repeat(12)}_${'c'.repeat(32)}`],
+  ['open #', 'ab'.repeat(32)],
+  ['open #', 'qXzRtkPwmNvbLsJhgFdcYtrWqpZxKmnB'],
+  ['open #', 'bm90IGEgcmVhbCBr+XksIG9ubHkgYSB0'],
+  ['session=#', '0a1b2c3d4e5f6a7b8c9d0e1f'],
+  ['open #', 'glpat-abcdefghij-klmnopqrst'],
   ['client --token #', 'hunter22'],
   ['key #', 'Zk3_hunter22-Q9xLw7TbV1mN8pRs4YcH6jD0'],
   ['key #', 'bm90IGEgcmVhbCBrZXksIG9ubHkgYSB0ZXN0IQ=='],
   ['sum #', '0123456789abcdef'.repeat(2)],
   ['#', '-----BEGIN PRIVATE KEY-----\nhunter22\n-----END PRIVATE KEY-----'],
-])('in %j, only %j is masked, every time', (line, secret) => {
+] as const;
+
+test.each(secrets)('in %j, both functions hide %j', (line, secret) => {
+  for (const mask of [maskLikelySecrets, maskSettingLine]) {
+    const masked = mask(line.replace('#', secret));
+    expect(masked).toContain('[masked]');
+    for (const part of secret.match(/\w{3,}/g) ?? []) expect(masked).not.toContain(part);
+    expect(mask(masked)).toBe(masked);
+  }
+});
+
+test.each(secrets)('in %j, only %j is masked, every time', (line, secret) => {
   const text = `${line}\n${line}`;
   expect(maskLikelySecrets(text.replaceAll('#', secret))).toBe(text.replaceAll('#', '[masked]'));
 });
 
 test.each([
   'tls_key = "/etc/db/node.key"',
+  '/etc/x/cluster-secret',
+  '/etc/x/cluster-secret: too short',
+  'secret_file = "/etc/x"',
+  'the cluster secret is too short',
+  'secret file /etc/x: permission denied',
+  'Cannot read the cluster secret: permission denied',
+  "Cannot read the cluster secret: EACCES: permission denied, open '/etc/x'",
+  'api_key_path, tls_key_file, api_key_sha256 and API_KEY_HEADER',
+  'require_token = true',
+  'db-2.eu-central-1.storage.internal.example.com:7432',
+  'PrometheusTSDBCompactionsFailingOften',
+  'ExecMainStartTimestampMonotonic=1234567890',
+  '='.repeat(40),
   'Bearer $KEY',
   'client --password --verbose',
   'ReplicationFallsBehindOnMoreThanOneNode',
@@ -27,4 +61,14 @@ test.each([
   '/var/lib/db/data/snapshots/snap_20260105T031200Z',
 ])('%j is not masked', (text) => {
   expect(maskLikelySecrets(text)).toBe(text);
+});
+
+test.each([
+  ['password = two words', 'password = [masked]'],
+  ['mysql -phunter2 db', 'mysql -p[masked]'],
+  ['url = "https://chat.example/hunter2"', 'url = "https://chat.example/[masked]"'],
+  ['secret_file = "/etc/x"', 'secret_file = "/etc/x"'],
+  ['auth_mode = "none"', 'auth_mode = "none"'],
+])('the setting %j is shown as %j', (line, shown) => {
+  expect(maskSettingLine(line)).toBe(shown);
 });

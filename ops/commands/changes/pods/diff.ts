@@ -1,9 +1,9 @@
 // Differences between templates and between files, without secrets. Pure functions.
+import { isSecretName, secretMarker } from '../../../../host/index.ts';
 import { listChanges } from '../../../client/edit/lines.ts';
 
 type Field = { readonly path: readonly string[]; readonly value: string };
 
-const secretName = /secret|pass|pwd?\b|token|key|credential|auth(?!_mode)|salt|pin\b|dsn/i;
 const filePath = /^"?(\/[a-z0-9_.-]+){2,}"?$/;
 const plainValue = /^"?(true|false|\d{1,5}[a-zA-Z]{0,3})"?$/;
 
@@ -45,7 +45,7 @@ function showField({ path, value }: Field): string {
       /^(ENGRAM_|NODE_OPTIONS$)/.test(parent),
     );
   if (/^(annotations|options|volumeAttributes)$/.test(parent)) return showValue(key, value, false);
-  if (!/^(command|args)$/.test(parent)) return value.replace(/\?.*/s, '?[hidden]');
+  if (!/^(command|args)$/.test(parent)) return value.replace(/\?.*/s, `?${secretMarker}`);
   // Any word may be the value of the option before it.
   const option = /^--[a-z-]+(=|$)/.exec(value)?.[0] ?? '';
   return option + showValue(option || 'secret', value.slice(option.length), false);
@@ -54,7 +54,7 @@ function showField({ path, value }: Field): string {
 /** `isOwn`: a setting of the node, whose name tells whether it is secret. Those of other programs may not. */
 function showValue(name: string, value: string, isOwn: boolean): string {
   if (value === '' || filePath.test(value)) return value;
-  return !secretName.test(name) && (isOwn || plainValue.test(value)) ? value : '[hidden]';
+  return !isSecretName(name) && (isOwn || plainValue.test(value)) ? value : secretMarker;
 }
 
 export function compareFiles(

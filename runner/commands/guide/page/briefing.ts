@@ -1,5 +1,6 @@
 // What somebody has to know before agreeing to a step, in `guide` and in `approve`.
 
+import { secretMarker } from '../../../mask/secrets.ts';
 import { escapeControls } from '../../../model/escape-controls.ts';
 import type { Step } from '../../../model/runbook.ts';
 import type { ShellParts } from '../../../model/shell-parts.ts';
@@ -76,6 +77,6 @@ const secretName =
 /** For variables that the page does not declare: nobody had a reason to list them as secrets. */
 export function hideLikelySecret(name: string, value: string): string {
   if (value === '' || value.startsWith('[secret')) return value;
-  if (name !== 'PWD' && secretName.test(name)) return '[hidden]';
-  return value.replaceAll(/(?<=:\/\/[^\s/:@]*:)(?!\[secret)[^\s/@]+(?=@)/g, '[hidden]');
+  if (name !== 'PWD' && secretName.test(name)) return secretMarker;
+  return value.replaceAll(/(?<=:\/\/[^\s/:@]*:)(?!\[secret)[^\s/@]+(?=@)/g, secretMarker);
 }
