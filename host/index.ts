@@ -21,7 +21,6 @@ export {
 export { findRoute, type Route, readWay } from './network/routes.ts';
 export { findLimiter, type Limiter, slowMs } from './network/shaping.ts';
 export { type Fleet, type Profile, unsupportedCode } from './shell/call.ts';
-export { type Inspected, type Inspection, inspectHosts } from './shell/inspect.ts';
 export {
   linesOf,
   readSections,
