@@ -3,7 +3,7 @@ import { ApiError, type ErrorCode } from '../errors.ts';
 import type { ErrorEnvelope } from './error.ts';
 
 /** Per code: what it means in general, and what to do unless the error knows better. */
-const advice: Readonly<Record<ErrorCode, readonly [context: string, guidance: string]>> = {
+export const advice: Readonly<Record<ErrorCode, readonly [context: string, guidance: string]>> = {
   INVALID_MEMORY_INPUT: [
     'A value in the path, the query or a header is outside what the operation accepts.',
     'Correct the value and send the request again.',
@@ -65,7 +65,7 @@ const advice: Readonly<Record<ErrorCode, readonly [context: string, guidance: st
   ],
 };
 
-const documentation = {
+export const documentation = {
   api_guide: '/docs/api',
   memory_concepts: '/docs/memory-systems',
   examples: '/docs/examples',

@@ -20,6 +20,7 @@ import { createDispatch, type Dispatch, type DispatchDeps, type Finished } from 
 import { Guard } from './guard.ts';
 import { createInternalHandler, requireMember } from './peer-requests.ts';
 import { route } from './route.ts';
+import { apiGuideRoute } from './routes/api-guide.ts';
 import { backupRoutes } from './routes/backup.ts';
 import { compatibilityRoutes } from './routes/compatibility.ts';
 import { rebalanceCompatibilityRoutes } from './routes/compatibility-rebalance.ts';
@@ -84,6 +85,7 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
       ...compatibilityRoutes({ ...parts, currentMetrics }),
       ...configurationRoutes(parts),
       ...upgradeRoutes(parts),
+      apiGuideRoute(),
       route(endpoints.getClients, () => ({ body: clients.list() })),
     ],
     guard: new Guard({

@@ -46,6 +46,8 @@ function common(): string {
 
 ### Errors
 
+Every node explains all codes at \`/docs/api\`, which needs no key. The code is the anchor, as in \`/docs/api#RATE_LIMITED\`.
+
 Any operation may respond with these:
 
 | Code | Status |
