@@ -175,3 +175,15 @@ test('a connection that never begins its handshake does not keep a node from sto
   expect(await cluster.node(2).end('SIGTERM')).toBe(0);
   await cluster.node(2).start();
 });
+
+test('nodes log why they cannot reach one whose certificate is for another address', async () => {
+  const [watcher, wrong] = [cluster.node(0), cluster.node(2)];
+  await wrong.end('SIGTERM');
+  const config = await readFile(wrong.configPath, 'utf8');
+  const fileOf = ({ url }: { readonly url: string }) => `/${new URL(url).hostname}.`;
+  await writeFile(wrong.configPath, config.replaceAll(fileOf(wrong), fileOf(watcher)));
+  await wrong.start();
+  await expect
+    .poll(() => watcher.log + cluster.node(1).log, { timeout: 30_000 })
+    .toMatch(/"peer-unreachable".*"member":"node-3".*"code":"ERR_TLS_CERT_ALTNAME_INVALID"/);
+});
