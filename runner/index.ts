@@ -19,8 +19,8 @@ export { limitToStep } from './cli/step-limit.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { findPrelude, listNeeds } from './incident/needs.ts';
 export { publishPage } from './incident/publish.ts';
-export { findInLine } from './judge/matchers/find-in-line.ts';
 export { matchLine } from './judge/matchers/match-line.ts';
+export { findRowInLine } from './judge/matchers/row-line.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
 export type {

@@ -37,17 +37,40 @@ export function isSecretPath(path: string): boolean {
   );
 }
 
-/** Runbooks branch on the result lines, so quoted text must not contain one, nor anything that controls a terminal. */
+const quoteLengthMax = 300;
+
+/** Returns one short line without anything that controls a terminal. The words stay as they are. */
 export function quoteText(text: string): string {
-  return text
-    .replace(/[\p{C}\s]+/gu, ' ')
-    .replace(
-      /worth trying|ask the owner|nothing to try|would revert|restart needed|put back|to go back|still wrong|condition is over|could not measure/gi,
-      (words) => words.replaceAll(' ', '-'),
-    )
-    .replace(/(refused|unchanged|suspect|symptom):/gi, '$1;')
-    .replace(/(re)(verted)|(un)(done)/gi, '$1$3-$2$4')
-    .slice(0, 300);
+  return text.replace(/[\p{C}\s]+/gu, ' ').slice(0, quoteLengthMax);
+}
+
+/** The words of the result lines that runbooks branch on, in lower case. */
+const resultPhrases = [
+  'worth trying',
+  'ask the owner',
+  'nothing to try',
+  'would revert',
+  'restart needed',
+  'put back',
+  'to go back',
+  'reverted',
+  'undone',
+  'refused:',
+  'unchanged:',
+  'suspect:',
+  'symptom:',
+  'still wrong',
+  'condition is over',
+  'could not measure',
+];
+
+/**
+ * For a quote that ends a line of text output. If it could pass for a result line, it is put behind `┆`, where the rows
+ * of a runbook's decision stop reading.
+ */
+export function shieldQuote(text: string): string {
+  const words = text.toLowerCase().replace(/\s+/g, ' ');
+  return resultPhrases.some((phrase) => words.includes(phrase)) ? `┆ ${text}` : text;
 }
 
 /** For text of a survey. */

@@ -4,6 +4,7 @@ import type { Observation } from '../model/observation.ts';
 import { type Conditions, matchDecision } from './matchers/decision.ts';
 import type { MatchResult } from './matchers/match-result.ts';
 import type { Variables } from './matchers/placeholder.ts';
+import { cutQuote } from './matchers/row-line.ts';
 import { renderLines } from './matchers/shown-lines.ts';
 import { decode, quoteValue } from './printable.ts';
 
@@ -56,20 +57,25 @@ export function listComplaints(text: string): readonly string[] {
   return line === undefined ? [] : [`The command gave no answer (${quoteValue(line, 120)})`];
 }
 
+/** A complaint that a tool only quotes is not its own. */
+function readLines(bytes: Uint8Array): readonly string[] {
+  return renderLines(decode(bytes)).map(cutQuote);
+}
+
 function findEvidence(
   code: string,
   seen: Seen,
   exitCode: number | null | undefined,
 ): string | undefined {
   const { failed = [], pipeCodes = [], missing } = seen;
-  const output = renderLines(decode(seen.stdout));
+  const output = readLines(seen.stdout);
   const codes = [
     exitCode ?? 0,
     missing?.exitCode ?? 0,
     ...failed.map((each) => each.exitCode),
     ...pipeCodes,
   ];
-  const said = renderLines(decode(seen.stderr)).find((line) => complaint.test(line));
+  const said = readLines(seen.stderr).find((line) => complaint.test(line));
   const quoted = output.length <= 3 ? output.find((line) => ownComplaint.test(line)) : undefined;
   // A client may complain about one server, and then get its answer from another.
   const line = quoted ?? (codes.some(Boolean) || output.length === 0 ? said : undefined);
@@ -93,8 +99,8 @@ function isAboutOutput(
   );
   if (words.some((text) => namesFailure.test(text))) return true;
   const lines = [
-    ...renderLines(decode(seen.stdout)).filter((line) => !ownComplaint.test(line)),
-    ...renderLines(decode(seen.stderr)).filter((line) => !complaint.test(line)),
+    ...readLines(seen.stdout).filter((line) => !ownComplaint.test(line)),
+    ...readLines(seen.stderr).filter((line) => !complaint.test(line)),
   ];
   if (lines.length === 1 && /^\D*0\D*$/.test(lines[0] ?? '')) return false;
   const rest = { stdout: new TextEncoder().encode(lines.join('\n')), stderr: new Uint8Array() };

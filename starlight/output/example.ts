@@ -1,7 +1,7 @@
 // Draws the output that a step really had: shortened, with marks on what it was judged by. Returns HTML.
 // It keeps the names of the test system: with the reader's own, it would read as their result.
 
-import { findInLine, type JsonPattern, matchLine, type Step } from '../../runner/index.ts';
+import { findRowInLine, type JsonPattern, matchLine, type Step } from '../../runner/index.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { outputLabels } from '../labels/output.ts';
 import type { Wording } from '../labels/translate.ts';
@@ -67,11 +67,7 @@ function judgedLines(
   const when = decision?.rows[row]?.when;
   const fits = (line: string): boolean =>
     when?.kind === 'lines' &&
-    when.lines.some(
-      (wanted) =>
-        findInLine(wanted, line.replaceAll(/[ \t]+/g, ' '), values, { wholeWords: true }).kind ===
-        'found',
-    );
+    when.lines.some((wanted) => findRowInLine(wanted, line, values).kind === 'found');
   return found.add(lines.findIndex(fits));
 }
 

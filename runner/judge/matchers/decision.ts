@@ -2,9 +2,9 @@
 import type { Decision, DecisionRow } from '../../model/decision.ts';
 import type { Observation } from '../../model/observation.ts';
 import { decode } from '../printable.ts';
-import { findInLine } from './find-in-line.ts';
 import type { MatchResult } from './match-result.ts';
 import type { Variables } from './placeholder.ts';
+import { findRowInLine } from './row-line.ts';
 import { collapseBlanks, renderLines } from './shown-lines.ts';
 import { replaceSeparators } from './written-numbers.ts';
 
@@ -80,7 +80,7 @@ function matchRow(
     return when.kind === 'anything' || lines.length === 0 ? { captured: [] } : undefined;
   for (const line of lines) {
     for (const wanted of when.lines) {
-      const found = findInLine(wanted, line, variables, { wholeWords: true });
+      const found = findRowInLine(wanted, line, variables);
       if (found.kind === 'unknown') return { unjudged: found.reason };
       if (found.kind === 'found') return { captured: found.captured };
     }
