@@ -1,14 +1,71 @@
 // `undo`: puts a host back as it was before a revert.
+import { dirname } from 'node:path';
+import { revertLines } from '../edit/lines.ts';
 import { quoteWords } from '../model/change.ts';
+import { ChangesError } from '../model/error.ts';
+import { quoteBytes } from '../model/mask.ts';
+import { sumText } from '../model/snapshot.ts';
 import { callHost, type Fleet } from '../shell/call.ts';
 import type { Report } from './report.ts';
 import { formatRestart, requireId } from './revert.ts';
 
+/** A file that somebody has edited since the revert. Texts have one character for each byte, and are null for no file. */
+type EditedFile = {
+  /** What the names of the step's files on the host begin with. */
+  readonly step: string;
+  readonly path: string;
+  readonly before: string | null;
+  readonly after: string | null;
+  readonly current: string | null;
+};
+
+const noFile = '-';
+
+async function fetchEditedFiles(
+  fleet: Fleet,
+  id: string,
+  host: string,
+): Promise<readonly EditedFile[]> {
+  const answer = await callHost(fleet, host, quoteWords('print_edited_files', id));
+  if (answer === '') return [];
+  const decode = (field: string) => (field === noFile ? null : atob(field));
+  return answer.split('\n').map((line) => {
+    const [step = '', path = '', before = '', after = '', current = ''] = line.split('\t');
+    return {
+      step,
+      path: atob(path),
+      before: decode(before),
+      after: decode(after),
+      current: decode(current),
+    };
+  });
+}
+
+function isText(content: string | null): content is string {
+  return content !== null && !content.includes('\0');
+}
+
+/** Returns the arguments of `undo_change` for this file. */
+function mergeFile(
+  { step, path, before, after, current }: EditedFile,
+  host: string,
+): readonly string[] {
+  if (isText(before) && isText(after) && isText(current)) {
+    const merged = revertLines(before, after, current, 'conflict');
+    if (merged !== null) return [step, sumText(current), btoa(merged)];
+  }
+  throw new ChangesError(
+    'refused',
+    `on ${host}, the same lines of ${quoteBytes(path)} have changed again; compare it with the files in ${quoteBytes(dirname(step))}`,
+  );
+}
+
 export async function undoRevert(fleet: Fleet, id: string, host: string): Promise<Report> {
   requireId(id);
-  const [, object, restart] = (await callHost(fleet, host, quoteWords('undo_change', id))).split(
-    '\t',
-  );
+  const edited = await fetchEditedFiles(fleet, id, host);
+  const merges = edited.flatMap((file) => mergeFile(file, host));
+  const about = await callHost(fleet, host, quoteWords('undo_change', id, ...merges));
+  const [, object, restart] = about.split('\t');
   const needsRestart = restart === formatRestart(true);
   return {
     json: { id, host, changed: object !== undefined, restart_needed: needsRestart },

@@ -4,11 +4,14 @@ export type ErrorKind = 'refused' | 'put back' | 'usage' | 'unsupported' | 'coul
 export class ChangesError extends Error {
   readonly kind: ErrorKind;
   readonly hint: string | undefined;
+  /** Lines to show below the message. */
+  readonly details: readonly string[];
 
-  constructor(kind: ErrorKind, message: string, hint?: string) {
+  constructor(kind: ErrorKind, message: string, hint?: string, details: readonly string[] = []) {
     super(message);
     this.kind = kind;
     this.hint = hint;
+    this.details = details;
   }
 }
 

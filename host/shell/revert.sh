@@ -1,44 +1,50 @@
 # shellcheck shell=sh disable=SC2154
-# Takes a change back step by step, and keeps the undo of each step in $kept. Follows record.sh.
+# Takes a change back step by step, and keeps the undo of each step in $kept. Follows record.sh and
+# ../edit/replace.sh.
 
 refuse() { print_lines "$1" >&2; exit 45; }
-sum_file() { if [ -e "$1" ] || [ -L "$1" ]; then sha256sum <"$1" | cut -c 1-64; else echo none; fi; }
+as_root() { "$@"; }
 
 # A reload puts everybody's edits of units into effect, so it is left to the operator if there are any.
 may_reload() {
   ! systemctl show '*.service' '*.timer' '*.socket' --all -p Id,NeedDaemonReload | grep -B1 '=yes$' | grep ^Id= | grep -qvxF "Id=$UNIT.service"
 }
 
-# replace_file PATH CONTENT [OWNER MODE]: atomically. An existing file keeps its owner, mode and labels.
-replace_file() {
-  draft=${1%/*}/.runbook-changes-$$
+# put_file PATH CHECKSUM CONTENT [OWNER MODE]: CONTENT is a file. If it does not exist, PATH is removed.
+put_file() {
   reload=true
   case $1 in */systemd/*) ! may_reload || reload='systemctl daemon-reload' ;; esac
-  if [ ! -e "$2" ]; then rm "$1" && { $reload || true; }; return; fi
-  if [ -e "$1" ]; then cp -a --remove-destination "$1" "$draft"; else install -D -o "${3%:*}" -g "${3#*:}" -m "$4" /dev/null "$draft"; fi &&
-    dd if="$2" of="$draft" oflag=nofollow conv=fsync status=none && mv -fT "$draft" "$1" && { $reload || true; } && return
-  rm -f "$draft"
-  return 1
+  { [ ! -e "$3" ] || cat "$3"; } | replace_file "$1" "$2" "$(sum_file "$3")" 755 "${5:-}" "${4:-}"
+  case $? in
+    0) $reload || true ;;
+    "$has_changed") refuse "$1 was changed by somebody else just now" ;;
+    *) return 1 ;;
+  esac
 }
 
 # write_file PATH CHECKSUM OWNER MODE BASE64
 write_file() {
   [ "$(sum_file "$1")" = "$2" ] || refuse "$1 was changed by somebody else just now"
   [ "$2" = none ] || cat "$1" >"$step.before" || return
-  print_lines "$5" | base64 -d >"$step.after" && replace_file "$1" "$step.after" "$3" "$4"
+  print_lines "$5" | base64 -d >"$step.after" && put_file "$1" "$2" "$step.after" "$3" "$4"
 }
 
-# Later edits of other lines stay.
+# Whether the file with this checksum is neither as the step found it nor as it left it.
+is_edited_since() {
+  [ "$1" != "$(sum_file "$step.before")" ] && [ "$1" != "$(sum_file "$step.after")" ]
+}
+
+# While is_check is set, the next three functions refuse as they otherwise would, and change nothing.
+is_check=
+
+# restore_file PATH. A file that was edited since needs the merge that undo_change has got for its checksum.
 restore_file() {
-  case $(sum_file "$1") in
-    "$(sum_file "$step.before")") ;;
-    "$(sum_file "$step.after")") replace_file "$1" "$step.before" ;;
-    *)
-      diff3 -m "$1" "$step.after" "$step.before" >"$step.merged" 2>/dev/null ||
-        refuse "the same lines of $1 have changed again; compare it with the files in $kept"
-      replace_file "$1" "$step.merged"
-      ;;
-  esac
+  found=$(sum_file "$1") wanted=$step.before
+  if is_edited_since "$found"; then
+    wanted=$step.merged-$found
+    [ -e "$wanted" ] || refuse "$1 was changed by somebody else just now"
+  fi
+  [ -n "$is_check" ] || [ "$found" = "$(sum_file "$wanted")" ] || put_file "$1" "$found" "$wanted"
 }
 
 # set_access PATH FROM TO, each as USER:GROUP:MODE. The service may have removed a data file meanwhile.
@@ -47,7 +53,9 @@ set_access() {
   case $(stat -c '%U:%G:%a %u:%g:%a %U:%g:%a %u:%G:%a' "$1" | sed 's/.*/ & /') in
     *" $3 "*) ;;
     *" $2 "*)
-      [ ! -L "$1" ] && chown -h "${3%:*}" "$1" || return
+      [ ! -L "$1" ] || return
+      [ -z "$is_check" ] || return 0
+      chown -h "${3%:*}" "$1" || return
       chmod "00${3##*:}" "$1" || { chown -h "${2%:*}" "$1"; return 1; }
       ;;
     *) refuse "the owner or mode of $1 has changed again" ;;
@@ -59,7 +67,10 @@ set_link() {
   [ -L "$1" ] || [ ! -e "$1" ] || refuse "$1 is no longer a link"
   case $(readlink "$1") in
     "$3") ;;
-    "$2") if [ -z "$3" ]; then rm "$1"; else (umask 022; mkdir -p "${1%/*}") && ln -sfT -- "$3" "$1"; fi ;;
+    "$2")
+      [ -z "$is_check" ] || return 0
+      if [ -z "$3" ]; then rm "$1"; else (umask 022; mkdir -p "${1%/*}") && ln -sfT -- "$3" "$1"; fi
+      ;;
     *) refuse "the link $1 has changed again" ;;
   esac
 }
@@ -69,8 +80,10 @@ note_history() {
     mv "$STORE/history.new" "$STORE/history"
 }
 
+list_undos() { find "$kept" -name '*.undo' 2>/dev/null | sort -r; }
+
 undo_steps() {
-  for undo in $(find "$kept" -name '*.undo' | sort -r); do
+  for undo in $(list_undos); do
     step=${undo%.undo}
     (eval "$(cat "$undo")") && rm "$undo" || return
   done
@@ -95,10 +108,40 @@ revert_change() {
   note_history reverted
 }
 
+# Prints the content in Base64, or a dash if there is no such file.
+encode_file() { if [ -f "$1" ]; then base64 -w 0 "$1"; else echo -; fi; }
+
+# print_edited_files ID: a line for each file that needs a merge, with its step, and in Base64 its path and its content
+# before the revert, after it, and now.
+print_edited_files() {
+  kept=$STORE/reverts/$1
+  for undo in $(list_undos); do
+    step=${undo%.undo} call=$(cat "$undo")
+    [ "${call%% *}" = restore_file ] || continue
+    eval "file=${call#* }"
+    is_edited_since "$(sum_file "$file")" || continue
+    print_lines "$step$tab$(printf %s "$file" | base64 -w 0)$tab$(encode_file "$step.before")$tab$(encode_file "$step.after")$tab$(encode_file "$file")"
+  done
+}
+
+check_undos() {
+  for undo in $(list_undos); do
+    step=${undo%.undo} call=$(cat "$undo")
+    case ${call%% *} in restore_file | set_access | set_link) (is_check=yes; eval "$call") || return ;; esac
+  done
+}
+
+# undo_change ID [STEP CHECKSUM BASE64]…, with a merge for each line of print_edited_files.
 # Prints what the change was, or nothing if it has not been taken back.
 undo_change() {
   trap '' HUP PIPE
   kept=$STORE/reverts/$1
-  [ -n "$(find "$kept" -name '*.undo' 2>/dev/null)" ] || return 0
-  lock_store && undo_steps && note_history undone && cat "$kept/about"
+  [ -n "$(list_undos)" ] || return 0
+  lock_store || return
+  shift
+  while [ $# -gt 0 ]; do
+    print_lines "$3" | base64 -d >"$kept/${1##*/}.merged-$2" || return
+    shift 3
+  done
+  check_undos && undo_steps && note_history undone && cat "$kept/about"
 }

@@ -1,7 +1,8 @@
 // What a host says about its node, whether that runs or not, and with any release.
+
+import { findSyntaxError, readValues } from '../../host/index.ts';
 import { Failure, Refusal } from '../cli/failure.ts';
 import { quoteWord } from '../cli/shell-quote.ts';
-import { findSyntaxError, readValues } from './edit/toml.ts';
 import { configPath, type Host, requireSuccess, runOnHost } from './host-file.ts';
 import { configWord } from './ssh.ts';
 

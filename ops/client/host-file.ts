@@ -1,8 +1,20 @@
-// Reads and replaces files on a host, as root. Contents travel on stdin, so they are in no process list or sudo log.
-import { createHash } from 'node:crypto';
-import { Failure, Refusal } from '../cli/failure.ts';
+// Files on a node's host: gives `host/` the login and Engram's paths, and translates its errors.
+import {
+  type Edit,
+  type Edited,
+  type EditOptions,
+  editFile,
+  type HostFile,
+  type Login,
+  type Reversal,
+  readFile,
+  replaceFile,
+  revertFile,
+} from '../../host/index.ts';
+import { Failure } from '../cli/failure.ts';
 import type { ProcessResult } from '../cli/run-program.ts';
 import { quoteWord } from '../cli/shell-quote.ts';
+import { throwAsFailure } from './host-error.ts';
 import { adviseOnLogin, configWord, loginFailed, runOverSsh } from './ssh.ts';
 
 export type Host = { readonly node: string; readonly environment: NodeJS.ProcessEnv };
@@ -12,7 +24,6 @@ export const configPath = '/etc/engram/engram.toml';
 export const keptFolder = '/var/backups/engram';
 
 const timeoutMs = 60_000;
-const [noFile, noFolder, hasChanged] = [44, 45, 46];
 
 export function runOnHost(
   host: Host,
@@ -25,7 +36,7 @@ export function runOnHost(
 /** Returns stdout. `what`: such as `read /etc/hosts`. */
 export function requireSuccess(
   { node }: Host,
-  { code, out, err }: ProcessResult,
+  { code, out, err }: Pick<ProcessResult, 'code' | 'out' | 'err'>,
   what: string,
 ): string {
   if (code === 0) return out;
@@ -36,67 +47,45 @@ export function requireSuccess(
   });
 }
 
-function quotePath(path: string): string {
-  return path === configPath ? configWord : quoteWord(path);
-}
-
-/** `bytes` is null if there is no such file. */
-export async function readHostFile(
-  host: Host,
-  path: string,
-): Promise<{ readonly bytes: Buffer | null; readonly hasFolder: boolean }> {
-  const script = `set -e; file=${quotePath(path)}
-if sudo -n test -f "$file"; then
-  sudo -n cat "$file" > /dev/null
-  sudo -n cat "$file" | base64
-  exit
-fi
-sudo -n true
-sudo -n test ! -e "$file" || { echo 'not a regular file' >&2; exit 1; }
-sudo -n test -d "$(dirname "$file")" || exit ${noFolder}
-exit ${noFile}`;
-  const ran = await runOnHost(host, script);
-  if (ran.code === noFile || ran.code === noFolder)
-    return { bytes: null, hasFolder: ran.code === noFile };
+function describeLogin(host: Host): Login {
   return {
-    bytes: Buffer.from(requireSuccess(host, ran, `read ${path}`), 'base64'),
-    hasFolder: true,
+    node: host.node,
+    privateFolder: keptFolder,
+    command: `engram-ops ssh ${host.node}`,
+    quotePath: (path) => (path === configPath ? configWord : quoteWord(path)),
+    run: (script, input) => runOnHost(host, script, input),
+    requireSuccess: (ran, what) => requireSuccess(host, ran, what),
   };
 }
 
-function compareContent(word: string, bytes: Buffer): string {
-  const sum = createHash('sha256').update(bytes).digest('hex');
-  return `[ "$(sudo -n cat ${word} | sha256sum | cut -c 1-64)" = ${sum} ]`;
+export function readHostFile(host: Host, path: string): Promise<HostFile> {
+  return readFile(describeLogin(host), path).catch(throwAsFailure);
 }
 
-/**
- * Replaces a file atomically, unless its content is no longer `from`. Null stands for no file. Owner, mode and a
- * symbolic link to the file stay.
- */
-export async function replaceHostFile(
+/** Refuses if the content is no longer `from`. Null stands for no file. */
+export function replaceHostFile(
   host: Host,
   path: string,
   from: Buffer | null,
   to: Buffer | null,
 ): Promise<void> {
-  const [folderMode, mode] = path.startsWith(`${keptFolder}/`) ? [700, 600] : [755, 644];
-  const requireSame = `${from === null ? 'sudo -n test ! -e "$file"' : compareContent('"$file"', from)} || exit ${hasChanged}`;
-  const create = `sudo -n mkdir -p -m ${folderMode} "$folder"; sudo -n install -m ${mode} /dev/null "$draft"`;
-  // The draft is hidden, so that nothing that reads a whole folder loads it. Unlike mv, ln fails if another was faster.
-  const write = (bytes: Buffer) => `folder=$(dirname "$file"); draft=$folder/.engram-ops-$$
-trap 'sudo -n rm -f "$draft"' EXIT
-trap 'exit 1' HUP INT TERM PIPE
-${from === null ? create : 'sudo -n cp -a "$file" "$draft"'}
-sudo -n dd of="$draft" conv=fsync status=none
-${compareContent('"$draft"', bytes)}
-${requireSame}
-sudo -n ${from === null ? 'ln' : 'mv -f'} "$draft" "$file"`;
-  const script = `set -e; file=$(sudo -n readlink -m ${quotePath(path)})
-${to === null ? `${requireSame}; sudo -n rm -f "$file"` : write(to)}`;
-  const ran = await runOnHost(host, script, to ?? '');
-  if (ran.code === hasChanged)
-    throw new Refusal(`refused: ${path} on ${host.node} was changed by somebody else just now`, {
-      hint: 'find out who is working there, then run the same command again',
-    });
-  requireSuccess(host, ran, `write ${path}`);
+  return replaceFile(describeLogin(host), path, from, to).catch(throwAsFailure);
+}
+
+export function editHostFile(
+  host: Host,
+  path: string,
+  edit: Edit,
+  options: EditOptions,
+): Promise<Edited> {
+  return editFile(describeLogin(host), path, edit, options).catch(throwAsFailure);
+}
+
+export function revertHostFile(
+  host: Host,
+  path: string,
+  reversal: Reversal,
+  options: EditOptions,
+): Promise<Edited> {
+  return revertFile(describeLogin(host), path, reversal, options).catch(throwAsFailure);
 }

@@ -13,9 +13,15 @@ ${script}`;
 }
 
 describe('on a host', needs('Linux', process.platform === 'linux'), () => {
-  test('an undo keeps a later edit, and can be repeated', async () => {
-    const script = `(revert_change a b "$write" 'restore_file ./file'); echo 6 >>file; cat file; (undo_change a); (undo_change a); cat file`;
-    expect(await runInFolder(script)).toBe('2 3 4 5 6 a\tb 1 2 3 4 5 6');
+  test('a revert can be undone, and the undo repeated', async () => {
+    const script = `(revert_change a b "$write" 'restore_file ./file'); cat file; (undo_change a); (undo_change a); cat file`;
+    expect(await runInFolder(script)).toBe('2 3 4 5 a\tb 1 2 3 4 5');
+  });
+
+  test('a lost file gets its mode back, in a folder that others can enter', async () => {
+    const write = 'write_file ./new/file none $(id -u):$(id -g) 640 $(echo a | base64)';
+    const script = `(revert_change a b "${write}" true); stat -c %a new new/file; ls -A new`;
+    expect(await runInFolder(script)).toBe('755 640 file');
   });
 
   test('a step that fails undoes those before it', async () => {

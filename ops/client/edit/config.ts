@@ -1,20 +1,30 @@
 // Edits of one key of a node's configuration, checked by the release on its host.
 import { isDeepStrictEqual } from 'node:util';
-import { Refusal } from '../../cli/failure.ts';
-import { configPath, type Host, requireSuccess, runOnHost } from '../host-file.ts';
-import { configWord } from '../ssh.ts';
-import { type Edit, type Edited, type EditOptions, editFile, revertFile } from './file.ts';
-import { EditConflict, revertLines } from './lines.ts';
 import {
   addElement,
+  type Edit,
+  EditConflict,
+  type Edited,
+  type EditOptions,
   findSyntaxError,
   formatValue,
   readSource,
   readValues,
   removeElement,
+  revertLines,
   setKey,
   unsetKey,
-} from './toml.ts';
+} from '../../../host/index.ts';
+import { Refusal } from '../../cli/failure.ts';
+import {
+  configPath,
+  editHostFile,
+  type Host,
+  requireSuccess,
+  revertHostFile,
+  runOnHost,
+} from '../host-file.ts';
+import { configWord } from '../ssh.ts';
 
 /** A value, or elements of a list. With none of them, the key is removed. */
 export type KeyChange = {
@@ -98,7 +108,7 @@ export function editConfig(
     isSame: (left, right) => hasSameValue(key, left, right),
     validate,
   };
-  return editFile(host, configPath, edit, options);
+  return editHostFile(host, configPath, edit, options);
 }
 
 /** Not validated: the earlier text may be the faulty one. */
@@ -124,5 +134,5 @@ export function revertConfig(
     return isRight ? byLines : byKey;
   };
   const id = change === 'latest' ? undefined : identifyChange(key, change);
-  return revertFile(host, configPath, { subject: key, id, apply }, options);
+  return revertHostFile(host, configPath, { subject: key, id, apply }, options);
 }

@@ -1,4 +1,4 @@
-import { readValues } from './toml.ts';
+import { readValues } from '../../../host/index.ts';
 
 /** The seed list of a configuration: `seed_nodes`, or the older `addrs` in its own table. */
 export function findSeeds(

@@ -1,8 +1,9 @@
 // The ids of all nodes, also while none of them answers.
+
+import { findSyntaxError, readValues } from '../../../host/index.ts';
 import { describeReason } from '../../cli/failure.ts';
 import type { Connection } from '../connection.ts';
 import { findSeeds } from '../edit/seeds.ts';
-import { findSyntaxError, readValues } from '../edit/toml.ts';
 import { configPath, type Host, readHostFile } from '../host-file.ts';
 import { isHostName } from '../ssh.ts';
 

@@ -1,20 +1,27 @@
 // `node config …` and `node edit`.
 import { normalize } from 'node:path';
 import { visibleText } from '../../../cluster/contract/functions.ts';
+import {
+  appendLines,
+  type Edit,
+  type Edited,
+  type EditOptions,
+  findSyntaxError,
+  readValues,
+  replaceLine,
+  revertLines,
+} from '../../../host/index.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import { editConfig, type KeyChange, revertConfig } from '../../client/edit/config.ts';
 import {
-  type Edit,
-  type Edited,
-  type EditOptions,
-  editFile,
-  revertFile,
-} from '../../client/edit/file.ts';
-import { appendLines, replaceLine, revertLines } from '../../client/edit/lines.ts';
-import { findSyntaxError, readValues } from '../../client/edit/toml.ts';
-import { configPath, type Host, readHostFile } from '../../client/host-file.ts';
+  configPath,
+  editHostFile,
+  type Host,
+  readHostFile,
+  revertHostFile,
+} from '../../client/host-file.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../client/maintenance/store.ts';
 import { requireHost } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
@@ -124,8 +131,8 @@ export async function editLine(node: string, file: string, options: LineOptions)
   const host = await reachHost(node, options, 'change');
   const edited =
     edit === undefined || options.revert
-      ? revertFile(host, path, { subject: '', id: edit?.id, apply: revertLines }, options)
-      : editFile(host, path, edit, options);
+      ? revertHostFile(host, path, { subject: '', id: edit?.id, apply: revertLines }, options)
+      : editHostFile(host, path, edit, options);
   report(node, path, await edited, options);
 }
 

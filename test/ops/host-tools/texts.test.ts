@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { appendLines, replaceLine, revertLines } from '../../../ops/client/edit/lines.ts';
+import { appendLines, replaceLine, revertLines } from '../../../host/edit/lines.ts';
 import {
   addElement,
   formatValue,
   removeElement,
   setKey,
   unsetKey,
-} from '../../../ops/client/edit/toml.ts';
+} from '../../../host/edit/toml.ts';
 import { parseMark } from '../../../ops/client/maintenance/mark.ts';
 import { listLosses } from '../../../ops/commands/node/restart/majority.ts';
 
@@ -66,6 +66,10 @@ test('a revert keeps later changes, and gives up on a line that has changed', ()
   expect(revertLines('a\nb\nc\n', 'a\nB\nc\n', 'x\ny\nB\nz\n')).toBe('x\ny\nb\nz\n');
   expect(revertLines('a', 'a\nb\n', 'a\nb\nc\n')).toBe('a\nc\n');
   expect(revertLines('a\nb\n', 'a\nB\n', 'a\nC\n')).toBeNull();
+});
+
+test('a line that returns below a last line without a break gets a line of its own', () => {
+  expect(revertLines('a\nb\n', 'a\n', 'x\na')).toBe('x\na\nb\n');
 });
 
 test.each(['', 'null', '[]', '{"who":"a","why":"b","until":"soon"}'])('%j is no mark', (text) => {

@@ -1,12 +1,13 @@
 // Edits configuration files as text when a node is added, so that comments and order are kept. Pure functions.
-import { findSeeds } from '../../../client/edit/seeds.ts';
+
 import {
   addElement,
   readSource,
   readValues,
   removeElement,
   setKey,
-} from '../../../client/edit/toml.ts';
+} from '../../../../host/index.ts';
+import { findSeeds } from '../../../client/edit/seeds.ts';
 
 /** Adds and removes single seeds, so that the list keeps its form. */
 export function withSeeds(text: string, seeds: readonly string[]): string {

@@ -1,5 +1,6 @@
 // Implements the steps for adding a node: cluster requests over HTTP, files and services on the hosts over ssh.
 import type { EndpointName, ResponseOf } from '../../../../cluster/contract.ts';
+import { findSyntaxError } from '../../../../host/index.ts';
 import { askReport } from '../../../checks/health/ask.ts';
 import { checkCluster } from '../../../checks/health/checks.ts';
 import { askHost, askOperator } from '../../../checks/preflight/ask.ts';
@@ -10,7 +11,6 @@ import { waitUntil } from '../../../cli/wait.ts';
 import { waitFor } from '../../../client/cluster-client.ts';
 import { editConfig } from '../../../client/edit/config.ts';
 import { findSeeds } from '../../../client/edit/seeds.ts';
-import { findSyntaxError } from '../../../client/edit/toml.ts';
 import { logCommand } from '../../../client/log-command.ts';
 import { getPath, send } from '../../../client/node-api.ts';
 import { ports } from '../../../client/ports.ts';

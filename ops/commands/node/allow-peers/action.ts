@@ -4,6 +4,7 @@ import { visibleText } from '../../../../cluster/contract/functions.ts';
 import {
   type Block,
   describeRule,
+  type EditOptions,
   firewallCommands,
   linesOf,
   type NodeEnd,
@@ -15,7 +16,6 @@ import {
 import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../../client/connection.ts';
-import type { EditOptions } from '../../../client/edit/file.ts';
 import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
 import { ports } from '../../../client/ports.ts';

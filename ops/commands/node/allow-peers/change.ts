@@ -1,16 +1,16 @@
 // Adds exceptions to a host's firewall, and keeps on the host what is needed to remove them again.
 import * as z from 'zod';
-import type { Block } from '../../../../host/index.ts';
+import { type Block, type Edited, type EditOptions, revertLines } from '../../../../host/index.ts';
 import { Failure, Refusal } from '../../../cli/failure.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
-import { type Edited, type EditOptions, editFile, revertFile } from '../../../client/edit/file.ts';
-import { revertLines } from '../../../client/edit/lines.ts';
 import {
+  editHostFile,
   type Host,
   keptFolder,
   readHostFile,
   replaceHostFile,
   requireSuccess,
+  revertHostFile,
   runOnHost,
 } from '../../../client/host-file.ts';
 import { type Plan, saveLines } from './plan.ts';
@@ -82,7 +82,7 @@ export async function addExceptions(
   };
   const editSaved = async (): Promise<Changed> => {
     const { diff, warnings } =
-      file && lines.length > 0 ? await editFile(host, file, edit, { dryRun }) : unchanged;
+      file && lines.length > 0 ? await editHostFile(host, file, edit, { dryRun }) : unchanged;
     return { exceptions: add, file, diff, warnings };
   };
   if (dryRun) return await editSaved();
@@ -104,7 +104,7 @@ export async function removeExceptions(host: Host, options: EditOptions): Promis
   if (last === undefined) return unchanged;
   const { at: id, file, add, remove } = last;
   const { diff } = file
-    ? await revertFile(host, file, { subject, id, apply: revertLines }, options)
+    ? await revertHostFile(host, file, { subject, id, apply: revertLines }, options)
     : unchanged;
   if (!options.dryRun) {
     await runAsRoot(host, remove, 'remove the exceptions');

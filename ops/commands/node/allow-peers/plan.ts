@@ -1,8 +1,7 @@
 // The exceptions for the blocked packets of one table, in the language of the tool that owns it. Pure.
 import { isIPv6 } from 'node:net';
-import { type Block, policyRule } from '../../../../host/index.ts';
+import { appendLines, type Block, EditConflict, policyRule } from '../../../../host/index.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
-import { appendLines, EditConflict } from '../../../client/edit/lines.ts';
 
 export type Survey = {
   /** The rules in effect. */

@@ -1,7 +1,8 @@
 // Decides whether a node may be stopped now. Unknown is not "down".
+
+import { readValues } from '../../../../host/index.ts';
 import { describeReason, Refusal } from '../../../cli/failure.ts';
 import type { Connection } from '../../../client/connection.ts';
-import { readValues } from '../../../client/edit/toml.ts';
 import type { Host } from '../../../client/host-file.ts';
 import { listNodes, readValidConfig } from '../../../client/maintenance/nodes.ts';
 import { type DuringOption, isBlocking, readMarks } from '../../../client/maintenance/store.ts';

@@ -1,12 +1,13 @@
 // Changes one key of a TOML text, and no other byte. Pure functions; they throw the parser's error for invalid TOML.
-import { type AST, getStaticTOMLValue, ParseError, parseTOML } from 'toml-eslint-parser';
+import type { AST } from 'toml-eslint-parser';
+import { loadParser } from './toml-parser.cjs';
 
 type Table = AST.TOMLTopLevelTable | AST.TOMLTable | AST.TOMLInlineTable;
 type Keyed<Node> = { readonly key: string; readonly node: Node };
 
 function parse(text: string): AST.TOMLProgram {
   // The parser misplaces the end of a `0` that ends the text.
-  return parseTOML(`${text.replace(/^\uFEFF/, ' ')}\n`, { tomlVersion: '1.1' });
+  return loadParser().parseTOML(`${text.replace(/^\uFEFF/, ' ')}\n`, { tomlVersion: '1.1' });
 }
 
 /** Null for valid TOML. */
@@ -15,7 +16,8 @@ export function findSyntaxError(text: string): string | null {
     parse(text);
     return null;
   } catch (error) {
-    if (error instanceof ParseError) return `line ${error.lineNumber}: ${error.message}`;
+    if (error instanceof loadParser().ParseError)
+      return `line ${error.lineNumber}: ${error.message}`;
     throw error;
   }
 }
@@ -31,7 +33,7 @@ function indexText(text: string) {
         visit(node, `${node.resolvedKey.join('.')}.`);
         continue;
       }
-      const key = prefix + getStaticTOMLValue(node.key).join('.');
+      const key = prefix + loadParser().getStaticTOMLValue(node.key).join('.');
       pairs.push({ key, node });
       if (node.value.type === 'TOMLInlineTable') visit(node.value, `${key}.`);
     }
@@ -47,7 +49,10 @@ function findPair(text: string, key: string): AST.TOMLKeyValue | undefined {
 /** By dotted key, in the order of the text. */
 export function readValues(text: string): ReadonlyMap<string, unknown> {
   return new Map(
-    indexText(text).pairs.map(({ key, node }) => [key, getStaticTOMLValue(node.value)]),
+    indexText(text).pairs.map(({ key, node }) => [
+      key,
+      loadParser().getStaticTOMLValue(node.value),
+    ]),
   );
 }
 
@@ -157,13 +162,13 @@ export function unsetKey(text: string, key: string): string {
 export function addElement(text: string, key: string, element: string): string {
   const list = findPair(text, key)?.value;
   if (list?.type !== 'TOMLArray') return setKey(text, key, JSON.stringify([element]));
-  if (list.elements.some((one) => getStaticTOMLValue(one) === element)) return text;
+  if (list.elements.some((one) => loadParser().getStaticTOMLValue(one) === element)) return text;
   return appendItem(text, list, JSON.stringify(element));
 }
 
 export function removeElement(text: string, key: string, element: string): string {
   const list = findPair(text, key)?.value;
   if (list?.type !== 'TOMLArray') return text;
-  const found = list.elements.find((one) => getStaticTOMLValue(one) === element);
+  const found = list.elements.find((one) => loadParser().getStaticTOMLValue(one) === element);
   return found === undefined ? text : removeElement(removeItem(text, found.range), key, element);
 }

@@ -48,7 +48,7 @@ function compareLines(from: string, to: string) {
 }
 
 /** Only the changed lines: their neighbours may hold secrets. */
-export function listChanges(from: string, to: string): readonly string[] {
+export function listChangedLines(from: string, to: string): readonly string[] {
   return compareLines(from, to).flatMap(({ added, removed, value }) =>
     added || removed ? value.map((line) => `${added ? '+' : '-'}${trimBreak(line)}`) : [],
   );
@@ -63,20 +63,40 @@ function traceLines(from: string, to: string): readonly number[] {
   });
 }
 
-/** `current` without the change from `before` to `after`. Null if a line of that change has changed since. */
-export function revertLines(before: string, after: string, current: string): string | null {
+/** The text of lines that return, to be put below `above`. */
+function formatReturning(lines: readonly string[], above: string, text: string): string {
+  const lineBreak = /[^\n]$/.test(above) ? '\n' : '';
+  return matchBreaks(text, `${lineBreak}${lines.map(trimBreak).join('\n')}\n`);
+}
+
+/**
+ * `current` without the change from `before` to `after`. Null if a line of that change has changed since.
+ * `ifPlaceIsTaken`: what to do if the change has only removed lines somewhere, and new ones stand there now, which may
+ * be their successors.
+ */
+export function revertLines(
+  before: string,
+  after: string,
+  current: string,
+  ifPlaceIsTaken: 'keep-both' | 'conflict' = 'keep-both',
+): string | null {
   if (current === after || current === before) return before;
   const places = traceLines(after, current);
+  const lines = splitLines(current);
   // Slot 0 is for what goes above the first line.
-  const slots = ['', ...splitLines(current)];
+  const slots = ['', ...lines];
   let [at, slot] = [0, 0];
+  let isReplacing = false;
   for (const { added, removed, value } of compareLines(after, before)) {
     if (added) {
-      slots[slot] += matchBreaks(current, `${value.map(trimBreak).join('\n')}\n`);
+      const nextKept = places.slice(at).find((place) => place >= 0) ?? lines.length;
+      if (ifPlaceIsTaken === 'conflict' && !isReplacing && nextKept > slot) return null;
+      slots[slot] += formatReturning(value, slots[slot] ?? '', current);
       continue;
     }
     const own = places.slice(at, at + value.length);
     at += value.length;
+    isReplacing = removed;
     if (removed && own.includes(-1)) return null;
     for (const place of removed ? own : []) slots[place + 1] = '';
     slot = own.reduce((last, place) => Math.max(last, place + 1), slot);

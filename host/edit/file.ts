@@ -1,11 +1,10 @@
 // One edit of a text file on a host, which can be previewed, repeated and reverted.
 import { isUtf8 } from 'node:buffer';
-import { dirname } from 'node:path';
-import { Refusal } from '../../cli/failure.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
-import { type Host, readHostFile, replaceHostFile, runOnHost } from '../host-file.ts';
+import { quoteWords } from '../model/change.ts';
+import { ChangesError } from '../model/error.ts';
 import { openHistory, type PastEdit } from './history.ts';
-import { EditConflict, findManagedHeader, listChanges } from './lines.ts';
+import { EditConflict, findManagedHeader, listChangedLines } from './lines.ts';
+import { type Login, readFile, removeEmptyFolderOf, replaceFile } from './transfer.ts';
 
 export type Edit = {
   /** The key; empty for a line. */
@@ -40,16 +39,18 @@ const unchanged: Edited = { changed: false, diff: [], warnings: [] };
 const dayMs = 86_400_000;
 const bytesMax = 2 ** 20;
 
-async function openFile(host: Host, path: string) {
+async function openFile(login: Login, path: string) {
   const [{ bytes, hasFolder }, history] = await Promise.all([
-    readHostFile(host, path),
-    openHistory(host, path),
+    readFile(login, path),
+    openHistory(login, path),
   ]);
-  const name = `${path} on ${host.node}`;
+  const name = `${path} on ${login.node}`;
   if (bytes !== null && (bytes.includes(0) || bytes.length > bytesMax))
-    throw new Refusal(`refused: ${name} is binary, UTF-16, or larger than 1 MiB`, {
-      hint: 'edit it by hand',
-    });
+    throw new ChangesError(
+      'refused',
+      `${name} is binary, UTF-16, or larger than 1 MiB`,
+      'edit it by hand',
+    );
   // Latin-1 keeps every byte of any other encoding.
   const encoding = bytes === null || isUtf8(bytes) ? 'utf8' : 'latin1';
   const whole = bytes?.toString(encoding);
@@ -57,8 +58,8 @@ async function openFile(host: Host, path: string) {
   const text = whole?.slice(byteOrderMark.length) ?? null;
   const edits = history.edits.filter(({ state, before }) => state !== 'begun' || before !== text);
   const write = (next: string | null) =>
-    replaceHostFile(
-      host,
+    replaceFile(
+      login,
       path,
       bytes,
       next === null ? null : Buffer.from(byteOrderMark + next, encoding),
@@ -91,10 +92,12 @@ function refusePutBack(name: string, edit: Edit, text: string, edits: readonly P
     made.slice(made.indexOf(same)).some(({ before, after }) => isIn(before ?? '') && !isIn(after))
   )
     return;
-  throw new Refusal(`put back: ${name} got this edit at ${same.at}, and has the old text again`, {
-    details: warnIfManaged(name, text),
-    hint: 'pause the configuration management of this host and fix the file at its source; then repeat the edit with --again',
-  });
+  throw new ChangesError(
+    'put back',
+    `${name} got this edit at ${same.at}, and has the old text again`,
+    'pause the configuration management of this host and fix the file at its source; then repeat the edit with --again',
+    warnIfManaged(name, text),
+  );
 }
 
 function warnIfManaged(name: string, text: string): readonly string[] {
@@ -105,19 +108,21 @@ function warnIfManaged(name: string, text: string): readonly string[] {
 }
 
 export async function editFile(
-  host: Host,
+  login: Login,
   path: string,
   edit: Edit,
   options: EditOptions,
 ): Promise<Edited> {
-  const { name, text, hasFolder, history, edits, write } = await openFile(host, path);
-  if (text === null && !edit.mayCreate) throw new Refusal(`refused: ${name} does not exist`);
+  const { name, text, hasFolder, history, edits, write } = await openFile(login, path);
+  if (text === null && !edit.mayCreate) throw new ChangesError('refused', `${name} does not exist`);
   const before = text ?? '';
   const after = tryEdit(edit, before);
   if (after instanceof EditConflict)
-    throw new Refusal(`refused: ${name} ${after.message}`, {
-      hint: `see \`engram-ops ssh ${host.node} sudo cat -n ${quoteWord(path)}\``,
-    });
+    throw new ChangesError(
+      'refused',
+      `${name} ${after.message}`,
+      `see \`${login.command} sudo cat -n ${quoteWords(path)}\``,
+    );
   const { subject, id } = edit;
   const record = (state: PastEdit['state']) =>
     history.save([
@@ -149,16 +154,16 @@ export async function editFile(
     await write(after);
     await record('made');
   }
-  return { changed: true, diff: listChanges(before, after), warnings };
+  return { changed: true, diff: listChangedLines(before, after), warnings };
 }
 
 export async function revertFile(
-  host: Host,
+  login: Login,
   path: string,
   reversal: Reversal,
   options: EditOptions,
 ): Promise<Edited> {
-  const { name, text, history, edits, write } = await openFile(host, path);
+  const { name, text, history, edits, write } = await openFile(login, path);
   const own = edits.filter(
     ({ subject, id }) => subject === reversal.subject && id === (reversal.id ?? id),
   );
@@ -167,18 +172,18 @@ export async function revertFile(
   if (last === undefined || (last !== own.at(-1) && !isRecent(last))) return unchanged;
   const reverted = reversal.apply(last.before ?? '', last.after, text ?? '');
   if (reverted === null)
-    throw new Refusal(`refused: ${name} has changed since the edit of ${last.at}`, {
-      details: listChanges(last.before ?? '', last.after),
-      hint: `find out who changed it; the earlier text is in ${history.path}`,
-    });
+    throw new ChangesError(
+      'refused',
+      `${name} has changed since the edit of ${last.at}`,
+      `find out who changed it; the earlier text is in ${history.path}`,
+      listChangedLines(last.before ?? '', last.after),
+    );
   const next = reverted === '' && (last.before === null || text === null) ? null : reverted;
   if (!options.dryRun) {
     if (next !== text) await write(next);
-    // Fails, as it should, if others have put files there.
-    if (next === null && !last.hadFolder)
-      await runOnHost(host, `sudo -n rmdir ${quoteWord(dirname(path))}`);
+    if (next === null && !last.hadFolder) await removeEmptyFolderOf(login, path);
     const isUndone = (one: PastEdit) => one.id === last.id && one.before === last.before;
     await history.save(edits.map((one) => (isUndone(one) ? { ...one, state: 'reverted' } : one)));
   }
-  return { changed: next !== text, diff: listChanges(text ?? '', reverted), warnings: [] };
+  return { changed: next !== text, diff: listChangedLines(text ?? '', reverted), warnings: [] };
 }

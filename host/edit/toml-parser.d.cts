@@ -1,0 +1,3 @@
+export function loadParser(): typeof import('toml-eslint-parser', { with: {
+  'resolution-mode': 'import',
+}});
