@@ -3,6 +3,7 @@ import { classifyLabel, describeInjection, TaintTracker } from '../check/taint/t
 import { UserError } from '../errors.ts';
 import { findValue, listNames } from '../model/aliases.ts';
 import type { Plan } from '../model/plan.ts';
+import { alertVariable } from '../model/scenario.ts';
 import type { ParameterSources } from '../plan/parameters.ts';
 import { listPageSteps, listParameters } from '../run/injection-guard.ts';
 
@@ -22,6 +23,8 @@ export function refuseLabelsAsCode(
     const origin = value === undefined ? undefined : classifyLabel(parameter, value);
     return value === undefined || origin === undefined ? [] : [{ name, value, origin }];
   });
+  if (plan.alertName !== undefined)
+    outside.push({ name: alertVariable, value: plan.alertName, origin: 'label' });
   if (outside.length === 0) return;
   const tracker = new TaintTracker();
   for (const [name, value] of Object.entries({ ...plan.target?.env, ...plan.parameters }))

@@ -1,8 +1,9 @@
-// Picks the few lines of a diagnosis that say what is wrong. Pure.
-import { findInLine } from '../judge/matchers/find-in-line.ts';
+// Picks the lines of a diagnosis that say what is wrong. Pure.
+import { findRowInLine } from '../judge/matchers/row-line.ts';
 import { collapseBlanks } from '../judge/matchers/shown-lines.ts';
 import type { DecisionRow } from '../model/decision.ts';
-import type { StepReport } from '../model/report.ts';
+import { findFirstCommand, type StepReport } from '../model/report.ts';
+import { cutFirstScreen, joinStreams } from '../model/screen-text.ts';
 import { safeLines } from '../report/safe-lines.ts';
 import { shortenLine } from '../report/shorten.ts';
 import { type Diagnosis, findStep } from './diagnosis.ts';
@@ -14,6 +15,10 @@ export interface Finding {
   readonly meaning?: string | undefined;
   /** Its paragraph, and that of one other step. */
   readonly evidence: readonly string[];
+  /** The first screen of the page's first command. Empty if it has printed nothing so far. */
+  readonly screen: string;
+  /** Those paragraphs of `evidence` whose deciding line is not on the screen. */
+  readonly beyondScreen: readonly string[];
 }
 
 interface Clue {
@@ -43,13 +48,28 @@ export function pickFinding(diagnosis: Diagnosis): Finding {
   const [first, second] = shown;
   const isRepeat =
     first && second && (first.line === second.line || second.paragraph.includes(first.paragraph));
-  const evidence = (isRepeat ? [first] : shown).map(({ paragraph }) => paragraph);
-  if (main === undefined) return { headline: describeSilence(diagnosis), evidence };
+  const distinct = isRepeat ? [first] : shown;
+  const evidence = distinct.map(({ paragraph }) => paragraph);
+  const screenLines = readFirstScreen(run.steps);
+  const screen = screenLines.join('\n');
+  const beyondScreen = distinct
+    .filter(({ line }) => !screenLines.some((each) => each.trim() === line.trim()))
+    .map(({ paragraph }) => paragraph);
+  if (main === undefined)
+    return { headline: describeSilence(diagnosis), evidence, screen, beyondScreen };
   return {
     headline: shortenLine(collapseBlanks(main.line), 160),
     meaning: main.row?.cells.slice(1, -1).join('; ') || undefined,
     evidence,
+    screen,
+    beyondScreen,
   };
+}
+
+function readFirstScreen(steps: readonly StepReport[]): readonly string[] {
+  const output = joinStreams(findFirstCommand(steps) ?? {});
+  const screen = cutFirstScreen(output);
+  return safeLines(screen === output ? screen : `${screen}\n…`);
 }
 
 function describeSilence({ run, isPartial }: Diagnosis): string {
@@ -64,10 +84,7 @@ function readClue(report: StepReport, diagnosis: Diagnosis): Clue {
   const patterns = row?.when.kind === 'lines' ? row.when.lines : [];
   const variables = { ...diagnosis.values, ...report.each };
   const isMatch = (line: string): boolean =>
-    patterns.some(
-      (pattern) =>
-        findInLine(pattern, collapseBlanks(line), variables, { wholeWords: true }).kind === 'found',
-    );
+    patterns.some((pattern) => findRowInLine(pattern, line, variables).kind === 'found');
   const at = Math.max(0, lines.findIndex(isMatch));
   const start = lines.lastIndexOf('', at) + 1;
   const end = [...lines, ''].indexOf('', at);

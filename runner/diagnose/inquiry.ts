@@ -45,7 +45,7 @@ export class Inquiry {
   #masker: Masker;
 
   /** Throws a `UserError` if the page cannot run with these labels. */
-  constructor(incident: Incident, project: Project) {
+  constructor(incident: Incident, project: Project, { hidesAlertName = false } = {}) {
     const { runbook, library } = incident.page;
     const files = filesOf(incident.page);
     const wrong = project.opened.diagnostics.find(
@@ -63,7 +63,11 @@ export class Inquiry {
       library,
     };
     refuseProblems(planRuns(runbook, undefined, this.planning).problems);
-    this.plan = withHarmlessTeardown(planRun(runbook, undefined, this.planning));
+    const alertName = hidesAlertName ? undefined : this.planning.labels?.['alertname'];
+    this.plan = {
+      ...withHarmlessTeardown(planRun(runbook, undefined, this.planning)),
+      ...(alertName !== undefined && { alertName }),
+    };
     refuseShellSyntax(this.plan);
     refuseLabelsAsCode(this.plan, this.planning);
     this.incident = incident;

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { isUserError, UserError } from '../errors.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
+import { alertVariable } from '../model/scenario.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { Incident } from './incidents.ts';
 import { Inquiry, isReadOnly } from './inquiry.ts';
@@ -70,8 +71,10 @@ export function createChangesReader(project: Project, signal: AbortSignal): Chan
     try {
       const runbook = isolateChangesStep(project);
       if (runbook === undefined) return undefined;
-      const inquiry = new Inquiry({ ...incident, page: { runbook } }, brief);
-      const key = JSON.stringify(inquiry.plan.parameters);
+      // Different alerts can share one run of a step that does not ask for their names.
+      const hidesAlertName = !allSteps(runbook).some(({ code }) => code.includes(alertVariable));
+      const inquiry = new Inquiry({ ...incident, page: { runbook } }, brief, { hidesAlertName });
+      const key = JSON.stringify([inquiry.plan.parameters, inquiry.plan.alertName]);
       if (!answers.has(key)) answers.set(key, readAnswer(inquiry, signal).catch(explain));
       return answers.get(key);
     } catch (error) {

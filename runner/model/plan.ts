@@ -69,6 +69,8 @@ export interface Plan {
   readonly parameters: Readonly<Record<string, string>>;
   /** Absent: no linked page takes a parameter from a label of the alert. */
   readonly alert?: AlertValues;
+  /** In a diagnosis, the label `alertname`, which the page's steps get. Absent: they get none. */
+  readonly alertName?: string;
   /** The main path of an earlier run, whose changes this run undoes after its Setup. Absent: it undoes none. */
   readonly undoneSteps?: readonly Step[];
   /** Shell variables whose values are masked in all output and reports. */

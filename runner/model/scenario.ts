@@ -58,7 +58,7 @@ export const seedVariable = 'RUNBOOK_SEED';
 /** The `--seed` itself, for what all scenarios of a run share. */
 export const runSeedVariable = 'RUNBOOK_RUN_SEED';
 
-/** The variable that tells them the alert of the scenario; empty for planned work. */
+/** The variable that tells them the alert of the scenario; empty for planned work. A page gets it only in a diagnosis. */
 export const alertVariable = 'RUNBOOK_ALERT';
 
 /** The tags of the page and the scenario, separated by spaces. */

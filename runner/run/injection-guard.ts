@@ -8,6 +8,7 @@ import type { Parameter } from '../model/parameter.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
+import { alertVariable } from '../model/scenario.ts';
 import { listCaptures } from '../walk/program.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -69,7 +70,8 @@ export class InjectionGuard {
     session?: Session,
   ): Promise<string | undefined> {
     const sources = this.#captures.size + this.#lists.size + this.#labelled.length;
-    if (sources === 0 || ownerOf(kind) !== 'page') return undefined;
+    const hasSources = sources > 0 || this.#plan.alertName !== undefined;
+    if (!hasSources || ownerOf(kind) !== 'page') return undefined;
     const tracker = this.#tracker;
     for (const [name, value] of Object.entries(values)) {
       if (this.#told.get(name) !== value) tracker.set(name, value, this.#classify(name, value));
@@ -92,6 +94,7 @@ export class InjectionGuard {
     const list = this.#lists.get(name);
     if (this.#captures.has(name)) return 'output';
     if (list !== undefined) return this.#tracker.isSpelledOut(list, value) ? 'declared' : 'output';
+    if (name === alertVariable && value === this.#plan.alertName) return 'label';
     const parameter = this.#labelled.find((each) => each.name === name);
     return parameter && value !== this.#plan.parameters[name]
       ? classifyLabel(parameter, value)

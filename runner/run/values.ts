@@ -89,7 +89,7 @@ export class RunValues {
    * the page gets nothing of the test but what the fixture exports.
    */
   of(phase: PlannedPhase): Values {
-    const { parameters, scenario, seed, fixture: document } = this.#plan;
+    const { parameters, scenario, seed, alertName, fixture: document } = this.#plan;
     const { fixture, page } = this.#captured;
     const owner = ownerOf(phase.kind);
     if (owner !== 'page') {
@@ -111,6 +111,7 @@ export class RunValues {
     const isExported = ([name]: readonly [string, string]): boolean =>
       scenario === undefined || document?.fixture?.exports?.includes(name) === true;
     return {
+      ...(alertName !== undefined && { [alertVariable]: alertName }),
       ...Object.fromEntries(Object.entries(fixture).filter(isExported)),
       ...Object.fromEntries(
         Object.entries(parameters).filter(([name]) => this.#bound.get(name) !== 'removed'),

@@ -81,10 +81,38 @@ const styles: Readonly<Record<Format, Style>> = {
 /** Slack splits a text of over 4,000 characters, even within a command. The rest is room for a note about a delay. */
 const mostCharacters = 3_900;
 
+/** How many characters the parts of a message may have. */
+interface Layout {
+  /** Of one piece of output or prose. */
+  readonly room: number;
+  /** Of what changed. With 0, it is left out. */
+  readonly changesRoom: number;
+  /** Of each line of the first screen. With 0, the screen is cut like any other output. */
+  readonly screenColumns: number;
+}
+
+const unlimited = Number.POSITIVE_INFINITY;
+
+/** The first that fits is taken. What changed gives way first, and the first screen last. */
+const layouts: readonly Layout[] = [
+  { room: 900, changesRoom: 900, screenColumns: unlimited },
+  { room: 900, changesRoom: 500, screenColumns: unlimited },
+  { room: 500, changesRoom: 250, screenColumns: unlimited },
+  { room: 250, changesRoom: 100, screenColumns: unlimited },
+  { room: 250, changesRoom: 0, screenColumns: unlimited },
+  { room: 100, changesRoom: 0, screenColumns: unlimited },
+  { room: 100, changesRoom: 0, screenColumns: 160 },
+  { room: 100, changesRoom: 0, screenColumns: 120 },
+  { room: 100, changesRoom: 0, screenColumns: 80 },
+  { room: 100, changesRoom: 0, screenColumns: 40 },
+  { room: 100, changesRoom: 0, screenColumns: 0 },
+  { room: 20, changesRoom: 0, screenColumns: 0 },
+];
+
 export function formatMessage(message: Message, format: Format): Body {
   let text = '';
-  for (const room of [900, 500, 250, 100, 20]) {
-    text = listLines(message, styles[format], room).filter(Boolean).join('\n');
+  for (const layout of layouts) {
+    text = listLines(message, styles[format], layout).filter(Boolean).join('\n');
     if (text.length <= mostCharacters) break;
   }
   const slack = { parse: 'none', link_names: false, unfurl_links: false, unfurl_media: false };
@@ -97,22 +125,42 @@ function cut(text: string, room: number): string {
 
 type Lines = readonly (string | false | undefined)[];
 
-/** `room`: the most characters of one piece of output. */
-function listLines(message: Message, style: Style, room: number): Lines {
+const mostOutputLines = 10;
+
+function cutOutput(text: string, room: number): string {
+  const lines = safeLines(text);
+  const shown = lines.slice(0, mostOutputLines);
+  if (lines.length > shown.length)
+    shown.push(`… ${count(lines.length - shown.length, 'more line')}`);
+  return cut(shown.join('\n'), room);
+}
+
+/** Keeps every line if it can, because the finding may be the last one. */
+function cutScreen(screen: string, { room, screenColumns }: Layout): string {
+  if (screenColumns === 0) return cutOutput(screen, room);
+  return safeLines(screen)
+    .map((line) => cut(line, screenColumns))
+    .join('\n');
+}
+
+function listChangeLines(
+  { changes, finding }: DiagnosisMessage,
+  { bold, output }: Style,
+  { changesRoom }: Layout,
+): Lines {
+  if (!changes) return [];
+  const onScreen = new Set(safeLines(finding.screen).map((line) => line.trim()));
+  if (safeLines(changes).every((line) => line.trim() === '' || onScreen.has(line.trim())))
+    return [];
+  if (changesRoom === 0) return [`${bold('What changed')} does not fit into this message.`];
+  return [bold('What changed'), output(cutOutput(changes, changesRoom))];
+}
+
+function listLines(message: Message, style: Style, layout: Layout): Lines {
+  const { room } = layout;
   const { bold, prose, link } = style;
   const quote = (text: string): string => style.quote(cut(safeLine(text), Math.min(room, 200)));
-  const output = (text: string): string => {
-    const lines = safeLines(text);
-    return style.output(
-      cut(
-        [
-          ...lines.slice(0, 10),
-          ...(lines.length > 10 ? [`… ${count(lines.length - 10, 'more line')}`] : []),
-        ].join('\n'),
-        room,
-      ),
-    );
-  };
+  const output = (text: string): string => style.output(cutOutput(text, room));
   if (message.kind === 'notices')
     return message.notices.flatMap(({ kind, count: alerts, examples }) => [
       `${bold(noticeTitles[kind])}: ${count(alerts, 'alert')}${alerts > examples.length ? ', such as' : ''}`,
@@ -124,12 +172,14 @@ function listLines(message: Message, style: Style, room: number): Lines {
       output(message.reason),
       message.link && link(message.link, 'Open the runbook'),
     ];
-  const { finding, changes, isFinal, labels } = message;
+  const { finding, isFinal, labels } = message;
+  const addsToHeadline = (text: string): boolean => text !== '' && text !== finding.headline;
   return [
     `${bold('Finding')}: ${quote(finding.headline)}${finding.meaning ? ` (${prose(cut(finding.meaning, room))})` : ''}`,
     `for ${quote(message.title)}${labels['drill'] ? ' (drill)' : ''}${isFinal ? '' : '. Still looking: more follows.'}`,
-    ...finding.evidence.filter((text) => text !== finding.headline).map(output),
-    changes && `${bold('What changed')}\n${output(changes)}`,
+    addsToHeadline(finding.screen) && style.output(cutScreen(finding.screen, layout)),
+    ...finding.beyondScreen.filter(addsToHeadline).map(output),
+    ...listChangeLines(message, style, layout),
     ...listNextLines(message, { ...style, quote, output }, room),
     message.link && link(message.link, 'Continue in the browser'),
     `Only read-only steps ran, on ${prose(message.target)}, ${formatDate(message.startedAt)}.`,

@@ -13,12 +13,13 @@ export function ticketMarkdown(diagnosis: Diagnosis, summary: Summary): string {
   const { alert, finding, changes, target } = summary;
   const { alertname: _, ...labels } = summary.labels;
   const ran = run.steps.filter(({ outcome }) => outcome !== 'skip');
+  const excerpts = [finding.screen, ...finding.beyondScreen].filter((text) => text !== '');
   const blocks = [
     [`# ${markdownText(`${alert}: ${summary.page}`)}`],
     [
       `**Finding:** ${code(finding.headline)}${finding.meaning ? ` (${markdownText(finding.meaning)})` : ''}`,
     ],
-    ...finding.evidence.map((text) => fenced(safeLines(text), 'text')),
+    ...excerpts.map((text) => fenced(safeLines(text), 'text')),
     ...(changes === undefined ? [] : [['## What changed'], fenced(safeLines(changes), 'text')]),
     ['## Next'],
     ...nextBlocks(diagnosis, summary),

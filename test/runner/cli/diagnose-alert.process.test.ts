@@ -110,3 +110,44 @@ test(
     });
   },
 );
+
+const fence = (text: string) => `\`\`\`text\n${text}\n\`\`\`\n\n`;
+
+function writeTwoSteps(first: string, second: string, alert = 'Slow') {
+  const table = '| If it reports | Then |\n| --- | --- |\n| `on fire` | [Escalate](#escalate) |\n';
+  const steps = step('look risk=read-only', first) + step('ask risk=read-only', second);
+  return {
+    // A page is also found by its file name, which may have any character.
+    [`docs/${alert}.md`]: page(
+      `## Diagnosis\n\n${steps}${table}\n## Escalate\n\nCall the fire brigade.\n`,
+    ),
+    'alert.json': JSON.stringify({ alerts: [{ labels: { alertname: alert } }] }),
+  };
+}
+
+test.for([
+  ['slow\n\nno cause', fence('slow\n\nno cause') + fence('on fire')],
+  ['slow\n\non fire', fence('slow\n\non fire')],
+] as const)('the screen %j is followed only by what is new', async ([screen, expected]) => {
+  const files = writeTwoSteps(`echo '${screen}'`, "printf 'other\\n\\non fire\\n'");
+  expect((await diagnose('', files)).stdout).toContain(`\`on fire\`\n\n${expected}## Next`);
+});
+
+test('a finding below the first screen follows it', async () => {
+  const { stdout } = await diagnose(`${'noise\n'.repeat(30)}\nstopped`);
+  const screen = `asking db-a\n${'noise\n'.repeat(24)}…`;
+  expect(stdout).toContain(`${fence(screen)}${fence('stopped')}## Next`);
+});
+
+test('the programs of a step get the name of the alert', async () => {
+  const files = writeTwoSteps('printenv RUNBOOK_ALERT', 'echo on fire');
+  expect((await diagnose('', files)).stdout).toContain(fence('Slow'));
+});
+
+test('no step runs the name of the alert as code', async () => {
+  const files = writeTwoSteps('true', 'sh -c "echo $RUNBOOK_ALERT"', 'Slow; touch effects');
+  expect(await diagnose('', files)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('in the value of `RUNBOOK_ALERT`'),
+  });
+});

@@ -199,3 +199,12 @@ test('a finding comes with the lines before it', async () => {
   await notify([down('a')]);
   expect(await chat.waitFor('NODE=a')).toContain('unknown setting');
 });
+
+test('a message begins with the whole first screen, and has its finding once', async () => {
+  const screen = `still wrong\n\n${'  ┆ a line of the log\n'.repeat(15)}\nstopped`;
+  const { notify, chat } = await receive(screen);
+  await notify([down('a')]);
+  expect(await chat.waitFor('NODE=a')).toContain(
+    `node=a\`\n\`\`\`\nasking a\n${screen}\n\`\`\`\n*What changed*`,
+  );
+});
