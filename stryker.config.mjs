@@ -14,6 +14,7 @@ export default {
   // The sandbox gets only what these tests import.
   ignorePatterns: [
     '/*',
+    '!/host',
     '!/runner',
     '!/scripts',
     '!/test',

@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 const runner = '{parse,check,plan,judge,report,mask,model}';
 const cluster = '{model,swim,placement,replication,wal,store,gossip,backup,security}';
+const host = '{compare,model,network,findings,evidence}';
 
 export default defineConfig({
   test: {
@@ -14,6 +15,7 @@ export default defineConfig({
       // They test the routes and undos of `plan/` and `parse/`.
       'test/runner/walk/*.test.ts',
       `test/cluster/${cluster}/**/*.test.ts`,
+      'test/host/**/*.test.ts',
     ],
     exclude: [
       // The taint tracker runs in its test's own process, which starts bash only to learn the right answers.
@@ -25,7 +27,7 @@ export default defineConfig({
     isolate: false,
     coverage: {
       enabled: true,
-      include: [`runner/${runner}/**/*.ts`, `cluster/${cluster}/**/*.ts`],
+      include: [`runner/${runner}/**/*.ts`, `cluster/${cluster}/**/*.ts`, `host/${host}/**/*.ts`],
       reportsDirectory: '.cache/coverage',
       reporter: ['text-summary', 'json-summary', 'html'],
       reportOnFailure: true,

@@ -1,64 +1,84 @@
-// `list`: what changed on the hosts since the service last worked.
+// The command `list`: what changed on the hosts since the service last worked.
 import type { Subject } from '../compare/context.ts';
-import { chooseNext, type Entry, rankChanges, type Veto } from '../compare/rank.ts';
+import { type Choice, chooseNext, type Entry, rankChanges, type Veto } from '../compare/rank.ts';
+import { ties } from '../model/change.ts';
 import { ChangesError, keepExpected } from '../model/error.ts';
 import { listErrors, listPastReverts, pickLastError } from '../model/logs.ts';
-import { maskLine, quoteBytes } from '../model/mask.ts';
-import { isHealthy, readProperty, type Survey } from '../model/snapshot.ts';
+import { maskLikelySecrets, quoteBytes, shieldQuote } from '../model/mask.ts';
+import { daySeconds, isHealthy, readProperty, type Survey } from '../model/snapshot.ts';
 import { type Fleet, surveyHost } from '../shell/call.ts';
-import { formatChange, formatTime, type Report, showChange } from './report.ts';
+import {
+  formatChange,
+  formatDetail,
+  formatHeading,
+  formatObject,
+  formatOrigin,
+  formatTime,
+  type Report,
+  showChange,
+} from './report.ts';
 
 export type Inquiry = Fleet &
   Subject & {
-    /** Only the changes of this host. The others still serve as evidence. */
+    /** Lists only the changes of this host. The others still serve as evidence. */
     readonly node?: string | undefined;
-    /** For a chat message: only the likeliest changes, and what weakens the answer. */
+    /** Lists only the likeliest changes and what weakens the answer, for a chat message. */
     readonly isBrief?: boolean;
     readonly findVeto?: (surveys: readonly Survey[]) => Promise<Veto>;
   };
 
-type Examination = {
+export type Examination = {
   readonly surveys: readonly Survey[];
+  /** The errors of the hosts that could not be surveyed. */
   readonly failures: readonly ChangesError[];
   readonly entries: readonly Entry[];
 };
 
-const mostEntries = 10;
+type ShownHost = ReturnType<typeof showHost>;
 
+const mostEntries = 10;
+const mostBriefEntries = 2;
+const mostBriefDiffLines = 3;
+
+/** Only the built-in profile of a caller shows that the name is right although no host knows it. */
+function requireKnownUnit({ unit, profile }: Inquiry, surveys: readonly Survey[]): void {
+  const knowsUnit = ({ now, records }: Survey) =>
+    records.length > 0 || readProperty(now, 'LoadState') !== 'not-found';
+  if (profile || surveys.length === 0 || surveys.some(knowsUnit)) return;
+  throw new ChangesError(
+    'usage',
+    `No host has ${unit}.service, or a record of it`,
+    'check the name after --unit',
+  );
+}
+
+function narrowToHost(entries: readonly Entry[], node: string): readonly Entry[] {
+  return entries.flatMap((entry): readonly Entry[] => {
+    const own = entry.findings.find(({ host }) => host === node);
+    return own ? [{ ...entry, findings: [own] }] : [];
+  });
+}
+
+/** Surveys the hosts and ranks their changes. It fails if no host answers, or if the chosen one does not. */
 export async function examineHosts(inquiry: Inquiry): Promise<Examination> {
-  const { node, unit } = inquiry;
-  const hosts = [...new Set([node ?? [], inquiry.hosts].flat())];
+  const { node } = inquiry;
+  const hosts = node === undefined ? inquiry.hosts : [node, ...inquiry.hosts];
   const answers = await Promise.all(
-    hosts.map((host) => surveyHost(inquiry, host).catch(keepExpected)),
+    [...new Set(hosts)].map((host) => surveyHost(inquiry, host).catch(keepExpected)),
   );
   const surveys = answers.filter((one) => 'now' in one);
   const failures = answers.filter((one) => one instanceof ChangesError);
   const [first] = answers;
-  if (
-    first instanceof ChangesError &&
-    first.kind !== 'unsupported' &&
-    (node || surveys.length === 0)
-  )
-    throw first;
-  if (
-    !inquiry.profile &&
-    surveys.length > 0 &&
-    surveys.every(
-      ({ now, records }) => records.length === 0 && readProperty(now, 'LoadState') === 'not-found',
-    )
-  )
-    throw new ChangesError(
-      'usage',
-      `No host has ${unit}.service, or a record of it`,
-      'check the name after --unit',
-    );
-  const entries = rankChanges(inquiry, surveys, await inquiry.findVeto?.(surveys)).flatMap(
-    (entry): Entry[] => {
-      const own = entry.findings.find(({ host }) => host === node);
-      return node === undefined ? [entry] : own ? [{ ...entry, findings: [own] }] : [];
-    },
-  );
-  return { surveys: surveys.filter(({ host }) => host === (node ?? host)), failures, entries };
+  const isFirstNeeded = node !== undefined || surveys.length === 0;
+  if (isFirstNeeded && first instanceof ChangesError && first.kind !== 'unsupported') throw first;
+  requireKnownUnit(inquiry, surveys);
+  const entries = rankChanges(inquiry, surveys, await inquiry.findVeto?.(surveys));
+  if (node === undefined) return { surveys, failures, entries };
+  return {
+    surveys: surveys.filter(({ host }) => host === node),
+    failures,
+    entries: narrowToHost(entries, node),
+  };
 }
 
 function showHost({ host, now, records }: Survey) {
@@ -67,10 +87,10 @@ function showHost({ host, now, records }: Survey) {
     host,
     healthy: isHealthy(now),
     last_record: formatTime(records[0]?.at),
-    last_error: error === undefined ? null : quoteBytes(maskLine(error)),
+    last_error: error === undefined ? null : quoteBytes(maskLikelySecrets(error)),
     truncated: readProperty(now, 'Truncated') === 'yes',
     taken_back: listPastReverts(now)
-      .filter(({ at }) => at > now.at - 86_400)
+      .filter(({ at }) => at > now.at - daySeconds)
       .map(({ id, object, at, who, isUndone }) => ({
         id,
         object,
@@ -81,99 +101,119 @@ function showHost({ host, now, records }: Survey) {
   };
 }
 
-function formatHost({
-  host,
-  healthy,
-  last_record,
-  last_error,
-  truncated,
-  taken_back,
-}: ReturnType<typeof showHost>): readonly string[] {
-  const basis = last_record
-    ? `last record ${last_record}`
+function formatHost(shown: ShownHost): readonly string[] {
+  const basis = shown.last_record
+    ? `last record ${shown.last_record}`
     : 'no record, so this answer is weaker: it comes from file times, the package log and a healthy peer, if any';
-  return [
-    `${host}: ${healthy ? 'passes' : 'fails'} its health check; ${basis}`,
-    ...(last_error ? [`    last error: ${last_error}`] : []),
-    ...(truncated
-      ? ['    it has too many files: new and deleted ones of other programs are left out']
-      : []),
-    ...taken_back.map(
-      ({ id, object, at, who, undone }) =>
-        `    ${undone ? 'tried, and restored' : 'taken back'} at ${at} by ${who}: ${id} ${object}`,
-    ),
-  ];
+  const lines = [`${shown.host}: ${shown.healthy ? 'passes' : 'fails'} its health check; ${basis}`];
+  if (shown.last_error) lines.push(`    last error: ${shieldQuote(shown.last_error)}`);
+  if (shown.truncated)
+    lines.push('    it has too many files: new and deleted ones of other programs are left out');
+  for (const { id, object, at, who, undone } of shown.taken_back) {
+    const event = undone ? 'tried, and restored' : 'taken back';
+    lines.push(`    ${event} at ${at} by ${shieldQuote(`${who}: ${id} ${object}`)}`);
+  }
+  return lines;
+}
+
+export function formatFailures(failures: readonly ChangesError[]): readonly string[] {
+  return failures.map(({ message }) => `not checked: ${shieldQuote(message)}`);
+}
+
+/** Returns when and what, for the likeliest change of a chat message. */
+function formatBriefDetails(entry: Entry): readonly string[] {
+  const change = showChange(entry);
+  const { diff } = change;
+  const isLong = diff.length > mostBriefDiffLines;
+  const lines = isLong ? [...diff.slice(0, mostBriefDiffLines - 1), '…'] : diff;
+  return [formatOrigin(change), ...lines].map((line) => formatDetail(line, '  '));
 }
 
 function formatBrief(
-  entries: readonly Entry[],
-  hosts: readonly ReturnType<typeof showHost>[],
-  notChecked: readonly string[],
+  { entries, failures }: Examination,
+  hosts: readonly ShownHost[],
+  { worthTrying, askAbout }: Choice,
 ): readonly string[] {
-  const { worthTrying, askAbout } = chooseNext(entries);
+  // The likeliest change matters even if only a less likely one may be taken back.
   const tied = entries.filter(
     (entry, at) =>
       worthTrying.includes(entry) || (at === 0 && worthTrying.length > 0) || entry === askAbout,
   );
-  const shown = (tied.length > 0 ? tied : entries).slice(0, 2).map(showChange);
+  const shown = (tied.length > 0 ? tied : entries).slice(0, mostBriefEntries);
+  const lines: string[] = [];
+  if (tied.length === 0 && hosts.length > 0)
+    lines.push(entries.length > 0 ? 'No evidence ties these to the trouble:' : 'No change found');
+  for (const entry of shown) {
+    lines.push(formatHeading(showChange(entry)));
+    if (entry === tied[0]) lines.push(...formatBriefDetails(entry));
+  }
+  if (entries.length > shown.length)
+    lines.push(`${entries.length - shown.length} more, less likely`);
   const unrecorded = hosts.filter(({ last_record }) => !last_record).map(({ host }) => host);
-  const none = entries.length > 0 ? 'No evidence ties these to the trouble:' : 'No change found';
+  if (unrecorded.length > 0)
+    lines.push(`no record on ${unrecorded.join(' ')}, so this answer is weaker`);
+  return [...lines, ...formatFailures(failures)];
+}
+
+/** Names `--config` if the likeliest change is somebody else's only because the recorder does not know better. */
+function formatConfigHint({ unit, profile }: Inquiry, likeliest?: Entry): readonly string[] {
+  const change = likeliest?.findings[0];
+  // A caller with a built-in profile has no such option.
+  if (profile || !change?.isUnclaimed) return [];
+  if (!change.isNamedInError && change.tie < ties.applied) return [];
+  const option = shieldQuote(`--config ${formatObject(change)}`);
+  return [`hint: if that file holds settings of ${unit}, run \`install\` again and add ${option}`];
+}
+
+const listIds = (entries: readonly Entry[]): readonly string[] =>
+  entries.map(({ findings }) => findings[0].id);
+
+/** Returns the last line, on which runbooks branch. */
+function formatResult({ worthTrying, askAbout }: Choice): string {
+  if (worthTrying.length > 0) return `Worth trying: ${listIds(worthTrying).join(' ')}`;
+  if (askAbout === undefined) return 'Nothing to try';
+  const { object, hosts, what, objection } = showChange(askAbout);
+  const reason = objection ?? 'too much speaks against it to take it back unasked';
+  return `Ask the owner: ${shieldQuote(`${object} on ${hosts.join(' ')} (${what}; ${reason})`)}`;
+}
+
+function formatList(
+  inquiry: Inquiry,
+  { entries, failures }: Examination,
+  hosts: readonly ShownHost[],
+  choice: Choice,
+): readonly string[] {
+  const shown = entries.filter(
+    (entry, at) =>
+      at < mostEntries || entry === choice.askAbout || choice.worthTrying.includes(entry),
+  );
+  const leftOut = entries.length - shown.length;
   return [
-    ...(tied.length === 0 && hosts.length > 0 ? [none] : []),
-    ...shown.flatMap((change, at) =>
-      formatChange({
-        ...change,
-        id: '',
-        evidence: [],
-        objection: null,
-        command: null,
-        diff: change.diff.length > 3 ? [...change.diff.slice(0, 2), '…'] : change.diff,
-      })
-        .slice(0, at === 0 && tied.length > 0 ? undefined : 1)
-        .map((line) => line.slice(2)),
-    ),
-    ...(entries.length > shown.length
-      ? [`${entries.length - shown.length} more, less likely`]
-      : []),
-    ...(unrecorded.length > 0
-      ? [`no record on ${unrecorded.join(' ')}, so this answer is weaker`]
-      : []),
-    ...notChecked.map((message) => `not checked: ${message}`),
+    ...hosts.flatMap(formatHost),
+    ...formatFailures(failures),
+    ...shown.flatMap((entry) => ['', ...formatChange(showChange(entry))]),
+    '',
+    ...(leftOut > 0 ? [`${leftOut} more, less likely; --json lists all`] : []),
+    ...formatConfigHint(inquiry, entries[0]),
+    formatResult(choice),
   ];
 }
 
 export async function listChanges(inquiry: Inquiry): Promise<Report> {
-  const { surveys, failures, entries } = await examineHosts(inquiry);
-  const { worthTrying, askAbout } = chooseNext(entries);
+  const examination = await examineHosts(inquiry);
+  const { surveys, failures, entries } = examination;
+  const choice = chooseNext(entries);
   const hosts = surveys.map(showHost);
-  const ids = worthTrying.map(({ findings }) => findings[0].id);
-  const asked = askAbout && showChange(askAbout);
-  const shown = entries.filter(
-    (entry, at) => at < mostEntries || entry === askAbout || worthTrying.includes(entry),
-  );
-  const question =
-    asked &&
-    `Ask the owner: ${asked.object} on ${asked.hosts.join(' ')} (${asked.what}; ${asked.objection})`;
-  const notChecked = failures.map(({ message }) => message);
   return {
     json: {
       hosts,
-      not_checked: notChecked,
+      not_checked: failures.map(({ message }) => message),
       changes: entries.map(showChange),
-      worth_trying: ids,
-      ask_the_owner: asked?.id ?? null,
+      worth_trying: listIds(choice.worthTrying),
+      ask_the_owner: choice.askAbout?.findings[0].id ?? null,
     },
     lines: inquiry.isBrief
-      ? formatBrief(entries, hosts, notChecked)
-      : [
-          ...hosts.flatMap(formatHost),
-          ...notChecked.map((message) => `not checked: ${message}`),
-          ...shown.flatMap((entry) => ['', ...formatChange(showChange(entry))]),
-          '',
-          ...(entries.length > shown.length
-            ? [`${entries.length - shown.length} more, less likely; --json lists all`]
-            : []),
-          ids.length > 0 ? `Worth trying: ${ids.join(' ')}` : (question ?? 'Nothing to try'),
-        ],
+      ? formatBrief(examination, hosts, choice)
+      : formatList(inquiry, examination, hosts, choice),
   };
 }

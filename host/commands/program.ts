@@ -3,6 +3,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
 import type { Fleet } from '../shell/call.ts';
 import { runOverSsh } from '../shell/ssh.ts';
+import { addHosts, parseName } from './arguments.ts';
 import { listChanges } from './list.ts';
 import { installRecorder, recordHosts, uninstallRecorder } from './recorder.ts';
 import type { Report } from './report.ts';
@@ -11,24 +12,8 @@ import { undoRevert } from './undo.ts';
 
 type Options = { readonly unit: string; readonly json?: boolean; readonly node?: string };
 
-function parseName(word: string): string {
-  if (/^\w[\w.@-]*$/.test(word)) return word;
-  throw new InvalidArgumentError('Expected letters, digits, and any of . @ _ -');
-}
-
-function addHosts(text: string, earlier: readonly string[] = []): readonly string[] {
-  return [
-    ...new Set([
-      ...earlier,
-      ...text
-        .trim()
-        .split(/[\s,]+/)
-        .map(parseName),
-    ]),
-  ];
-}
-
 function addPath(path: string, earlier: readonly string[] = []): readonly string[] {
+  // Facts are separated by tabs and line breaks, so a path cannot have either.
   if (/^\/[^/\t\n][^\t\n]*$/.test(path)) return [...earlier, path.replace(/\/+$/, '')];
   throw new InvalidArgumentError('Expected an absolute path on the host.');
 }
@@ -49,6 +34,7 @@ async function printReport(
   if (report.failure) throw report.failure;
 }
 
+/** The first word of the example is the name of the command. */
 function addVerb(program: Command, example: string, description: string): Command {
   return program
     .command(example.replace(/ .*/, ''))

@@ -1,6 +1,6 @@
-// `install`, `record` and `uninstall`.
-
+// The commands `install`, `record` and `uninstall`.
 import { ChangesError, keepExpected } from '../model/error.ts';
+import { shieldQuote } from '../model/mask.ts';
 import { callHost, type Fleet, type Profile, writeInstallCall } from '../shell/call.ts';
 import type { Report } from './report.ts';
 
@@ -22,42 +22,59 @@ const sentences: Readonly<Record<string, string>> = {
   removed: 'has no recorder and no records now',
 };
 
-async function callAll(fleet: Fleet, call: string, verb: string): Promise<RecorderReport> {
+type HostResult = {
+  readonly host: string;
+  readonly result: string | undefined;
+  readonly message: string;
+};
+
+/** The shell functions answer with one word a line, and the last one is the result. */
+function describeAnswer(host: string, answer: string | ChangesError): HostResult {
+  if (answer instanceof ChangesError)
+    return { host, result: answer.kind, message: `left out: ${answer.message}` };
+  const words = answer.split('\n');
+  const message = `${host}: ${words.map((word) => sentences[word]).join('; ')}`;
+  return { host, result: words.at(-1), message };
+}
+
+/** `summarize` begins the last line, which goes on with "of 3 hosts". */
+async function callAll(
+  fleet: Fleet,
+  call: string,
+  summarize: (counts: { readonly reached: number; readonly recorded: number }) => string,
+): Promise<RecorderReport> {
   const answers = await Promise.all(
-    fleet.hosts.map((host) => callHost(fleet, host, call).catch(keepExpected)),
-  );
-  const hosts = answers.map((answer, at) => {
-    const host = fleet.hosts[at];
-    if (typeof answer !== 'string')
-      return { host, result: answer.kind, message: `left out: ${answer.message}` };
-    const words = answer.split('\n');
-    return {
+    fleet.hosts.map(async (host) => ({
       host,
-      result: words.at(-1),
-      message: `${host}: ${words.map((word) => sentences[word]).join('; ')}`,
-    };
-  });
-  const errors = answers.filter((one) => one instanceof ChangesError);
+      answer: await callHost(fleet, host, call).catch(keepExpected),
+    })),
+  );
+  const hosts = answers.map(({ host, answer }) => describeAnswer(host, answer));
+  const errors = answers.map(({ answer }) => answer).filter((one) => one instanceof ChangesError);
   const recorded = hosts.filter(({ result }) => result === 'recorded').length;
-  const count = verb === 'recorded' ? recorded : hosts.length - errors.length;
+  const summary = summarize({ reached: hosts.length - errors.length, recorded });
   return {
     recorded,
     failure: errors.find(({ kind }) => kind !== 'unsupported'),
     json: { hosts, recorded },
-    lines: [...hosts.map(({ message }) => message), `${verb} ${count} of ${hosts.length} hosts`],
+    lines: [
+      ...hosts.map(({ message }) => shieldQuote(message)),
+      `${summary} of ${hosts.length} hosts`,
+    ],
   };
 }
 
 export function installRecorder(
   fleet: Fleet & { readonly profile: Profile },
 ): Promise<RecorderReport> {
-  return callAll(fleet, writeInstallCall(fleet, fleet.profile), 'installed on');
+  const call = writeInstallCall(fleet, fleet.profile);
+  return callAll(fleet, call, ({ reached }) => `installed on ${reached}`);
 }
 
 export function recordHosts(fleet: Fleet): Promise<RecorderReport> {
-  return callAll(fleet, 'record_planned', 'recorded');
+  return callAll(fleet, 'record_planned', ({ recorded }) => `recorded ${recorded}`);
 }
 
 export function uninstallRecorder(fleet: Fleet): Promise<RecorderReport> {
-  return callAll(fleet, 'uninstall_recorder', 'removed from');
+  return callAll(fleet, 'uninstall_recorder', ({ reached }) => `removed from ${reached}`);
 }

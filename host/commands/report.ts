@@ -1,16 +1,29 @@
 // What is printed of a change. Plans hold the contents of files, so text and JSON are both made from this.
-import { canRevert, type Entry } from '../compare/rank.ts';
-import type { Finding } from '../compare/trace.ts';
-import { quoteWords } from '../model/change.ts';
-import { quoteBytes } from '../model/mask.ts';
+import type { Entry } from '../compare/rank.ts';
+import type { TracedChange } from '../compare/trace.ts';
+import { type Change, quoteWords } from '../model/change.ts';
+import { quoteBytes, shieldQuote } from '../model/mask.ts';
 
 export type Report = { readonly lines: readonly string[]; readonly json: unknown };
 
-export type ShownChange = Readonly<
-  Record<'id' | 'object' | 'what', string> &
-    Record<'hosts' | 'diff' | 'evidence', readonly string[]> &
-    Record<'changed_at' | 'after' | 'who' | 'owner' | 'objection' | 'command', string | null>
->;
+/** A change as it appears in JSON. */
+export type ShownChange = {
+  readonly id: string;
+  readonly object: string;
+  readonly what: string;
+  readonly hosts: readonly string[];
+  readonly changed_at: string | null;
+  /** The time of the last record without it. */
+  readonly after: string | null;
+  readonly who: string | null;
+  readonly owner: string | null;
+  readonly diff: readonly string[];
+  readonly evidence: readonly string[];
+  /** Why it is left to its owner. */
+  readonly objection: string | null;
+  /** The command with which its owner can begin. */
+  readonly command: string | null;
+};
 
 const mostDiffLines = 8;
 
@@ -18,19 +31,22 @@ export function formatTime(seconds: number | undefined): string | null {
   return seconds ? new Date(seconds * 1_000).toISOString().replace(/\.\d+/, '') : null;
 }
 
-/** One word that is safe in a shell, whatever a file is called. */
-export function formatObject(object: string): string {
-  return quoteBytes(
-    object.replace(
-      object.startsWith('/') ? /[^\w/.@+-]/g : /[^\w/.:@+-]/g,
-      (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`,
-    ),
-  );
+/** Returns one word that is safe in a shell, whatever a file is called. A path cannot pass for `unit:NAME`. */
+export function formatObject({ object, path }: Change): string {
+  const unsafe = path === undefined ? /[^\w/.:@+-]/g : /[^\w/.@+-]/g;
+  const encode = (byte: string) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
+  return quoteBytes(object.replace(unsafe, encode));
 }
 
-function findCommand({ remedy, object, savedIn = [] }: Finding): string | undefined {
-  const path = [object, ...savedIn].find((one) => /^\/.*[^/]$/.test(one));
-  return 'steps' in remedy ? undefined : (remedy.command ?? (path && quoteWords('sudoedit', path)));
+function findObjection({ remedy, isPutBack }: TracedChange): string | undefined {
+  if ('reason' in remedy) return remedy.reason;
+  return isPutBack ? 'it was taken back before, and something has made it again' : undefined;
+}
+
+function findCommand({ remedy, path, isFolder, savedIn = [] }: TracedChange): string | undefined {
+  if ('steps' in remedy) return undefined;
+  const file = path === undefined || isFolder ? savedIn[0] : path;
+  return remedy.command ?? (file && quoteWords('sudoedit', file));
 }
 
 export function showChange({
@@ -39,13 +55,9 @@ export function showChange({
 }: Pick<Entry, 'findings' | 'evidence'>): ShownChange {
   const [first] = findings;
   const quote = (text: string | undefined) => (text === undefined ? null : quoteBytes(text));
-  const objection =
-    'reason' in first.remedy
-      ? first.remedy.reason
-      : 'it was taken back before, and something has made it again';
   return {
     id: first.id,
-    object: formatObject(first.object),
+    object: formatObject(first),
     what: quoteBytes(first.what),
     hosts: findings.map(({ host }) => host),
     changed_at: formatTime(first.at),
@@ -54,36 +66,30 @@ export function showChange({
     owner: quote(first.owner),
     diff: first.diff.map(quoteBytes),
     evidence,
-    objection: canRevert(first) ? null : quote(objection),
+    objection: quote(findObjection(first)),
     command: quote(findCommand(first)),
   };
 }
 
+/** Returns a line below a heading. It may quote a host, and so must not pass for a result line. */
+export const formatDetail = (text: string, indent = '    '): string => indent + shieldQuote(text);
+
+export function formatHeading({ object, hosts, what }: ShownChange, prefix = ''): string {
+  return shieldQuote(`${prefix}${object} on ${hosts.join(' ')}: ${what}`);
+}
+
+/** Says when the change was made, and by whom. */
+export function formatOrigin({ changed_at, after, who }: ShownChange): string {
+  const earliest = after ? `after ${after}` : 'unknown';
+  return `when: ${changed_at ?? earliest}${who ? `, by ${who}` : ''}`;
+}
+
 export function formatChange(change: ShownChange): readonly string[] {
-  const {
-    id,
-    object,
-    what,
-    hosts,
-    changed_at,
-    after,
-    who,
-    owner,
-    diff,
-    evidence,
-    objection,
-    command,
-  } = change;
-  const details = [
-    `when: ${changed_at ?? (after ? `after ${after}` : 'unknown')}${who ? `, by ${who}` : ''}`,
-    ...diff.slice(0, mostDiffLines),
-    diff.length > mostDiffLines && `… ${diff.length - mostDiffLines} more lines`,
-    evidence.length > 0 && `evidence: ${evidence.join('; ')}`,
-    objection && `left to ${owner ?? 'its owner'}: ${objection}`,
-    command && `command: ${command}`,
-  ];
-  return [
-    `${id}  ${object} on ${hosts.join(' ')}: ${what}`,
-    ...details.filter(Boolean).map((line) => `    ${line}`),
-  ];
+  const { id, owner, diff, evidence, objection, command } = change;
+  const details = [formatOrigin(change), ...diff.slice(0, mostDiffLines)];
+  if (diff.length > mostDiffLines) details.push(`… ${diff.length - mostDiffLines} more lines`);
+  if (evidence.length > 0) details.push(`evidence: ${evidence.join('; ')}`);
+  if (objection) details.push(`left to ${owner ?? 'its owner'}: ${objection}`);
+  if (command) details.push(`command: ${command}`);
+  return [formatHeading(change, `${id}  `), ...details.map((line) => formatDetail(line))];
 }

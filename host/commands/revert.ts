@@ -1,13 +1,13 @@
-// `revert`: one change, on one host at a time.
+// The command `revert`: one change, on one host at a time.
 import { canRevert } from '../compare/rank.ts';
-import { type Finding, listKeys } from '../compare/trace.ts';
-import { quoteWords } from '../model/change.ts';
+import { listKeys, type TracedChange } from '../compare/trace.ts';
+import { type Plan, quoteWords, reverseDiff } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
-import { quoteBytes } from '../model/mask.ts';
-import { readProperty } from '../model/snapshot.ts';
+import { quoteBytes, shieldQuote } from '../model/mask.ts';
+import { readProperty, type Survey } from '../model/snapshot.ts';
 import { callHost } from '../shell/call.ts';
-import { examineHosts, type Inquiry } from './list.ts';
-import { formatObject, type Report, showChange } from './report.ts';
+import { examineHosts, formatFailures, type Inquiry } from './list.ts';
+import { formatDetail, formatObject, type Report, showChange } from './report.ts';
 
 export const formatRestart = (isNeeded: boolean): string =>
   isNeeded ? 'restart needed' : 'no restart needed';
@@ -21,45 +21,55 @@ export function requireId(id: string): void {
     );
 }
 
-function explainRefusal(finding: Finding): ChangesError {
-  const { object, objection, owner, who, command } = showChange({
-    findings: [finding],
-    evidence: [],
-  });
-  const message = `${object} on ${finding.host} stays: ${objection}`;
-  return finding.isPutBack
-    ? new ChangesError(
-        'put back',
-        message,
-        `correct it in ${owner ?? 'the tool that manages the host'}; to try again, run \`undo\` first`,
-      )
-    : new ChangesError(
-        'refused',
-        message,
-        `ask ${owner ?? who ?? 'its owner'}${command ? `, who can run: ${command}` : ''}`,
-      );
+/** Returns the plan of a change, or throws the reason why it must stay. */
+function requirePlan(change: TracedChange): Plan {
+  if ('steps' in change.remedy && canRevert(change)) return change.remedy;
+  const shown = showChange({ findings: [change], evidence: [] });
+  const { object, objection, owner, who, command } = shown;
+  const message = shieldQuote(`${object} on ${change.host} stays: ${objection}`);
+  if (change.isPutBack) {
+    const tool = owner ?? 'the tool that manages the host';
+    const hint = shieldQuote(`correct it in ${tool}; to try again, run \`undo\` first`);
+    throw new ChangesError('put back', message, hint);
+  }
+  const way = command ? `, who can run: ${command}` : '';
+  throw new ChangesError(
+    'refused',
+    message,
+    shieldQuote(`ask ${owner ?? who ?? 'its owner'}${way}`),
+  );
 }
 
-/** What the revert does: the change's diff, the other way round. Lost shaping is not set up again, so commands are shown too. */
-function previewRevert({ diff, remedy, object }: Finding): readonly string[] {
-  const pick = (sign: string, other: string) =>
-    diff.filter((line) => line.startsWith(sign)).map((line) => other + line.slice(1));
-  const commands = ('steps' in remedy ? remedy.steps : []).flatMap(({ run }) =>
-    /^(?:write_file|set_|true)/.test(run) ? [] : `$ ${run}`,
-  );
-  const lines = [...pick('+', '-'), ...pick('-', '+')].filter(
-    (line) => object !== 'shaping' || line.includes('(in /'),
-  );
-  return [...lines, ...commands].map(quoteBytes);
+/** Returns what the revert does: the diff the other way round, and the commands that an operator would know. */
+function previewRevert(change: TracedChange): readonly string[] {
+  const { steps, reverses = change.diff } = requirePlan(change);
+  const commands = steps.filter(({ isInternal }) => !isInternal).map(({ run }) => `$ ${run}`);
+  return [...reverseDiff(reverses), ...commands].map(quoteBytes);
 }
 
-function listCautions({ diff, owner }: Finding): readonly string[] {
-  return [
-    ...(diff.some((line) => /^- .*(?:0\.0\.0\.0|\[::\])/.test(line))
-      ? ['the service will listen on all addresses again']
-      : []),
-    ...(owner ? [`tell ${quoteBytes(owner)}, whom the file names`] : []),
-  ];
+function listCautions({ hadWildcardAddress, owner }: TracedChange): readonly string[] {
+  const cautions: string[] = [];
+  if (hadWildcardAddress) cautions.push('the service will listen on all addresses again');
+  if (owner) cautions.push(shieldQuote(`tell ${quoteBytes(owner)}, whom the file names`));
+  return cautions;
+}
+
+function isDown(surveys: readonly Survey[], host: string): boolean {
+  return surveys.some(
+    (survey) => survey.host === host && readProperty(survey.now, 'ActiveState') !== 'active',
+  );
+}
+
+/** The host keeps a description beside the undo, for `undo` and for its history. */
+function writeRevertCall(change: TracedChange, { steps }: Plan, needsRestart: boolean): string {
+  const about = [formatObject(change), formatRestart(needsRestart), ...listKeys(change)].join('\t');
+  const commands = steps.flatMap(({ run, undo }) => [run, undo]);
+  return quoteWords('revert_change', change.id, about, ...commands);
+}
+
+function formatResult(object: string, isDryRun: boolean, needsRestart: boolean): string {
+  if (!isDryRun) return `reverted ${shieldQuote(object)}`;
+  return `would revert ${shieldQuote(object)} (restart: ${needsRestart ? 'yes' : 'no'})`;
 }
 
 export async function revertChange(
@@ -75,45 +85,25 @@ export async function revertChange(
       'take a change back on one host, and measure before the next',
     );
   const { entries, failures, surveys } = await examineHosts(inquiry);
-  const notes = failures.map(({ message }) => `not checked: ${message}`);
   const findings = entries.find((entry) => entry.findings[0].id === id)?.findings;
   if (findings === undefined)
     return {
+      json: { id, changed: false, dry_run: isDryRun, hosts: [] },
       lines: [
-        ...notes,
+        ...formatFailures(failures),
         `unchanged: ${id} is not among the changes of ${inquiry.node ?? 'the hosts'}`,
       ],
-      json: { id, changed: false, dry_run: isDryRun, hosts: [] },
     };
   const [first] = findings;
-  const { remedy } = first;
-  if (!('steps' in remedy) || first.isPutBack) throw explainRefusal(first);
-  const object = formatObject(first.object);
-  const needsRestart =
-    remedy.needsRestart ||
-    surveys.some(
-      ({ host, now }) => host === first.host && readProperty(now, 'ActiveState') !== 'active',
-    );
-  const restart = formatRestart(needsRestart);
-  const result = isDryRun
-    ? `would revert ${object} (restart: ${needsRestart ? 'yes' : 'no'})`
-    : `reverted ${object}`;
-  if (!isDryRun) {
-    const about = [object, restart, ...listKeys(first)].join('\t');
-    await callHost(
-      inquiry,
-      first.host,
-      quoteWords(
-        'revert_change',
-        id,
-        about,
-        ...remedy.steps.flatMap(({ run, undo }) => [run, undo]),
-      ),
-    );
-  }
+  const plan = requirePlan(first);
+  const needsRestart = plan.needsRestart || isDown(surveys, first.host);
+  if (!isDryRun) await callHost(inquiry, first.host, writeRevertCall(first, plan, needsRestart));
+
+  const object = formatObject(first);
   const hosts = findings
     .filter(canRevert)
     .map((one) => ({ host: one.host, diff: previewRevert(one) }));
+  const names = hosts.map(({ host }) => host).join(' ');
   return {
     json: {
       id,
@@ -124,11 +114,11 @@ export async function revertChange(
       restart_needed: needsRestart,
     },
     lines: [
-      ...notes,
-      ...hosts.flatMap(({ host, diff }) => [`${host}:`, ...diff.map((line) => `    ${line}`)]),
+      ...formatFailures(failures),
+      ...hosts.flatMap(({ host, diff }) => [`${host}:`, ...diff.map((line) => formatDetail(line))]),
       ...listCautions(first),
-      `${result} on ${hosts.map(({ host }) => host).join(' ')}`,
-      restart,
+      `${formatResult(object, isDryRun, needsRestart)} on ${names}`,
+      formatRestart(needsRestart),
     ],
   };
 }

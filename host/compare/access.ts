@@ -1,151 +1,199 @@
 // Changes of owners, modes and attributes.
-import { type Change, formatDiff, groupBy, planSwap, quoteWords, ties } from '../model/change.ts';
-import { isSecretPath, maskLine } from '../model/mask.ts';
+import {
+  type Change,
+  escapePattern,
+  formatDiff,
+  groupBy,
+  planSwap,
+  quoteWords,
+  ties,
+} from '../model/change.ts';
+import { deniedError } from '../model/directives.ts';
+import { maskLine } from '../model/mask.ts';
 import { type FileEntry, listFacts } from '../model/snapshot.ts';
 import { type Context, diffFacts, isBelow, listCodeLines } from './context.ts';
-import { deniedError } from './directives.ts';
 import { reasons } from './guards.ts';
+import {
+  findParent,
+  isBehindLink,
+  isGenerated,
+  isInRelease,
+  isSystemdFile,
+  nameFiles,
+} from './paths.ts';
+import { isPublic, isSecretFile } from './secrets.ts';
 
 type Difference = { readonly path: string; readonly old: FileEntry; readonly file: FileEntry };
+type Group = readonly [Difference, ...Difference[]];
 
-const readByAll = ['/etc/hosts', '/etc/resolv.conf', '/etc/nsswitch.conf'];
+const read = 0o4;
+const write = 0o2;
+const execute = 0o1;
+const allRights = read | write | execute;
+/** One recursive chown changes a folder and its files within this time. */
+const sameCommandSeconds = 60;
+
+// data directory has invalid permissions, or: key file has group or world access
+const tooOpenError =
+  /(?:invalid|bad|wrong|unsafe|insecure) (?:permissions|ownership)|world[- ](?:access|writable|readable)|too open/i;
+
 const showAccess = ({ user, group, mode }: FileEntry): string => `${user}:${group}:${mode}`;
-const findDataFolder = ({ data }: Context, path: string) =>
-  data.find((folder) => isBelow(path, folder));
 
-/** The bits rwx that the service's account has. */
+function findDataFolder({ data }: Context, path: string): string | undefined {
+  return data.find((folder) => isBelow(path, folder));
+}
+
+/** Returns the bits rwx that the service's account has. */
 function readRights({ before }: Context, { user, group, mode }: FileEntry): number {
+  // uid=998(db) gid=998(db) groups=998(db),4(adm)
   const [name, ...groups]: readonly string[] =
     listFacts(before, 'account')[0]?.match(/(?<=\()[^)]+/g) ?? [];
   const bits = Number.parseInt(mode, 8);
-  if (name === 'root') return bits & 0o111 ? 7 : 6;
-  return (bits >> (user === name ? 6 : groups.includes(group) ? 3 : 0)) & 7;
+  if (name === 'root') return bits & 0o111 ? allRights : read | write;
+  if (user === name) return (bits >> 6) & allRights;
+  return (groups.includes(group) ? bits >> 3 : bits) & allRights;
 }
 
-function locksOut(context: Context, { path, old, file }: Difference): boolean {
-  const lost = readRights(context, old) & ~readRights(context, file);
-  if (findDataFolder(context, path)) return (lost & (file.type === 'd' ? 7 : 6)) !== 0;
-  // systemd reads these as root.
-  if (
-    path.includes('/systemd/') ||
-    listFacts(context.now, 'run').some((line) => line.startsWith(`EnvironmentFiles=${path} `))
-  )
-    return false;
+/** Returns the bits rwx that the service's account needs. */
+function findNeededRights(context: Context, { path, file }: Difference): number {
+  const isFolder = file.type === 'd';
+  if (findDataFolder(context, path)) return isFolder ? allRights : read | write;
+  const isReadByRoot =
+    isSystemdFile(path) ||
+    listFacts(context.now, 'run').some((line) => line.startsWith(`EnvironmentFiles=${path} `));
   const isUsed =
-    isInRelease(context, path) || [...context.used, ...readByAll].some((one) => isBelow(one, path));
-  const needed = file.type !== 'd' ? 5 : context.used.includes(path) ? 7 : 1;
-  return isUsed && (lost & needed) !== 0;
+    isInRelease(context, path) || [...context.used, ...nameFiles].some((one) => isBelow(one, path));
+  if (isReadByRoot || !isUsed) return 0;
+  if (!isFolder) return read | execute;
+  // A folder that the settings do not name is only passed through.
+  return context.used.includes(path) ? allRights : execute;
 }
 
-export function isInRelease({ program }: Context, path: string): boolean {
-  return program.some(
-    (one) =>
-      one === path || (/^\/opt\/.+\//.test(one) && isBelow(path, one.replace(/\/[^/]*$/, ''))),
-  );
+function locksOut(context: Context, difference: Difference): boolean {
+  const lost = readRights(context, difference.old) & ~readRights(context, difference.file);
+  return (lost & findNeededRights(context, difference)) !== 0;
 }
 
-/** A release is recorded by its real path too, and what lies behind a link is compared there. */
-export function isBehindLink(
-  { before, now }: Pick<Context, 'before' | 'now'>,
-  path: string,
-): boolean {
-  const parent = path.replace(/\/[^/]*$/, '');
-  if (parent === '' || parent === path) return false;
-  return (
-    [before, now].some(({ files }) => files.get(parent)?.type === 'l') ||
-    isBehindLink({ before, now }, parent)
-  );
+/** Guesses the old owner of a data file that is newer than the record, if it was given away together with its folder. */
+function guessFormerEntry(
+  context: Context,
+  file: FileEntry,
+  parent: Difference | undefined,
+): FileEntry | undefined {
+  if (parent?.file.user !== file.user || !findDataFolder(context, parent.path)) return undefined;
+  if (Math.abs(file.changedAt - parent.file.changedAt) >= sameCommandSeconds) return undefined;
+  return { ...file, user: parent.old.user, group: parent.old.group };
 }
 
 function listDifferences(context: Context): readonly Difference[] {
   const found = new Map<string, Difference>();
-  for (const [path, file] of [...context.now.files].sort(
-    ([left], [right]) => left.length - right.length,
-  )) {
-    let old = context.before.files.get(path);
-    // Data files that are newer than the record were given away together with their folder.
-    const parent = found.get(path.replace(/\/[^/]*$/, ''));
-    if (
-      !old &&
-      parent?.file.user === file.user &&
-      findDataFolder(context, parent.path) &&
-      Math.abs(file.changedAt - parent.file.changedAt) < 60
-    )
-      old = { ...file, user: parent.old.user, group: parent.old.group };
-    if (
-      old?.type === file.type &&
-      file.type !== 'l' &&
-      showAccess(old) !== showAccess(file) &&
-      !isBehindLink(context, path)
-    )
-      found.set(path, { path, old, file });
+  const foldersFirst = [...context.now.files].sort(([left], [right]) => left.length - right.length);
+  for (const [path, file] of foldersFirst) {
+    const old =
+      context.before.files.get(path) ??
+      guessFormerEntry(context, file, found.get(findParent(path)));
+    if (old?.type !== file.type || file.type === 'l') continue;
+    if (showAccess(old) === showAccess(file)) continue;
+    if (!isBehindLink(context, path) && !isGenerated(path)) found.set(path, { path, old, file });
   }
   return [...found.values()];
 }
 
-function exposesSecret({ path, old, file }: Difference): boolean {
-  return (
-    isSecretPath(path) ||
-    (/[4-7]$/.test(old.mode) &&
-      !/[4-7]$/.test(file.mode) &&
-      listCodeLines(file.text).some((line) => maskLine(line) !== line))
+/** Whether going back could let others read a secret. */
+function exposesSecret(context: Context, { path, old, file }: Difference): boolean {
+  if (isSecretFile(context, path)) return true;
+  const wasClosed = isPublic(old) && !isPublic(file);
+  return wasClosed && listCodeLines(file.text).some((line) => maskLine(line) !== line);
+}
+
+/** After a change of the account's number, the recorded owners mean something else. */
+function hasSameAccount(context: Context): boolean {
+  const [present] = listFacts(context.now, 'account');
+  return diffFacts(context, 'account').removed.every((line) =>
+    present?.startsWith(line.replace(/ .*/, '')),
   );
+}
+
+/** Some programs refuse a path that is open to others, so a change can matter although the account keeps its rights. */
+function listAccessClues(context: Context, group: Group): readonly (string | RegExp)[] {
+  // The path itself, and not one below it.
+  const named = group.map(({ path }) => new RegExp(`${escapePattern(path)}/?(?!\\.?[\\w/-])`));
+  const [first] = group;
+  if (locksOut(context, first)) return [first.path, deniedError, ...named];
+  return context.used.includes(first.path) ? [tooOpenError, ...named] : named;
+}
+
+function planAccess(context: Context, group: Group): Change['remedy'] {
+  const [first] = group;
+  if (locksOut(context, first) && hasSameAccount(context) && !exposesSecret(context, first)) {
+    const steps = group.map(({ path, old, file }) =>
+      planSwap('set_access', path, showAccess(file), showAccess(old)),
+    );
+    return { steps, needsRestart: true };
+  }
+  const { path, old } = first;
+  const setOwner = quoteWords('chown', `${old.user}:${old.group}`, path);
+  const setMode = quoteWords('chmod', old.mode, path);
+  return { reason: reasons.access, command: `sudo ${setOwner} && sudo ${setMode}` };
+}
+
+function describeAccess(context: Context, group: Group): Change {
+  const [first] = group;
+  const { path } = first;
+  const isFolder = first.old.type === 'd';
+  const isLocked = locksOut(context, first);
+  return {
+    subject: 'access',
+    object: isFolder ? `${path}/` : path,
+    path,
+    isFolder,
+    what: 'owner or mode',
+    identity: [showAccess(first.file)],
+    diff: group.flatMap((one) =>
+      formatDiff([`${showAccess(one.old)} ${one.path}`], [`${showAccess(one.file)} ${one.path}`]),
+    ),
+    tie: isLocked ? ties.likely : ties.none,
+    why: isLocked ? "the service's account has lost access" : undefined,
+    clues: listAccessClues(context, group),
+    isReadAtStart: context.config.includes(path) && !isSecretFile(context, path),
+    remedy: planAccess(context, group),
+  };
 }
 
 export function compareAccess(context: Context): readonly Change[] {
-  // One chown or chmod often hits many files, and the service needs all of them back.
+  // One chown or chmod often hits many files of a tree such as /var/lib, and the service needs all of them back.
   const groups = groupBy(listDifferences(context), (one) =>
-    locksOut(context, one) && !exposesSecret(one)
-      ? one.path.split('/', 3).join('/')
-      : `${one.path}\t`,
+    locksOut(context, one) && !exposesSecret(context, one)
+      ? `tree ${one.path.split('/', 3).join('/')}`
+      : `file ${one.path}`,
   );
-  const hasSameAccount = diffFacts(context, 'account').removed.every((line) =>
-    listFacts(context.now, 'account')[0]?.startsWith(line.replace(/ .*/, '')),
-  );
-  return [...groups.values()].map((group) => {
-    const [first] = group;
-    const { path, old } = first;
-    const isLocked = locksOut(context, first);
-    const command = `sudo ${quoteWords('chown', `${old.user}:${old.group}`, path)} && sudo ${quoteWords('chmod', old.mode, path)}`;
-    return {
-      object: old.type === 'd' ? `${path}/` : path,
-      what: 'owner or mode',
-      identity: [showAccess(first.file)],
-      diff: group.flatMap((one) =>
-        formatDiff([`${showAccess(one.old)} ${one.path}`], [`${showAccess(one.file)} ${one.path}`]),
-      ),
-      tie: isLocked ? ties.likely : ties.none,
-      why: isLocked ? "the service's account has lost access" : undefined,
-      clues: isLocked ? [path, deniedError] : [],
-      isReadAtStart: context.config.includes(path) && !isSecretPath(path),
-      remedy:
-        isLocked && hasSameAccount && !exposesSecret(first)
-          ? {
-              steps: group.map((one) =>
-                planSwap('set_access', one.path, showAccess(one.file), showAccess(one.old)),
-              ),
-              needsRestart: true,
-            }
-          : { reason: reasons.access, command },
-    };
-  });
+  return [...groups.values()].map((group) => describeAccess(context, group));
 }
 
-/** Somebody made these files immutable on purpose, perhaps to preserve them. */
+/** Somebody made these files immutable on purpose, perhaps to preserve them, so that is never taken back. */
 export function compareAttributes(context: Context): readonly Change[] {
-  const groups = groupBy(
-    diffFacts(context, 'attribute').added,
-    (line) => findDataFolder(context, line.slice(2)) ?? line,
-  );
-  return [...groups.values()].map((lines) => ({
-    object: lines[0].slice(2),
-    what: 'made immutable or append-only',
-    diff: formatDiff([], lines),
-    tie: findDataFolder(context, lines[0].slice(2)) ? ties.likely : ties.remote,
-    clues: [deniedError],
-    remedy: {
-      reason: reasons.access,
-      command: `sudo ${quoteWords('chattr', `-${lines[0][0]}`, lines[0].slice(2))}`,
-    },
+  // i /var/lib/db/log
+  const marked = diffFacts(context, 'attribute').added.map((line) => ({
+    line,
+    attribute: line.slice(0, 1),
+    path: line.slice(2),
   }));
+  const groups = groupBy(marked, ({ line, path }) => findDataFolder(context, path) ?? line);
+  return [...groups.values()].map((group) => {
+    const [{ attribute, path }] = group;
+    const lines = group.map(({ line }) => line);
+    return {
+      subject: 'access',
+      object: path,
+      path,
+      what: 'made immutable or append-only',
+      diff: formatDiff([], lines),
+      tie: findDataFolder(context, path) ? ties.likely : ties.remote,
+      clues: [deniedError],
+      remedy: {
+        reason: reasons.access,
+        command: `sudo ${quoteWords('chattr', `-${attribute}`, path)}`,
+      },
+    };
+  });
 }

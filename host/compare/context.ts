@@ -15,17 +15,37 @@ export type Context = Subject & {
   readonly before: Snapshot;
   readonly now: Snapshot;
   readonly surveys: readonly Survey[];
+  /** The service's recent errors, one a line. */
   readonly error: string;
   /** The text of all its settings, then and now. */
   readonly settings: string;
   readonly ports: readonly string[];
-  /** Addresses of peers and clients. */
+  /** The addresses of its peers and clients. */
   readonly peers: readonly string[];
-} & Readonly<Record<'config' | 'program' | 'data' | 'used', readonly string[]>>;
+  /** The paths of its settings, then and now. */
+  readonly config: readonly string[];
+  readonly program: readonly string[];
+  readonly data: readonly string[];
+  /** All of those paths, and those that its settings name. */
+  readonly used: readonly string[];
+};
 
+export type FactsDiff = { readonly removed: readonly string[]; readonly added: readonly string[] };
+export type ChangedFact = readonly [name: string, from: string, to: string];
+
+// 5432, 8000-8100 or 8000:8100, but no part of 10.0.0.1 or eth0
+const numberRange = /(?<![\w.])(\d+)(?:[-:](\d+))?(?![\w.])/g;
+// The 10.0.0.2 of 10.0.0.2:5432
+const addressBeforePort = /\d+(?:\.\d+){3}(?=:\d)/g;
+// "level":"error" or "msg": in a line of JSON, which are no part of its message
+const jsonFieldName = /"level":"\w+"|"\w+":/g;
+const localAddress = /^(?:127\.|0\.|::1$)/;
+
+/** A folder counts as below itself. */
 export const isBelow = (path: string, folder: string): boolean =>
   folder === '/' || `${path}/`.startsWith(`${folder}/`);
 
+/** Returns the trimmed lines that are neither empty nor comments. */
 export function listCodeLines(text = ''): readonly string[] {
   return text
     .split('\n')
@@ -33,6 +53,7 @@ export function listCodeLines(text = ''): readonly string[] {
     .filter((line) => !/^(?:[#;]|\/\/|$)/.test(line));
 }
 
+/** Returns the words before a comment. */
 export const splitWords = (line: string): readonly string[] =>
   line.replace(/#.*/s, '').match(/\S+/g) ?? [];
 
@@ -40,54 +61,67 @@ export function listAddresses(snapshot: Snapshot): readonly string[] {
   return listFacts(snapshot, 'address').map((line) => line.replace(/[/ ].*/, ''));
 }
 
+/** Returns the records of the host that is being compared, newest first. */
+export function listRecords({ now, surveys }: Context): readonly Snapshot[] {
+  return surveys.find((one) => one.now === now)?.records ?? [];
+}
+
+/** Returns the addresses and networks in a text, such as `10.0.0.0/8` and `fd00::1`. */
 export function findNetworks(text: string): readonly string[] {
-  return (text.match(/[\da-f:.]{3,}(?:\/\d+)?/g) ?? []).filter((word) =>
-    isIP(word.replace(/\/.*/, '')),
-  );
+  const candidates = text.match(/[\da-f:.]{3,}(?:\/\d+)?/g) ?? [];
+  return candidates.filter((word) => isIP(word.replace(/\/.*/, '')));
 }
 
 export function containsAddress(network: string, address: string): boolean {
   const [base = '', bits] = network.split('/');
   const family = isIP(base);
   if (family === 0 || family !== isIP(address)) return false;
-  const [type, most] = family === 4 ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
+  const type = family === 4 ? 'ipv4' : 'ipv6';
+  const mostBits = family === 4 ? 32 : 128;
   const list = new BlockList();
-  list.addSubnet(base, Math.min(Number(bits ?? most), most), type);
+  list.addSubnet(base, Math.min(Number(bits ?? mostBits), mostBits), type);
   return list.check(address, type);
 }
 
-export function coversPeer({ peers }: Context, text: string): boolean {
+/** Whether the text names a network with one of the peers. */
+export function coversPeer({ peers }: Pick<Context, 'peers'>, text: string): boolean {
   return findNetworks(text).some((network) => peers.some((peer) => containsAddress(network, peer)));
 }
 
-export function coversPort({ ports }: Context, text: string): boolean {
-  return [...text.matchAll(/(?<![\w.])(\d+)(?:[-:](\d+))?(?![\w.])/g)].some(([, from, to = from]) =>
-    ports.some((port) => Number(from) <= Number(port) && Number(port) <= Number(to)),
+/** Whether the text names one of the numbers, or a range with one. */
+export function coversNumber(numbers: readonly string[], text: string): boolean {
+  return [...text.matchAll(numberRange)].some(([, from, to = from]) =>
+    numbers.some((one) => Number(from) <= Number(one) && Number(one) <= Number(to)),
   );
 }
 
-export function diffFacts(
-  { before, now }: Context,
-  kind: string,
-): Readonly<Record<'removed' | 'added', readonly string[]>> {
-  const [old, present] = [listFacts(before, kind), listFacts(now, kind)];
+export function diffFacts({ before, now }: Context, kind: string): FactsDiff {
+  const old = listFacts(before, kind);
+  const present = listFacts(now, kind);
   return { removed: subtract(old, present), added: subtract(present, old) };
 }
 
-/** Facts that both states have, with another value. */
+/** Returns the facts that both states have, with another value. */
 export function pairFacts(
   context: Context,
   kind: string,
   separator: string,
-): readonly (readonly [name: string, from: string, to: string])[] {
+): readonly ChangedFact[] {
   const { removed, added } = diffFacts(context, kind);
-  return added.flatMap((line) => {
+  return added.flatMap((line): readonly ChangedFact[] => {
     const [name = ''] = line.split(separator);
     const old = removed.find((one) => one.startsWith(name + separator));
-    return old === undefined
-      ? []
-      : [[name, old.slice(name.length + 1), line.slice(name.length + 1)] as const];
+    if (old === undefined) return [];
+    return [[name, old.slice(name.length + 1), line.slice(name.length + 1)]];
   });
+}
+
+/** Returns the addresses that /etc/hosts gave to the service's hosts, and to the names in its settings. */
+function listNamedPeers({ hosts }: Subject, before: Snapshot, settings: string): readonly string[] {
+  return listCodeLines(before.files.get('/etc/hosts')?.text)
+    .map(splitWords)
+    .filter((words) => words.some((name) => hosts.includes(name) || mentions(settings, name)))
+    .map(([address = '']) => address);
 }
 
 export function createContext(
@@ -99,32 +133,33 @@ export function createContext(
   const listBoth = (kind: string) => [
     ...new Set([...listFacts(before, kind), ...listFacts(now, kind)]),
   ];
-  const [config, program, data] = [listBoth('config'), listBoth('program'), listBoth('data')];
+  const config = listBoth('config');
+  const program = listBoth('program');
+  const data = listBoth('data');
   const settings = config
     .flatMap((path) => [before, now].flatMap(({ files }) => listCodeLines(files.get(path)?.text)))
     .join('\n');
-  const named = listCodeLines(before.files.get('/etc/hosts')?.text)
-    .map(splitWords)
-    .filter((words) =>
-      words.some((name) => subject.hosts.includes(name) || mentions(settings, name)),
-    )
-    .map(([address = '']) => address);
-  const peers = [
-    ...named,
+  const addresses = new Set([
+    ...listNamedPeers(subject, before, settings),
     ...listBoth('peer'),
-    ...(settings.match(/\d+(?:\.\d+){3}(?=:\d)/g) ?? []),
-  ];
+    ...(settings.match(addressBeforePort) ?? []),
+  ]);
   return {
     ...subject,
-    ...{ before, now, surveys, config, program, data, settings },
+    before,
+    now,
+    surveys,
+    config,
+    program,
+    data,
+    settings,
     used: [...config, ...program, ...data, ...listBoth('uses')],
-    // The names of a JSON line's fields are no part of its message.
     error: listErrors(now)
-      .map(({ text }) => text.replace(/"level":"\w+"|"\w+":/g, ''))
+      .map(({ text }) => text.replace(jsonFieldName, ''))
       .join('\n'),
     ports: listBoth('port').flatMap((line) => /:(\d+) /.exec(line)?.[1] ?? []),
-    peers: subtract([...new Set(peers)], listAddresses(before)).filter(
-      (one) => isIP(one) && !/^(?:127\.|0\.|::1$)/.test(one),
+    peers: subtract([...addresses], listAddresses(before)).filter(
+      (one) => isIP(one) && !localAddress.test(one),
     ),
   };
 }

@@ -7,220 +7,151 @@ import {
   planSwap,
   planWrite,
   quoteWords,
-  subtract,
   ties,
+  type Verdict,
 } from '../model/change.ts';
-import { isSecretPath, maskForeignLine } from '../model/mask.ts';
-import { type FileEntry, isHealthy, listFacts, readProperty } from '../model/snapshot.ts';
-import { isBehindLink, isInRelease } from './access.ts';
-import { type Context, isBelow, listCodeLines } from './context.ts';
-import { findPaths, reasons } from './guards.ts';
+import { type FileEntry, isHealthy } from '../model/snapshot.ts';
+import { type Context, isBelow, listCodeLines, listRecords } from './context.ts';
+import { describePair, listChangedPairs, type Pair } from './file-pair.ts';
+import { compareForeign } from './foreign.ts';
+import { reasons } from './guards.ts';
 import { compareHostsFile, compareResolver } from './names.ts';
+import { classifyPath, isInRelease, isOwnSettings, leadsToProgram, nameFiles } from './paths.ts';
+import { isSecretFile } from './secrets.ts';
 import { compareSettings } from './settings.ts';
 
-type Pair = {
-  readonly path: string;
-  readonly old: FileEntry | undefined;
-  readonly file: FileEntry | undefined;
-};
+const usedByService = 'used by the service';
 
-const watched = /^\/(?:etc|usr\/local|run\/systemd|var\/spool\/cron)\//;
-/** Copies and caches that follow other files. */
-export const derived = /^\/etc\/(?:\w+-|\.pwd\.lock|\.updated|ld\.so\.cache|mtab|adjtime)$/;
+const readTarget = (file: FileEntry | undefined): string =>
+  file?.type === 'l' ? file.content : '';
 
-const describePair = ({ old, file }: Pair): string =>
-  old ? (file ? 'changed' : 'deleted') : 'created';
-
-/** Also drop-ins that systemd has not loaded yet. */
-export function isOwnSettings({ config, unit, now }: Context, path: string): boolean {
-  const slice = readProperty(now, 'Slice');
-  const name = /\/systemd\/(?:system(?:\.control)?\/)?([^/]+?)(?:\.d\/[^/]+\.conf)?$/.exec(
-    path,
-  )?.[1];
-  return (
-    config.includes(path) ||
-    [`${unit}.service`, 'service', slice, 'system.conf'].some((one) => one === name)
-  );
-}
-
-/** How a job or another service bears on this one, by its lines and the scripts that they call. */
-export function judgeForeignLines(
-  context: Context,
-  lines: readonly string[],
-): Pick<Change, 'tie' | 'why'> {
-  const { unit, ports, data, now, used } = context;
-  const scripts = subtract(lines.flatMap(findPaths), used).flatMap((path) =>
-    listCodeLines(now.files.get(path)?.text),
-  );
-  const all = [...lines, ...scripts].map((line) => line.replaceAll('"', ''));
-  const isAbout = (line: string) => [unit, ...ports, ...data].some((word) => mentions(line, word));
-  if (!all.some(isAbout)) return { tie: ties.none };
-  const stops =
-    /\b(?:p?kill(?:all)?|systemctl\b.* (?:(?:try-)?restart|stop|freeze|set-property)|Conflicts|prlimit|iptables|nft)\b/;
-  const alters = /\b(?:rm|mv|chown|chmod|truncate|delete|sed -i|fallocate|flock)\b/;
-  const acts = all.some(
-    (line) =>
-      (stops.test(line) && (isAbout(line) || line.includes('$'))) ||
-      (alters.test(line) &&
-        findPaths(line).some(
-          (path) =>
-            used.some((one) => isBelow(one, path)) || data.some((one) => isBelow(path, one)),
-        )),
-  );
-  return acts
-    ? { tie: ties.applied, why: 'acts on the service' }
-    : { tie: ties.remote, why: 'mentions the service' };
-}
-
-function compareForeign(context: Context, pair: Pair): readonly Change[] {
+/** Returns why a link must stay. Only the link to a release that has never run may go back. */
+function findLinkGuard(context: Context, pair: Pair, isUsed: boolean): string | undefined {
   const { path, old, file } = pair;
-  const isKnown = [old, file].every((one) => !one || one.text !== undefined);
-  const [from, to] = isKnown ? [listCodeLines(old?.text), listCodeLines(file?.text)] : [[], []];
-  if (isKnown && old && file && from.join('\n') === to.join('\n')) return [];
-  const [removed, added] = [subtract(from, to), subtract(to, from)];
-  const isPublic = [old, file].every((one) => !one || /[4-7]$/.test(one.mode));
-  const show = (lines: readonly string[]) =>
-    isPublic
-      ? lines.slice(0, 20).map((line) => maskForeignLine(line.slice(0, 500), context.unit))
-      : [];
-  const verdict = judgeForeignLines(context, added);
-  const isUsed =
-    context.used.includes(path) || /^\/etc\/(?:ld\.so\.preload|ssl\/openssl\.cnf)$/.test(path);
-  const runs = /\/cron/.test(path);
-  return [
-    {
-      object: path,
-      what: describePair(pair),
-      diff: formatDiff(show(removed), show(added)),
-      ...(isUsed
-        ? { tie: ties.applied, why: 'used by the service' }
-        : { ...verdict, tie: Math.min(verdict.tie, runs ? ties.applied : ties.possible) }),
-      clues: [path],
-      remedy: { reason: reasons.foreign },
-    },
-  ];
+  if (!leadsToProgram(context, path))
+    return isUsed ? 'it may lead to other data or keys' : reasons.foreign;
+  const [lastRecord] = listRecords(context);
+  const hasRun =
+    file && (isHealthy(context.now) || lastRecord?.files.get(path)?.content === readTarget(file));
+  if (hasRun) return 'the new release may have changed the data, so it needs a planned rollback';
+  const wasLink = old?.type === 'l';
+  const isReplacedByFile = file !== undefined && file.type !== 'l';
+  const hasTarget = wasLink && context.now.files.has(posix.resolve(path, '..', old.content));
+  return hasTarget && !isReplacedByFile ? undefined : 'what it pointed to is gone';
 }
 
 function compareLink(context: Context, pair: Pair): Change {
-  const { path, old, file } = pair;
-  const { now, used, program, surveys } = context;
-  const [from = '', to = ''] = [old, file].map((one) => (one?.type === 'l' ? one.content : ''));
-  const isUsed = used.some((one) => isBelow(one, path));
-  const records = surveys.find((one) => one.now === now)?.records ?? [];
-  const hasRun = file && (isHealthy(now) || records[0]?.files.get(path)?.content === to);
-  const objections = [
-    [
-      !program.some((one) => isBelow(one, path)),
-      isUsed ? 'it may lead to other data or keys' : reasons.foreign,
-    ],
-    [hasRun, 'the new release may have changed the data, so it needs a planned rollback'],
-    [
-      from === '' || (file && to === '') || !now.files.has(posix.resolve(path, '..', from)),
-      'what it pointed to is gone',
-    ],
-  ] as const;
-  const reason = objections.find(([applies]) => applies)?.[1];
+  const { path } = pair;
+  const from = readTarget(pair.old);
+  const to = readTarget(pair.file);
+  const isUsed = context.used.some((one) => isBelow(one, path));
+  const reason = findLinkGuard(context, pair, isUsed);
+  const command = from
+    ? `sudo ${quoteWords('ln', '-sfT', from, path)}`
+    : quoteWords('ls', '-l', path);
   return {
+    subject: classifyPath(context, path),
     object: path,
+    path,
     what: `link ${describePair(pair)}`,
     diff: formatDiff(from ? [from] : [], to ? [to] : []),
     tie: isUsed ? ties.likely : ties.none,
-    why: isUsed ? 'used by the service' : undefined,
+    why: isUsed ? usedByService : undefined,
     clues: [path],
     isReadAtStart: true,
     remedy: reason
-      ? {
-          reason,
-          command: from
-            ? `sudo ${quoteWords('ln', '-sfT', from, path)}`
-            : quoteWords('ls', '-l', path),
-        }
+      ? { reason, command }
       : { steps: [planSwap('set_link', path, to, from)], needsRestart: true },
   };
 }
 
-/** Files that are only compared as a whole: programs, secrets and data. */
-function compareWhole(context: Context, pair: Pair): readonly Change[] {
-  const { path, old, file } = pair;
-  const common = { object: path, what: describePair(pair), diff: [], clues: [path] };
-  const command = `sudo ${quoteWords('ls', '-l', posix.dirname(path))}`;
-  const why = 'used by the service';
-  if (isSecretPath(path)) {
-    // Keys come and go while all is well.
-    const tie = isHealthy(context.now) ? ties.possible : ties.applied;
-    const evidence = context.used.includes(path) ? { tie, why } : { tie: ties.none };
-    return [{ ...common, ...evidence, remedy: { reason: reasons.secret, command } }];
-  }
-  if (
-    old?.text &&
-    file?.text &&
+/** Describes a file of which nothing is shown but its name. */
+function describeWhole(
+  context: Context,
+  pair: Pair,
+  verdict: Verdict,
+  remedy: Change['remedy'],
+): Change {
+  const { path } = pair;
+  return {
+    ...verdict,
+    subject: classifyPath(context, path),
+    object: path,
+    path,
+    what: describePair(pair),
+    diff: [],
+    clues: [path],
+    remedy,
+  };
+}
+
+const writeListCommand = (path: string): string =>
+  `sudo ${quoteWords('ls', '-l', posix.dirname(path))}`;
+
+function compareSecret(context: Context, pair: Pair): Change {
+  // Keys come and go while all is well.
+  const tie = isHealthy(context.now) ? ties.possible : ties.applied;
+  const isUsed = context.used.includes(pair.path);
+  const verdict = isUsed ? { tie, why: usedByService } : { tie: ties.none };
+  const remedy = { reason: reasons.secret, command: writeListCommand(pair.path) };
+  return describeWhole(context, pair, verdict, remedy);
+}
+
+/** The first line of a script looks like a comment, but selects its interpreter. */
+function differsOnlyInComments({ old, file }: Pair): boolean {
+  if (!old?.text || !file?.text) return false;
+  return (
     old.text.split('\n')[0] === file.text.split('\n')[0] &&
     listCodeLines(old.text).join() === listCodeLines(file.text).join()
-  )
-    return [];
+  );
+}
+
+/** Compares what the service needs and what has no settings to tell apart: programs, secrets and data. */
+function compareWhole(context: Context, pair: Pair): readonly Change[] {
+  const { path, old, file } = pair;
+  if (isSecretFile(context, path)) return [compareSecret(context, pair)];
+  if (differsOnlyInComments(pair)) return [];
   const isProgram = isInRelease(context, path);
-  const remedy =
-    old?.text && isProgram && !isHealthy(context.now)
-      ? { steps: [planWrite(path, file, old, old.text)], needsRestart: true }
-      : {
-          reason: isProgram ? 'the release must be installed again' : 'no copy of it is kept',
-          command,
-        };
-  return [{ ...common, tie: ties.likely, why, isReadAtStart: isProgram, remedy }];
+  const verdict = { tie: ties.likely, why: usedByService, isReadAtStart: isProgram };
+  if (old?.text && isProgram && !isHealthy(context.now)) {
+    const steps = [planWrite(path, file, old, old.text)];
+    return [describeWhole(context, pair, verdict, { steps, needsRestart: true })];
+  }
+  const reason = isProgram ? 'the release must be installed again' : 'no copy of it is kept';
+  return [describeWhole(context, pair, verdict, { reason, command: writeListCommand(path) })];
+}
+
+function compareOwnFile(context: Context, pair: Pair): readonly Change[] {
+  const { path, old, file } = pair;
+  // A file without text may have got a key, unless the service calls it damaged.
+  const isReadable =
+    !file || file.text !== undefined || (file.type === 'f' && mentions(context.error, path));
+  const isKnown = isReadable && (old ?? file)?.text !== undefined;
+  return isKnown ? compareSettings(context, path) : compareWhole(context, pair);
+}
+
+function compareNameFile(context: Context, pair: Pair): readonly Change[] {
+  const { path, old, file } = pair;
+  if (old?.text === undefined || (file && file.text === undefined))
+    return compareForeign(context, pair);
+  if (path === '/etc/hosts') return compareHostsFile(context, path, old);
+  const changes = compareResolver(context, path, old);
+  return changes.length > 0 ? changes : compareForeign(context, pair);
 }
 
 function comparePair(context: Context, pair: Pair): readonly Change[] {
   const { path, old, file } = pair;
-  // The state of the unit covers its mask and the links that enable it.
-  if ([old, file].some((one) => one?.type === 'l'))
+  if (old?.type === 'l' || file?.type === 'l') {
+    // The state of the unit covers its mask and the links that enable it.
     return path.endsWith(`/${context.unit}.service`) ? [] : [compareLink(context, pair)];
+  }
   if ((old ?? file)?.type === 'd')
     return old && context.used.includes(path) ? compareWhole(context, pair) : [];
-  if (isSecretPath(path) || isInRelease(context, path)) return compareWhole(context, pair);
-  if (isOwnSettings(context, path)) {
-    // A file without text may have got a key, unless the service calls it damaged.
-    const isReadable =
-      !file || file.text !== undefined || (file.type === 'f' && mentions(context.error, path));
-    return (old ?? file)?.text !== undefined && isReadable
-      ? compareSettings(context, path)
-      : compareWhole(context, pair);
-  }
-  if (old?.text === undefined || (file && file.text === undefined))
-    return compareForeign(context, pair);
-  if (path === '/etc/hosts') return compareHostsFile(context, path, old);
-  const resolver = /^\/etc\/(?:resolv|nsswitch)\.conf$/.test(path)
-    ? compareResolver(context, path, old)
-    : [];
-  return resolver.length > 0 ? resolver : compareForeign(context, pair);
-}
-
-/** Outside the watched folders a file is only looked for while the service names it, so its absence says nothing. */
-function isComparable(context: Context, { path, old, file }: Pair): boolean {
-  const { before, now, used } = context;
-  if (old && file)
-    return (
-      old.type !== file.type ||
-      watched.test(path) ||
-      isInRelease(context, path) ||
-      old.type === 'l' ||
-      ['config', 'job'].some((role) =>
-        [before, now].every((one) => listFacts(one, role).includes(path)),
-      )
-    );
-  if (old && used.includes(path)) return !/^\/(?:run|tmp)\//.test(path) || watched.test(path);
-  if (old && isInRelease({ ...context, program: listFacts(now, 'program') }, path)) return true;
-  if (path.includes('/systemd/') && isOwnSettings(context, path) && path.endsWith('.conf'))
-    return true;
-  return watched.test(path) && ![before, now].some((one) => readProperty(one, 'Truncated'));
+  if (isSecretFile(context, path) || isInRelease(context, path)) return compareWhole(context, pair);
+  if (isOwnSettings(context, path)) return compareOwnFile(context, pair);
+  return nameFiles.includes(path) ? compareNameFile(context, pair) : compareForeign(context, pair);
 }
 
 export function compareFiles(context: Context): readonly Change[] {
-  const { before, now } = context;
-  return [...new Set([...before.files.keys(), ...now.files.keys()])].flatMap((path) => {
-    const pair = { path, old: before.files.get(path), file: now.files.get(path) };
-    if (pair.old?.content === pair.file?.content && pair.old?.type === pair.file?.type) return [];
-    return derived.test(path) || isBehindLink(context, path) || !isComparable(context, pair)
-      ? []
-      : comparePair(context, pair);
-  });
+  return listChangedPairs(context).flatMap((pair) => comparePair(context, pair));
 }

@@ -1,8 +1,9 @@
 // Which edits of the service's own settings only their author may take back.
 import { subtract } from '../model/change.ts';
-import { isSecretPath, maskLine } from '../model/mask.ts';
+import { maskLine } from '../model/mask.ts';
 import { listFacts, readProperty } from '../model/snapshot.ts';
-import { type Context, isBelow, listCodeLines } from './context.ts';
+import { type Context, isBelow, listCodeLines, listRecords } from './context.ts';
+import { isSecretFile } from './secrets.ts';
 import { type Edit, keyOf } from './statements.ts';
 
 export const reasons = {
@@ -12,74 +13,103 @@ export const reasons = {
   foreign: 'it belongs to somebody else',
 } as const;
 
-const accessName =
-  /auth|tls|ssl|cert|secret|pass|token|credential|cipher|encrypt|trust|verify|secure|audit|revo[kc]|(?<![a-z])(?:keys?|ca|crl|acl|cors|allow\w*|deny|protected|users?|admin\w*)(?![a-z])/i;
-const dataName =
-  /(?:data|wal|state|storage|db|root)[\w.-]*(?:dir|root|path|file)|(?<![a-z])(?:dir|pgdata|config)(?![a-z])|^Service\.Bind\w*Paths/i;
-const lossName = /force|new.cluster|cluster.state|bootstrap|retention|fsync/i;
+// auth_mode, requirepass or --keyfile
+const accessStem =
+  /auth|tls|ssl|cert|secret|pass|token|credential|cipher|encrypt|trust|verify|secure|audit|revo[kc]|apikey|key(?:file|store|tab)/i;
+// api_key, allowed_hosts or protected-mode, but not keyspace or cache
+const accessWord =
+  /(?<![a-z])(?:keys?|ca|crl|acl|cors|(?:dis)?allow\w*|deny|protected|users?|admin\w*)(?![a-z])/i;
+// data_dir, --config, --data or Service.BindPaths
+const dataPlace =
+  /(?:data|wal|state|storage|db|root)[\w.-]*(?:dir|root|path|file)|(?<![a-z])(?:dir|pgdata|config)(?![a-z])|^-*data$|^Service\.Bind\w*Paths/i;
+// --force-new-cluster, retention_days, fsync or replication_factor
+const dataSafety =
+  /force|new.cluster|cluster.state|bootstrap|retention|fsync|replication.factor|(?<![a-z])ack.mode/i;
+// /etc/postgresql/15/main/pg_hba.conf, /etc/nginx/.htpasswd or /etc/redis/users.acl
+const accessList = /[/._-](?:hba|ident|htpasswd|passwd|acl|userlist)(?:[._-][^/]*)?$/;
+// In `server.flags=--pool 4 mode: fast`: server.flags, --pool and mode
+const settingName = /^[\w.-]+|--[\w-]+|[\w.-]+(?="? ?[=:])/g;
+// /var/lib/db, but no part of http://a/b
+const absolutePath = /(?<![\w:/])\/[\w.@+/-]*[\w.@+-]/g;
 
-export const findPaths = (text: string): readonly string[] =>
-  text.match(/(?<![\w:/])\/[\w.@+/-]*[\w.@+-]/g) ?? [];
+/** Whether a setting, variable or option of this name may decide who has access. */
+export function guardsAccess(name: string): boolean {
+  return accessStem.test(name) || accessWord.test(name);
+}
 
-/** An option with its value. */
+/** Whether a setting, variable or option of this name may decide where data lies, or whether it is kept. */
+export function decidesData(name: string): boolean {
+  return dataPlace.test(name) || dataSafety.test(name);
+}
+
+export const findPaths = (text: string): readonly string[] => text.match(absolutePath) ?? [];
+
+/** Returns each option of a command with its value. */
 const splitOptions = (command: string): readonly string[] => command.split(/ (?=-)/).slice(1);
 
-/** What the edits set, as `NAME=VALUE`: a command line and an environment file set many things at once. */
-function expandEdits(
-  { before, now }: Context,
+/** Returns what an edit sets, as `NAME=VALUE`. A command line and an environment file set many things at once. */
+function expandEdit({ now }: Context, edit: Edit): readonly string[] {
+  if (edit.name === '') return [edit.value];
+  if (edit.name === 'ExecStart') return splitOptions(edit.value);
+  if (edit.name === 'Environment') return edit.value.split(' ');
+  if (edit.name !== 'EnvironmentFile') return [`${keyOf(edit)}=${edit.value}`];
+  const file = now.files.get(edit.value.replace(/^-/, ''));
+  // A file whose text stays on the host is taken to set a secret.
+  return file && file.text === undefined ? ['secret=unknown'] : listCodeLines(file?.text);
+}
+
+function expandSide(
+  context: Context,
   edits: readonly Edit[],
   side: Edit['edit'],
 ): readonly string[] {
-  if (
-    side === 'removed' &&
-    edits.every(({ name, edit }) => name === 'ExecStart' && edit === 'added')
-  )
-    return splitOptions(/argv\[\]=(.*?) ; /.exec(readProperty(before, 'ExecStart'))?.[1] ?? '');
-  return edits
-    .filter(({ edit }) => edit === side)
-    .flatMap((one) => {
-      if (one.name === 'ExecStart') return splitOptions(one.value);
-      if (one.name === 'Environment') return one.value.split(' ');
-      if (one.name !== 'EnvironmentFile')
-        return one.name === '' ? one.value : `${keyOf(one)}=${one.value}`;
-      const file = now.files.get(one.value.replace(/^-/, ''));
-      return file && file.text === undefined ? 'secret=unknown' : listCodeLines(file?.text);
-    });
+  // A drop-in that only adds a command replaces the one that was in effect.
+  const replacesCommand = edits.every(({ name, edit }) => name === 'ExecStart' && edit === 'added');
+  if (side === 'removed' && replacesCommand) {
+    const command = /argv\[\]=(.*?) ; /.exec(readProperty(context.before, 'ExecStart'))?.[1];
+    return splitOptions(command ?? '');
+  }
+  return edits.filter(({ edit }) => edit === side).flatMap((one) => expandEdit(context, one));
 }
 
-export function findGuard(context: Context, edits: readonly Edit[]): string | undefined {
-  const [old, present] = [
-    expandEdits(context, edits, 'removed'),
-    expandEdits(context, edits, 'added'),
-  ];
-  const [removed, added] = [subtract(old, present), subtract(present, old)];
-  const lines = [...removed, ...added];
-  const names = lines.flatMap((line) => line.match(/^[\w.-]+|--[\w-]+|[\w.-]+(?="? ?[=:])/g) ?? []);
-  const losesTls = added.join().split('https:').length > removed.join().split('https:').length;
-  if (names.some((name) => accessName.test(name)) || losesTls) return reasons.access;
-  const paths = lines.flatMap(findPaths);
-  if (paths.some(isSecretPath) || removed.some((line) => maskLine(line) !== line))
-    return reasons.secret;
-  if (names.some((name) => lossName.test(name) || context.dataSettings?.test(name)))
-    return reasons.data;
-  const namesData =
-    edits.some(({ section }) => !/^(?:Service|Unit)$/.test(section)) &&
-    paths.some((path) => context.data.some((folder) => isBelow(path, folder)));
-  if (!namesData && !names.some((name) => dataName.test(name))) return undefined;
-  return isMistypedPath(context, removed.flatMap(findPaths), added.flatMap(findPaths))
-    ? undefined
-    : reasons.data;
-}
+const countHttps = (lines: readonly string[]): number => lines.join().split('https:').length - 1;
 
-/** The old place is still there, and the service cannot have written to the new one. */
-function isMistypedPath(
-  { now, surveys }: Context,
-  from: readonly string[],
-  to: readonly string[],
-): boolean {
-  const records = surveys.find((one) => one.now === now)?.records ?? [];
+/** Whether the old place is still there, and the service cannot have written to the new one. */
+function isMistypedPath(context: Context, from: readonly string[], to: readonly string[]): boolean {
+  const { now } = context;
   const isUnused = (path: string) =>
     listFacts(now, 'uses').includes(path) &&
-    ![now, ...records].some(({ files }) => files.has(path));
+    ![now, ...listRecords(context)].some(({ files }) => files.has(path));
   return to.length > 0 && to.every(isUnused) && from.every((path) => now.files.has(path));
+}
+
+/** Returns why these edits of the file at `path` must stay, or nothing if they may be taken back. */
+export function findGuard(
+  context: Context,
+  path: string,
+  edits: readonly Edit[],
+): string | undefined {
+  if (accessList.test(path)) return reasons.access;
+  const old = expandSide(context, edits, 'removed');
+  const present = expandSide(context, edits, 'added');
+  const removed = subtract(old, present);
+  const added = subtract(present, old);
+  const lines = [...removed, ...added];
+  const names = lines.flatMap((line) => line.match(settingName) ?? []);
+  const paths = lines.flatMap(findPaths);
+
+  const wouldLoseTls = countHttps(added) > countHttps(removed);
+  if (wouldLoseTls || names.some(guardsAccess)) return reasons.access;
+  const wouldRestoreSecret = removed.some((line) => maskLine(line) !== line);
+  if (wouldRestoreSecret || paths.some((one) => isSecretFile(context, one))) return reasons.secret;
+  if (names.some((name) => dataSafety.test(name) || context.dataSettings?.test(name)))
+    return reasons.data;
+
+  const namesDataFolder =
+    edits.some(({ section }) => section !== 'Service' && section !== 'Unit') &&
+    paths.some((one) => context.data.some((folder) => isBelow(one, folder)));
+  if (!namesDataFolder && !names.some(decidesData)) return undefined;
+  if (isMistypedPath(context, removed.flatMap(findPaths), added.flatMap(findPaths)))
+    return undefined;
+  return reasons.data;
 }

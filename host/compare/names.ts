@@ -5,29 +5,36 @@ import { type Context, listAddresses, listCodeLines, splitWords } from './contex
 import { reasons } from './guards.ts';
 import { listEdits, parseStatements, revertEdits, selectMeaningful } from './statements.ts';
 
+// getaddrinfo ENOTFOUND db-b, or: could not resolve host
 const lookupError = /ENOTFOUND|EAI_|resolv|no such host|getaddrinfo/i;
+const resolverSettings: readonly string[] = ['hosts', 'nameserver', 'search', 'domain'];
 
-const parseHosts = (text?: string) => listCodeLines(text).map(splitWords);
-const resolveName = (text: string | undefined, name: string): readonly string[] => [
-  ...new Set(
-    parseHosts(text).flatMap(([address = '', ...names]) => (names.includes(name) ? address : [])),
-  ),
-];
+const parseHosts = (text: string) => listCodeLines(text).map(splitWords);
 
-/** Name by name: another name on the same line may be a colleague's. */
+/** Returns the addresses that the text of a hosts file gives to a name. */
+function resolveName(text: string, name: string): readonly string[] {
+  const addresses = parseHosts(text).flatMap(([address = '', ...names]) =>
+    names.includes(name) ? address : [],
+  );
+  return [...new Set(addresses)];
+}
+
+/** Returns the line without those of the names that had another address in the old file. */
+function dropWrongNames(line: string, old: string, names: readonly string[]): string {
+  const [address = '', ...all] = splitWords(line);
+  const wrong = all.filter(
+    (name) => names.includes(name) && !resolveName(old, name).includes(address),
+  );
+  if (wrong.length === 0) return line;
+  if (wrong.length === all.length) return '';
+  return line.replace(/[ \t]+(\S+)/g, (whole, name) => (wrong.includes(name) ? '' : whole));
+}
+
+/** Restores name by name, because another name on the same line may be a colleague's. */
 function restoreNames(old: string, present: string, names: readonly string[]): string {
   const kept = present
     .split(/(?<=\n)/)
-    .map((line) => {
-      const [address = '', ...all] = splitWords(line);
-      const wrong = all.filter(
-        (name) => names.includes(name) && !resolveName(old, name).includes(address),
-      );
-      if (wrong.length === 0) return line;
-      return wrong.length === all.length
-        ? ''
-        : line.replace(/[ \t]+(\S+)/g, (whole, name) => (wrong.includes(name) ? '' : whole));
-    })
+    .map((line) => dropWrongNames(line, old, names))
     .join('');
   const missing = listCodeLines(old).flatMap((line) => {
     const [address = '', ...all] = splitWords(line);
@@ -40,60 +47,70 @@ function restoreNames(old: string, present: string, names: readonly string[]): s
   return kept.replace(/[^\n]$/, '$&\n') + missing.join('');
 }
 
+/** Whether the name is that of a surveyed host which has moved, and the file has followed it. */
+function isCorrected({ surveys }: Context, name: string, from: string, to: string): boolean {
+  const addresses = resolveName(to, name);
+  return surveys.some(({ host, now }) => {
+    const own = listAddresses(now);
+    return (
+      host === name &&
+      addresses.length > 0 &&
+      addresses.every((one) => own.includes(one)) &&
+      !resolveName(from, name).some((one) => own.includes(one))
+    );
+  });
+}
+
+/** Whether the name is that of one of the service's hosts, or stands before a port in its settings. */
+function isLookedUp({ hosts, now, settings }: Context, name: string): boolean {
+  if (hosts.includes(name) || listFacts(now, 'hostname').includes(name)) return true;
+  return settings.includes(`${name}:`) && mentions(settings, name);
+}
+
+function diffNames(names: readonly string[], from: string, to: string): readonly string[] {
+  const show = (text: string) =>
+    names.flatMap((name) => resolveName(text, name).map((address) => `${address} ${name}`));
+  return formatDiff(subtract(show(from), show(to)), subtract(show(to), show(from)));
+}
+
 export function compareHostsFile(
   context: Context,
   path: string,
   old: FileEntry,
 ): readonly Change[] {
   const file = context.now.files.get(path);
-  const [from, to] = [old.text ?? '', file?.text ?? ''];
+  const from = old.text ?? '';
+  const to = file?.text ?? '';
   const all = new Set(parseHosts(`${from}\n${to}`).flatMap((words) => words.slice(1)));
   const changed = [...all].filter(
     (name) => resolveName(from, name).join() !== resolveName(to, name).join(),
   );
-  const isRight = (name: string) =>
-    context.surveys.some(({ host, now }) => {
-      const [own, addresses] = [listAddresses(now), resolveName(to, name)];
-      return (
-        host === name &&
-        addresses.length > 0 &&
-        subtract(addresses, own).length === 0 &&
-        !resolveName(from, name).some((one) => own.includes(one))
-      );
-    });
-  const known = [...context.hosts, ...listFacts(context.now, 'hostname')];
   const used = changed.filter(
-    (name) =>
-      (known.includes(name) ||
-        (context.settings.includes(`${name}:`) && mentions(context.settings, name))) &&
-      !isRight(name),
+    (name) => isLookedUp(context, name) && !isCorrected(context, name, from, to),
   );
   const others = subtract(changed, used);
-  const describe = (names: readonly string[]) => {
-    const show = (text: string) =>
-      names.flatMap((name) => resolveName(text, name).map((address) => `${address} ${name}`));
-    return {
-      object: path,
-      keys: names,
-      diff: formatDiff(subtract(show(from), show(to)), subtract(show(to), show(from))),
-    };
-  };
+  const restored = to === '' ? from : restoreNames(from, to, used);
   const changes: readonly Change[] = [
     {
-      ...describe(used),
+      subject: 'names',
+      object: path,
+      path,
       what: 'names of the service and its peers',
+      keys: used,
+      diff: diffNames(used, from, to),
       identity: [],
       tie: ties.likely,
       why: 'the service looks these names up',
       clues: [lookupError],
-      remedy: {
-        steps: [planWrite(path, file, old, to === '' ? from : restoreNames(from, to, used))],
-        needsRestart: true,
-      },
+      remedy: { steps: [planWrite(path, file, old, restored)], needsRestart: true },
     },
     {
-      ...describe(others),
+      subject: 'names',
+      object: path,
+      path,
       what: 'other names',
+      keys: others,
+      diff: diffNames(others, from, to),
       tie: ties.none,
       remedy: { reason: reasons.foreign },
     },
@@ -101,30 +118,35 @@ export function compareHostsFile(
   return changes.filter(({ diff }) => diff.length > 0);
 }
 
-/** resolv.conf, and the line for hosts in nsswitch.conf. Empty if something else has changed. */
+function findResolverTie(removed: readonly string[], added: readonly string[]): number {
+  const skipsHostsFile = added.some((line) => /^hosts (?!files)/.test(line));
+  if (skipsHostsFile) return ties.applied;
+  const isLoss = subtract(removed.flatMap(splitWords), added.flatMap(splitWords)).length > 0;
+  return isLoss ? ties.possible : ties.remote;
+}
+
+/** Compares resolv.conf, or the line for hosts in nsswitch.conf. Returns nothing if only other lines have changed. */
 export function compareResolver(context: Context, path: string, old: FileEntry): readonly Change[] {
   const file = context.now.files.get(path);
   const edits = listEdits(
     parseStatements(old.text ?? '', true),
     parseStatements(file?.text ?? '', true),
   );
-  const chosen = selectMeaningful(edits).filter(({ name }) =>
-    /^(?:hosts|nameserver|search|domain)$/.test(name),
-  );
+  const chosen = selectMeaningful(edits).filter(({ name }) => resolverSettings.includes(name));
   const text = file ? revertEdits(edits, chosen) : old.text;
   if (chosen.length === 0 || text === undefined) return [];
   const show = (side: string) =>
     chosen.filter(({ edit }) => edit === side).map(({ name, value }) => `${name} ${value}`);
-  const skipsFiles = show('added').some((line) => /^hosts (?!files)/.test(line));
-  const isLoss =
-    subtract(show('removed').flatMap(splitWords), show('added').flatMap(splitWords)).length > 0;
+  const tie = findResolverTie(show('removed'), show('added'));
   return [
     {
+      subject: 'names',
       object: path,
+      path,
       what: 'name resolution',
       diff: formatDiff(show('removed'), show('added')),
-      tie: skipsFiles ? ties.applied : isLoss ? ties.possible : ties.remote,
-      clues: skipsFiles || isLoss ? [lookupError] : [],
+      tie,
+      clues: tie > ties.remote ? [lookupError] : [],
       remedy: { steps: [planWrite(path, file, old, text)], needsRestart: true },
     },
   ];

@@ -1,5 +1,4 @@
 // Changes of routes, routing rules and static neighbours. Only those that packets to a peer meet are tied to the service.
-import { isIP } from 'node:net';
 import {
   type Change,
   formatDiff,
@@ -9,146 +8,102 @@ import {
   subtract,
   ties,
 } from '../model/change.ts';
-import { listFacts, type Snapshot } from '../model/snapshot.ts';
+import { parseRoutes, readBarrier, readOption, readTable } from '../network/routes.ts';
 import {
   type Context,
-  containsAddress,
   coversPeer,
-  coversPort,
   diffFacts,
+  type FactsDiff,
   findNetworks,
-  listAddresses,
   splitWords,
 } from './context.ts';
 import { reasons } from './guards.ts';
+import { listPeerDevices, tracePeers } from './routing.ts';
 import { addSavedLines } from './saved.ts';
 
 type Kind = 'route' | 'rule' | 'neighbour';
 
-const barrier = /\b(?:blackhole|unreachable|prohibit)\b/;
+const kinds: readonly Kind[] = ['route', 'rule', 'neighbour'];
+const objects = { route: 'routes', rule: 'routes', neighbour: 'neighbours' } as const;
 
-export function readOption(line: string, name: string): string | undefined {
-  return new RegExp(`(?:^| )(?:${name}) (\\S+)`).exec(line)?.[1];
+// In `-4 10.0.0.0/24 dev eth0 proto kernel metric 5`, all but `dev eth0`
+const besideTheWay = /^\S+ [\da-f.:/]+ | (?:proto|scope|metric|src) \S+/g;
+
+/** Returns the network, address or `default` that a fact is about. */
+function readDestination(kind: Kind, fact: string): string | undefined {
+  if (kind !== 'route') return findNetworks(fact)[0];
+  return parseRoutes([fact.replace(/^-[46] /, '')])[0]?.destination;
 }
 
-const readTable = (line: string): string => readOption(line, 'table|lookup') ?? 'main';
-
-function readDestination(route: string): string {
-  if (/^\S+ (?:\w+ )?default/.test(route)) return route.startsWith('-4') ? '0.0.0.0/0' : '::/0';
-  return findNetworks(route)[0] ?? '';
-}
-
-function appliesTo(context: Context, rule: string, peer: string): boolean {
-  const [from = 'all', to, port, users] = ['from', 'to', '[sd]port', 'uidrange'].map((name) =>
-    readOption(rule, name),
-  );
-  const uid = /\d+/.exec(listFacts(context.before, 'account')[0] ?? '')?.[0] ?? '';
-  const matches =
-    !/ (?:fwmark|iif|oif|tos) /.test(rule) &&
-    (from === 'all' || listAddresses(context.now).some((own) => containsAddress(from, own))) &&
-    (to === undefined || containsAddress(to, peer)) &&
-    (port === undefined || coversPort(context, port)) &&
-    (users === undefined || coversPort({ ...context, ports: [uid] }, users));
-  return rule.startsWith(`-${isIP(peer)}`) && matches !== rule.includes(' not ');
-}
-
-/** The rules and routes that decide where packets to the peers go. */
-function tracePeers(context: Context, snapshot: Snapshot): readonly string[] {
-  const countBits = (route: string) => Number(readDestination(route).split('/')[1] ?? 128);
-  const readMetric = (route: string) => Number(readOption(route, 'metric') ?? 0);
-  const routes = listFacts(snapshot, 'route').toSorted(
-    (left, right) => countBits(right) - countBits(left) || readMetric(left) - readMetric(right),
-  );
-  return context.peers.slice(0, 50).flatMap((peer) => {
-    for (const rule of listFacts(snapshot, 'rule').filter((one) => appliesTo(context, one, peer))) {
-      if (barrier.test(rule)) return [rule];
-      const route = routes.find(
-        (one) => readTable(one) === readTable(rule) && containsAddress(readDestination(one), peer),
-      );
-      if (route !== undefined) return [rule, route];
-    }
-    return [];
-  });
-}
-
-export function listPeerDevices(context: Context): readonly string[] {
-  return tracePeers(context, context.before).flatMap((line) => readOption(line, 'dev') ?? []);
-}
-
-function planRemoval(kind: Kind, line: string): Step {
-  const words = splitWords(line.replace('PERMANENT', 'nud permanent'));
-  const [family, rest] = kind === 'neighbour' ? [[], words] : [words.slice(0, 1), words.slice(1)];
-  const write = (verb: string) => quoteWords('ip', ...family, kind, verb, ...rest);
+function planRemoval(kind: Kind, fact: string): Step {
+  const words = splitWords(fact.replace('PERMANENT', 'nud permanent'));
+  const family = kind === 'neighbour' ? [] : words.slice(0, 1);
+  const write = (verb: string) =>
+    quoteWords('ip', ...family, kind, verb, ...words.slice(family.length));
   return { run: write('del'), undo: write(kind === 'rule' ? 'add' : 'replace') };
 }
 
-function isSavedAs(kind: Kind, live: string, saved: string): boolean {
-  const target =
-    kind === 'route' && / default/.test(live) ? 'default' : (findNetworks(live)[0] ?? 'rule');
+function planReturn(kind: Kind, fact: string): Step {
+  const { run, undo } = planRemoval(kind, fact);
+  return { run: undo, undo: run };
+}
+
+/** Whether the line of a script makes this route, rule or neighbour. `ip` accepts `ro`, `ru` and `ne` for them. */
+function isSavedAs(kind: Kind, fact: string, saved: string): boolean {
   return (
     new RegExp(`\\bip (?:-\\S+ )*${kind.slice(0, 2)}`).test(saved) &&
-    mentions(saved, target) &&
-    readTable(saved) === readTable(live) &&
-    barrier.exec(saved)?.[0] === barrier.exec(live)?.[0]
+    mentions(saved, readDestination(kind, fact) ?? 'rule') &&
+    readTable(saved) === readTable(fact) &&
+    readBarrier(saved) === readBarrier(fact)
   );
 }
 
-function carriesOthers(context: Context, kind: Kind, line: string): boolean {
-  const device = readOption(line, 'dev');
+/** Whether it is for more than the service's peers, and leads somewhere that other programs may need. */
+function carriesOthers(context: Context, kind: Kind, fact: string): boolean {
   if (kind === 'rule')
-    return !context.peers.includes(readOption(line, 'to') ?? '') && !/port |uidrange/.test(line);
+    return !context.peers.includes(readOption(fact, 'to') ?? '') && !/port |uidrange/.test(fact);
+  const device = readOption(fact, 'dev');
   return (
     device !== undefined &&
     !listPeerDevices(context).includes(device) &&
-    !context.peers.includes(readDestination(line))
+    !context.peers.includes(readDestination(kind, fact) ?? '')
   );
 }
 
-function compareKind(context: Context, kind: Kind): readonly Change[] {
-  const all = diffFacts(context, kind);
-  if (all.added.length + all.removed.length === 0) return [];
-  const [taken, takenBefore] = [
-    tracePeers(context, context.now),
-    tracePeers(context, context.before),
-  ];
-  const gateways = taken.flatMap((line) => readOption(line, 'via') ?? []);
+/** Picks the new entries for peers and their gateways, and the entries that these replace. */
+function pickPeerNeighbours(context: Context, all: FactsDiff): FactsDiff {
+  const gateways = tracePeers(context, context.now).flatMap((one) => readOption(one, 'via') ?? []);
+  const peers = [...context.peers, ...gateways];
+  const added = all.added.filter((fact) => coversPeer({ peers }, fact));
+  const addresses = added.map((fact) => splitWords(fact)[0]);
+  return { added, removed: all.removed.filter((fact) => addresses.includes(splitWords(fact)[0])) };
+}
+
+/** Picks the routes or rules that packets to a peer take now, or took before. */
+function pickPeerRoutes(context: Context, all: FactsDiff): FactsDiff {
+  const taken = tracePeers(context, context.now);
+  const takenBefore = tracePeers(context, context.before);
   // A narrower route to the same link changes nothing.
-  const readWay = (line: string) =>
-    line.replace(/^\S+ [\da-f.:/]+ | (?:proto|scope|metric|src) \S+/g, '');
-  const added = all.added.filter((line) =>
-    kind === 'neighbour'
-      ? coversPeer({ ...context, peers: [...context.peers, ...gateways] }, line)
-      : taken.includes(line) && !takenBefore.some((old) => readWay(old) === readWay(line)),
-  );
-  const removed = all.removed.filter((line) =>
-    kind === 'neighbour'
-      ? added.some((one) => splitWords(one)[0] === splitWords(line)[0])
-      : takenBefore.includes(line) && !barrier.test(line),
-  );
-  const object = kind === 'neighbour' ? 'neighbours' : 'routes';
-  const others = formatDiff(subtract(all.removed, removed), subtract(all.added, added)).map(
-    (line): Change => ({
-      object,
-      what: `${kind} to others`,
-      keys: [line],
-      diff: [line],
-      tie: ties.none,
-      remedy: { reason: reasons.foreign },
-    }),
-  );
-  const lines = [...removed, ...added];
-  if (lines.length === 0) return others;
+  const waysBefore = takenBefore.map((fact) => fact.replace(besideTheWay, ''));
+  const isNewWay = (fact: string) => !waysBefore.includes(fact.replace(besideTheWay, ''));
+  return {
+    added: all.added.filter((fact) => taken.includes(fact) && isNewWay(fact)),
+    removed: all.removed.filter((fact) => takenBefore.includes(fact) && !readBarrier(fact)),
+  };
+}
+
+function describeForPeers(context: Context, kind: Kind, { removed, added }: FactsDiff): Change {
+  const facts = [...removed, ...added];
   const steps = [
-    ...added.map((line) => planRemoval(kind, line)),
-    ...removed
-      .map((line) => planRemoval(kind, line))
-      .map(({ run, undo }) => ({ run: undo, undo: run })),
+    ...added.map((fact) => planRemoval(kind, fact)),
+    ...removed.map((fact) => planReturn(kind, fact)),
   ];
-  const isShared = added.some((line) => carriesOthers(context, kind, line));
+  const isShared = added.some((fact) => carriesOthers(context, kind, fact));
   const change: Change = {
-    object,
+    subject: 'route',
+    object: objects[kind],
     what: `${kind} to peers`,
-    keys: lines,
+    keys: facts,
     diff: formatDiff(removed, added),
     tie: ties.blocking,
     why: "the service's packets take it",
@@ -156,12 +111,33 @@ function compareKind(context: Context, kind: Kind): readonly Change[] {
       ? { reason: "it carries other people's traffic too", command: `sudo ${steps[0]?.run}` }
       : { steps, needsRestart: false },
   };
-  return [
-    addSavedLines(context, change, (saved) => lines.some((live) => isSavedAs(kind, live, saved))),
-    ...others,
-  ];
+  return addSavedLines(context, change, (line) => facts.some((one) => isSavedAs(kind, one, line)));
+}
+
+function describeForOthers(kind: Kind, line: string): Change {
+  return {
+    subject: 'route',
+    object: objects[kind],
+    what: `${kind} to others`,
+    keys: [line],
+    diff: [line],
+    isAboutAddresses: true,
+    tie: ties.none,
+    remedy: { reason: reasons.foreign },
+  };
+}
+
+function compareKind(context: Context, kind: Kind): readonly Change[] {
+  const all = diffFacts(context, kind);
+  if (all.added.length + all.removed.length === 0) return [];
+  const own =
+    kind === 'neighbour' ? pickPeerNeighbours(context, all) : pickPeerRoutes(context, all);
+  const rest = formatDiff(subtract(all.removed, own.removed), subtract(all.added, own.added));
+  const others = rest.map((line) => describeForOthers(kind, line));
+  if (own.added.length + own.removed.length === 0) return others;
+  return [describeForPeers(context, kind, own), ...others];
 }
 
 export function compareRoutes(context: Context): readonly Change[] {
-  return (['route', 'rule', 'neighbour'] as const).flatMap((kind) => compareKind(context, kind));
+  return kinds.flatMap((kind) => compareKind(context, kind));
 }

@@ -1,11 +1,51 @@
 // A setting of the kernel is often saved in a file too, and would be back after the next boot.
-import { type Change, formatDiff, planWrite, type Step, subtract } from '../model/change.ts';
+import { type Change, formatDiff, planWrite, subtract } from '../model/change.ts';
 import { maskLine } from '../model/mask.ts';
+import type { FileEntry } from '../model/snapshot.ts';
 import { type Context, listCodeLines } from './context.ts';
 
-const sysctlFile = /^\/etc\/sysctl\.(?:conf|d\/.*\.conf)$/;
+type SavedLines = {
+  readonly path: string;
+  readonly file: FileEntry;
+  readonly text: string;
+  readonly removed: readonly string[];
+  readonly added: readonly string[];
+};
 
-function restoreLines(text: string, removed: readonly string[], added: readonly string[]): string {
+// /etc/sysctl.conf or /etc/sysctl.d/90-site.conf
+const sysctlFile = /^\/etc\/sysctl\.(?:conf|d\/.*\.conf)$/;
+// site.sh~, site.sh.bak or README.md, which nothing runs
+const inertFile = /(?:~|\.(?:bak|orig|old|md|txt))$/;
+// `if [ -e x ]; then`, or a line that ends in { or \
+const blockLine = /^(?:if|for|while|case) |[{\\]$/;
+
+function listSavedLines(
+  { before, now }: Context,
+  isAbout: (line: string) => boolean,
+): readonly SavedLines[] {
+  return [...now.files].flatMap(([path, file]) => {
+    const old = before.files.get(path);
+    const { text } = file;
+    if (text === undefined || old?.content === file.content || inertFile.test(path)) return [];
+    const from = listCodeLines(old?.text);
+    const to = listCodeLines(text);
+    const removed = subtract(from, to).filter(isAbout);
+    const added = subtract(to, from).filter(isAbout);
+    return removed.length + added.length > 0 ? { path, file, text, removed, added } : [];
+  });
+}
+
+/** A new script has an owner and a purpose. In one with blocks or chained commands, a missing line could break the rest. */
+function canEdit({ before }: Context, { path, text, removed, added }: SavedLines): boolean {
+  if (sysctlFile.test(path)) return true;
+  if (before.files.get(path)?.text === undefined) return false;
+  if (added.some((line) => /[;&|\\]/.test(line))) return false;
+  return (
+    removed.length === added.length || !listCodeLines(text).some((line) => blockLine.test(line))
+  );
+}
+
+function restoreLines({ text, removed, added }: SavedLines): string {
   const lines = text.replace(/[^\n]$/, '$&\n').split(/(?<=\n)/);
   const first = lines.findIndex((line) => added.includes(line.trim()));
   const kept = lines.filter((line) => !added.includes(line.trim()));
@@ -13,49 +53,39 @@ function restoreLines(text: string, removed: readonly string[], added: readonly 
   return kept.join('');
 }
 
-/** Extends a change by the new and lost lines for which `isAbout` holds. */
+function showSavedLines({ path, removed, added }: SavedLines): readonly string[] {
+  const show = (line: string) => `${maskLine(line.replace(/\s#.*/, ''))} (in ${path})`;
+  return formatDiff(removed.map(show), added.map(show));
+}
+
+/** Extends a change by the new and lost lines of files for which `isAbout` holds. */
 export function addSavedLines(
   context: Context,
   change: Change,
   isAbout: (line: string) => boolean,
 ): Change {
-  const steps: Step[] = [];
-  const savedIn: string[] = [];
-  const diff = [...change.diff];
-  for (const [path, file] of context.now.files) {
-    const old = context.before.files.get(path);
-    if (
-      file.text === undefined ||
-      old?.content === file.content ||
-      /(?:~|\.(?:bak|orig|old|md|txt))$/.test(path)
-    )
-      continue;
-    const [from, to] = [listCodeLines(old?.text), listCodeLines(file.text)];
-    const [removed, added] = [
-      subtract(from, to).filter(isAbout),
-      subtract(to, from).filter(isAbout),
-    ];
-    if (removed.length + added.length === 0) continue;
-    // A new script has an owner and a purpose. In one with blocks, a missing line could break the rest.
-    const isSimple =
-      old?.text !== undefined &&
-      !added.some((line) => /[;&|\\]/.test(line)) &&
-      (removed.length === added.length ||
-        !to.some((line) => /^(?:if|for|while|case) |[{\\]$/.test(line)));
-    if (!isSimple && !sysctlFile.test(path))
-      return { ...change, savedIn: [path], remedy: { reason: `somebody else's ${path} sets it` } };
-    steps.push(planWrite(path, file, file, restoreLines(file.text, removed, added)));
-    savedIn.push(path);
-    const show = (lines: readonly string[]) =>
-      lines.map((line) => `${maskLine(line.replace(/\s#.*/, ''))} (in ${path})`);
-    diff.push(...formatDiff(show(removed), show(added)));
+  const saved = listSavedLines(context, isAbout);
+  const foreign = saved.find((one) => !canEdit(context, one));
+  if (foreign) {
+    const remedy = { reason: `somebody else's ${foreign.path} sets it` };
+    return { ...change, savedIn: [foreign.path], remedy };
   }
-  const { remedy, identity = change.diff } = change;
-  return {
+  const lines = saved.flatMap(showSavedLines);
+  const extended = {
     ...change,
-    diff,
-    identity,
-    savedIn,
-    remedy: 'steps' in remedy ? { ...remedy, steps: [...steps, ...remedy.steps] } : remedy,
+    diff: [...change.diff, ...lines],
+    identity: change.identity ?? change.diff,
+    savedIn: saved.map(({ path }) => path),
+  };
+  const { remedy } = change;
+  if (!('steps' in remedy)) return extended;
+  const writes = saved.map((one) => planWrite(one.path, one.file, one.file, restoreLines(one)));
+  return {
+    ...extended,
+    remedy: {
+      steps: [...writes, ...remedy.steps],
+      needsRestart: remedy.needsRestart,
+      reverses: [...(remedy.reverses ?? change.diff), ...lines],
+    },
   };
 }

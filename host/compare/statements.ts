@@ -5,16 +5,29 @@ export type Statement = {
   readonly kind: 'comment' | 'header' | 'setting' | 'other';
   readonly section: string;
   readonly name: string;
-  /** Without comments and layout. */
+  /** The value has neither comments nor layout. */
   readonly value: string;
-  /** With its line breaks. */
+  /** The text is as in the file, with its line breaks. */
   readonly text: string;
 };
 
 export type Edit = Statement & { readonly edit: 'added' | 'removed' | 'kept' };
 
+// "a \"b\"" or 'c'
 const quoted = /"(?:[^"\\\n]|\\.)*"|'[^'\n]*'/g;
+// seeds = [
+const listStart = /^[^=:]*[=:]\s*\[/;
+// `seeds:` or `text: |` at the end of a line of YAML
+const blockStart = /^\S[^\n]*:\s*[|>]?-?\r?\n/;
+// [Service] or [[cluster.peers]]
+const headerLine = /^\[+([\w."' -]+)\]+$/;
+// export A=1, "a": 1 or listen 80;
+const settingLine = /^(?:export )?"?([A-Za-z_][\w./-]*)"?( ?= ?|: | )(.*)$/s;
 
+/** A longer statement is taken for a list or string that is never closed. */
+const mostStatementLines = 100;
+
+/** Returns the name of a setting with its section, such as `server.port`. */
 export const keyOf = ({ section, name }: Statement): string =>
   [section, name].filter(Boolean).join('.');
 
@@ -22,78 +35,87 @@ export function stripComments(text: string): string {
   return text.replace(new RegExp(`(${quoted.source})|[ \\t]#.*`, 'g'), '$1');
 }
 
-/** How many lines the statement has that begins with the first. A list that is never closed has one. */
+/** Counts the lines of the statement that begins with the first. A list that is never closed has one. */
 function countLines(lines: readonly string[]): number {
   let text = '';
   for (const [at, line] of lines.entries()) {
     text += line;
     const bare = stripComments(text).replace(quoted, '');
-    const isInList =
-      /^[^=:]*[=:]\s*\[/.test(bare) && bare.split('[').length > bare.split(']').length;
+    const isInList = listStart.test(bare) && bare.split('[').length > bare.split(']').length;
     const isInString = text.split(/"""|'''/).length % 2 === 0;
-    const isInBlock =
-      /^\S[^\n]*:\s*[|>]?-?\r?\n/.test(text) && /^(?:\s+\S|- )/.test(lines[at + 1] ?? '');
-    if (!(isInList || isInString || isInBlock || /\\\r?\n$/.test(line))) return at + 1;
+    const isInBlock = blockStart.test(text) && /^(?:\s+\S|- )/.test(lines[at + 1] ?? '');
+    const isContinued = /\\\r?\n$/.test(line);
+    if (!(isInList || isInString || isInBlock || isContinued)) return at + 1;
   }
   return 1;
 }
 
-/** `hasTrailingComments`: false for systemd, which takes them as part of the value. */
+function parseStatement(text: string, section: string, hasTrailingComments: boolean): Statement {
+  const code = (hasTrailingComments ? stripComments(text) : text)
+    .replace(/[ \t\r\n]+/g, ' ')
+    .replace(/^ | $/g, '');
+  const header = headerLine.exec(code)?.[1];
+  if (header) return { kind: 'header', section: header, name: '', value: '', text };
+  const [, name, sign, value = ''] = settingLine.exec(code) ?? [];
+  // Formats that have sections assign with an equals sign.
+  if (name && (section === '' || sign?.includes('=')))
+    return { kind: 'setting', section, name, value, text };
+  return { kind: 'other', section, name: '', value: code, text };
+}
+
+/** `hasTrailingComments` is false for systemd and INI, which take them as part of the value, and have comments after `;`. */
 export function parseStatements(file: string, hasTrailingComments: boolean): readonly Statement[] {
   const lines = file.match(/[^\n]*\n|[^\n]+/g) ?? [];
+  const comment = hasTrailingComments ? /^[ \t\r\n]*(?:#|$)/ : /^\s*(?:[#;]|$)/;
   const statements: Statement[] = [];
   let section = '';
-  for (let at = 0; at < lines.length; ) {
-    const isComment = (hasTrailingComments ? /^[ \t\r\n]*(?:#|$)/ : /^\s*(?:[#;]|$)/).test(
-      lines[at] ?? '',
-    );
-    const count = isComment ? 1 : countLines(lines.slice(at, at + 100));
+  let at = 0;
+  while (at < lines.length) {
+    const line = lines[at] ?? '';
+    if (comment.test(line)) {
+      statements.push({ kind: 'comment', section: '', name: '', value: line, text: line });
+      at += 1;
+      continue;
+    }
+    const count = countLines(lines.slice(at, at + mostStatementLines));
     const text = lines.slice(at, at + count).join('');
+    const statement = parseStatement(text, section, hasTrailingComments);
+    statements.push(statement);
+    section = statement.section;
     at += count;
-    const code = (hasTrailingComments ? stripComments(text) : text)
-      .replace(/[ \t\r\n]+/g, ' ')
-      .replace(/^ | $/g, '');
-    const header = /^\[+([\w."' -]+)\]+$/.exec(code)?.[1];
-    const [, name, sign, value = ''] =
-      /^(?:export )?"?([A-Za-z_][\w./-]*)"?( ?= ?|: | )(.*)$/s.exec(code) ?? [];
-    section = header ?? section;
-    if (isComment) statements.push({ kind: 'comment', section: '', name: '', value: text, text });
-    else if (header) statements.push({ kind: 'header', section, name: '', value: '', text });
-    else if (name && (section === '' || sign?.includes('=')))
-      statements.push({ kind: 'setting', section, name, value, text });
-    else statements.push({ kind: 'other', section, name: '', value: code, text });
   }
   return statements;
 }
 
-const tightenList = (value: string): string =>
-  value.startsWith('[')
-    ? value.replace(new RegExp(`(${quoted.source})|, ?(?=\\])| `, 'g'), '$1')
-    : value;
+/** Removes the spaces and the last comma of a list, which do not change it. */
+function tightenList(value: string): string {
+  if (!value.startsWith('[')) return value;
+  return value.replace(new RegExp(`(${quoted.source})|, ?(?=\\])| `, 'g'), '$1');
+}
+
 const identify = (one: Statement): string => `${one.kind} ${keyOf(one)} ${tightenList(one.value)}`;
 
+/** Returns the statements of both versions in one order. Comments stay as they are now. */
 export function listEdits(
   before: readonly Statement[],
   now: readonly Statement[],
 ): readonly Edit[] {
-  let [old, present] = [0, 0];
-  return diffArrays(before.map(identify), now.map(identify)).flatMap(
-    ({ added, removed, value }) => {
-      const part = removed
-        ? before.slice(old, old + value.length)
-        : now.slice(present, present + value.length);
-      old += added ? 0 : value.length;
-      present += removed ? 0 : value.length;
-      const edit = added ? 'added' : removed ? 'removed' : 'kept';
-      // Comments stay as they are now.
-      return part
-        .filter(({ kind }) => !removed || kind !== 'comment')
-        .map((one): Edit => ({ ...one, edit: one.kind === 'comment' ? 'kept' : edit }));
-    },
-  );
+  const old = [...before];
+  const present = [...now];
+  const parts = diffArrays(before.map(identify), now.map(identify));
+  return parts.flatMap(({ added, removed, value: { length } }): readonly Edit[] => {
+    const fromOld = added ? [] : old.splice(0, length);
+    if (removed)
+      return fromOld
+        .filter(({ kind }) => kind !== 'comment')
+        .map((one) => ({ ...one, edit: 'removed' }));
+    return present
+      .splice(0, length)
+      .map((one) => ({ ...one, edit: added && one.kind !== 'comment' ? 'added' : 'kept' }));
+  });
 }
 
-/** What follows a header in its own version of the file. */
+/** Returns what follows a header in its own version of the file. */
 function listMembers(edits: readonly Edit[], header: Edit): readonly Edit[] {
   const rest = edits
     .slice(edits.indexOf(header) + 1)
@@ -117,7 +139,7 @@ export function selectMeaningful(edits: readonly Edit[]): readonly Edit[] {
   );
 }
 
-/** The present text without the chosen edits. Undefined if that would move a setting to another section. */
+/** Returns the present text without the chosen edits, or nothing if that would move a setting to another section. */
 export function revertEdits(edits: readonly Edit[], chosen: readonly Edit[]): string | undefined {
   const isChosen = (one: Edit): boolean => {
     if (chosen.includes(one)) return true;
@@ -137,7 +159,7 @@ export function revertEdits(edits: readonly Edit[], chosen: readonly Edit[]): st
   );
   let section = '';
   for (const one of left) {
-    if (one.kind === 'header') ({ section } = one);
+    if (one.kind === 'header') section = one.section;
     if (one.kind === 'setting' && one.section !== section) return undefined;
   }
   return left

@@ -1,177 +1,177 @@
-// Follows one host back through its records, and weighs each change by what that host knows.
-import { type Change, mentions, ties } from '../model/change.ts';
-import { createAuthorSearch, listPastReverts } from '../model/logs.ts';
+// Follows one host back through its records, and finds when each change came, who made it, and what it weighs there.
+import { posix } from 'node:path';
+import type { Change } from '../model/change.ts';
+import { createAuthorSearch, listPastReverts, type PastRevert } from '../model/logs.ts';
+import { secretMarker } from '../model/mask.ts';
 import {
+  daySeconds,
   isHealthy,
   listFacts,
-  readProperty,
   type Snapshot,
   type Survey,
   sumText,
 } from '../model/snapshot.ts';
 import { type Context, createContext, type Subject } from './context.ts';
-import { compareStates, guessChanges } from './states.ts';
+import { guessChanges } from './guess.ts';
+import { compareStates } from './states.ts';
+import { readCircumstances, weighChange } from './weights.ts';
 
-export type Finding = Change & {
+export type TracedChange = Change & {
+  /** The same change has the same ID on every host. */
   readonly id: string;
   readonly host: string;
   readonly isSick: boolean;
   readonly score: number;
   readonly evidence: readonly string[];
-  /** The last record without it. */
+  /** The service's recent errors point at it. */
+  readonly isNamedInError: boolean;
+  /** The time of the last record without it. */
   readonly since: number | undefined;
   readonly at: number | undefined;
   readonly who: string | undefined;
+  /** Whom its files name as their owner. */
   readonly owner: string | undefined;
   /** It was taken back lately, and is there again. */
   readonly isPutBack: boolean;
 };
 
-type Weight = readonly [applies: boolean, points: number, evidence: string];
+/** A host with what its logs say. */
+type History = Survey & {
+  /** The reverts that have not been undone. */
+  readonly reverts: readonly PastRevert[];
+  readonly searchAuthor: ReturnType<typeof createAuthorSearch>;
+};
 
-const day = 86_400;
-const namedInError = "the service's error points at it";
+/** The comparison of the present with one record. */
+type Round = {
+  /** How many records are newer. */
+  readonly age: number;
+  readonly context: Context;
+  readonly changes: readonly Change[];
+};
 
+/** Hosts keep IDs in their history, so an ID must not depend on how a masked secret is printed. */
+const secretInId = '***';
+
+// # Owner: dba@example.org, # Managed by Ansible or MAILTO=backup
+const ownerNote =
+  /(?:\b(?:owner|maintainer|contact): *|managed by |^MAILTO=)([a-z][a-z@._-]{0,60}[a-z])(?!\w)/im;
+
+/** Returns what identifies the parts of a change from one record to the next. */
 export function listKeys({ object, what, keys = [what] }: Change): readonly string[] {
   return keys.map((key) => sumText(`${object} ${key}`).slice(0, 12));
 }
 
-/** From masked text only, so that it is no help in guessing a secret. */
-function deriveId({ object, what, diff, identity = diff }: Change, now: Snapshot): string {
-  const [name = 'localhost'] = listFacts(now, 'hostname');
-  const general = identity.map((line) =>
-    line
-      .replaceAll(name, '')
-      .replace(what.endsWith('others') || what === 'address' ? '' : /\d+(?:\.\d+){3}/g, ''),
-  );
-  const word =
-    /[a-z][a-z\d]{0,15}/.exec(object.replace(/\/$/, '').replace(/.*\//, '').toLowerCase())?.[0] ??
-    'file';
+/** Derives an ID such as `hosts-3fa91c` from masked text only, so that it is no help in guessing a secret. */
+function deriveId(change: Change, now: Snapshot): string {
+  const { object, what, diff, identity = diff, isAboutAddresses } = change;
+  const [hostname = 'localhost'] = listFacts(now, 'hostname');
+  const general = identity
+    .map((line) => line.replaceAll(secretMarker, secretInId).replaceAll(hostname, ''))
+    .map((line) => (isAboutAddresses ? line : line.replace(/\d+(?:\.\d+){3}/g, '')));
+  const word = /[a-z][a-z\d]{0,15}/.exec(posix.basename(object).toLowerCase())?.[0] ?? 'file';
   return `${word}-${sumText([object, what, ...new Set(general)].join('\n')).slice(0, 6)}`;
 }
 
-/** `later`: the records that already have the change. */
-function weighChange(
-  { error, before, now }: Context,
+/** Returns the person, team or tool that the texts of files name as responsible. */
+export function findOwner(texts: readonly (string | undefined)[]): string | undefined {
+  return ownerNote.exec(texts.join('\n'))?.[1];
+}
+
+function traceChange(
+  { host, now, records, reverts, searchAuthor }: History,
+  { context, age }: Round,
   change: Change,
-  later: readonly Snapshot[],
   isReturn: boolean,
-): readonly Weight[] {
-  const { object, clues = [], isReadAtStart = false } = change;
-  const isNamed = clues.some((clue) =>
-    typeof clue === 'string' ? mentions(error, clue) : clue.test(error),
-  );
-  const predatesStart = (one: Snapshot) =>
-    (one.files.get(object)?.changedAt ?? 0) <= Number(readProperty(one, 'Started'));
-  const passed = later.filter((one) => !isReadAtStart || predatesStart(one));
-  const isUp =
-    readProperty(now, 'SubState') === 'running' &&
-    (isHealthy(now) || now.at - Number(readProperty(now, 'Started')) > 3);
-  const isSameRun = readProperty(before, 'InvocationID') === readProperty(now, 'InvocationID');
-  const isPending = isReadAtStart && isUp && isSameRun;
-  return [
-    [isNamed, 35, namedInError],
-    [
-      !isNamed && isReadAtStart && mentions(error, object),
-      10,
-      "the service's error names the file",
-    ],
-    [
-      !isNamed && isPending,
-      -Math.max(0, change.tie - ties.remote - 5),
-      'not in effect before the next start',
-    ],
-    [
-      passed.length > 0,
-      -Math.min(passed.length + 2, 6) - (isUp || isNamed ? 0 : 15),
-      'the service has started well with it',
-    ],
-    [passed.some(({ at }) => at < now.at - 3 * day), -15, 'it is days old'],
-    [
-      isReturn && !isNamed && (isUp || passed.length > 0),
-      -change.tie / 2 - 5,
-      'a return to an earlier healthy state',
-    ],
-  ];
+): TracedChange {
+  const id = deriveId(change, now);
+  const isPutBack = reverts.some((one) => one.id === id && one.at > now.at - daySeconds);
+  const later = records.slice(0, age);
+  const circumstances = readCircumstances(context, change, later, isReturn && !isPutBack);
+  const { score, evidence } = weighChange(circumstances);
+  const paths = [change.path ?? [], change.savedIn ?? []].flat();
+  // The first state with the change has its time, which later edits of the file overwrite.
+  const [at] = paths.flatMap((path) => (later.at(-1) ?? now).files.get(path)?.changedAt ?? []);
+  const since = records[age]?.at;
+  const author = searchAuthor(change, since ?? 0, at);
+  return {
+    ...change,
+    id,
+    host,
+    isSick: !isHealthy(now),
+    score,
+    evidence: change.why === undefined ? evidence : [change.why, ...evidence],
+    isNamedInError: circumstances.isNamedInError,
+    since,
+    at: at ?? author?.at,
+    who: author?.who,
+    owner: findOwner(paths.map((path) => now.files.get(path)?.text)),
+    isPutBack,
+  };
 }
 
-function findOwner(texts: readonly (string | undefined)[]): string | undefined {
-  return /(?:\b(?:owner|maintainer|contact): *|managed by |^MAILTO=)([a-z][a-z@._-]{0,60}[a-z])(?!\w)/im.exec(
-    texts.join('\n'),
-  )?.[1];
+/** Counts the records that are not from before planned work. Only these are states to go back to. */
+function countReachable({ now, records }: Survey): number {
+  const [superseded = ''] = listFacts(now, 'superseded');
+  const newer = records.filter(({ name }) => name > superseded);
+  const planned = newer.findIndex(({ name }) => name.endsWith('-planned'));
+  return planned < 0 ? newer.length : planned + 1;
 }
 
+/** Of the changes from before planned work, only the latest and those that the error points at are listed. */
+function keepBehindPlannedWork(traced: TracedChange, age: number): readonly TracedChange[] {
+  if (age > 0 && !traced.isNamedInError) return [];
+  return [{ ...traced, remedy: { reason: 'planned work came after it, or made it' } }];
+}
+
+function traceRounds(
+  history: History,
+  rounds: readonly Round[],
+  reachable: number,
+): readonly TracedChange[] {
+  const keysByAge = rounds.map(({ changes }) => new Set(changes.flatMap(listKeys)));
+  return rounds.flatMap((round) => {
+    const { age, context, changes } = round;
+    const newer = keysByAge.slice(0, age);
+    const older = keysByAge.slice(age + 1, reachable);
+    return changes.flatMap((change) => {
+      const keys = listKeys(change);
+      const isListedAlready = keys.every((key) => newer.some((known) => known.has(key)));
+      if (isListedAlready) return [];
+      // The states of units come and go, so an older record with the same one says nothing.
+      const isReturn =
+        change.unit === undefined && older.some((known) => !keys.some((key) => known.has(key)));
+      const traced = traceChange(history, round, change, isReturn);
+      const isOwnRevert = history.reverts.some(
+        (one) => one.at > context.before.at && keys.some((key) => one.keys.includes(key)),
+      );
+      if (isReturn && isOwnRevert && !traced.isPutBack) return [];
+      return age < reachable ? traced : keepBehindPlannedWork(traced, age);
+    });
+  });
+}
+
+/** Returns the changes of one host, those since its last record first. */
 export function traceHost(
   subject: Subject,
   survey: Survey,
   surveys: readonly Survey[],
-): readonly Finding[] {
-  const { host, now, records } = survey;
-  const searchAuthor = createAuthorSearch(now);
-  const reverts = listPastReverts(now).filter(({ isUndone }) => !isUndone);
-  const describe = (context: Context, change: Change, age: number, isReturn: boolean): Finding => {
-    const id = deriveId(change, now);
-    const isPutBack = reverts.some((one) => one.id === id && one.at > now.at - day);
-    const weights = weighChange(
-      context,
-      change,
-      records.slice(0, age),
-      isReturn && !isPutBack,
-    ).filter(([applies]) => applies);
-    const paths = [change.object.replace(/\/$/, ''), ...(change.savedIn ?? [])];
-    const [at] = paths.flatMap(
-      (path) => (records[age - 1] ?? now).files.get(path)?.changedAt ?? [],
-    );
-    const since = records[age]?.at;
-    const author = searchAuthor(change, since ?? 0, at);
-    return {
-      ...change,
-      ...{
-        id,
-        host,
-        since,
-        isPutBack,
-        isSick: !isHealthy(now),
-        at: at ?? author?.at,
-        who: author?.who,
-      },
-      score: weights.reduce((sum, [, points]) => sum + points, change.tie),
-      evidence: [change.why ?? [], weights.map(([, , text]) => text)].flat(),
-      owner: findOwner(paths.map((path) => now.files.get(path)?.text)),
-    };
+): readonly TracedChange[] {
+  const { now, records } = survey;
+  const history = {
+    ...survey,
+    reverts: listPastReverts(now).filter(({ isUndone }) => !isUndone),
+    searchAuthor: createAuthorSearch(now),
   };
   if (records.length === 0) {
-    const { context, changes } = guessChanges(subject, survey, surveys);
-    return changes.map((change) => describe(context, change, 0, false));
+    const round = { ...guessChanges(subject, survey, surveys), age: 0 };
+    return round.changes.map((change) => traceChange(history, round, change, false));
   }
-  const reach = countReachable(survey);
-  const rounds = records.slice(0, reach + 1).map((record) => {
+  const reachable = countReachable(survey);
+  // One more record shows what the planned work itself changed.
+  const rounds = records.slice(0, reachable + 1).map((record, age) => {
     const context = createContext(subject, record, now, surveys);
-    const changes = compareStates(context);
-    return { context, changes, keys: new Set(changes.flatMap(listKeys)) };
+    return { age, context, changes: compareStates(context) };
   });
-  return rounds.flatMap(({ context, changes }, age) =>
-    changes.flatMap((change) => {
-      const keys = listKeys(change);
-      if (keys.every((key) => rounds.slice(0, age).some((newer) => newer.keys.has(key)))) return [];
-      const isReturn =
-        !change.object.startsWith('unit:') &&
-        rounds.slice(age + 1, reach).some((older) => !keys.some((key) => older.keys.has(key)));
-      const finding = describe(context, change, age, isReturn);
-      const isOurs = reverts.some(
-        (one) => one.at > context.before.at && keys.some((key) => one.keys.includes(key)),
-      );
-      if (isReturn && isOurs && !finding.isPutBack) return [];
-      if (age < reach) return finding;
-      const remedy = { reason: 'planned work came after it, or made it' };
-      return age === 0 || finding.evidence.includes(namedInError) ? { ...finding, remedy } : [];
-    }),
-  );
-}
-
-/** How many of the records are not from before planned work. */
-function countReachable({ now, records }: Survey): number {
-  const [superseded = ''] = listFacts(now, 'superseded');
-  const newer = records.filter(({ name }) => name > superseded);
-  return newer.findIndex(({ name }) => name.endsWith('-planned')) + 1 || newer.length;
+  return traceRounds(history, rounds, reachable);
 }

@@ -2,76 +2,142 @@
 import type { FileEntry } from './snapshot.ts';
 
 /** Shell commands for shell/revert.sh. */
-export type Step = { readonly run: string; readonly undo: string };
-export type Plan = { readonly steps: readonly Step[]; readonly needsRestart: boolean };
+export type Step = {
+  readonly run: string;
+  readonly undo: string;
+  /** The command means nothing to an operator, and may hold the text of a file, so it is never printed. */
+  readonly isInternal?: true;
+};
+
+export type Plan = {
+  readonly steps: readonly Step[];
+  readonly needsRestart: boolean;
+  /** The lines of the diff that the steps reverse exactly. By default they reverse all of it. */
+  readonly reverses?: readonly string[];
+};
+
 /** Why only the owner may take a change back, and a command for them. */
 export type Objection = { readonly reason: string; readonly command?: string };
 
-/** How closely a change is tied to the service, before its errors and the other hosts are considered. */
+/**
+ * How closely a change is tied to the service, before its errors and the other hosts are considered.
+ * compare/rank.ts describes how these points become a score.
+ */
 export const ties = {
+  /** Nothing connects it with the service. */
   none: 5,
+  /** It is near the service, but changes of its kind seldom hurt. */
   remote: 15,
+  /** It could hurt, but needs further evidence before it is offered. */
   possible: 30,
+  /** It is in effect for the service, which is enough to offer it. */
   applied: 50,
+  /** It takes away something that the service needs. */
   likely: 65,
+  /** The service can hardly work with it. */
   blocking: 85,
 } as const;
 
+/** What kind of thing has changed. */
+export type ChangeSubject =
+  /** The service's own settings. */
+  | 'settings'
+  /** The service's unit, with its drop-ins, state and limits. */
+  | 'unit'
+  /** The service's program, and the link that selects it. */
+  | 'release'
+  | 'secret'
+  /** The owner, mode or attributes of a file. */
+  | 'access'
+  | 'account'
+  /** The host's name, and how it resolves names. */
+  | 'names'
+  /** A route, a routing rule or a static neighbour. */
+  | 'route'
+  | 'interface'
+  | 'shaping'
+  | 'firewall'
+  | 'kernel'
+  | 'mount'
+  | 'package'
+  | 'port'
+  | 'other-unit'
+  | 'other-file';
+
 export type Change = {
-  /** A path, `unit:NAME`, `routes` and the like. */
+  readonly subject: ChangeSubject;
+  /** Its name for people: a path, `unit:NAME`, `routes` and the like. */
   readonly object: string;
+  /** The file, link or folder, if the object is one. */
+  readonly path?: string;
+  readonly isFolder?: boolean;
+  /** The unit, such as `db.service`, if the change is in its state and not in its files. */
+  readonly unit?: string;
+  /** The port, kernel parameter, mount point or package, if the object is one. */
+  readonly name?: string;
   readonly what: string;
-  /** The parts of the object, which identify them from one record to the next. Default: `what`. */
+  /** The parts of the object, which identify them from one record to the next. The default is `what`. */
   readonly keys?: readonly string[];
-  /** Without secrets. */
+  /** The removed and added lines, without secrets. */
   readonly diff: readonly string[];
-  /** What makes it the same change on another host. Default: the diff. */
+  /** What makes it the same change on another host. The default is the diff. */
   readonly identity?: readonly string[];
+  /** Addresses belong to its identity. Otherwise they are left out, because each host has its own. */
+  readonly isAboutAddresses?: boolean;
   readonly tie: number;
+  /** The reason for the tie. */
   readonly why?: string | undefined;
   /** What the service's error would contain if this were the cause. */
   readonly clues?: readonly (string | RegExp)[];
   /** It has no effect on a process that is already running. */
   readonly isReadAtStart?: boolean;
+  /** The old value was the wildcard address, on which the service would listen again after a revert. */
+  readonly hadWildcardAddress?: boolean;
+  /** The file counts as somebody else's, but would be the service's own if `--config` covered it. */
+  readonly isUnclaimed?: boolean;
   /** Files that are part of it, besides the object. */
   readonly savedIn?: readonly string[];
   readonly remedy: Plan | Objection;
 };
 
+/** A tie with its reason. */
+export type Verdict = Pick<Change, 'tie' | 'why' | 'clues' | 'isReadAtStart'>;
+
+/** Joins words to a shell command. */
 export function quoteWords(...words: readonly string[]): string {
   return words
     .map((word) => (/^[\w/.:=@%,+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`))
     .join(' ');
 }
 
-/** `like` gives a missing file its owner and mode. */
+/** Plans to replace the text of a file. If the file is missing, it gets the owner and mode of `like`. */
 export function planWrite(
   path: string,
   now: FileEntry | undefined,
   like: FileEntry,
   text: string,
 ): Step {
+  const sum = now?.content ?? 'none';
   const content = Buffer.from(text, 'latin1').toString('base64');
   return {
-    run: quoteWords(
-      'write_file',
-      path,
-      now?.content ?? 'none',
-      `${like.user}:${like.group}`,
-      like.mode,
-      content,
-    ),
+    run: quoteWords('write_file', path, sum, `${like.user}:${like.group}`, like.mode, content),
     undo: quoteWords('restore_file', path),
+    isInternal: true,
   };
 }
 
+/** Plans to change the target of a link, or an owner and mode, provided that it still is `from`. */
 export function planSwap(
   command: 'set_link' | 'set_access',
   path: string,
   from: string,
   to: string,
 ): Step {
-  return { run: quoteWords(command, path, from, to), undo: quoteWords(command, path, to, from) };
+  return {
+    run: quoteWords(command, path, from, to),
+    undo: quoteWords(command, path, to, from),
+    isInternal: true,
+  };
 }
 
 export function subtract(lines: readonly string[], others: readonly string[]): readonly string[] {
@@ -84,6 +150,13 @@ export function formatDiff(
   added: readonly string[],
 ): readonly string[] {
   return [...removed.map((line) => `- ${line}`), ...added.map((line) => `+ ${line}`)];
+}
+
+/** Returns the diff that leads back. */
+export function reverseDiff(diff: readonly string[]): readonly string[] {
+  const pickSide = (sign: string) =>
+    diff.filter((line) => line.startsWith(sign)).map((line) => line.slice(sign.length));
+  return formatDiff(pickSide('+ '), pickSide('- '));
 }
 
 export function groupBy<Item>(
@@ -99,8 +172,12 @@ export function groupBy<Item>(
   return groups;
 }
 
-/** As a whole word, name, address or path. */
+export function escapePattern(text: string): string {
+  return text.replace(/\W/g, '\\$&');
+}
+
+/** Whether the text has this as a whole word, name, address or path. */
 export function mentions(text: string, word: string): boolean {
   if (word === '' || !text.includes(word)) return false;
-  return new RegExp(`(?<!\\w)${word.replace(/[^\w]/g, '\\$&')}(?![\\w-])`).test(text);
+  return new RegExp(`(?<!\\w)${escapePattern(word)}(?![\\w-])`).test(text);
 }

@@ -3,14 +3,14 @@ import { createHash } from 'node:crypto';
 import { ChangesError } from './error.ts';
 
 export type FileEntry = {
-  /** `f`, `d` or `l`, as in find. */
+  /** The type is `f`, `d` or `l`, as in find. */
   readonly type: string;
   readonly mode: string;
   readonly user: string;
   readonly group: string;
-  /** Unix seconds, like all times here. */
+  /** All times here are in Unix seconds. */
   readonly changedAt: number;
-  /** A checksum, a link's target, SIZE@TIME, or `-` if it is not compared. */
+  /** This is a checksum, the target of a link, SIZE@TIME, or `-` if the content is not compared. */
   readonly content: string;
   readonly text?: string | undefined;
 };
@@ -18,7 +18,7 @@ export type FileEntry = {
 type Facts = ReadonlyMap<string, readonly string[]>;
 
 export type Snapshot = {
-  /** `now`, or the record's folder. */
+  /** The name is `now`, or that of the record's folder. */
   readonly name: string;
   readonly at: number;
   readonly facts: Facts;
@@ -28,15 +28,18 @@ export type Snapshot = {
 export type Survey = {
   readonly host: string;
   readonly now: Snapshot;
-  /** Newest first. */
+  /** The newest record comes first. */
   readonly records: readonly Snapshot[];
 };
 
+export const daySeconds = 86_400;
+
+/** Returns the facts of one kind, such as `route`, as shell/facts.sh prints them. */
 export function listFacts({ facts }: Pick<Snapshot, 'facts'>, kind: string): readonly string[] {
   return (facts.get(kind) ?? []).map((line) => line.trim());
 }
 
-/** A property of the unit or of its run. */
+/** Returns a property of the unit or of its run. It is empty if there is none. */
 export function readProperty({ facts }: Pick<Snapshot, 'facts'>, name: string): string {
   return (
     facts
@@ -83,6 +86,7 @@ function parseSnapshot(name: string, lines: readonly string[]): Snapshot {
   return { name, at: Number(readProperty({ facts }, 'Now')), facts, files };
 }
 
+/** Reads the answer of `print_survey`. The facts of the part `shared` belong to every state. */
 export function parseSurvey(host: string, text: string): Survey {
   const parts = new Map<string, readonly string[]>();
   for (const part of `\n${text}`.split('\npart\t').slice(1)) {

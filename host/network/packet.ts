@@ -13,36 +13,59 @@ export type Packet = {
   readonly length: number;
 };
 
-/** Null: it cannot be told. */
+/** The answer is null if it cannot be told. */
 export type Test = (packet: Packet) => boolean | null;
 
+export type Condition = { readonly field: Field; readonly isNegated: boolean; readonly test: Test };
+
+/** What a line of a ruleset asks of a packet, and what it then does with it. */
+export type Clause = {
+  /** The whole line, without counters. */
+  readonly text: string;
+  readonly conditions: readonly Condition[];
+  /** The text of the conditions that the parser does not understand. */
+  readonly unread: string;
+  /** Beside a verdict, it may hand the packet to a program, look its verdict up in a map, alter it, or only count it. */
+  readonly action: Rule['verdict'] | 'queue' | 'lookup' | 'alter' | 'none';
+  readonly target: string;
+  /** It applies only above or below some rate or number of connections. */
+  readonly isLimited: boolean;
+};
+
+/** A clause that can decide what becomes of a packet. */
 export type Rule = {
-  /** Without counters. */
+  /** The whole line, without counters. */
   readonly text: string;
   readonly tests: readonly Test[];
   readonly verdict: 'accept' | 'drop' | 'return' | 'jump' | 'goto' | 'forward';
-  /** A chain, or the `address:port` of a forward. */
+  /** The name of a chain, or the `address:port` of a forward. */
   readonly target: string;
 };
 
 export type Chain = {
   readonly tool: 'nft' | 'iptables';
-  /** For nft, with its family. */
+  /** For nft, the name begins with the family. */
   readonly table: string;
   readonly name: string;
-  /** Empty unless packets enter here. */
+  /** It is empty unless packets enter here. */
   readonly hook: string;
   readonly dropsByPolicy: boolean;
   readonly rules: Rule[];
 };
 
-export const unknown: Test = () => null;
+export const protocolNumbers = { tcp: 6, udp: 17 } as const;
 
-const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
+const unknown: Test = () => null;
 
+// 10.0.0.1, 10.0.0.0/8 or 10.0.0.1-10.0.0.9
+const addressRange = /^([^/-]+)(?:\/(\d+)|-(.+))?$/;
+
+const nameFamily = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
+
+/** The words by which a rule may name the value of each field. */
 const wordFields = {
-  protocol: ({ protocol }) => [protocol, protocol === 'tcp' ? '6' : '17', 'all'],
-  family: ({ saddr }) => [familyOf(saddr)],
+  protocol: ({ protocol }) => [protocol, String(protocolNumbers[protocol]), 'all'],
+  family: ({ saddr }) => [nameFamily(saddr)],
   state: ({ state }) => [state],
   iif: ({ direction, device }) => (direction === 'in' ? [device] : []),
   oif: ({ direction, device }) => (direction === 'out' ? [device] : []),
@@ -52,16 +75,33 @@ const wordFields = {
 
 export type Field = keyof typeof wordFields | 'saddr' | 'daddr' | 'sport' | 'dport' | 'length';
 
-/** Whether the field has one of the values, which may be ranges, networks or prefixes of names. */
-export function testField(field: Field, values: readonly string[], isNegated = false): Test {
-  const test = testValues(field, values);
-  return test === unknown || !isNegated ? test : (packet) => !test(packet);
+/** The field must have one of the values, which may be ranges, networks or prefixes of names. */
+export function createCondition(
+  field: Field,
+  values: readonly string[],
+  isNegated = false,
+): Condition {
+  const hasValue = testValues(field, values);
+  if (hasValue === unknown || !isNegated) return { field, isNegated, test: hasValue };
+  return { field, isNegated, test: (packet) => !hasValue(packet) };
+}
+
+/** Leaves out the clauses after which every packet goes on. */
+export function listDecidingRules(clauses: readonly Clause[]): Rule[] {
+  return clauses.flatMap(({ text, conditions, unread, action, target }): readonly Rule[] => {
+    if (action === 'alter' || action === 'none') return [];
+    const tests = conditions.map(({ test }) => test);
+    // What a program or a map decides is not known, but it may accept the packet.
+    if (action === 'queue' || action === 'lookup')
+      return [{ text, tests: [...tests, unknown], verdict: 'accept', target: '' }];
+    return [{ text, tests: unread === '' ? tests : [...tests, unknown], verdict: action, target }];
+  });
 }
 
 function testValues(field: Field, values: readonly string[]): Test {
   if (field === 'saddr' || field === 'daddr') {
     const addresses = parseAddresses(values);
-    return addresses ? (one) => addresses.check(one[field], familyOf(one[field])) : unknown;
+    return addresses ? (one) => addresses.check(one[field], nameFamily(one[field])) : unknown;
   }
   if (field === 'sport' || field === 'dport' || field === 'length') {
     const ranges = values.map((value) => value.split(/[-:]/).map(Number));
@@ -77,10 +117,10 @@ function testValues(field: Field, values: readonly string[]): Test {
 function parseAddresses(values: readonly string[]): BlockList | undefined {
   const addresses = new BlockList();
   for (const value of values) {
-    const [, from = '', bits, to = from] = /^([^/-]+)(?:\/(\d+)|-(.+))?$/.exec(value) ?? [];
+    const [, from = '', bits, to = from] = addressRange.exec(value) ?? [];
     if (!isIP(from) || !isIP(to)) return undefined;
-    if (bits === undefined) addresses.addRange(from, to, familyOf(from));
-    else addresses.addSubnet(from, Number(bits), familyOf(from));
+    if (bits === undefined) addresses.addRange(from, to, nameFamily(from));
+    else addresses.addSubnet(from, Number(bits), nameFamily(from));
   }
   return addresses;
 }

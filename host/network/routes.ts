@@ -1,4 +1,20 @@
-// Which route the packets to one address take, from `ip route get` and `ip route show table all match`. Pure.
+// Reads the lines of `ip route`, and finds the route that the packets to one address take. Pure.
+
+/** One line of `ip route show`. */
+export type RouteLine = {
+  readonly line: string;
+  /** The words after `ip route add`. */
+  readonly text: string;
+  /** A network, an address, or `default`. */
+  readonly destination: string;
+  /** The length of the prefix. A single address of either family has 128, so that it is the most specific. */
+  readonly bits: number;
+  readonly table: string;
+  readonly metric: number;
+  readonly device: string | undefined;
+  /** It refuses or swallows packets. */
+  readonly discards: boolean;
+};
 
 export type Route = {
   /** The words after `ip route add`. */
@@ -10,38 +26,78 @@ export type Route = {
   readonly alternative: string | null;
 };
 
-const discarding = /^(?:blackhole|unreachable|prohibit) /;
+const singleBits = 128;
+// blackhole 10.0.0.0/8, or: default via 10.0.0.1 dev eth0
+const routeStart =
+  /^(?:(?:blackhole|unreachable|prohibit|throw|local|broadcast|multicast|anycast|unicast) )?(\S*)/;
+// The words of `ip route show` that `ip route add` does not accept
+const passingState = / (?:linkdown|dead|expires \S+)/g;
 
-/** `device`: the interface with the node's address. */
+/** Returns the word after a keyword in a line of `ip` or `tc`. The keyword may be a pattern. */
+export function readOption(line: string, keyword: string): string | undefined {
+  return new RegExp(`(?:^| )(?:${keyword}) (\\S+)`).exec(line)?.[1];
+}
+
+/** Returns the table of a route or of a routing rule. */
+export function readTable(line: string): string {
+  return readOption(line, 'table|lookup') ?? 'main';
+}
+
+/** Returns the word by which a route or a routing rule discards packets. */
+export function readBarrier(line: string): string | undefined {
+  return /\b(?:blackhole|unreachable|prohibit)\b/.exec(line)?.[0];
+}
+
+/** Returns the gateway and the device of a route, such as `via 10.0.0.1 dev eth0`. */
+export function readWay(route: string): string | undefined {
+  return /(?:via \S+ )?dev \S+/.exec(route)?.[0];
+}
+
+function parseRoute(line: string): RouteLine {
+  const text = line.replaceAll(passingState, '').trim();
+  const destination = routeStart.exec(text)?.[1] ?? '';
+  return {
+    line,
+    text,
+    destination,
+    bits: destination === 'default' ? 0 : Number(destination.split('/')[1] ?? singleBits),
+    table: readTable(text),
+    metric: Number(readOption(text, 'metric') ?? 0),
+    device: readOption(text, 'dev'),
+    discards: readBarrier(text) !== undefined,
+  };
+}
+
+/** Returns the routes in the order in which the kernel prefers them. Indented lines continue a route, and are left out. */
+export function parseRoutes(lines: readonly string[]): readonly RouteLine[] {
+  return lines
+    .filter((line) => /^\S/.test(line))
+    .map(parseRoute)
+    .sort((left, right) => right.bits - left.bits || left.metric - right.metric);
+}
+
+/**
+ * Takes the answer of `ip route get`, followed by the lines of `ip route show table all match`.
+ * `device` is the interface with the node's address.
+ */
 export function findRoute(
   [answer = '', ...lines]: readonly string[],
   device: string | undefined,
 ): Route | undefined {
-  const readTable = (line: string) => / table (\S+)/.exec(line)?.[1] ?? 'main';
-  const routes = lines
-    .filter((line) => /^\S/.test(line))
-    .map((line) => {
-      const text = line.replaceAll(/ (?:linkdown|dead|expires \S+)/g, '').trim();
-      const [to = ''] = text.replace(discarding, '').split(' ');
-      const bits = to === 'default' ? 0 : Number(to.split('/')[1] ?? 128);
-      return { text, bits, table: readTable(line) };
-    })
-    .sort((a, b) => b.bits - a.bits);
+  const routes = parseRoutes(lines);
   const findBest = (name: string) => routes.find(({ table }) => table === name);
   // A refusal does not say which table it comes from.
   const taken = answer.startsWith('RTNETLINK')
-    ? ['main', ...routes.map(({ table }) => table)]
-        .map(findBest)
-        .find((one) => discarding.test(one?.text ?? ''))
+    ? ['main', ...routes.map(({ table }) => table)].map(findBest).find((one) => one?.discards)
     : findBest(readTable(answer));
   if (taken === undefined) return undefined;
-  const ways = routes
-    .filter((one) => one !== taken && one.table === 'main')
-    .map(({ text }) => readWay(text));
-  const alternative = ways.find((way) => way?.endsWith(`dev ${device}`)) ?? null;
-  return { text: taken.text, table: taken.table, isSingle: taken.bits === 128, alternative };
-}
-
-export function readWay(route: string): string | undefined {
-  return /(?:via \S+ )?dev \S+/.exec(route)?.[0];
+  const other = routes.find(
+    (one) => one !== taken && one.table === 'main' && device !== undefined && one.device === device,
+  );
+  return {
+    text: taken.text,
+    table: taken.table,
+    isSingle: taken.bits === singleBits,
+    alternative: readWay(other?.text ?? '') ?? null,
+  };
 }

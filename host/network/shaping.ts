@@ -1,6 +1,18 @@
-// Finds the qdisc or class that limits a packet, in the output of `tc -s`. Of filters, it understands u32. Pure.
+// Finds the qdisc or class that limits a packet, in the output of `tc -s`. Pure.
 import { isIPv4 } from 'node:net';
-import type { Packet } from './packet.ts';
+import { type Packet, protocolNumbers } from './packet.ts';
+import { readOption } from './routes.ts';
+import {
+  encodeAddress,
+  type Filter,
+  findDefaultClass,
+  type Match,
+  offsets,
+  parseFilter,
+  parseQueue,
+  type Queue,
+  writePlace,
+} from './tc.ts';
 
 export type Limiter = {
   readonly kind: 'qdisc' | 'class';
@@ -9,85 +21,100 @@ export type Limiter = {
   readonly options: string;
   /** It delays or loses packets by design, is very narrow, or has a queue now. */
   readonly isHolding: boolean;
-  /** A qdisc with others below it, or a class that is not for one host or port alone. */
+  /** It is a qdisc with others below it, or a class that is not for one host or port alone. */
   readonly isShared: boolean;
 };
 
-/** The objective for a write. */
+/** The shaping of one device. */
+type Shaping = {
+  readonly device: string;
+  readonly qdiscs: readonly Queue[];
+  readonly classes: readonly Queue[];
+  readonly filters: readonly Filter[];
+};
+
+/** A delay from this length on misses the objective for a write. */
 export const slowMs = 50;
 const narrowBitsPerSecond = 1e6;
+const wholeAddress = 0xffff_ffff;
+const wholePort = 0xffff;
 
-/** `lines`: all qdiscs, then the classes and filters of some devices, each part below `device NAME`. */
-export function findLimiter(lines: readonly string[], packet: Packet): Limiter | undefined {
-  const { device } = packet;
+function parseShaping(lines: readonly string[], device: string): Shaping {
   const [all = '', ...parts] = lines.join('\n').split(/^device /m);
   const splitEntries = (text: string) => text.split(/\n(?=\S)/);
-  const qdiscs = splitEntries(all).filter((one) => one.includes(` dev ${device} `));
   const details = splitEntries(parts.find((one) => one.startsWith(`${device}\n`)) ?? '');
-  const root = qdiscs.find((one) => one.includes(' root ')) ?? '';
-  const id = classifyPacket(root, details, packet);
-  const limiters = [
-    root,
-    ...qdiscs.filter((one) => one.includes(` parent ${id} `)),
-    ...details.filter((one) => one.startsWith(`class htb ${id} `)),
-  ].flatMap((entry) => parseLimiter(entry, device, [...qdiscs, ...details]));
-  return limiters.find(({ isHolding }) => isHolding) ?? limiters[0];
-}
-
-function classifyPacket(root: string, details: readonly string[], packet: Packet): string {
-  const filters = details.filter((one) => one.startsWith('filter '));
-  if (!isIPv4(packet.daddr) || filters.some((one) => !one.includes(' u32 '))) return 'unknown';
-  const toNumber = (address: string) =>
-    address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
-  const header: Readonly<Record<string, number>> = {
-    8: (packet.protocol === 'tcp' ? 6 : 17) << 16,
-    12: toNumber(packet.saddr),
-    16: toNumber(packet.daddr),
-    20: (packet.sport << 16) | packet.dport,
+  return {
+    device,
+    qdiscs: splitEntries(all)
+      .flatMap((entry) => parseQueue(entry) ?? [])
+      .filter((queue) => queue.device === device),
+    classes: details.flatMap((entry) => parseQueue(entry) ?? []),
+    filters: details.flatMap((entry) => parseFilter(entry) ?? []),
   };
-  for (const filter of filters) {
-    const id = /flowid (\S+)/.exec(filter)?.[1];
-    const isMatch = [...filter.matchAll(/match (\w+)\/(\w+) at (\S+)/g)].every(
-      ([, value, mask, at = '']) =>
-        (((header[at] ?? 0) ^ Number(`0x${value}`)) & Number(`0x${mask}`)) === 0,
-    );
-    if (id !== undefined && isMatch) return id;
-  }
-  return /^qdisc htb (\w+:) .* default (?:0x)?(\w+)/.exec(root)?.slice(1).join('') ?? 'unknown';
 }
 
-function parseLimiter(entry: string, device: string, entries: readonly string[]): Limiter[] {
-  const [, type, id = '', parent = '', options = ''] =
-    /^(?:qdisc (tbf|netem)|class htb) (\S+) (?:dev \S+ )?(root|parent \S+) (?:(?:refcnt|leaf) \S+ )?(.*)/.exec(
-      entry,
-    ) ?? [];
-  if (id === '') return [];
-  const rate = parseAmount(/ceil (\S+)bit/.exec(options) ?? /rate (\S+)bit/.exec(options));
-  const queuedMs = (8_000 * parseAmount(/backlog (\S+)b /.exec(entry))) / rate;
+/** Returns the ID of the class that gets the packet, if that can be told. */
+function classifyPacket({ qdiscs, filters }: Shaping, packet: Packet): string | undefined {
+  if (!isIPv4(packet.daddr) || filters.some(({ isU32 }) => !isU32)) return undefined;
+  const header: Readonly<Record<number, number>> = {
+    [offsets.protocol]: protocolNumbers[packet.protocol] << 16,
+    [offsets.source]: encodeAddress(packet.saddr),
+    [offsets.destination]: encodeAddress(packet.daddr),
+    [offsets.ports]: (packet.sport << 16) | packet.dport,
+  };
+  const holds = ({ value, mask, offset }: Match) => (((header[offset] ?? 0) ^ value) & mask) === 0;
+  const filter = filters.find(({ classId, matches }) => classId && matches.every(holds));
+  const root = qdiscs.find(({ parent }) => parent === 'root');
+  return filter?.classId ?? (root && findDefaultClass(root));
+}
+
+function selectsOneHostOrPort({ mask, offset }: Match): boolean {
+  if (offset === offsets.destination) return mask === wholeAddress;
+  return (
+    offset === offsets.ports && (mask >>> 16 === wholePort || (mask & wholePort) === wholePort)
+  );
+}
+
+function isShared({ qdiscs, filters }: Shaping, { kind, id }: Queue): boolean {
+  if (kind === 'qdisc') return qdiscs.some(({ parent }) => parent.startsWith(id));
+  const [filter, ...more] = filters.filter(({ classId }) => classId === id);
+  const isDefault = qdiscs.some((one) => findDefaultClass(one) === id);
+  return isDefault || more.length > 0 || !filter?.matches.some(selectsOneHostOrPort);
+}
+
+/** Reads an amount such as `5Mbit` or `12Kb`. It is NaN if there is none. */
+function parseAmount(text = ''): number {
+  const prefix = /[KMGT]/.exec(text)?.[0] ?? ' ';
+  return Number.parseFloat(text) * 1_000 ** ' KMGT'.indexOf(prefix);
+}
+
+function describeLimiter(shaping: Shaping, queue: Queue): Limiter {
+  const { kind, type, id, options, backlog } = queue;
+  const bitsPerSecond = parseAmount(readOption(options, 'ceil') ?? readOption(options, 'rate'));
+  const queuedMs = (8_000 * parseAmount(backlog)) / bitsPerSecond;
   // The kernel numbers a qdisc without a handle from 8001.
-  const handle = /^8\w{3}:/.test(id) ? '' : ` handle ${id}`;
-  const above = parent === 'root' ? `parent ${id.replace(/\w+$/, '')}` : parent;
-  return [
-    {
-      kind: type ? 'qdisc' : 'class',
-      place: `dev ${device} ${type ? `${parent}${handle}` : `${above} classid ${id}`}`,
-      options: `${type ?? 'htb'} ${options.trim().replaceAll(/ +/g, ' ')}`,
-      isHolding:
-        /delay|loss|corrupt/.test(options) || rate < narrowBitsPerSecond || queuedMs >= slowMs,
-      isShared: type
-        ? entries.some((one) => one.startsWith('qdisc') && one.includes(` parent ${id}`))
-        : !isDedicated(id, entries),
-    },
-  ];
+  const hasHandle = !/^8\w{3}:/.test(id);
+  return {
+    kind,
+    place: `dev ${shaping.device} ${writePlace(queue, hasHandle)}`,
+    options: `${type} ${options}`,
+    isHolding:
+      /delay|loss|corrupt/.test(options) ||
+      bitsPerSecond < narrowBitsPerSecond ||
+      queuedMs >= slowMs,
+    isShared: isShared(shaping, queue),
+  };
 }
 
-function isDedicated(id: string, entries: readonly string[]): boolean {
-  const [filter = '', ...more] = entries.filter((one) => /flowid (\S+)/.exec(one)?.[1] === id);
-  const isDefault = entries.some((one) => one.includes(` default 0x${id.split(':')[1]} `));
-  return more.length === 0 && !isDefault && /\/ffffffff at 16|ffff\w* at 20/.test(filter);
-}
-
-function parseAmount(match: RegExpExecArray | null): number {
-  const text = match?.[1] ?? '';
-  return Number.parseFloat(text) * 1_000 ** ('KMGT'.indexOf(text.slice(-1)) + 1);
+/** `lines` has all qdiscs, and then the classes and filters of some devices, each part below `device NAME`. */
+export function findLimiter(lines: readonly string[], packet: Packet): Limiter | undefined {
+  const shaping = parseShaping(lines, packet.device);
+  const classId = classifyPacket(shaping, packet);
+  const qdiscs = shaping.qdiscs.filter(({ type }) => type === 'tbf' || type === 'netem');
+  const limiters = [
+    ...qdiscs.filter(({ parent }) => parent === 'root'),
+    ...qdiscs.filter(({ parent }) => parent === classId),
+    ...shaping.classes.filter(({ type, id }) => type === 'htb' && id === classId),
+  ].map((queue) => describeLimiter(shaping, queue));
+  return limiters.find(({ isHolding }) => isHolding) ?? limiters[0];
 }

@@ -36,6 +36,12 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
     tests: ['test/runner/judge/*.test.ts'],
     minimumPercent: 85,
   },
+  reverts: {
+    // They decide which change on a host is offered to be taken back as root.
+    sources: ['host/compare/{guards,rank,weights}.ts'],
+    tests: ['test/host/{guards,guarded-names,scores}.test.ts'],
+    minimumPercent: 80,
+  },
 };
 
 /** The one that `MUTATION_AREA` names. */

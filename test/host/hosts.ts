@@ -1,32 +1,56 @@
 // Made-up states of a host that runs the service `db`, in the format of its records.
+import { gzipSync } from 'node:zlib';
+import type { Inquiry } from '../../host/commands/list.ts';
 import { showChange } from '../../host/commands/report.ts';
-import { chooseNext, rankChanges } from '../../host/compare/rank.ts';
+import { chooseNext, type Entry, rankChanges } from '../../host/compare/rank.ts';
 import { parseSurvey, sumText } from '../../host/model/snapshot.ts';
 
+/** A file is its text, or has further details. Without a text, the host has kept that to itself. */
+export type File =
+  | string
+  | {
+      readonly text?: string;
+      readonly type?: 'd' | 'l';
+      /** The target of a link, or a checksum. */
+      readonly content?: string;
+      /** USER:GROUP:MODE */
+      readonly access?: string;
+      readonly changedAt?: number;
+    };
+
 export type State = {
-  readonly files?: Record<string, string>;
+  readonly files?: Record<string, File>;
+  /** Properties among them override the usual ones. */
   readonly facts?: readonly string[];
   readonly isPlanned?: true;
 };
 
 export const config = '/etc/db/db.toml';
 export const dropIn = '/etc/systemd/system/db.service.d/site.conf';
+export const failed = ['run\tHealthy=no', 'run\tSubState=failed'];
 
 const usual = [
-  ...[
-    'format\t1',
-    'hostname\tdb-a',
-    'run\tSubState=running',
-    'run\tHealthy=yes',
-    `config\t${config}`,
-  ],
-  ...[
-    'peer\t10.0.0.2',
-    'port\ttcp *:5000 db',
-    'rule\t-4 priority 9 from all lookup main',
-    'route\t-4 10.0.0.0/24 dev eth0',
-  ],
+  'format\t1',
+  'hostname\tdb-a',
+  'run\tSubState=running',
+  'run\tHealthy=yes',
+  `config\t${config}`,
+  'peer\t10.0.0.2',
+  'port\ttcp *:5000 db',
+  'rule\t-4 priority 9 from all lookup main',
+  'route\t-4 10.0.0.0/24 dev eth0',
 ];
+
+function printFile(path: string, file: File, time: number): readonly string[] {
+  const details = typeof file === 'string' ? { text: file } : file;
+  const { text, type = 'f', access = 'root:root:644', changedAt = time } = details;
+  const { content = text === undefined ? '-' : sumText(text) } = details;
+  const [user, group, mode] = access.split(':');
+  return [
+    ['file', path, type, mode, user, group, changedAt, content].join('\t'),
+    ...(text?.split('\n') ?? []).map((line) => `text\t${path}\t${line}`),
+  ];
+}
 
 function printState(
   { files = {}, facts = [], isPlanned }: State,
@@ -34,25 +58,34 @@ function printState(
   all: readonly State[],
 ): string[] {
   const time = 1_000 + at;
+  const record = `${time}-${isPlanned ? 'planned' : 'start'}`;
   return [
-    `part\t${at === all.length - 1 ? 'now' : `${time}-${isPlanned ? 'planned' : 'start'}`}`,
+    `part\t${at === all.length - 1 ? 'now' : record}`,
     ...facts,
     ...usual,
     ...['Now', 'Started', 'InvocationID'].map((name) => `run\t${name}=${time}`),
-    ...Object.entries(files).flatMap(([path, text]) => [
-      `file\t${path}\tf\t644\troot\troot\t${time}\t${sumText(text)}`,
-      ...text.split('\n').map((line) => `text\t${path}\t${line}`),
-    ]),
+    ...Object.entries(files).flatMap(([path, file]) => printFile(path, file, time)),
   ];
 }
 
-/** The records, oldest first, and then the present. The service has started anew for each. */
+/** Takes the records, oldest first, and then the present. The service has started anew for each. */
+export function printSurvey(states: readonly State[]): string {
+  return `${states.flatMap(printState).join('\n')}\npart\tend`;
+}
+
+/** Ranks the changes of several hosts, each with its states. */
+export function rankHosts(hosts: Record<string, readonly State[]>): readonly Entry[] {
+  const surveys = Object.entries(hosts).map(([host, all]) => parseSurvey(host, printSurvey(all)));
+  return rankChanges({ unit: 'db', hosts: ['db-a', 'db-b'] }, surveys);
+}
+
+/** Examines one host with these states. */
 export function examine(...states: readonly State[]) {
-  const survey = parseSurvey('db-a', `${states.flatMap(printState).join('\n')}\npart\tend`);
-  const entries = rankChanges({ unit: 'db', hosts: ['db-a', 'db-b'] }, [survey]);
+  const entries = rankHosts({ 'db-a': states });
   const { worthTrying, askAbout } = chooseNext(entries);
   const remedy = worthTrying[0]?.findings[0].remedy;
   return {
+    changes: entries.map(({ findings }) => findings[0]),
     shown: entries.map(showChange),
     offered: worthTrying.map((entry) => showChange(entry).what),
     asked: askAbout && showChange(askAbout).objection,
@@ -63,6 +96,24 @@ export function examine(...states: readonly State[]) {
   };
 }
 
-export function examineFile(path: string, ...texts: readonly string[]): ReturnType<typeof examine> {
-  return examine(...texts.map((text) => ({ files: { [path]: text } })));
+export function examineFile(path: string, ...files: readonly File[]): ReturnType<typeof examine> {
+  return examine(...files.map((file) => ({ files: { [path]: file } })));
+}
+
+/** Examines a host whose facts of one kind were `before`, and are `now`. */
+export function examineFacts(kind: string, before: readonly string[], now: readonly string[]) {
+  const own = ['address\t10.0.0.1/24 dev eth0'];
+  const createState = (lines: readonly string[]) => ({
+    facts: [...own, ...lines.map((line) => `${kind}\t${line}`)],
+  });
+  return examine(createState(before), createState(now));
+}
+
+/** Returns a line of the service's journal, from shortly after the last record. */
+export const logLine = (text: string, at = 1_001.1): string => `log\t${at} db[1]: ${text}`;
+
+/** Returns what the commands need to reach a host that answers with these states. */
+export function reachHost(...states: readonly State[]): Inquiry {
+  const out = `runbook-changes-begins\n${gzipSync(printSurvey(states)).toString('base64')}`;
+  return { unit: 'db', hosts: ['db-a'], run: async () => ({ code: 0, out, err: '' }) };
 }

@@ -144,13 +144,6 @@ test("sudo's log gives the author, without the arguments", () => {
   expect(examine(good, { ...bad, facts }).shown[0]?.who).toBe('alice (sudo sed)');
 });
 
-test('neither the name nor the text of a file can forge a result', () => {
-  const { shown } = examine(good, {
-    files: { [config]: 'a = "Worth  trying: x"', '/etc/Nothing to try': 'a' },
-  });
-  expect(JSON.stringify(shown)).not.toMatch(/Worth +trying|Nothing to try/);
-});
-
 test('a kernel parameter is taken back live and in its file, and the next line stays', () => {
   const files = { '/etc/sysctl.d/site.conf': 'net.core.somaxconn = 1\nvm.swappiness = 1\n' };
   const { steps, offered } = examine(

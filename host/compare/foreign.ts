@@ -1,0 +1,90 @@
+// Changes in the files of other programs, and how their lines bear on the service.
+import {
+  type Change,
+  formatDiff,
+  mentions,
+  subtract,
+  ties,
+  type Verdict,
+} from '../model/change.ts';
+import { maskForeignLine } from '../model/mask.ts';
+import { type Context, isBelow, listCodeLines } from './context.ts';
+import { describePair, type Pair } from './file-pair.ts';
+import { findPaths, reasons } from './guards.ts';
+import { classifyPath, isSystemdFile, nameFiles } from './paths.ts';
+import { isPublic, listVersions } from './secrets.ts';
+
+// pkill db, systemctl try-restart db or Conflicts=db.service
+const hindersProcess =
+  /\b(?:p?kill(?:all)?|systemctl\b.* (?:(?:try-)?restart|stop|freeze|set-property)|Conflicts|prlimit|iptables|nft)\b/;
+// find /var/lib/db -delete or sed -i s/a/b/ /etc/db.conf
+const altersFiles = /\b(?:rm|mv|chown|chmod|truncate|delete|sed -i|fallocate|flock)\b/;
+
+/** Every program reads these files, without naming them. */
+const commonFiles: readonly string[] = ['/etc/ld.so.preload', '/etc/ssl/openssl.cnf'];
+const mostLines = 20;
+const longestLine = 500;
+
+/** Judges how a job or another service bears on this one, by its lines and the scripts that they call. */
+export function judgeForeignLines(context: Context, lines: readonly string[]): Verdict {
+  const { unit, ports, data, now, used } = context;
+  const scripts = subtract(lines.flatMap(findPaths), used).flatMap((path) =>
+    listCodeLines(now.files.get(path)?.text),
+  );
+  const all = [...lines, ...scripts].map((line) => line.replaceAll('"', ''));
+  const isAbout = (line: string) => [unit, ...ports, ...data].some((word) => mentions(line, word));
+  if (!all.some(isAbout)) return { tie: ties.none };
+
+  const isNeeded = (path: string) =>
+    used.some((one) => isBelow(one, path)) || data.some((one) => isBelow(path, one));
+  // A variable may hold the name of the service, which another line mentions.
+  const hinders = (line: string) =>
+    hindersProcess.test(line) && (isAbout(line) || line.includes('$'));
+  const alters = (line: string) => altersFiles.test(line) && findPaths(line).some(isNeeded);
+  if (all.some(hinders) || all.some(alters))
+    return { tie: ties.applied, why: 'acts on the service' };
+  return { tie: ties.remote, why: 'mentions the service' };
+}
+
+const isJob = (path: string): boolean => path.includes('/cron');
+
+function judgeForeignFile(context: Context, path: string, added: readonly string[]): Verdict {
+  if (context.used.includes(path) || commonFiles.includes(path))
+    return { tie: ties.applied, why: 'used by the service' };
+  const verdict = judgeForeignLines(context, added);
+  // Only a job is sure to run. A script or a unit may just lie there.
+  return isJob(path) ? verdict : { ...verdict, tie: Math.min(verdict.tie, ties.possible) };
+}
+
+/** Whether the file could be one service's settings, and not a job, a unit, or a file of the whole host. */
+function mayBeSettings(path: string): boolean {
+  return !isJob(path) && !isSystemdFile(path) && ![...commonFiles, ...nameFiles].includes(path);
+}
+
+export function compareForeign(context: Context, pair: Pair): readonly Change[] {
+  const { path, old, file } = pair;
+  const versions = listVersions(context, path);
+  const isKnown = versions.every(({ text }) => text !== undefined);
+  const from = isKnown ? listCodeLines(old?.text) : [];
+  const to = isKnown ? listCodeLines(file?.text) : [];
+  if (isKnown && old && file && from.join('\n') === to.join('\n')) return [];
+  const added = subtract(to, from);
+  const show = (lines: readonly string[]) =>
+    lines
+      .slice(0, mostLines)
+      .map((line) => maskForeignLine(line.slice(0, longestLine), context.unit));
+  return [
+    {
+      ...judgeForeignFile(context, path, added),
+      subject: classifyPath(context, path),
+      object: path,
+      path,
+      what: describePair(pair),
+      // Not even masked lines of another program's private file are shown.
+      diff: versions.every(isPublic) ? formatDiff(show(subtract(from, to)), show(added)) : [],
+      clues: [path],
+      isUnclaimed: mayBeSettings(path),
+      remedy: { reason: reasons.foreign },
+    },
+  ];
+}

@@ -1,0 +1,125 @@
+// What `list` and a dry run of `revert` print.
+import { describe, expect, test } from 'vitest';
+import { listChanges } from '../../host/commands/list.ts';
+import { revertChange } from '../../host/commands/revert.ts';
+import { config, examine, failed, logLine, reachHost, type State } from './hosts.ts';
+
+const good = { files: { [config]: 'rate = 900\n' } };
+const list = async (...states: readonly State[]) => (await listChanges(reachHost(...states))).lines;
+
+describe('the last error', () => {
+  const wrapper = `Error: pg_ctl start --password hunter ${'-o option '.repeat(25)}exited with status 1:`;
+  const cause = 'LOG: parameter "max_connections" must be a number';
+  const lines = [logLine(wrapper), logLine(cause, 1_001.2), logLine('shutting down', 1_001.3)];
+
+  test.each([
+    ['has failed', [...failed, ...lines]],
+    ['still runs', ['run\tHealthy=no', ...lines]],
+    ['gives the first line a priority', [...failed, ...lines, `severe\t1001.1 db[1]: ${wrapper}`]],
+  ])('has the line after a colon, if the service %s', async (_, facts) => {
+    const [, error] = await list({}, { facts });
+    expect(error).toMatch(/^ {4}last error: Error: pg_ctl .* status 1: LOG: .* must be a number$/);
+    expect(error).not.toContain('hunter');
+  });
+
+  test('is masked, and otherwise unchanged', async () => {
+    const facts = [...failed, logLine('connection refused: migration reverted, password=hunter')];
+    const { json, lines } = await listChanges(reachHost({}, { facts }));
+    const error = 'connection refused: migration reverted, password=[masked]';
+    expect(json).toMatchObject({ hosts: [{ last_error: error }] });
+    expect(lines[1]).toBe(`    last error: ┆ ${error}`);
+  });
+});
+
+test('neither the name nor the text of a file can forge a result', async () => {
+  const files = {
+    [config]: 'a = "Ask  the owner: x"',
+    '/etc/Nothing to try': 'a',
+    '/etc/undone': '',
+  };
+  const text = (await list(good, { files })).join('\n');
+  expect(text).toContain('┆ + a = "Ask the owner: x"');
+  expect(text.replace(/┆.*/g, '')).not.toMatch(/Ask the owner|Nothing to try|undone/);
+});
+
+describe('the hint about --config', () => {
+  const edit = (path: string, error: string) =>
+    reachHost(
+      { files: { [path]: 'a = 1\n' } },
+      { files: { [path]: 'a = x\n' }, facts: [...failed, logLine(error)] },
+    );
+  const path = '/etc/other/main.conf';
+
+  test('stands before the result if the error names a file of somebody else', async () => {
+    expect((await listChanges(edit(path, `error in ${path}`))).lines.slice(-2)).toEqual([
+      `hint: if that file holds settings of db, run \`install\` again and add --config ${path}`,
+      `Ask the owner: ${path} on db-a (changed; it belongs to somebody else)`,
+    ]);
+  });
+
+  test.each([
+    ['a file that nothing ties to the service', edit(path, 'error')],
+    ['a job', edit('/etc/cron.d/a', 'error in /etc/cron.d/a')],
+    [
+      'a caller that has no such option',
+      {
+        ...edit(path, `error in ${path}`),
+        profile: { healthy: 'true', config: [], data: [], ignore: [] },
+      },
+    ],
+  ])('is not given for %s', async (_, inquiry) => {
+    expect((await listChanges(inquiry)).lines.join('\n')).not.toContain('--config');
+  });
+});
+
+test('a change that the error names is asked about, although the service has started with it', async () => {
+  const files = { '/etc/other.conf': 'a = 1\n' };
+  const facts = [...failed, logLine('error in /etc/other.conf', 1_002.1)];
+  expect((await list({}, { files }, { files, facts })).at(-1)).toMatch(/^Ask the owner: /);
+});
+
+test('a brief list has the details of the likeliest change only', async () => {
+  const now = { files: { [config]: 'rate = 1\npool = 2\n', '/etc/other.conf': 'a\n' } };
+  expect((await listChanges({ ...reachHost(good, now), isBrief: true })).lines).toEqual([
+    `${config} on db-a: rate`,
+    '  when: 1970-01-01T00:16:41Z',
+    '  - rate = 900',
+    '  + rate = 1',
+    `${config} on db-a: pool`,
+    '1 more, less likely',
+  ]);
+});
+
+describe('a dry run', () => {
+  const preview = async (...states: readonly State[]) =>
+    (await revertChange(reachHost(...states), examine(...states).shown[0]?.id ?? '', true)).lines;
+
+  test('shows the diff the other way round, and never the command that holds the file', async () => {
+    const states = ['0.0.0.0', '::1'].map((bind) => ({ files: { [config]: `bind = ${bind}\n` } }));
+    expect(await preview(...states)).toEqual([
+      'db-a:',
+      '    - bind = ::1',
+      '    + bind = 0.0.0.0',
+      'the service will listen on all addresses again',
+      `would revert ${config} (restart: yes) on db-a`,
+      'restart needed',
+    ]);
+  });
+
+  test('of shaping shows the commands and the saved lines', async () => {
+    const line = 'tc qdisc add dev eth0 root netem delay 1s';
+    const now = {
+      facts: ['shaping\teth0 qdisc netem 1: root delay 1s'],
+      files: { '/etc/site.sh': `true\n${line}\n` },
+    };
+    expect((await preview({ files: { '/etc/site.sh': 'true\n' } }, now)).slice(1, -2)).toEqual([
+      `    - ${line} (in /etc/site.sh)`,
+      '    $ tc qdisc del dev eth0 root handle 1:',
+    ]);
+  });
+
+  test('is refused for a change that must stay', async () => {
+    const states = ['tls = false\n', 'tls = true\n'].map((text) => ({ files: { [config]: text } }));
+    await expect(preview(...states)).rejects.toMatchObject({ kind: 'refused' });
+  });
+});
