@@ -1,26 +1,142 @@
 // What changed on a host since a systemd service last worked, and how to take one change back.
+export {
+  type Commands,
+  listHostCommands,
+  listLinkCommands,
+  listNameCommands,
+  listUnitCommands,
+  listVolumeCommands,
+  writeUnitPrelude,
+} from './collect/commands.ts';
+export { examineUnit } from './collect/examine.ts';
+export type {
+  Certificate,
+  DeniedPath,
+  Exit,
+  Link,
+  Network,
+  Offset,
+  Service,
+  Volume,
+} from './collect/facts.ts';
+export { findGap, type Gap, noAnswerInTime, notRunCode, type Subject } from './collect/gaps.ts';
+export { readLog } from './collect/read-journal.ts';
+export { readNetwork } from './collect/read-network.ts';
+export { readCertificate, readDenied, readVolume } from './collect/read-storage.ts';
+export { readProperties, readService } from './collect/read-unit.ts';
+export { collectorScript } from './collect/scripts.precomputed.ts';
 export { type Inquiry, listChanges } from './commands/list.ts';
 export { installRecorder, recordHosts, uninstallRecorder } from './commands/recorder.ts';
 export type { Report } from './commands/report.ts';
 export { revertChange } from './commands/revert.ts';
 export { undoRevert } from './commands/undo.ts';
+export { decidesData, guardsAccess } from './compare/guards.ts';
+export {
+  type Edit,
+  type Edited,
+  type EditOptions,
+  editFile,
+  type Reversal,
+  revertFile,
+} from './edit/file.ts';
+export {
+  appendLines,
+  EditConflict,
+  listChangedLines,
+  replaceLine,
+  revertLines,
+} from './edit/lines.ts';
+export {
+  addElement,
+  findSyntaxError,
+  formatValue,
+  readSource,
+  readValues,
+  removeElement,
+  setKey,
+  unsetKey,
+} from './edit/toml.ts';
+export { type HostFile, type Login, readFile, replaceFile } from './edit/transfer.ts';
+export { hostPremises, outsideTheHosts, type Premise, weighFindings } from './evidence/doubts.ts';
+export { type Evidence, gatherEvidence } from './evidence/evidence.ts';
+export { type Lead, rankLeads, strengths } from './evidence/lead.ts';
+export { isDueAgain, reportRelapse } from './evidence/relapse.ts';
+export {
+  describeBestLead,
+  formatEvidence,
+  listLeadsJson,
+  quoteMark,
+  screenLines,
+} from './evidence/screen.ts';
+export type { HostState } from './evidence/state.ts';
+export { joinNames } from './evidence/words.ts';
+export {
+  certificateFields,
+  checkCertificate,
+  formatCertificateCommand,
+} from './findings/certificates.ts';
+export { checkClocks } from './findings/clocks.ts';
+export { type HostCode, type HostMeaning, hostMeanings } from './findings/codes.ts';
+export { blameDirective, findDirective } from './findings/directives.ts';
+export { reportRule } from './findings/filters.ts';
+export {
+  createFinding,
+  type Finding,
+  isCritical,
+  listCriticalHosts,
+  readDetails,
+  type Severity,
+  sortFindings,
+} from './findings/finding.ts';
+export {
+  formatCommand,
+  formatDuration,
+  formatFinding,
+  formatList,
+  formatLogCommand,
+  formatSize,
+} from './findings/format.ts';
+export { findOddOnes, type Odd } from './findings/groups.ts';
+export { addLastErrors, foldCrashes, quoteLastError } from './findings/last-error.ts';
+export { assignBlame, listPairs, type Pair } from './findings/links.ts';
+export type { Protocol } from './findings/losses.ts';
+export { checkNames } from './findings/names.ts';
+export { checkPorts, listLoopbackListeners } from './findings/ports.ts';
+export { groupShared } from './findings/shared.ts';
+export { checkFolder } from './findings/storage.ts';
+export { checkTraffic } from './findings/traffic.ts';
+export { checkUnit, reportUnrunnable } from './findings/unit.ts';
+export {
+  type Blame,
+  findCurrentFailure,
+  type HostView,
+  hasJustStarted,
+  rateUntilRestart,
+  type ServicePort,
+  type Traits,
+  type UnitView,
+} from './findings/view.ts';
+export { quoteWords } from './model/change.ts';
 export { fewestInodes, isFull, largestOf, readRoom, shortShare } from './model/disk-usage.ts';
 export { ChangesError } from './model/error.ts';
-export { isSecretName, maskLikelySecrets, quoteText, secretMarker } from './model/mask.ts';
+export {
+  isSecretName,
+  maskLikelySecrets,
+  quoteText,
+  secretMarker,
+  shieldQuote,
+} from './model/mask.ts';
 export { readProperty } from './model/snapshot.ts';
-export { type Block, describeRule, type End, listFlows, policyRule } from './network/blocks.ts';
+export { isLoopback, withPort } from './network/addresses.ts';
+export { type Block, describeRule, policyRule } from './network/blocks.ts';
 export {
   firewallCommands,
-  type Interface,
-  type Listener,
   type NodeEnd,
-  type OwnEnd,
   readHostNetwork,
   reportLogin,
 } from './network/host.ts';
-export { findRoute, type Route, readWay } from './network/routes.ts';
-export { findLimiter, type Limiter, slowMs } from './network/shaping.ts';
 export { type Fleet, type Profile, unsupportedCode } from './shell/call.ts';
+export { type Inspected, inspectHosts } from './shell/inspect.ts';
 export {
   linesOf,
   readSections,

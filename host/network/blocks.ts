@@ -5,7 +5,11 @@ import { parseNftables } from './nftables.ts';
 import type { Chain, Packet, Rule } from './packet.ts';
 
 /** A client has no ports. */
-export type End = { readonly address: string; readonly port?: number; readonly swimPort?: number };
+export type End = {
+  readonly address: string;
+  readonly port?: number | undefined;
+  readonly swimPort?: number | undefined;
+};
 
 export type Flow = {
   readonly packet: Packet;
@@ -93,7 +97,9 @@ export function findBlocks(
     );
     return (isDiverted ? stops.filter(isForward) : stops).map(({ chain, rule, isCertain }) => ({
       ...flow,
-      ...{ tool: chain.tool, table: chain.table, chain: chain.name },
+      tool: chain.tool,
+      table: chain.table,
+      chain: chain.name,
       rule: rule?.text ?? policyRule,
       isCertain: isCertain && (!isDiverted || isDeadEnd(rule?.target ?? '', protocol)),
     }));

@@ -24,7 +24,12 @@ export type Listener = {
 
 export type NodeEnd = End & { readonly id: string };
 
-type Ports = { readonly http: number; readonly swim: number };
+/** What to assume of a host that is not among the nodes. Without an address, that of the login counts. */
+export type UsualEnd = {
+  readonly address?: string | undefined;
+  readonly http?: number;
+  readonly swim?: number;
+};
 
 /** For root. */
 export const firewallCommands = {
@@ -36,11 +41,11 @@ export const firewallCommands = {
 /** Prints the section `login`. It must run before sudo, which drops the variable. */
 export const reportLogin = 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0';
 
-/** `sections`: those above, and `sockets` from `ss -Hlntu`. */
-export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[], usualPorts: Ports) {
+/** `sections`: those above, and `sockets` from `ss -Hlntu`. A node with several TCP ports has an end for each. */
+export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[], usual: UsualEnd) {
   const interfaces = linesOf(sections, 'addresses').flatMap((line) => interfaceOf(line, sections));
   const listeners = linesOf(sections, 'sockets').flatMap(listenerOf);
-  const own = findOwnEnd(sections, interfaces, nodes, usualPorts);
+  const own = findOwnEnd(sections, interfaces, nodes, usual);
   const blocks = own && readBlocks(sections, interfaces, listeners, { own, peers: nodes });
   return { interfaces, listeners, own, blocks };
 }
@@ -52,10 +57,10 @@ function findOwnEnd(
   sections: Sections,
   interfaces: readonly Interface[],
   peers: readonly NodeEnd[],
-  usualPorts: Ports,
+  usual: UsualEnd,
 ): OwnEnd | undefined {
-  const [, , address = ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
-  const { port = usualPorts.http, swimPort = usualPorts.swim } = peers[0] ?? {};
+  const [, , address = usual.address ?? ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
+  const { port = usual.http, swimPort = usual.swim } = peers[0] ?? {};
   return [...peers, { address, port, swimPort }].flatMap((end) => {
     const device = interfaces.find((one) => one.address === end.address)?.name;
     return device === undefined || device === 'lo' ? [] : [{ ...end, device }];
@@ -78,10 +83,15 @@ function readBlocks(
     return !listeners.some((one) => one.protocol === protocol && one.port === Number(port));
   };
   const [operator = ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
+  const otherPorts = peers.filter(
+    ({ address, port }) => address === own.address && port !== own.port,
+  );
+  const listAllFlows = (peer: End) =>
+    [own, ...otherPorts].flatMap((end) => listFlows(end, peer, own.device));
   return [...peers, { id: null, address: operator }]
     .filter(({ address }) => isIP(address) === isIP(own.address) && !isLocal(address))
     .flatMap((peer) =>
-      findBlocks(chains, listFlows(own, peer, own.device), isDeadEnd).map((block) => ({
+      findBlocks(chains, listAllFlows(peer), isDeadEnd).map((block) => ({
         ...block,
         peer: peer.id,
       })),

@@ -1,6 +1,7 @@
 // Many commands in one login: they run side by side within a time limit, and every line says whose it is. Nothing is
 // written on the host, whose disk may be full.
 import { quoteWords } from '../model/change.ts';
+import { frameScript } from './sections.precomputed.ts';
 
 export type Section = { readonly lines: readonly string[]; readonly code: number };
 
@@ -23,24 +24,9 @@ export function sectionScript(
   const call = (name: string) => `section ${quoteWords(name)} ${quoteWords(commands[name] ?? '')}`;
   const alone = Object.keys(commands).filter((name) => !inTurn.includes(name));
   const jobs = [inTurn, ...alone.map((name) => [name])].filter((names) => names.length > 0);
-  // A line is cut to what a pipe takes in one piece.
-  const sections = `report() {
-  set -f; IFS='
-'
-  for line in $3 "@exit $2"; do printf '%s %.3000s\\n' "$1" "$line"; done
-  set +f; unset IFS
-}
-section() { output=$(exec 2>&1 </dev/null; eval "$2"); report "$1" $? "$output"; }
-output=
-${prelude}
-${jobs.map((names) => `{ ${names.map(call).join('; ')}; } &`).join('\n')}
-wait
-`;
-  // One `timeout` ends them all, because it signals its whole process group.
-  return `export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
-cd /
-printf %s ${quoteWords(sections)} | timeout -k 1 ${limitSeconds} sh -s
-`;
+  const starts = jobs.map((names) => `{ ${names.map(call).join('; ')}; } &`);
+  const script = [frameScript, prelude, ...starts, 'wait\n'].join('\n');
+  return `${frameScript}\n${quoteWords('run_limited', String(limitSeconds), script)}\n`;
 }
 
 export function readSections(output: string): Sections {

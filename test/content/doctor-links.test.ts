@@ -1,5 +1,6 @@
 // The link that doctor prints leads where a run would go with the same output.
 import { expect, test } from 'vitest';
+import { createFinding, type readDetails } from '../../host/index.ts';
 import { docsPath } from '../../ops/cli/docs.ts';
 import { type Code, codes, findingCodes } from '../../ops/commands/doctor/codes.ts';
 import type { Finding } from '../../ops/commands/doctor/findings/finding.ts';
@@ -13,17 +14,19 @@ const pages = publishedRunbooks();
 const table = pages.find(({ url }) => url.endsWith('/fix-a-finding/'));
 const [diagnose] = table?.runbook.sections.flatMap(({ steps }) => steps) ?? [];
 
-type Given = Partial<Finding> & { readonly code: Code };
+type Given = Partial<Finding> & {
+  readonly code: Code;
+  readonly details?: ReturnType<typeof readDetails>;
+};
 
 function printFinding(given: Given): { readonly text: string; readonly link: URL } {
-  const found: Finding = {
-    severity: 'critical',
-    node: 'db-b',
-    affects: [],
-    evidence: [],
-    command: 'true',
-    ...given,
-  };
+  const { code, severity = 'critical', ...content } = given;
+  const found = createFinding(
+    code,
+    severity,
+    { id: 'db-b' },
+    { evidence: [], command: 'true', ...content },
+  );
   const text = reportText(reportOf(healthy(['db-a', 'db-b', 'db-c']), [found]));
   return { text, link: new URL(/Fix: (.*)/.exec(text)?.[1] ?? '') };
 }
@@ -44,7 +47,11 @@ test.for<Given>([
   { code: 'config-differs', object: { kind: 'key', name: 'consolidation.interval' } },
   { code: 'config-differs', object: { kind: 'key', name: 'log.level' } },
   ...[400, 404, 503].map(
-    (status): Given => ({ code: 'probe-failing', evidence: [`A probe gets status ${status}`] }),
+    (status): Given => ({
+      code: 'probe-failing',
+      evidence: [`A probe gets status ${status}`],
+      details: { status },
+    }),
   ),
 ])('$code links to the steps of its row, with the values that the row captures', async (given) => {
   const { text, link } = printFinding(given);
@@ -60,8 +67,8 @@ test.for<Given>([
 });
 
 test('the link for an unknown cause names the alerts that are firing', () => {
-  const command = 'engram-ops alert check service EngramClockSkew EngramSnapshotStale';
-  const { link } = printFinding({ code: 'cause-unknown', command });
+  const alerts = ['EngramClockSkew', 'EngramSnapshotStale'];
+  const { link } = printFinding({ code: 'cause-unknown', details: { alerts } });
   expect(link.searchParams.get('ALERT')).toBe('EngramClockSkew,EngramSnapshotStale');
 });
 

@@ -1,15 +1,12 @@
 // The codes of `doctor`. Pages and scripts decide by them, so a code is never renamed, and none is part of another.
 import { type StartErrorName, startErrors } from '../../../cluster/contract/functions.ts';
+import { type HostCode, type HostMeaning, hostMeanings } from '../../../host/index.ts';
 import { docsUrl } from '../../cli/docs.ts';
 
 /** What follows from a code. The severity does not: it depends on whether the node still serves. */
-type Meaning = {
+type Meaning = HostMeaning & {
   /** Planned work: worth knowing, but no problem. */
   readonly notice?: true;
-  /** If critical, it replaces `service-crashing` on its node. */
-  readonly explainsCrash?: true;
-  /** If critical, its node gets no packets whatever the network does. */
-  readonly explainsLostPackets?: true;
   /**
    * It may end by itself, some seconds after:
    * - `restart`: a node has restarted, and has yet to rejoin, catch up or be probed.
@@ -24,7 +21,7 @@ type Meaning = {
   readonly errors?: readonly StartErrorName[];
 };
 
-/** In the order in which they are printed: causes before their effects. */
+/** In the order in which they are printed: causes before their effects. The codes of any service inherit their meaning. */
 const table = {
   'cluster-unexpected': {},
   'cluster-ids-differ': {},
@@ -39,19 +36,19 @@ const table = {
   'pod-crashing': { explainsCrash: true },
   'pod-policy-blocks': { explainsCrash: true },
   'host-unreachable': { explainsCrash: true },
-  'service-missing': { explainsCrash: true },
-  'service-masked': { explainsCrash: true },
-  'program-not-executable': { explainsCrash: true },
+  'service-missing': {},
+  'service-masked': {},
+  'program-not-executable': {},
   'release-damaged': { explainsCrash: true },
   'release-incompatible': { explainsCrash: true, errors: ['releaseIncompatible'] },
   // Before the data, because the configuration says where that is.
   'config-invalid': { explainsCrash: true },
-  'data-volume-not-mounted': { explainsCrash: true },
-  'data-directory-read-only': { explainsCrash: true, errors: ['readOnly'] },
-  'disk-full': { explainsCrash: true },
-  'inodes-exhausted': { explainsCrash: true },
-  'data-directory-owner': { explainsCrash: true },
-  'data-directory-mode': { explainsCrash: true },
+  'data-volume-not-mounted': {},
+  'data-directory-read-only': {},
+  'disk-full': {},
+  'inodes-exhausted': {},
+  'data-directory-owner': {},
+  'data-directory-mode': {},
   'data-of-another-node': { explainsCrash: true },
   'data-of-another-cluster': { explainsCrash: true },
   'log-damaged': {
@@ -60,9 +57,9 @@ const table = {
   },
   'secret-file-unusable': { explainsCrash: true, errors: ['secretUnreadable', 'secretTooShort'] },
   'certificate-key-mismatch': { explainsCrash: true, errors: ['certificateUnusable'] },
-  'port-taken': { explainsCrash: true, explainsLostPackets: true },
-  'out-of-memory': { explainsCrash: true },
-  'service-limited': { explainsCrash: true },
+  'port-taken': {},
+  'out-of-memory': {},
+  'service-limited': {},
   'process-frozen': {},
   'clock-skew': {},
   'certificate-expired': { errors: ['certificateExpired'] },
@@ -71,11 +68,11 @@ const table = {
   'certificate-untrusted': {},
   'cluster-secret-differs': {},
   'config-differs': { explainsLostPackets: true },
-  'restart-needed': {},
-  'address-changed': { explainsLostPackets: true },
-  'name-unresolved': { explainsCrash: true },
-  'name-wrong-address': { explainsCrash: true, explainsLostPackets: true },
-  'listens-on-loopback': { explainsLostPackets: true },
+  'restart-needed': { isVague: true },
+  'address-changed': {},
+  'name-unresolved': {},
+  'name-wrong-address': {},
+  'listens-on-loopback': {},
   'route-missing': {},
   'packet-filter': {},
   'pod-gossip-dropped': { passesAfter: 'look' },
@@ -91,7 +88,7 @@ const table = {
   'api-keys-differ': {},
   'operator-key-refused': {},
   'cluster-not-initialized': {},
-  'node-not-joined': { passesAfter: 'restart' },
+  'node-not-joined': { isVague: true, passesAfter: 'restart' },
   'read-only-forced': {},
   'disk-slow': {},
   'traffic-shaped': {},
@@ -100,7 +97,7 @@ const table = {
   'under-maintenance': {},
   'majority-lost': { passesAfter: 'outage' },
   'space-without-quorum': { passesAfter: 'outage' },
-  'node-missing': { passesAfter: 'restart' },
+  'node-missing': { isVague: true, passesAfter: 'restart' },
   'rebalance-stuck': {},
   'replication-lag': { passesAfter: 'restart', unseenStop: 'fits' },
   'copies-missing': { passesAfter: 'restart', unseenStop: 'suggests' },
@@ -123,12 +120,16 @@ const table = {
   'node-removed': { notice: true },
   'upgrade-in-progress': { notice: true },
   'rebalance-in-progress': { notice: true },
-} as const satisfies Record<string, Meaning>;
+} as const satisfies Record<string, Meaning> & Record<HostCode, Meaning>;
 
 export type Code = keyof typeof table;
 
-export const meanings: Readonly<Record<Code, Meaning>> = table;
+const inherited: Readonly<Partial<Record<Code, HostMeaning>>> = hostMeanings;
+
 export const codes = Object.keys(table) as readonly Code[];
+export const meanings = Object.fromEntries(
+  codes.map((code) => [code, { ...inherited[code], ...table[code] }]),
+) as Readonly<Record<Code, Meaning>>;
 export const findingCodes: readonly Code[] = codes.filter((code) => !meanings[code].notice);
 
 export function matchesError(code: Code, error: string): boolean {

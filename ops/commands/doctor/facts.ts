@@ -1,10 +1,20 @@
 // What `doctor` knows about a cluster: plain data without secrets, and without the terms of a service manager, so that
 // any kind of host can provide it. Null always means "not known", never "fine". Times are Unix milliseconds.
 
-import type { Block, Interface, Limiter, Listener, Route } from '../../../host/index.ts';
+import {
+  type Certificate,
+  type DeniedPath,
+  type Network,
+  noAnswerInTime,
+  type Offset,
+  type Service,
+  type Volume,
+} from '../../../host/index.ts';
 import type { Mark } from '../../client/maintenance/mark.ts';
 import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
 import type { PodFacts } from './pod-facts.ts';
+
+export type { Exit, Link } from '../../../host/index.ts';
 
 export type Facts = {
   readonly at: number;
@@ -27,10 +37,19 @@ export type Unchecked = {
 
 /** The reasons for a gap that more time could close. */
 export const tooLate = {
-  answer: 'no answer in time',
+  answer: noAnswerInTime,
   ports: 'its ports were not known in time',
   node: 'it was found too late',
 } as const;
+
+/**
+ * Whether a gap is a request that a node has refused for now, or has left unanswered for a second or more. Saved facts
+ * have only the reason, so its beginning is part of their format.
+ */
+export function isUnansweredRequest({ why }: Unchecked): boolean {
+  // For example `answered 503: the node is busy`, or `no answer within 4000 ms`.
+  return /^(answered (408|429|5\d\d)|no answer within \d{4})/.test(why);
+}
 
 export type NodeFacts = {
   readonly id: string;
@@ -52,9 +71,6 @@ export type LoginFailure = {
   readonly kind: 'unreachable' | 'denied';
   readonly text: string;
 };
-
-/** The least and the most that a clock can be ahead of the operator's, in milliseconds. */
-export type Offset = readonly [least: number, most: number];
 
 export type ApiFacts = {
   /** Why there is no `health`. */
@@ -106,15 +122,6 @@ export type Partition = {
   readonly voters: readonly { readonly id: string; readonly state: string }[];
 };
 
-export type Certificate = {
-  readonly from: number;
-  readonly until: number;
-  readonly issuer: string;
-  readonly fingerprint: string;
-  /** Public. */
-  readonly pem: string;
-};
-
 export type NodeSettings = {
   readonly id: string | null;
   readonly clustered: boolean;
@@ -140,53 +147,6 @@ export type HostFacts = {
   readonly data: Data | null;
   readonly volume: Volume | null;
   readonly network: Network | null;
-};
-
-export type Service = {
-  /** `failing`: it has ended with an error, and may be waiting for its next start. */
-  readonly state: 'running' | 'failing' | 'stopped' | 'masked' | 'missing';
-  readonly startsAtBoot: boolean | null;
-  /** Its definition on disk is not the one in effect. */
-  readonly outdated: boolean;
-  readonly user: string | null;
-  readonly pid: number | null;
-  readonly frozen: boolean;
-  readonly upMs: number | null;
-  /** Its failures since a person last started it, oldest first. */
-  readonly exits: readonly Exit[];
-  /** Null: there is no such limit. */
-  readonly limits: Readonly<Record<Limit, number | null>>;
-  /** Files that change the shipped definition. */
-  readonly overrides: readonly string[];
-  /** Later ones override earlier ones. */
-  readonly directives?: readonly Directive[];
-  /** The limits that the running process is at. */
-  readonly reached?: readonly Limit[];
-};
-
-/** `line` is null if it may hold a secret, or continues on the next. */
-export type Directive = {
-  readonly file: string;
-  readonly name: string;
-  readonly line: string | null;
-};
-
-/** `cpus` as a share of one; memory and sizes in bytes. */
-export type Limit = 'openFiles' | 'memory' | 'addressSpace' | 'fileSize' | 'tasks' | 'cpus';
-
-export type Exit = {
-  /** By the host's clock. */
-  readonly at: number;
-  readonly agoMs: number;
-  /** Such as `status=1/FAILURE`. */
-  readonly status: string;
-  /** Such as `watchdog`. */
-  readonly result?: string;
-  /** The node did not choose to end: a signal or a bug. */
-  readonly crashed: boolean;
-  readonly outOfMemory: boolean;
-  /** Its last words. */
-  readonly error: string | null;
 };
 
 export type Program = {
@@ -221,61 +181,5 @@ export type Data = {
   readonly node: string | null;
   readonly cluster: string | null;
   readonly drainedSince: number | null;
-  /** What the service's user cannot read or write. */
-  readonly denied: readonly {
-    readonly path: string;
-    readonly owner: string;
-    readonly mode: string;
-  }[];
-};
-
-export type Volume = {
-  readonly mountPoint: string;
-  readonly readOnly: boolean;
-  /** A mount point at or above the data directory that is configured, with nothing mounted on it. */
-  readonly unmounted: string | null;
-  readonly bytes: Room;
-  readonly inodes: Room;
-  /** Collected only if room is short; largest first. */
-  readonly largest: readonly PathUsage[];
-  readonly mostFiles: readonly PathUsage[];
-  /** Deleted files that a process keeps open. */
-  readonly held: readonly (PathUsage & { readonly process: string })[];
-};
-
-export type Room = { readonly size: number; readonly free: number };
-export type PathUsage = { readonly path: string; readonly amount: number };
-
-export type Network = {
-  readonly interfaces: readonly Interface[];
-  readonly listeners: readonly Listener[];
-  /** Rules of the packet filter that drop or reject. */
-  readonly dropping: readonly string[];
-  /** The cluster's packets that a rule stops. Undefined if that is not known. */
-  readonly blocks?: readonly Block[] | undefined;
-  /** The addresses of the cluster's names on this host; empty if a name does not resolve. */
-  readonly names: Readonly<Record<string, readonly string[]>>;
-  /** To every node that runs, itself included. */
-  readonly links: readonly Link[];
-};
-
-export type { Interface, Listener };
-
-export type Link = {
-  readonly to: string;
-  readonly address: string;
-  readonly port: number;
-  readonly swimPort: number;
-  /** Why the host has no route there. */
-  readonly noRoute: string | null;
-  /** The interface by which the route leaves the host. */
-  readonly device?: string | null;
-  readonly route?: Route | undefined;
-  /** A static entry for the address, as the words after `ip neighbour add`. */
-  readonly neighbour?: string | undefined;
-  readonly limiter?: Limiter | undefined;
-  readonly connectMs?: number;
-  /** `small-only`: a small request is answered, and one that fills its packets is not. */
-  readonly tcp: 'answered' | 'connected' | 'untrusted' | 'small-only' | 'blocked' | null;
-  readonly udp: boolean | null;
+  readonly denied: readonly DeniedPath[];
 };

@@ -1,7 +1,8 @@
 // The one rule for looking again. A look takes time, in which a node may stop, start and return, and a slow host may cut
 // it short. Pure: from the looks so far to a report, or to the next look.
+import { readDetails } from '../../../host/index.ts';
 import { meanings } from './codes.ts';
-import { type Facts, tooLate, type Unchecked } from './facts.ts';
+import { type Facts, isUnansweredRequest, tooLate, type Unchecked } from './facts.ts';
 import { type Finding, isDifference } from './findings/finding.ts';
 import { currentFailure, isInMaintenance, isSettling } from './findings/situation.ts';
 import { reportOf } from './report.ts';
@@ -126,10 +127,10 @@ function dropUnconfirmed(before: Diagnosis, { facts, findings }: Diagnosis): Dia
   };
 }
 
-/** Missing copies are the cluster's finding, and their last line says whose they are. */
+/** Missing copies are the cluster's finding, and the same only if they are missing on the same nodes. */
 function isSame(left: Finding, right: Finding): boolean {
   if (left.code !== right.code || left.node !== right.node) return false;
-  return left.code !== 'copies-missing' || left.evidence.at(-1) === right.evidence.at(-1);
+  return readDetails(left).hosts?.join() === readDetails(right).hosts?.join();
 }
 
 /** A host that answers neither ssh nor HTTP is not slow but away, and no reason to wait. */
@@ -143,12 +144,12 @@ function isCutShort({ nodes, unchecked }: Facts): boolean {
 
 /** The requests that a node in service has refused, and the requests and checks that have timed out. */
 export function listUnanswered(facts: Facts): readonly Unchecked[] {
-  return facts.unchecked.filter(({ node: id, why }) => {
-    const node = facts.nodes.find((one) => one.id === id);
+  return facts.unchecked.filter((gap) => {
+    const node = facts.nodes.find(({ id }) => id === gap.node);
     if (node && isInMaintenance(node, facts)) return false;
     // Not every operator can log in.
-    if (why === tooLate.answer) return Boolean(node?.host);
+    if (gap.why === tooLate.answer) return Boolean(node?.host);
     // With less than a second left, it was the look that was late.
-    return /^(answered (408|429|5\d\d)|no answer within \d{4})/.test(why);
+    return isUnansweredRequest(gap);
   });
 }

@@ -1,7 +1,10 @@
 // Links a finding to the steps that fix it. A test compares this with the table of the page `fix-a-finding`.
+import { readDetails } from '../../../host/index.ts';
 import { docsUrl } from '../../cli/docs.ts';
 import type { Code } from './codes.ts';
 import type { Finding } from './findings/finding.ts';
+
+const unknownCausePage = 'distributed-troubleshooting/unknown-cause';
 
 /** A code, perhaps with a detail that calls for another remedy. */
 type Case = Code | `${Code} ${string}`;
@@ -110,7 +113,7 @@ const pages: Readonly<Record<string, Readonly<Record<string, readonly Case[]>>>>
     'create-the-probes-memory': ['probe-failing 404'],
     'correct-the-probe': ['probe-failing refused'],
   },
-  'distributed-troubleshooting/unknown-cause': {
+  [unknownCausePage]: {
     '': ['cause-unknown', 'service-crashing'],
   },
 };
@@ -123,24 +126,36 @@ const remedies = new Map(
   ),
 );
 
+function findRemedy(found: Finding) {
+  return remedies.get(`${found.code} ${chooseCase(found)}`) ?? remedies.get(found.code);
+}
+
+/** The page for unknown causes teaches a method, and is no fix. */
+export function hasTestedFix(found: Finding): boolean {
+  const page = findRemedy(found)?.page;
+  return page !== undefined && page !== unknownCausePage;
+}
+
 /** Undefined for a notice, and where only a person can decide. */
 export function linkRemedy(found: Finding): string | undefined {
-  const { code, node, severity, command } = found;
-  const remedy = remedies.get(`${code} ${readDetail(found)}`) ?? remedies.get(code);
+  const { code, node, severity } = found;
+  const remedy = findRemedy(found);
   if (remedy === undefined || severity === 'notice') return undefined;
   const url = new URL(`${docsUrl}/operations/${remedy.page}/`);
   url.hash = remedy.anchor;
   // A whole page finds its nodes by itself.
   if (node !== null && remedy.anchor !== '') url.searchParams.set('NODE', node);
   if (code.startsWith('pod-')) url.searchParams.set('PLATFORM', 'kubernetes');
-  const [, alerts] = /^engram-ops alert check service (.+)/.exec(command) ?? [];
-  if (alerts) url.searchParams.set('ALERT', alerts.replaceAll(' ', ','));
+  const { alerts = [] } = readDetails(found);
+  if (alerts.length > 0) url.searchParams.set('ALERT', alerts.join());
   return url.href;
 }
 
-function readDetail({ object, evidence, severity }: Finding): string {
+/** Returns the word that may follow the code in a case. */
+function chooseCase(found: Finding): string {
+  const { object, severity } = found;
   if (object) return object.kind === 'key' ? object.name : object.kind;
-  const status = Number(/A probe gets status (\d+)/.exec(evidence.join('\n'))?.[1]);
+  const { status } = readDetails(found);
   if (status === 404) return '404';
-  return status < 500 ? 'refused' : severity;
+  return status && status < 500 ? 'refused' : severity;
 }

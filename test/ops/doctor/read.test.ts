@@ -1,9 +1,10 @@
 // Output of hosts that the test machines cannot produce.
 import { expect, test } from 'vitest';
+import { readLog } from '../../../host/collect/read-journal.ts';
+import { readVolume } from '../../../host/collect/read-storage.ts';
 import { readSections } from '../../../host/shell/sections.ts';
-import { readVolume } from '../../../ops/commands/doctor/collect/read-data.ts';
-import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
-import { readLog, readService } from '../../../ops/commands/doctor/collect/read-service.ts';
+import { readNodeNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
+import { readNodeService } from '../../../ops/commands/doctor/collect/read-service.ts';
 import { settingsInFile } from '../../../ops/commands/doctor/collect/settings.ts';
 
 function sections(outputs: Readonly<Record<string, readonly string[]>>) {
@@ -32,7 +33,7 @@ test('a kill by the kernel is out of memory, with the limits of the unit', () =>
     ],
     log: ['49.9 engram[5]: engram: An error of an earlier run.'],
   });
-  expect(readService(output, 100_000)).toMatchObject({
+  expect(readNodeService(output, 100_000)).toMatchObject({
     state: 'failing',
     exits: [{ agoMs: 2_000, status: 'status=9/KILL', outOfMemory: true, error: null }],
     limits: { memory: 104_857_600, cpus: 0.2 },
@@ -44,7 +45,9 @@ test('a start that systemd gives up on is a crash, even if the node leaves in go
     unit: ['LoadState=loaded', 'ActiveState=activating', 'NRestarts=1'],
     exits: ["98.0 systemd[1]: engram.service: Failed with result 'timeout'."],
   });
-  expect(readService(output, 100_000)?.exits).toMatchObject([{ status: 'timeout', crashed: true }]);
+  expect(readNodeService(output, 100_000)?.exits).toMatchObject([
+    { status: 'timeout', crashed: true },
+  ]);
 });
 
 test('the log has neither a secret that the node quotes, nor lines of its configuration', () => {
@@ -64,7 +67,7 @@ test('iptables counts as a packet filter, without the rules for containers', () 
     '-A DOCKER-ISOLATION -j DROP',
     '-A INPUT -p udp -j REJECT',
   ];
-  expect(readNetwork(sections({ iptables }), []).dropping).toEqual([iptables[0], iptables[3]]);
+  expect(readNodeNetwork(sections({ iptables }), []).dropping).toEqual([iptables[0], iptables[3]]);
 });
 
 test('a volume beside the data directory is not its volume, and room is shown where it is used', () => {

@@ -4,19 +4,18 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
+import { collectorScript, listVolumeCommands, readVolume } from '../../../host/index.ts';
 import { readSections, sectionScript } from '../../../host/shell/sections.ts';
-import { readVolume } from '../../../ops/commands/doctor/collect/read-data.ts';
-import { readNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
+import { readNodeNetwork } from '../../../ops/commands/doctor/collect/read-network.ts';
 import {
   connectCommand,
-  dataCommands,
   firstCommands,
   firstPrelude,
 } from '../../../ops/commands/doctor/collect/scripts.ts';
 import { processesWith } from '../../support/find-processes.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
-async function run(commands: Record<string, string>, seconds: number, prelude = '') {
+async function run(commands: Record<string, string>, seconds: number, prelude = collectorScript) {
   const input = sectionScript(commands, seconds, prelude);
   return readSections((await execa('sh', ['-s'], { input, reject: false })).stdout);
 }
@@ -39,7 +38,7 @@ test('a port that accepts and is too busy for the TLS handshake is not blocked',
   const { port } = server.address() as AddressInfo;
   const peer = { id: 'a', address: '127.0.0.1', scheme: 'https', port, swimPort: port };
   const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
-  expect(readNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'connected' }]);
+  expect(readNodeNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'connected' }]);
 });
 
 test.each(['http', 'https'])('a path that loses large packets is seen over %s', async (scheme) => {
@@ -56,7 +55,7 @@ test.each(['http', 'https'])('a path that loses large packets is seen over %s', 
   const { port } = server.address() as AddressInfo;
   const peer = { id: 'a', address: '127.0.0.1', scheme, port, swimPort: port };
   const sections = await run({ 'tcp:0': connectCommand(peer, null) }, 60);
-  expect(readNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'small-only' }]);
+  expect(readNodeNetwork(sections, [peer]).links).toMatchObject([{ tcp: 'small-only' }]);
 });
 
 test('output stays text, whatever a shell could make of it', async () => {
@@ -86,7 +85,7 @@ test('systemd is asked once, and only the known variables of the unit leave the 
 
 test('a volume is as full as `df` says', async () => {
   const folder = await scratchFolder();
-  const { volume } = dataCommands(folder, '');
+  const { volume = '' } = listVolumeCommands(folder);
   const sections = await run({ volume, df: `df --output=pcent '${folder}' | tr -dc 0-9` }, 60);
   const { size = 0, free = 0 } = readVolume(sections)?.bytes ?? {};
   // `df` rounds up, and other tests write meanwhile.

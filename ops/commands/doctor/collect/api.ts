@@ -22,22 +22,18 @@ export type Asking = {
 const healthMs = 4_000;
 
 const nothing: ApiFacts = {
-  ...{
-    failure: null,
-    health: null,
-    clock: null,
-    certificate: null,
-    keyRefusal: null,
-    members: null,
-  },
-  ...{
-    partition: null,
-    settings: null,
-    configuration: null,
-    metrics: {},
-    syncMs: null,
-    drainedSince: null,
-  },
+  failure: null,
+  health: null,
+  clock: null,
+  certificate: null,
+  keyRefusal: null,
+  members: null,
+  partition: null,
+  settings: null,
+  configuration: null,
+  metrics: {},
+  syncMs: null,
+  drainedSince: null,
 };
 
 export async function askNode(asking: Asking): Promise<ApiFacts> {

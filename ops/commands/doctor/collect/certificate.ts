@@ -1,24 +1,8 @@
-// Certificates: from a file's text, and as a node presents them.
-import { X509Certificate } from 'node:crypto';
+// The certificate that a node presents.
 import { isIP } from 'node:net';
+import { readCertificate } from '../../../../host/index.ts';
 import { currentAccess, serverName } from '../../../client/credentials.ts';
-import type { ApiFacts, Certificate } from '../facts.ts';
-
-/** The first one in the text; null if there is none. */
-export function readCertificate(pem: string | Buffer): Certificate | null {
-  try {
-    const parsed = new X509Certificate(pem);
-    return {
-      from: Date.parse(parsed.validFrom),
-      until: Date.parse(parsed.validTo),
-      issuer: parsed.issuer.replaceAll('\n', ', '),
-      fingerprint: parsed.fingerprint256,
-      pem: parsed.toString(),
-    };
-  } catch {
-    return null;
-  }
-}
+import type { ApiFacts } from '../facts.ts';
 
 /** Only shakes hands: nothing is sent to a server that is not trusted. Null for plain HTTP, and without a handshake. */
 export function askCertificate(url: string, timeoutMs: number): Promise<ApiFacts['certificate']> {

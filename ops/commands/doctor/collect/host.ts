@@ -1,27 +1,28 @@
 // Collects the facts of a host in two logins: what is installed, and then what follows from it.
 
 import {
+  findGap,
+  type Gap,
   linesOf,
+  notRunCode,
+  type Offset,
+  readLog,
   readSections,
+  readVolume,
   reportLogin,
   type Sections,
+  type Subject,
   sectionScript,
 } from '../../../../host/index.ts';
 import { runProgram } from '../../../cli/run-program.ts';
 import { loginTo } from '../../../client/ssh.ts';
-import {
-  type HostFacts,
-  type LoginFailure,
-  type Offset,
-  tooLate,
-  type Unchecked,
-} from '../facts.ts';
+import { type HostFacts, type LoginFailure, tooLate } from '../facts.ts';
 import type { LookOrder } from '../next-look.ts';
 import { type EarlierAnswers, type HostAnswers, selectKept } from './kept.ts';
-import { readData, readVolume } from './read-data.ts';
+import { readData } from './read-data.ts';
 import { readConfiguration, readInstallation, readProgram } from './read-installation.ts';
-import { readNetwork } from './read-network.ts';
-import { readLog, readService } from './read-service.ts';
+import { readNodeNetwork } from './read-network.ts';
+import { readNodeService } from './read-service.ts';
 import {
   firstCommands,
   firstPrelude,
@@ -53,30 +54,17 @@ export type Examination = {
   readonly salt: string;
 };
 
-export type Gap = Omit<Unchecked, 'node'>;
+export type { Gap };
 
 const asRootIfAllowed = `sh -c '${reportLogin}; if sudo -n sh -s </dev/null 2>/dev/null; then exec sudo -n sh -s; else exec sh -s; fi'`;
 
-/** What is not known if a command fails or takes too long. */
-const subjects: Readonly<Record<string, string>> = {
-  log: 'the log',
-  exits: 'the log',
-  addresses: 'the addresses',
-  sockets: 'the ports',
-  nftables: 'the packet filter',
-  iptables: 'the packet filter',
-  mounts: 'the mounts',
-  program: 'the program',
-  release: 'the release',
-  check: 'the configuration',
-  volume: 'the data volume',
-  access: 'the data directory',
-  name: 'the names',
-  tcp: 'the TCP connections',
-  udp: 'the UDP connections',
+/** What is not known if one of Engram's own commands fails or takes too long. */
+const subjects: Readonly<Record<string, Subject>> = {
+  program: { what: 'the program', answersBelow: Infinity },
+  release: { what: 'the release' },
+  check: { what: 'the configuration', answersBelow: notRunCode },
+  udp: { what: 'the UDP connections' },
 };
-/** Their exit code is their answer. */
-const mayFail = ['program', 'check', 'name', 'tcp'];
 
 function run({ host, environment, left }: Login, script: string) {
   return runProgram([...loginTo(host), asRootIfAllowed], environment, left(), script);
@@ -96,7 +84,7 @@ export async function arrive(login: Login): Promise<Arrival | LoginFailure> {
   }
   if (['user', 'unit', 'path', 'mark'].some((name) => !sections.has(name)))
     return { kind: 'denied', text: tooLate.answer };
-  const service = readService(sections, now);
+  const service = readNodeService(sections, now);
   if (service === null)
     return { kind: 'denied', text: 'systemctl does not report the state of the service' };
   // A greeting of the login may come before the clock's reading, so only the end of the login is certain.
@@ -146,10 +134,10 @@ export async function examine(
     configuration: readConfiguration(sections, installation),
     data: readData(sections),
     volume: readVolume(sections),
-    network: readNetwork(sections, installation.settings === null ? [] : peers),
+    network: readNodeNetwork(sections, installation.settings === null ? [] : peers),
   };
-  const gaps = Object.keys({ ...firstCommands, ...commands }).flatMap((name) =>
-    gapOf(name, sections),
+  const gaps = Object.keys({ ...firstCommands, ...commands }).flatMap(
+    (name) => findNodeGap(name, sections) ?? [],
   );
   const unread = {
     what: 'the data directory and the network',
@@ -162,15 +150,10 @@ export async function examine(
   };
 }
 
-function gapOf(name: string, sections: Sections): readonly Gap[] {
-  const [kind = ''] = name.split(':');
-  const [what, section] = [subjects[kind], sections.get(name)];
-  if (what === undefined) return [];
-  if (section === undefined) return [{ what, why: tooLate.answer }];
-  if (kind === 'udp' && section.lines.some((line) => /^\d+ $/.test(line)))
-    return [{ what, why: '`engram ping` does not work there' }];
-  const isAnswer = mayFail.includes(kind) && (kind === 'program' || section.code < 126);
-  return section.code === 0 || isAnswer
-    ? []
-    : [{ what, why: section.lines[0] ?? `exit code ${section.code}` }];
+function findNodeGap(name: string, sections: Sections): Gap | undefined {
+  const isPingSilent =
+    name === 'udp' && sections.get(name)?.lines.some((line) => /^\d+ $/.test(line));
+  if (isPingSilent)
+    return { what: 'the UDP connections', why: '`engram ping` does not work there' };
+  return findGap(name, sections, subjects);
 }

@@ -12,6 +12,8 @@ import type { CollectOptions } from './collect.ts';
 import type { Gap } from './host.ts';
 import { askPrometheus } from './prometheus.ts';
 
+const statesWithLog = ['running', 'ended'];
+
 export async function collectPods(
   set: StatefulSet,
   { prometheus, order: { timeoutMs } }: Pick<CollectOptions, 'prometheus' | 'order'>,
@@ -51,24 +53,23 @@ export async function collectPods(
       now: Date.now(),
     });
     const peers = api.health === null ? [] : answering.filter((other) => other !== own);
-    const hasLog = facts.state === 'running' || facts.state === 'ended';
     const [mark, unreached, log] = await Promise.all([
       readMark(set, node, miss),
       set.unreachedFrom(node, peers, left()),
-      hasLog
-        ? set.log(node, 150).catch((error) => miss({ what: 'the log', why: describeReason(error) }))
-        : '',
+      statesWithLog.includes(facts.state) ? readLog(set, node, miss) : [],
     ]);
     if (typeof unreached === 'string') miss({ what: 'the UDP connections', why: unreached });
     return {
-      ...{ id: node, url, login: `kubectl exec ${node} --`, host: null, loginFailure: null, mark },
+      id: node,
+      url,
+      login: `kubectl exec ${node} --`,
+      host: null,
+      loginFailure: null,
+      mark,
       api: { ...api, syncMs: await askSyncTime(own, api) },
       pod: {
         ...facts,
-        // Without the lines of the configuration that a syntax error quotes.
-        log: maskLikelySecrets(log ?? '')
-          .split('\n')
-          .filter((line) => !/^\s*(\d+: |$)/.test(line)),
+        log,
         unreached: typeof unreached === 'string' ? [] : unreached,
         closed: pod === undefined ? [] : closedPorts(policies, pod.metadata.labels),
         serverName: process.env['ENGRAM_TLS_SERVER_NAME'] || null,
@@ -83,6 +84,21 @@ export async function collectPods(
     Promise.all(visits.map(finish)),
   ]);
   return { at: Date.now(), nodes, cluster, monitoring: await monitoring, unchecked };
+}
+
+/** Leaves out the lines of the configuration that a syntax error quotes. */
+async function readLog(
+  set: StatefulSet,
+  node: string,
+  miss: (gap: Gap) => void,
+): Promise<readonly string[]> {
+  try {
+    const lines = maskLikelySecrets(await set.log(node, 150)).split('\n');
+    return lines.filter((line) => !/^\s*(\d+: |$)/.test(line));
+  } catch (error) {
+    miss({ what: 'the log', why: describeReason(error) });
+    return [];
+  }
 }
 
 async function readMark(

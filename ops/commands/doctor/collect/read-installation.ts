@@ -1,15 +1,19 @@
 // From the output of a host's commands to the facts of its program and configuration. Pure functions.
 
-import { linesOf, maskLikelySecrets, type Sections } from '../../../../host/index.ts';
+import {
+  linesOf,
+  maskLikelySecrets,
+  readCertificate,
+  readProperties,
+  type Sections,
+} from '../../../../host/index.ts';
 import type { Configuration, Program } from '../facts.ts';
-import { readCertificate } from './certificate.ts';
-import { readUnit } from './read-service.ts';
-import { type Installation, switchedLine } from './scripts.ts';
+import type { Installation } from './scripts.ts';
 import { settingsInFile } from './settings.ts';
 
 /** Null without a unit that systemd has loaded. */
 export function readInstallation(sections: Sections): Installation | null {
-  const unit = readUnit(sections);
+  const unit = readProperties(sections);
   const program = /path=(\S+)/.exec(unit?.['ExecStart'] ?? '')?.[1];
   const [config] = linesOf(sections, 'path');
   if (unit === null || program === undefined || config === undefined) return null;
@@ -35,7 +39,7 @@ export function readProgram(sections: Sections, { program: path }: Installation)
     version: /^engram (\S+)$/.exec(ran.lines[0] ?? '')?.[1] ?? null,
     failure: ran.code === 0 ? null : (said?.slice(0, 300) ?? `exit code ${ran.code}`),
     architecture,
-    checksum: ran.lines.includes(switchedLine) ? null : (sum?.slice(0, 16) ?? null),
+    checksum: ran.lines.includes('switched') ? null : (sum?.slice(0, 16) ?? null),
     altered: failed.flatMap((line) => /^(.+): FAILED/.exec(line)?.[1] ?? []),
   };
 }

@@ -1,10 +1,9 @@
 // The visit of one node, over HTTP and ssh at once, and the other nodes that visits reveal.
+import { isLoopback, withPort } from '../../../../host/index.ts';
 import { isKnownAddress } from '../../../client/http.ts';
 import { ports } from '../../../client/ports.ts';
 import type { Target } from '../../../client/targets.ts';
 import type { ApiFacts, LoginFailure, NodeSettings } from '../facts.ts';
-import { isLoopback } from '../findings/situation.ts';
-import { withPort } from '../findings/traffic.ts';
 import { type Asking, askNode } from './api.ts';
 import { type Arrival, arrive, type Gap, type Login } from './host.ts';
 import type { Peer } from './scripts.ts';

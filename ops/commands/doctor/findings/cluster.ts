@@ -83,7 +83,13 @@ function copies(facts: Facts): readonly Finding[] {
         : 'There are too few nodes for them',
     ];
     const command = 'engram-ops replication status';
-    found.push(finding('copies-missing', 'warning', null, { evidence, command }));
+    found.push(
+      finding('copies-missing', 'warning', null, {
+        evidence,
+        command,
+        details: { hosts: [...new Set(holders)] },
+      }),
+    );
   }
   if (differing.length > 0) {
     const evidence = [

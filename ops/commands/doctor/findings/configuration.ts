@@ -1,8 +1,9 @@
 // Findings about configuration and secrets: invalid on a host, different between hosts, or not in effect.
+import { findOddOnes } from '../../../../host/index.ts';
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts, NodeSettings } from '../facts.ts';
 import { type Finding, finding, list, on } from './finding.ts';
-import { missedBy, oddOnes, ownLink, responds, untilRestart } from './situation.ts';
+import { missedBy, ownLink, responds, untilRestart } from './situation.ts';
 
 export function configurationFindings(facts: Facts): readonly Finding[] {
   return [
@@ -26,7 +27,13 @@ function refusal(node: NodeFacts): readonly Finding[] {
     return [];
   const user = node.host?.service.user ?? 'root';
   const command = on(node, 'sudo', '-u', user, 'engram', 'config', 'check', '--config', path);
-  return [finding(codeOf(text), untilRestart(node), node, { evidence: [text], command })];
+  return [
+    finding(codeOf(text), untilRestart(node), node, {
+      evidence: [text],
+      command,
+      details: { error: text },
+    }),
+  ];
 }
 
 function codeOf(refusal: string): Finding['code'] {
@@ -90,7 +97,7 @@ function isSame(inFile: NodeSettings, used: NodeSettings): boolean {
 }
 
 function secrets({ nodes }: Facts): readonly Finding[] {
-  const secret = oddOnes(nodes, ({ host }) => host?.configuration?.secretChecksum).map(
+  const secret = findOddOnes(nodes, ({ host }) => host?.configuration?.secretChecksum).map(
     ({ node, others }) => {
       const path = node.host?.configuration?.settings?.secretFile ?? '';
       return finding(
@@ -106,7 +113,7 @@ function secrets({ nodes }: Facts): readonly Finding[] {
   );
   const namesOn = (id: string | undefined) =>
     list(nodes.find((node) => node.id === id)?.host?.configuration?.keyNames ?? []) || 'none';
-  const keys = oddOnes(nodes, ({ host }) => host?.configuration?.keysChecksum).map(
+  const keys = findOddOnes(nodes, ({ host }) => host?.configuration?.keysChecksum).map(
     ({ node, others }) => {
       const path = node.host?.configuration?.settings?.keysFile ?? '';
       return finding('api-keys-differ', 'critical', node, {

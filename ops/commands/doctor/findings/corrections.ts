@@ -1,10 +1,16 @@
 // The keys of the configuration that a finding is about, and their correction where the facts leave no doubt. No
 // suggestion turns security off, or changes where the data is.
-import type { Facts, NodeFacts } from '../facts.ts';
-import { guardsAccess } from './directives.ts';
+import {
+  isLoopback,
+  listLoopbackListeners,
+  readDetails,
+  withPort,
+} from '../../../../host/index.ts';
+import type { NodeFacts } from '../facts.ts';
 import type { Finding } from './finding.ts';
-import { isLoopback, settingsOf } from './situation.ts';
-import { withPort } from './traffic.ts';
+import { settingsOf } from './situation.ts';
+import { isGuarded } from './traits.ts';
+import type { NodeView } from './view.ts';
 
 type Correction = { readonly key: string; readonly suggestion?: string | undefined };
 
@@ -14,11 +20,14 @@ const seedsKey = 'cluster.discovery.seed_nodes';
 /** With their defaults, a node is as safe as before. */
 const tuning = /^(router|consolidation|log|cluster\.(swim|gossip|rebalance))\./;
 
-export function addCorrection(one: Finding, { nodes }: Facts): Finding {
-  const node = nodes.find(({ id }) => id === one.node);
-  if (node?.host == null || one.severity === 'notice') return one;
-  const peers = nodes.filter((other) => other !== node && other.api.health?.initialized);
-  const { key, suggestion } = findCorrection(one, node, peers) ?? {};
+export function addCorrection(one: Finding, views: readonly NodeView[]): Finding {
+  const view = views.find(({ id }) => id === one.node);
+  if (!view?.node.host || one.severity === 'notice') return one;
+  const { node } = view;
+  const peers = views
+    .map((other) => other.node)
+    .filter((other) => other !== node && other.api.health?.initialized);
+  const { key, suggestion } = findCorrection(one, view, peers) ?? {};
   if (key === undefined) return one;
   const isSafe = one.code === 'config-differs' || !lacksMore(node, peers);
   return {
@@ -40,17 +49,21 @@ function lacksMore(node: NodeFacts, peers: readonly NodeFacts[]): boolean {
 }
 
 function findCorrection(
-  { code, object, evidence }: Finding,
-  node: NodeFacts,
+  one: Finding,
+  view: NodeView,
   peers: readonly NodeFacts[],
 ): Correction | undefined {
+  const { code, object } = one;
+  const { node } = view;
   switch (code) {
     case 'config-invalid':
-      return correctRefusal(evidence[0] ?? '');
+      return correctRefusal(readDetails(one).error ?? '');
     case 'config-differs':
       return object && correctDifference(object.name, node, peers);
-    case 'listens-on-loopback':
-      return correctBind(evidence[0]?.includes('TCP') ? 'server.http_bind' : swimKey, node, peers);
+    case 'listens-on-loopback': {
+      const isHttp = listLoopbackListeners(view).some(({ protocol }) => protocol === 'tcp');
+      return correctBind(isHttp ? 'server.http_bind' : swimKey, node, peers);
+    }
     case 'address-changed': {
       const address = findOwnAddress(node, settingsOf(node)?.swimPort);
       return { key: advertiseKey, suggestion: address && `set ${advertiseKey}=${address}` };
@@ -68,8 +81,7 @@ function correctRefusal(text: string): Correction | undefined {
   const [, kind, key] = /Unexpected (key|value for) `([\w.-]+)`/.exec(text) ?? [];
   if (key === undefined) return undefined;
   // A key may also be misspelled, or in the wrong table.
-  const isVital =
-    guardsAccess.test(key) || /data|dir|root|path|file|node_id|enabled|factor|ack_/.test(key);
+  const isVital = isGuarded(key) || /root|path|file|node_id|enabled|factor|ack_/.test(key);
   const isAlien = kind === 'key' && !text.includes('did you mean');
   return {
     key,

@@ -43,10 +43,11 @@ function ofNode(
     const host = instance.replace(/:\d+$/, '');
     return names.includes(host) || host.startsWith(`${node.id}.`);
   };
-  const report = (code: Finding['code'], query: string, text: string) =>
+  const report = (code: Finding['code'], query: string, text: string, status?: number) =>
     finding(code, code.startsWith('probe') ? 'critical' : 'warning', node, {
       evidence: [text],
       command: `curl -sS ${quoteWord(`${monitoring.url}/api/v1/query?query=${query}`)}`,
+      details: { status },
     });
   const scrapes = monitoring.scrapes.filter(isOwn);
   if (scrapes.length === 0)
@@ -75,7 +76,7 @@ function ofNode(
     ...statuses
       .slice(0, 1)
       .map((status) =>
-        report('probe-failing', 'probe_http_status_code', `A probe gets ${answer(status)}`),
+        report('probe-failing', 'probe_http_status_code', `A probe gets ${answer(status)}`, status),
       ),
     ...(error
       ? [report('scrape-failing', 'up', `Prometheus cannot read its metrics: ${error}`)]

@@ -1,10 +1,12 @@
 // Findings about the installed program, and about releases that differ.
+
 import { dirname } from 'node:path';
 import { findRelease, whyIncompatible } from '../../../../cluster/contract/functions.ts';
+import { findOddOnes, reportUnrunnable } from '../../../../host/index.ts';
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list, on } from './finding.ts';
-import { currentFailure, oddOnes, plannedMs, startedAt, untilRestart } from './situation.ts';
+import { currentFailure, plannedMs, startedAt, untilRestart, viewUnit } from './situation.ts';
 
 export function releaseFindings(facts: Facts): readonly Finding[] {
   return [
@@ -46,9 +48,8 @@ function program(node: NodeFacts): readonly Finding[] {
   }
   if (failure) {
     const user = node.host?.service.user ?? 'root';
-    const evidence = [`${user} cannot run ${path}: ${failure}`];
     const command = on(node, 'sudo', '-u', user, 'env', path, '--version');
-    found.push(finding('program-not-executable', untilRestart(node), node, { evidence, command }));
+    found.push(reportUnrunnable(viewUnit(node), { path, failure, command }));
   }
   return found;
 }
@@ -62,7 +63,13 @@ function incompatible(node: NodeFacts, { cluster }: Facts): readonly Finding[] {
     said ??
     (installed === null || cluster.version === null ? null : whyNot(installed, cluster.version));
   if (why === null) return [];
-  return [finding('release-incompatible', untilRestart(node), node, { evidence: [why], command })];
+  return [
+    finding('release-incompatible', untilRestart(node), node, {
+      evidence: [why],
+      command,
+      details: { error: why },
+    }),
+  ];
 }
 
 /** Says nothing about releases that are newer than this program. */
@@ -77,7 +84,7 @@ function builds({ nodes }: Facts): readonly Finding[] {
   const kindOf = ({ host }: NodeFacts) =>
     host?.program?.version ? `${host.program.version} ${host.program.architecture}` : null;
   return [...new Set(nodes.map(kindOf))].flatMap((kind) =>
-    oddOnes(
+    findOddOnes(
       nodes.filter((node) => kind !== null && kindOf(node) === kind),
       ({ host }) => host?.program?.checksum,
     ).map(({ node, others }) =>

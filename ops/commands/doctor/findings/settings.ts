@@ -1,8 +1,9 @@
 // Keys whose values differ between nodes. Hosts differ on purpose, so a key is a finding only if it explains a symptom.
+import { findOddOnes, type Odd } from '../../../../host/index.ts';
 import type { Facts, NodeFacts, NodeSettings } from '../facts.ts';
 import { staleSeconds } from './answers.ts';
 import { duration, type Finding, finding, list, on, type Severity } from './finding.ts';
-import { missedBy, type Odd, oddOnes, settingsOf } from './situation.ts';
+import { missedBy, settingsOf } from './situation.ts';
 
 /** Nodes that differ in one of these cannot work together, or do not serve the same clients. */
 const essentials: readonly (readonly [
@@ -21,7 +22,7 @@ const shared =
   /^(profile$|cluster\.(swim|gossip|replication|partition|rebalance)\.|router\.|consolidation\.|security\.rate_limit)/;
 
 /** By key, the symptom that its value explains on this node, if there is one. */
-const symptoms: Readonly<Record<string, (odd: Odd<string>) => string | undefined>> = {
+const symptoms: Readonly<Record<string, (odd: Odd<NodeFacts, string>) => string | undefined>> = {
   'consolidation.interval': ({ node, value }) => {
     const age = node.api.metrics['engram_consolidation_freshness_seconds'] ?? 0;
     return age > staleSeconds && readSeconds(value) > staleSeconds
@@ -48,7 +49,7 @@ function readSeconds(text: string): number {
 export function compareSettings(facts: Facts): readonly Finding[] {
   const { nodes } = facts;
   const grave = essentials.flatMap(([key, title, isOn]) =>
-    oddOnes(nodes, (node) => {
+    findOddOnes(nodes, (node) => {
       const settings = settingsOf(node);
       return settings && (isOn(settings) ? 'enabled' : 'disabled');
     }).map((odd) => reportKey(odd.node, key, 'critical', [describeOdd(title, odd)])),
@@ -57,7 +58,7 @@ export function compareSettings(facts: Facts): readonly Finding[] {
   const slight = [...keys]
     .filter((key) => shared.test(key))
     .flatMap((key) =>
-      oddOnes(nodes, ({ api }) => api.configuration?.[key]).map((odd) => {
+      findOddOnes(nodes, ({ api }) => api.configuration?.[key]).map((odd) => {
         const symptom = symptoms[key]?.(odd);
         return reportKey(odd.node, key, symptom ? 'warning' : 'notice', [
           describeOdd(`\`${key}\``, odd),
@@ -71,7 +72,7 @@ export function compareSettings(facts: Facts): readonly Finding[] {
 /** Firewalls know only the usual port. */
 function compareGossipPorts(facts: Facts): readonly Finding[] {
   const links = facts.nodes.flatMap(({ host }) => host?.network?.links ?? []);
-  return oddOnes(facts.nodes, ({ api }) => api.settings?.swimPort.toString())
+  return findOddOnes(facts.nodes, ({ api }) => api.settings?.swimPort.toString())
     .filter(({ others }) => others.length > 1)
     .filter(
       ({ node }) =>
@@ -86,7 +87,7 @@ function compareGossipPorts(facts: Facts): readonly Finding[] {
     );
 }
 
-function describeOdd(title: string, { value, usual, others }: Odd<string>): string {
+function describeOdd(title: string, { value, usual, others }: Odd<NodeFacts, string>): string {
   return `${title} is ${value} here, and ${usual} on ${list(others)}`;
 }
 

@@ -1,14 +1,19 @@
 // What follows from the facts about a node, for several kinds of findings.
+import {
+  findCurrentFailure,
+  hasJustStarted,
+  rateUntilRestart,
+  type UnitView,
+} from '../../../../host/index.ts';
 import { hasExpired } from '../../../client/maintenance/mark.ts';
-import type { Exit, Facts, Interface, Link, NodeFacts, NodeSettings } from '../facts.ts';
+import type { Exit, Facts, Link, NodeFacts, NodeSettings } from '../facts.ts';
 import type { Severity } from './finding.ts';
+import { traits } from './traits.ts';
 
 /** As in the alerts: after this time a drain or an upgrade is no longer planned work. */
 export const plannedMs = 2 * 3_600_000;
 /** For this long after its start, a node may be catching up, and the monitoring may not have seen it yet. */
 const settlingMs = 30_000;
-/** A process that fails at its start is seen running for less than this. */
-const startMs = 10_000;
 
 function runs({ api, host }: NodeFacts): boolean {
   return api.health !== null || host?.service.state === 'running';
@@ -24,27 +29,33 @@ export function ownLink({ id, host }: NodeFacts): Link | undefined {
   return host?.network?.links.find(({ to }) => to === id);
 }
 
-export function clusterInterface(node: NodeFacts): Interface | undefined {
-  return node.host?.network?.interfaces.find(({ address }) => address === ownLink(node)?.address);
+export function viewUnit(node: NodeFacts): UnitView {
+  return {
+    id: node.id,
+    login: node.login,
+    traits,
+    service: node.host?.service ?? null,
+    log: node.host?.log ?? [],
+    responds: responds(node),
+    isServing: node.api.health !== null,
+  };
 }
 
 /** For what keeps a node from starting: a node that responds is safe until its next start. */
 export function untilRestart(node: NodeFacts): Severity {
-  return responds(node) ? 'warning' : 'critical';
+  return rateUntilRestart(viewUnit(node));
 }
 
 /** The exit that explains why the node is not there, also if its next attempt has just begun. */
 export function currentFailure(node: NodeFacts): Exit | undefined {
-  const service = node.host?.service;
-  if (service?.state === 'failing') return service.exits.at(-1);
-  const isRetrying = service?.state === 'running' && (service.upMs ?? startMs) < startMs;
-  return isRetrying && node.api.health === null ? service.exits.at(-1) : undefined;
+  return findCurrentFailure(viewUnit(node));
 }
 
 export function isStarting({ api, host }: NodeFacts): boolean {
   if (api.failure?.kind === 'starting') return true;
-  const isYoung = host?.service.state === 'running' && (host.service.upMs ?? startMs) < startMs;
-  return isYoung && api.failure?.kind === 'silent' && api.certificate === null;
+  return (
+    hasJustStarted(host?.service) && api.failure?.kind === 'silent' && api.certificate === null
+  );
 }
 
 /** What the process uses; if it does not say, what it would use. */
@@ -112,39 +123,4 @@ export function missedBy(node: NodeFacts, { nodes }: Facts): readonly string[] {
       api.partition?.voters.some(({ id, state }) => id === node.id && state !== 'alive'),
     )
     .map(({ id }) => id);
-}
-
-export type Odd<Value> = {
-  readonly node: NodeFacts;
-  readonly value: Value;
-  /** The most frequent other value, and who has it. */
-  readonly usual: Value;
-  readonly others: readonly string[];
-};
-
-/** The nodes whose value is not the most frequent one; on a tie, all. Nodes without a value take no part. */
-export function oddOnes<Value extends string | number>(
-  nodes: readonly NodeFacts[],
-  read: (node: NodeFacts) => Value | null | undefined,
-): readonly Odd<Value>[] {
-  const groups = new Map<Value, NodeFacts[]>();
-  for (const node of nodes) {
-    const value = read(node) ?? null;
-    if (value !== null) groups.set(value, [...(groups.get(value) ?? []), node]);
-  }
-  const sorted = [...groups].sort(([, a], [, b]) => b.length - a.length);
-  return sorted.flatMap(([value, group]) => {
-    const rival = sorted.find(([other]) => other !== value);
-    if (rival === undefined || rival[1].length < group.length) return [];
-    return group.map((node) => ({
-      node,
-      value,
-      usual: rival[0],
-      others: rival[1].map(({ id }) => id),
-    }));
-  });
-}
-
-export function isLoopback(address: string): boolean {
-  return /^(127\.[\d.]+|\[?::1\]?|localhost)$/.test(address);
 }

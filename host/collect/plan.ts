@@ -1,0 +1,156 @@
+// Learns from the surveys what to look at on a host, and turns that into commands. Pure.
+import { isBelow } from '../compare/context.ts';
+import type { ServicePort } from '../findings/view.ts';
+import { quoteWords } from '../model/change.ts';
+import { isHealthy, listFacts, readProperty, type Survey } from '../model/snapshot.ts';
+import {
+  type Commands,
+  listHostCommands,
+  listLinkCommands,
+  listNameCommands,
+  listUnitCommands,
+  listVolumeCommands,
+} from './commands.ts';
+import {
+  chooseAddress,
+  listAliases,
+  listKnownPorts,
+  listPeerNames,
+  listPeers,
+  listSockets,
+  listTlsNames,
+  listValidStates,
+} from './plan-network.ts';
+import type { Peer } from './read-network.ts';
+
+type Folder = {
+  readonly path: string;
+  /** A profile or the unit says that it holds the service's data. Otherwise the settings only name it. */
+  readonly isDeclared: boolean;
+  /** The service is known to write there. It may only read another folder. */
+  readonly isWritten: boolean;
+};
+
+export type HostPlan = {
+  readonly unit: string;
+  readonly host: string;
+  readonly user: string;
+  readonly controlGroup: string;
+  readonly program: string | undefined;
+  /** The survey has run a health check. */
+  readonly hasProfile: boolean;
+  /** It has passed that check, or else it is active and listens. */
+  readonly responds: boolean;
+  readonly folders: readonly Folder[];
+  readonly certificates: readonly string[];
+  readonly tlsNames: readonly string[];
+  readonly ports: readonly ServicePort[];
+  readonly address: string | undefined;
+  readonly aliases: readonly string[];
+  readonly peerNames: readonly string[];
+  /** The ports of the other hosts, and its own. */
+  readonly peers: readonly Peer[];
+};
+
+/** Each folder and each certificate costs some processes on the host. */
+const mostFolders = 8;
+const mostCertificates = 20;
+
+/** `isProfileGiven` says that the surveys were made with a profile, and not with the one on the host. */
+export function planHost(
+  unit: string,
+  survey: Survey,
+  surveys: readonly Survey[],
+  isProfileGiven: boolean,
+): HostPlan {
+  const { host, now, records } = survey;
+  const user = readProperty(now, 'User') || 'root';
+  const hasProfile = isProfileGiven || records.length > 0;
+  const known = listKnownPorts(surveys);
+  const open = known.filter(({ port }) => listSockets(now).some((one) => one.port === port));
+  // A service that has no port anywhere is not expected to listen.
+  const responds = isHealthy(now) && (hasProfile || open.length > 0 || known.length === 0);
+  return {
+    unit,
+    host,
+    user,
+    controlGroup: readProperty(now, 'ControlGroup') || `/system.slice/${unit}.service`,
+    program: /path=(\/\S+)/.exec(decode(readProperty(now, 'ExecStart')))?.[1],
+    hasProfile,
+    responds,
+    folders: listFolders(survey, surveys, user).slice(0, mostFolders),
+    certificates: listCertificates(survey).slice(0, mostCertificates),
+    tlsNames: listTlsNames(survey, surveys),
+    // A service that responds does not need the ports that it once had.
+    ports: responds ? open : known,
+    address: chooseAddress(survey, surveys),
+    aliases: listAliases(survey),
+    peerNames: listPeerNames(survey, surveys),
+    peers: listPeers(surveys),
+  };
+}
+
+/** A survey has one character for each byte. */
+function decode(bytes: string): string {
+  return Buffer.from(bytes, 'latin1').toString();
+}
+
+function listFolders(survey: Survey, surveys: readonly Survey[], user: string): readonly Folder[] {
+  const { now } = survey;
+  const states = surveys.flatMap(listValidStates);
+  const listEntries = (path: string) => states.flatMap(({ files }) => files.get(path) ?? []);
+  // The survey has the target of a link as well.
+  const isLink = (path: string) => now.files.get(path)?.type === 'l';
+  const declared = listFacts(now, 'data').filter((path) => !isLink(path));
+  if (declared.length > 0)
+    return declared.map((path) => ({ path: decode(path), isDeclared: true, isWritten: true }));
+  const named = listFacts(now, 'uses')
+    .filter((path) => /^\/(var\/lib|srv)\/./.test(path) && !isLink(path))
+    .filter((path) => listEntries(path).some(({ type }) => type === 'd'));
+  return named
+    .filter((path) => !named.some((inner) => inner !== path && isBelow(inner, path)))
+    .map((path) => ({
+      path: decode(path),
+      isDeclared: false,
+      isWritten: path.startsWith('/var/lib/') || listEntries(path).some((one) => one.user === user),
+    }));
+}
+
+/** Leaves out the system's bundle of authorities, in which some have always expired. */
+function listCertificates({ now }: Survey): readonly string[] {
+  return listFacts(now, 'uses')
+    .filter((path) => /\.(pem|crt|cer|cert)$/.test(path) && now.files.get(path)?.type === 'f')
+    .filter((path) => !/ca-certificates\.crt$|ca-bundle[^/]*$|^\/etc\/ssl\/cert\.pem$/.test(path))
+    .map(decode);
+}
+
+export function listCommands(plan: HostPlan): Commands {
+  const { unit, host, user, controlGroup, program, folders, certificates, peers } = plan;
+  const commands: Record<string, string> = {
+    ...listUnitCommands({ controlGroup }),
+    ...listHostCommands(unit),
+    ...listNameCommands(plan.peerNames),
+    starters: 'print_starters',
+  };
+  if (program !== undefined) commands['program'] = quoteWords('print_unrunnable', user, program);
+  for (const [index, folder] of folders.entries()) {
+    Object.assign(commands, listVolumeCommands(folder.path, `:${index}`));
+    const check = chooseAccessCheck(folder, plan);
+    if (check !== undefined) commands[`access:${index}`] = quoteWords(check, user, folder.path);
+  }
+  for (const [index, path] of certificates.entries())
+    commands[`certificate:${index}`] = quoteWords('print_certificates', path);
+  for (const [index, { id, address, port }] of peers.entries()) {
+    const probe = quoteWords('probe_tcp', address, String(port));
+    if (id !== host) Object.assign(commands, listLinkCommands(index, address, probe));
+  }
+  return commands;
+}
+
+/** A service that responds does not need the files that it cannot use, nor a folder that its settings only name. */
+function chooseAccessCheck(folder: Folder, { responds }: HostPlan): string | undefined {
+  // systemd opens the folders of a dynamic user only inside the service.
+  if (!folder.isWritten || isBelow(folder.path, '/var/lib/private')) return undefined;
+  if (!responds) return 'print_denied';
+  return folder.isDeclared ? 'print_closed' : undefined;
+}

@@ -1,0 +1,128 @@
+// From the output of the commands of a plan to all that the findings need of a host. Pure.
+import { X509Certificate } from 'node:crypto';
+import {
+  type CertificateUse,
+  coversName,
+  formatCertificateCommand,
+} from '../findings/certificates.ts';
+import type { ExaminedHost } from '../findings/diagnose.ts';
+import { formatCommand } from '../findings/format.ts';
+import type { DataFolder } from '../findings/storage.ts';
+import type { Unrunnable } from '../findings/unit.ts';
+import { quoteWords } from '../model/change.ts';
+import { maskLine } from '../model/mask.ts';
+import { linesOf, type Sections } from '../shell/sections.ts';
+import type { Network, Offset, Service } from './facts.ts';
+import type { HostPlan } from './plan.ts';
+import { readLog } from './read-journal.ts';
+import { readNetwork } from './read-network.ts';
+import { readCertificate, readDenied, readVolume } from './read-storage.ts';
+import { readProperties, readService } from './read-unit.ts';
+
+/** The operator's time before and after the login. */
+export type LoginTimes = { readonly before: number; readonly after: number };
+
+// For example `nginx: [emerg] bind() failed`, `FATAL:  lock file exists` or `{"level":"fatal",…}`.
+const errorWords = /\b(emerg|alert|crit|critical|fatal|panic|error)\b/i;
+const systemdPid = 1;
+
+/** Returns undefined if the host has not said what state the service is in. */
+export function readHost(
+  plan: HostPlan,
+  sections: Sections,
+  { before, after }: LoginTimes,
+): ExaminedHost | undefined {
+  const now = Number(linesOf(sections, 'clock')[0]);
+  const service = Number.isNaN(now) ? null : readAnyService(plan.unit, sections, now);
+  if (service === null) return undefined;
+  const host = { id: plan.host, login: quoteWords('ssh', plan.host) };
+  const isRunning = service.state === 'running';
+  // A frozen process is active and keeps its ports, so only a health check can speak for it.
+  const responds = plan.responds && isRunning && (plan.hasProfile || !service.frozen);
+  const offset: Offset = [now - after, now - before];
+  return {
+    ...host,
+    traits: { unit: plan.unit },
+    service,
+    log: readLog(sections).map((line) => maskLine(line)),
+    responds,
+    isServing: responds,
+    clock: { offset, command: formatCommand(host, 'date', '-u') },
+    network: readOwnNetwork(plan, sections),
+    ports: plan.ports,
+    accepts: isRunning && !service.frozen,
+    address: plan.address,
+    aliases: plan.aliases,
+    advertised: null,
+    isMissed: false,
+    isCutOff: !responds,
+    hasProfile: plan.hasProfile,
+    folders: readFolders(plan, sections),
+    certificates: readCertificates(plan, sections, host),
+    unrunnable: readUnrunnable(plan, sections, host),
+  };
+}
+
+function readAnyService(unit: string, sections: Sections, now: number): Service | null {
+  const findError = (text: string) =>
+    errorWords.test(text) && !text.startsWith(`${unit}.service: `) ? maskLine(text) : undefined;
+  const service = readService(sections, now, { unit, findError });
+  if (service?.startsAtBoot !== false) return service;
+  // A generator may enable it anew at each boot, as for PostgreSQL, or a socket or another unit may start it.
+  const isGenerated = readProperties(sections)?.['UnitFileState'] !== 'disabled';
+  const isLeftOut = sections.get('starters')?.lines.length === 0 && !isGenerated;
+  return isLeftOut ? service : { ...service, startsAtBoot: null };
+}
+
+function readOwnNetwork({ peers, address }: HostPlan, sections: Sections): Network {
+  const network = readNetwork(sections, peers, { address });
+  // systemd holds the sockets by which it starts the service.
+  const listeners = network.listeners.map((one) => ({
+    ...one,
+    isOwn: one.isOwn || one.pid === systemdPid,
+  }));
+  return { ...network, listeners };
+}
+
+function readFolders({ folders }: HostPlan, sections: Sections): readonly DataFolder[] {
+  return folders.map(({ path, isWritten }, index) => {
+    const volume = readVolume(sections, `:${index}`);
+    // Every volume has a lost+found that only root may read, and a link has all permissions even if it leads nowhere.
+    const denied = readDenied(sections, `:${index}`).filter(
+      (entry) => !entry.path.endsWith('/lost+found') && entry.mode !== '777',
+    );
+    return { path, denied, volume: volume?.readOnly && !isWritten ? null : volume };
+  });
+}
+
+function readCertificates(
+  plan: HostPlan,
+  sections: Sections,
+  host: { readonly login: string },
+): readonly CertificateUse[] {
+  const found = plan.certificates.flatMap((path, index) => {
+    const certificate = readCertificate(linesOf(sections, `certificate:${index}`).join('\n'));
+    return certificate === null ? [] : [{ path, certificate }];
+  });
+  // The settings do not say which certificate is served, so a name is missed only if none has it.
+  const lacking = plan.tlsNames.filter(
+    (name) => !found.some(({ certificate }) => coversName(certificate, name)),
+  );
+  const served = found.find(({ certificate }) => !new X509Certificate(certificate.pem).ca);
+  return found.map((one) => ({
+    certificate: one.certificate,
+    title: `The certificate ${one.path}`,
+    names: one === served ? lacking : [],
+    command: formatCertificateCommand(host, one.path),
+  }));
+}
+
+function readUnrunnable(
+  { program: path }: HostPlan,
+  sections: Sections,
+  host: { readonly login: string },
+): Unrunnable | undefined {
+  const [failure] = linesOf(sections, 'program');
+  if (path === undefined || failure === undefined) return undefined;
+  return { path, failure, command: formatCommand(host, 'sudo', 'namei', '-l', path) };
+}

@@ -1,0 +1,95 @@
+// From the output of shell/network.sh to the facts of a host's network. Pure.
+import { type End, listFlows } from '../network/blocks.ts';
+import { type OwnEnd, readHostNetwork, type UsualEnd } from '../network/host.ts';
+import { findRoute } from '../network/routes.ts';
+import { findLimiter } from '../network/shaping.ts';
+import { linesOf, type Section, type Sections } from '../shell/sections.ts';
+import type { Link, Network } from './facts.ts';
+
+/** A TCP port of a host that runs the service. A host may have several. */
+export type Peer = End & { readonly id: string; readonly port: number };
+
+/** The exit code of `getent` for a name that does not exist. */
+const unknownNameCode = 2;
+/** The probes exit as curl does. */
+const probeCodes = { refused: 7, timedOut: 28, untrusted: 60 } as const;
+
+/** The sections of a link have the index of its peer in their names. UDP is left to the caller. */
+export function readNetwork(sections: Sections, peers: readonly Peer[], usual: UsualEnd): Network {
+  const names = readNames(sections);
+  const ends = peers.map((one) => ({ ...one, address: names[one.address]?.[0] ?? one.address }));
+  const { own, ...host } = readHostNetwork(sections, ends, usual);
+  return {
+    ...host,
+    dropping: listDroppingRules(sections),
+    names,
+    links: peers.map((peer, index) => ({
+      ...readLink(peer, index, sections),
+      route: findRoute(sections.get(`route:${index}`)?.lines ?? [], own?.device),
+      ...(own && readPath(sections, own, ends[index] ?? peer)),
+    })),
+  };
+}
+
+function readNames(sections: Sections): Network['names'] {
+  const names: Record<string, readonly string[]> = {};
+  for (const [section, { lines, code }] of sections) {
+    if (!section.startsWith('name:') || (code !== 0 && code !== unknownNameCode)) continue;
+    const addresses = lines.map((line) => line.replace(/ .*/s, ''));
+    names[section.slice('name:'.length)] = [...new Set(addresses)];
+  }
+  return names;
+}
+
+/** Leaves out the rules for containers, and those for broken packets. */
+function listDroppingRules(sections: Sections): readonly string[] {
+  const nft = linesOf(sections, 'nftables').filter((line) => /(^|\s)(drop|reject)\b/.test(line));
+  const iptables = linesOf(sections, 'iptables').filter((line) =>
+    /-j (DROP|REJECT)|^:(IN|OUT)PUT DROP/.test(line),
+  );
+  return [...nft, ...iptables]
+    .map((line) => line.trim())
+    .filter((line) => !/hook forward|^-A (FORWARD|DOCKER)|ct state invalid/.test(line));
+}
+
+function readPath(sections: Sections, own: OwnEnd, peer: End): Pick<Link, 'neighbour' | 'limiter'> {
+  const limiters = listFlows(own, peer, own.device)
+    .filter(({ packet }) => packet.direction === 'out')
+    .flatMap(({ packet }) => findLimiter(linesOf(sections, 'shaping'), packet) ?? []);
+  const entry = linesOf(sections, 'neighbours').find((line) =>
+    line.startsWith(`${peer.address} dev ${own.device} lladdr `),
+  );
+  return {
+    neighbour: entry?.split(' ', 5).join(' '),
+    limiter: limiters.find(({ isHolding }) => isHolding) ?? limiters[0],
+  };
+}
+
+function readLink({ id, address, port, swimPort }: Peer, index: number, sections: Sections): Link {
+  const route = sections.get(`route:${index}`);
+  const probe = sections.get(`tcp:${index}`);
+  const refusal = route?.lines.find((line) => line.startsWith('RTNETLINK answers: '));
+  return {
+    to: id,
+    address,
+    port,
+    swimPort,
+    noRoute:
+      refusal
+        ?.replace('RTNETLINK answers: ', '')
+        .replace('Invalid argument', 'a blackhole route') ?? null,
+    device: / dev (\S+)/.exec(route?.lines[0] ?? '')?.[1] ?? null,
+    connectMs: 1_000 * (Number(probe?.lines[0]) || 0),
+    tcp: readProbe(probe),
+    udp: null,
+  };
+}
+
+function readProbe(probe: Section | undefined): Link['tcp'] {
+  if (probe === undefined) return null;
+  if (probe.code === 0) return 'answered';
+  if (probe.code === probeCodes.untrusted) return 'untrusted';
+  if (probe.lines.includes('large-lost')) return 'small-only';
+  if (Number(probe.lines[0]) > 0) return 'connected';
+  return probe.code === probeCodes.refused || probe.code === probeCodes.timedOut ? 'blocked' : null;
+}

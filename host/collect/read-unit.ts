@@ -1,0 +1,101 @@
+// From what systemd says to the facts of a service. Pure.
+import type { Limit } from '../model/directives.ts';
+import { maskLikelySecrets } from '../model/mask.ts';
+import { linesOf, type Sections } from '../shell/sections.ts';
+import type { Directive, Service } from './facts.ts';
+import { type LogFormat, readExits } from './read-journal.ts';
+
+type Properties = Readonly<Record<string, string>>;
+
+const states: Readonly<Record<string, Service['state']>> = {
+  active: 'running',
+  reloading: 'running',
+  activating: 'running',
+  deactivating: 'stopped',
+  inactive: 'stopped',
+  failed: 'failing',
+};
+
+/** A process is at its limit once it has this share of the files open. */
+const mostFilesShare = 0.9;
+/** A process is at its quota if it is throttled in more than this share of the periods. */
+const mostThrottledShare = 0.1;
+
+/** Returns null on a host without systemd. */
+export function readProperties(sections: Sections): Properties | null {
+  const pairs = linesOf(sections, 'unit').map((line) => /^(\w+)=(.*)$/.exec(line)?.slice(1) ?? []);
+  const unit: Properties = Object.fromEntries(pairs);
+  return unit['LoadState'] === undefined ? null : unit;
+}
+
+/** Returns null if the host does not even say whether the service is active. `now` is the host's time. */
+export function readService(sections: Sections, now: number, format: LogFormat): Service | null {
+  const unit = readProperties(sections) ?? {};
+  const state = readState(unit, sections.get('active')?.lines[0]);
+  if (state === undefined) return null;
+  const [, status = '', seconds] =
+    /^\s*(\S+)\s+(\d+)$/.exec(linesOf(sections, 'process')[0] ?? '') ?? [];
+  const limits = readLimits(unit);
+  const failures = (readNumber(unit, 'NRestarts') ?? 0) + (state === 'failing' ? 1 : 0);
+  return {
+    state,
+    startsAtBoot: unit['UnitFileState']
+      ? !/^(disabled|.*-runtime)$/.test(linesOf(sections, 'enabled')[0] ?? unit['UnitFileState'])
+      : null,
+    outdated: unit['NeedDaemonReload'] === 'yes',
+    user: unit['LoadState'] === 'loaded' ? unit['User'] || 'root' : null,
+    pid: readNumber(unit, 'MainPID') || null,
+    frozen: /^[Tt]/.test(status) || unit['FreezerState'] === 'frozen',
+    upMs: seconds === undefined ? null : Number(seconds) * 1_000,
+    exits: failures === 0 ? [] : readExits(sections, now, format).slice(-failures),
+    limits,
+    directives: readDirectives(sections),
+    reached: readReachedLimits(sections, limits.openFiles),
+    overrides: (unit['DropInPaths'] ?? '').split(' ').filter((path) => path !== ''),
+  };
+}
+
+function readState(unit: Properties, active: string | undefined): Service['state'] | undefined {
+  if (unit['LoadState'] === 'masked') return 'masked';
+  if (unit['LoadState'] === 'not-found') return 'missing';
+  if (unit['SubState']?.includes('auto-restart')) return 'failing';
+  if (unit['LoadState'] !== undefined && unit['LoadState'] !== 'loaded') return 'failing';
+  return states[unit['ActiveState'] ?? active ?? ''];
+}
+
+function readNumber(unit: Properties, name: string): number | null {
+  return /^\d+$/.test(unit[name] ?? '') ? Number(unit[name]) : null;
+}
+
+function readLimits(unit: Properties): Service['limits'] {
+  const memory = ['MemoryMax', 'MemoryHigh'].flatMap((name) => readNumber(unit, name) ?? []);
+  const [, quota, quotaUnit] = /^([\d.]+)(ms|s)$/.exec(unit['CPUQuotaPerSecUSec'] ?? '') ?? [];
+  const perSecond = quotaUnit === 'ms' ? 1_000 : 1;
+  return {
+    openFiles: readNumber(unit, 'LimitNOFILESoft'),
+    memory: memory.length === 0 ? null : Math.min(...memory),
+    addressSpace: readNumber(unit, 'LimitASSoft'),
+    fileSize: readNumber(unit, 'LimitFSIZESoft'),
+    tasks: readNumber(unit, 'TasksMax'),
+    cpus: quota === undefined ? null : Number(quota) / perSecond,
+  };
+}
+
+function readDirectives(sections: Sections): readonly Directive[] {
+  return linesOf(sections, 'directives').flatMap((text) => {
+    const [, file, name = '', line = ''] = /^(\/\S+) (\S+) ?(.*)$/.exec(text) ?? [];
+    const isWhole = line !== '' && !line.endsWith('\\') && maskLikelySecrets(line) === line;
+    return file === undefined ? [] : [{ file, name, line: isWhole ? line : null }];
+  });
+}
+
+export function readReachedLimits(sections: Sections, openFiles: number | null): readonly Limit[] {
+  const counters = Object.fromEntries(linesOf(sections, 'usage').map((line) => line.split(' ')));
+  const count = (name: string) => Number(counters[name] ?? 0);
+  const signs = [
+    ['openFiles', count('files') >= mostFilesShare * (openFiles ?? Infinity)],
+    ['cpus', count('nr_throttled') > mostThrottledShare * count('nr_periods')],
+    ['memory', count('high') > 0],
+  ] as const;
+  return signs.flatMap(([limit, isReached]) => (isReached ? [limit] : []));
+}

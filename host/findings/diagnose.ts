@@ -1,0 +1,89 @@
+// From the hosts of any service to their findings, the likeliest cause first. Pure.
+import { type CertificateUse, checkCertificate } from './certificates.ts';
+import { checkClocks } from './clocks.ts';
+import { hostMeanings } from './codes.ts';
+import {
+  createFinding,
+  type Finding,
+  isCritical,
+  listCriticalHosts,
+  sortFindings,
+} from './finding.ts';
+import { formatCommand, formatList, formatLogCommand } from './format.ts';
+import { listGroups } from './groups.ts';
+import { addLastErrors, foldCrashes } from './last-error.ts';
+import type { Pair } from './links.ts';
+import { checkNames } from './names.ts';
+import { checkPorts } from './ports.ts';
+import { checkFolder, type DataFolder } from './storage.ts';
+import { checkTraffic } from './traffic.ts';
+import { checkUnit, reportUnrunnable, type Unrunnable } from './unit.ts';
+import type { HostView } from './view.ts';
+
+export type ExaminedHost = HostView & {
+  /** Whether a health check has decided that it responds. */
+  readonly hasProfile: boolean;
+  readonly folders: readonly DataFolder[];
+  readonly certificates: readonly CertificateUse[];
+  readonly unrunnable: Unrunnable | undefined;
+};
+
+const unknownFolder: DataFolder = { path: null, volume: null, denied: [] };
+
+export function diagnoseHosts(hosts: readonly ExaminedHost[], now: number): readonly Finding[] {
+  const local = [...hosts.flatMap((host) => checkHost(host, hosts, now)), ...checkClocks(hosts)];
+  const deaf = listCriticalHosts(
+    local.filter(({ code }) => hostMeanings[code].explainsLostPackets),
+  );
+  const traffic = checkTraffic(hosts, { isExcused: ({ id }) => deaf.has(id), showProbe });
+  const codes = Object.keys(hostMeanings);
+  const causes = foldCrashes(sortFindings([...local, ...traffic], codes), hosts, hostMeanings);
+  const explained = causes.filter(isCritical).flatMap(({ node, affects }) => [node, ...affects]);
+  const silent = hosts.filter(({ id, responds }) => !responds && !explained.includes(id));
+  const found = [...causes, ...silent.map(reportSilence)];
+  return sortFindings(addLastErrors(found, hosts, hostMeanings, now), codes);
+}
+
+function checkHost(
+  host: ExaminedHost,
+  hosts: readonly HostView[],
+  now: number,
+): readonly Finding[] {
+  const folders = host.folders.length > 0 ? host.folders : [unknownFolder];
+  const ofFolders = folders.flatMap((folder) => checkFolder(host, folder));
+  return [
+    ...(host.unrunnable ? [reportUnrunnable(host, host.unrunnable)] : []),
+    // Folders on one volume have the same findings about it.
+    ...listGroups(ofFolders, ({ code, command }) => `${code} ${command}`).map(([first]) => first),
+    ...host.certificates.flatMap((use) => checkCertificate(host, use, now)),
+    ...checkPorts(host),
+    ...checkNames(host, hosts),
+    // Nobody has said what the service needs, and systemd's default for open files is low.
+    ...checkUnit(host).filter((one) => one.code !== 'service-limited' || one.severity !== 'notice'),
+  ];
+}
+
+function showProbe({ from, link }: Pair): string {
+  return formatCommand(
+    from,
+    'timeout',
+    5,
+    'bash',
+    '-c',
+    `: </dev/tcp/${link.address}/${link.port}`,
+  );
+}
+
+/** The last resort: a service that does not respond always has a finding. */
+function reportSilence(host: ExaminedHost): Finding {
+  const ports = formatList(host.ports.map(({ port }) => String(port)));
+  const listens = host.network?.listeners.some(({ isOwn }) => isOwn);
+  const lack =
+    host.hasProfile || listens || ports === ''
+      ? 'it has failed its health check'
+      : `it does not listen on TCP ${ports}`;
+  return createFinding('node-not-answering', 'critical', host, {
+    evidence: [`Its process is running, but ${lack}`],
+    command: formatLogCommand(host, host.traits.unit),
+  });
+}

@@ -1,0 +1,43 @@
+// Which one directive explains a failure of the service. Those that confine or authenticate it are named, but never
+// get a suggestion.
+import type { Directive, Exit, Service } from '../collect/facts.ts';
+import { listSuspects } from '../model/directives.ts';
+import type { Blame, Traits } from './view.ts';
+
+/** The last one is in effect. */
+export function findDirective({ directives = [] }: Service, name: string): Directive | undefined {
+  return directives.findLast((one) => one.name === name);
+}
+
+/** A file that other services share, or that a package owns, gets no suggestion. */
+export function blameDirective(
+  unit: string,
+  kind: 'limit' | 'directive',
+  { file, name, line }: Directive,
+  replacement: string | undefined,
+): Blame {
+  const isOwnFile = /^\/(etc|run)\//.test(file) && file.includes(unit);
+  const isEditable = isOwnFile && line && replacement && line !== replacement;
+  return {
+    object: { kind, name: `${name} in ${file}` },
+    ...(isEditable && { suggestion: `in ${file} replace [${line}] with [${replacement}]` }),
+  };
+}
+
+export function blameExit(traits: Traits, service: Service, exit: Exit): Blame {
+  const blame = exit.outOfMemory ? undefined : blameSystemd(traits, service, exit);
+  return blame ?? traits.blameProgram?.(service, exit) ?? {};
+}
+
+function blameSystemd(traits: Traits, service: Service, exit: Exit): Blame | undefined {
+  const suspects = listSuspects(`${exit.result} ${exit.status}`).filter(
+    ({ awaitsNotification }) => traits.neverNotifies || !awaitsNotification,
+  );
+  for (const { name, wrong, right } of suspects) {
+    const directive = findDirective(service, name);
+    if (directive === undefined || wrong?.test(directive.line ?? '') === false) continue;
+    return blameDirective(traits.unit, 'directive', directive, right && `${name}=${right}`);
+  }
+  const isKilled = exit.result === 'signal' && exit.status === 'status=9/KILL';
+  return isKilled ? { object: { kind: 'signal', name: 'KILL' } } : undefined;
+}

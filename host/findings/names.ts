@@ -1,0 +1,125 @@
+// Findings about the names and addresses by which the hosts call themselves and each other.
+import { isIP } from 'node:net';
+import { isLoopback } from '../network/addresses.ts';
+import type { HostCode } from './codes.ts';
+import { createFinding, type Finding } from './finding.ts';
+import { formatCommand, formatList } from './format.ts';
+import { type HostView, rateUntilRestart } from './view.ts';
+
+export function checkNames(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
+  if (host.network === null) return [];
+  return [...checkAdvertised(host, hosts), ...checkPeerNames(host, hosts)];
+}
+
+function listOwnAddresses({ network }: HostView): readonly string[] {
+  return (network?.interfaces ?? [])
+    .map(({ address }) => address)
+    .filter((address) => !isLoopback(address));
+}
+
+/** Pages read this line. Of several addresses, only one that the other hosts know is certain. */
+function adviseAddress(
+  name: string,
+  owner: HostView,
+  hosts: readonly HostView[],
+  restarts = false,
+) {
+  const own = listOwnAddresses(owner);
+  const known = hosts.flatMap(({ network }) => network?.names[name] ?? []);
+  const address = [owner.address, ...known, ...(own.length === 1 ? own : [])].find((one) =>
+    own.includes(one ?? ''),
+  );
+  return address && `The name ${name} should be ${address} (restart: ${restarts ? 'yes' : 'no'})`;
+}
+
+/** Behind NAT, a service advertises an address that its host does not have, and is reached all the same. */
+function isOutOfReach(host: HostView, hosts: readonly HostView[]): boolean {
+  const isReached = hosts
+    .filter((other) => other !== host)
+    .flatMap(({ network }) => network?.links ?? [])
+    .some(({ to, tcp }) => to === host.id && tcp !== 'blocked');
+  return !isReached && (host.responds || (host.isMissed && host.service?.state === 'failing'));
+}
+
+function checkAdvertised(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
+  const name = host.advertised;
+  if (name === null || hosts.length < 2) return [];
+  const command = formatCommand(host, 'getent', 'ahosts', name);
+  const [resolved] = isIP(name) ? [name] : (host.network?.names[name] ?? [null]);
+  if (resolved === undefined) {
+    const evidence = [
+      `Its host cannot resolve ${name}, the name that the node advertises`,
+      adviseAddress(name, host, hosts, !host.responds),
+    ];
+    return [createFinding('name-unresolved', rateUntilRestart(host), host, { evidence, command })];
+  }
+  const own = listOwnAddresses(host);
+  const address = (host.responds ? host.address : undefined) ?? resolved;
+  if (address === null || !isIP(address) || own.length === 0) return [];
+  const isAlien = (one: string | null) => one !== null && !own.includes(one);
+  const isLost = isOutOfReach(host, hosts);
+  if (!isIP(name) && isAlien(resolved) && (isLoopback(resolved ?? '') || isLost)) {
+    const evidence = [
+      `On its host, ${name} is ${resolved}; the host has ${formatList(own)}`,
+      adviseAddress(name, host, hosts, isAlien(address)),
+    ];
+    const severity = isAlien(address) ? 'critical' : 'warning';
+    return [createFinding('name-wrong-address', severity, host, { evidence, command })];
+  }
+  if (!isAlien(address) || !isLost) return [];
+  return [
+    createFinding('address-changed', 'critical', host, {
+      evidence: [`The node advertises ${address}, and its host has ${formatList(own)}`],
+      command: formatCommand(host, 'ip', '-brief', 'address'),
+    }),
+  ];
+}
+
+type PeerName = {
+  readonly name: string;
+  readonly addresses: readonly string[];
+  readonly peer: HostView;
+};
+
+/** Only names of the hosts count: settings may well name one that has gone, or is still to come. */
+function listPeerNames(host: HostView, hosts: readonly HostView[]): readonly PeerName[] {
+  return Object.entries(host.network?.names ?? {}).flatMap(([name, addresses]) => {
+    const peer = hosts.find((other) => other !== host && other.aliases.includes(name));
+    return peer === undefined ? [] : [{ name, addresses, peer }];
+  });
+}
+
+function leadsElsewhere({ addresses, peer }: PeerName): boolean {
+  const own = listOwnAddresses(peer);
+  const isRight = (address: string) => own.includes(address) || address === peer.address;
+  return addresses.length > 0 && own.length > 0 && !addresses.some(isRight);
+}
+
+function checkPeerNames(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
+  const { peerTerm = 'peer' } = host.traits;
+  const report = (code: HostCode, entries: readonly PeerName[], lines: readonly string[]) => {
+    if (entries.length === 0) return [];
+    // A service needs the names only to find the others. Until it has, they are the cause of its trouble.
+    const isCause = host.isCutOff && entries.some(({ peer }) => peer.responds);
+    const evidence = [
+      ...lines,
+      ...entries.map(({ name, peer }) => adviseAddress(name, peer, hosts)),
+    ];
+    const command = formatCommand(host, 'getent', 'ahosts', ...entries.map(({ name }) => name));
+    return [createFinding(code, isCause ? 'critical' : 'warning', host, { evidence, command })];
+  };
+  const known = listPeerNames(host, hosts);
+  const unresolved = known.filter(
+    ({ addresses, peer }) => addresses.length === 0 && peer.service !== null,
+  );
+  const unresolvedLine = `Its host cannot resolve the ${peerTerm}s ${formatList(unresolved.map(({ name }) => name))}`;
+  const wrong = known.filter(leadsElsewhere);
+  const wrongLines = wrong.map(
+    ({ name, addresses, peer }) =>
+      `On its host, the ${peerTerm} ${name} is ${formatList(addresses)}; that host has ${formatList(listOwnAddresses(peer))}`,
+  );
+  return [
+    ...report('name-unresolved', unresolved, [unresolvedLine]),
+    ...report('name-wrong-address', wrong, wrongLines),
+  ];
+}

@@ -1,0 +1,108 @@
+// Findings about a unit, its process and its program.
+import type { Exit, Service } from '../collect/facts.ts';
+import type { HostCode } from './codes.ts';
+import { blameExit } from './directives.ts';
+import { createFinding, type Finding } from './finding.ts';
+import { formatCommand, formatDuration, formatLogCommand } from './format.ts';
+import { blameLimit, checkLimits } from './limits.ts';
+import { type Blame, findCurrentFailure, rateUntilRestart, type UnitView } from './view.ts';
+
+/** A service that has run for this long is over its crashes. */
+const recoveredMs = 5 * 60_000;
+
+export function checkUnit(host: UnitView): readonly Finding[] {
+  const { service } = host;
+  if (service === null) return [];
+  return [
+    ...checkState(host, service),
+    ...checkFailures(host, service),
+    ...checkDefinition(host, service),
+  ];
+}
+
+function checkState(host: UnitView, service: Service): readonly Finding[] {
+  const { unit } = host.traits;
+  const command = formatCommand(host, 'systemctl', 'status', unit, '--no-pager');
+  const report = (code: HostCode, text: string) => [
+    createFinding(code, rateUntilRestart(host), host, { evidence: [text], command }),
+  ];
+  if (service.state === 'missing')
+    return report('service-missing', `The host has no unit \`${unit}\``);
+  if (service.state === 'masked')
+    return report('service-masked', 'The unit is masked, so nothing can start it');
+  if (service.state === 'stopped')
+    return report('service-stopped', 'The service is stopped, and has not failed');
+  if (!service.frozen || host.responds) return [];
+  return [
+    createFinding('process-frozen', 'critical', host, {
+      evidence: [`Process ${service.pid} is suspended: it keeps its ports and answers nothing`],
+      command: formatCommand(host, 'ps', '-o', 'pid,stat,wchan,cmd', '-p', service.pid ?? 0),
+    }),
+  ];
+}
+
+function findLastFailure(host: UnitView, service: Service): Exit | undefined {
+  const crashes = service.exits.filter(({ crashed }) => crashed);
+  const isRelapsing = crashes.length >= 2 && (service.upMs ?? recoveredMs) < recoveredMs;
+  return findCurrentFailure(host) ?? (isRelapsing ? crashes.at(-1) : undefined);
+}
+
+function checkFailures(host: UnitView, service: Service): readonly Finding[] {
+  const last = findLastFailure(host, service);
+  if (last === undefined && service.state !== 'failing') return [];
+  const times = service.exits.length === 1 ? 'once' : `${service.exits.length} times`;
+  const error = last?.error || undefined;
+  const code = last?.outOfMemory ? 'out-of-memory' : 'service-crashing';
+  return [
+    createFinding(code, rateUntilRestart(host), host, {
+      ...(last && blameFailure(host, service, last)),
+      evidence: [
+        last === undefined
+          ? 'The service has failed'
+          : `The service has failed ${times}, last ${formatDuration(last.agoMs)} ago with ${last.status}`,
+        error && `Last error: ${error}`,
+      ],
+      command: formatLogCommand(host, host.traits.unit),
+      details: { error },
+    }),
+  ];
+}
+
+function blameFailure({ traits }: UnitView, service: Service, failure: Exit): Blame {
+  const named = blameExit(traits, service, failure);
+  if (named.object || !failure.outOfMemory) return named;
+  const limit = failure.result === 'oom-kill' ? 'memory' : 'addressSpace';
+  return blameLimit(traits.unit, service, limit, failure);
+}
+
+function checkDefinition(host: UnitView, service: Service): readonly Finding[] {
+  if (service.state === 'missing' || service.state === 'masked') return [];
+  const { unit } = host.traits;
+  const found = [...checkLimits(host, service, findLastFailure(host, service))];
+  if (service.startsAtBoot === false) {
+    const evidence = ['The node will not start when its host boots'];
+    const command = formatCommand(host, 'systemctl', 'is-enabled', unit);
+    found.push(createFinding('service-disabled', 'warning', host, { evidence, command }));
+  }
+  if (service.outdated) {
+    const evidence = ['The unit was changed on disk, and systemd still uses the old one'];
+    const command = formatCommand(host, 'systemctl', 'cat', unit);
+    // A reload would put somebody's unfinished edit into effect.
+    const severity = host.responds ? 'notice' : 'warning';
+    found.push(createFinding('unit-not-reloaded', severity, host, { evidence, command }));
+  }
+  return found;
+}
+
+export type Unrunnable = {
+  readonly path: string;
+  readonly failure: string;
+  /** The command that shows the failure. */
+  readonly command: string;
+};
+
+export function reportUnrunnable(host: UnitView, { path, failure, command }: Unrunnable): Finding {
+  const evidence = [`${host.service?.user ?? 'root'} cannot run ${path}: ${failure}`];
+  const severity = rateUntilRestart(host);
+  return createFinding('program-not-executable', severity, host, { evidence, command });
+}
