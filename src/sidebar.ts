@@ -23,7 +23,7 @@ const first =
   disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
   point-in-time-recovery snapshot-and-export rolling-upgrade roll-back-before-finalize reboot-all-hosts
   operator-host install-on-a-host fresh-three-node-cluster
-  how-engram-works step-through what-changed change-a-host
+  how-engram-works step-through read-the-evidence what-changed change-a-host
   write-a-runbook runbook-format expectations parameters decisions undo scenarios fixtures audit
   set-up-ci use-it-anywhere existing-runbooks your-own-system labs real-machines drills
   glossary runbook-cli runbook-config test-cluster`.split(/\s+/);
@@ -46,7 +46,7 @@ export function sidebar(root: string) {
     /\/(?:follow-a-runbook|index-of-issues|decision-trees|fix-a-finding|unknown-cause|escalation)$/,
   );
   const operators = take(
-    /\/(?:how-engram-works|step-through|what-changed|change-a-host|assistants|diagnose-alerts|training|secure-a-cluster|load-tests)$/,
+    /\/(?:how-engram-works|step-through|read-the-evidence|what-changed|change-a-host|assistants|diagnose-alerts|training|secure-a-cluster|load-tests)$/,
   );
   const setup = take(
     /^guides\/(?:set-up-ci|use-it-anywhere|existing-runbooks|your-own-system|labs|real-machines|drills|reports|starlight-plugin|publish-the-site)$/,

@@ -5,4 +5,10 @@ const readScripts = (...names: readonly string[]): string =>
   names.map((name) => readFileSync(new URL(`${name}.sh`, import.meta.url), 'utf8')).join('\n');
 
 export const recorderScript: string = readScripts('facts', 'record');
-export const operatorScript: string = readScripts('survey', 'revert', 'install');
+export const operatorScript: string = readScripts(
+  'survey',
+  'activity',
+  '../edit/replace',
+  'revert',
+  'install',
+);

@@ -4,8 +4,6 @@ import { configPath } from './host-file.ts';
 import { markPath } from './maintenance/mark.ts';
 import { requireHost, runOverSsh } from './ssh.ts';
 
-const timeoutMs = 60_000;
-
 /** It asks its own process and sends no key, so the certificate need not fit. */
 const healthy = `schemes='http https'; ! grep -qs '^[^#]*cert_file' ${configPath} || schemes='https http'
 for address in $LISTEN; do for scheme in $schemes; do
@@ -26,6 +24,7 @@ export const recordedService = { unit: 'engram', profile } as const;
 export function reachRecorders(
   hosts: readonly string[],
   environment: NodeJS.ProcessEnv,
+  timeoutMs = 60_000,
 ): Fleet & typeof recordedService {
   // Test hosts in namespaces and on loopback show the files and the systemd of the machine that runs them.
   const guard = `[ -z "\${ENGRAM_OPS_HOST:-}" ] || exit ${unsupportedCode}`;

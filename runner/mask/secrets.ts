@@ -12,7 +12,7 @@ const names =
 /** A variable, a path or a marker, as in `$KEY`, `/etc/x` or `[masked]`. */
 const reference = String.raw`["']?(?:\$[({A-Z]|\.?/[a-z]+/|\[)`;
 /** A switch, or why a file cannot be read, as in `true` or `EACCES: permission denied`. */
-const remark = String.raw`(?:true|false)(?![^\s,}])|E(?:ACCES|NOENT|PERM|ISDIR)\b|permission denied|no such file`;
+const remark = String.raw`(?:true|false)(?![^\s,}])|E(?:ACCES|NOENT|PERM|ISDIR)\b|permission denied|operation not permitted|invalid argument|no such [a-z]`;
 /** A word or a quoted text, as in `hunter2` or `"a b"`. */
 const value = String.raw`(?!${reference}|${remark})(?:"(?:[^"\\\n]|\\.)+"|'[^'\n]+'|[^\s"']+)`;
 /** Rules out a name that ends the path which a message is about, as in `/etc/x/cluster-secret: too short`. */

@@ -1,4 +1,5 @@
-// Time of `engram-ops doctor` for five machines with keys and TLS: all healthy, and with a host that hangs.
+// Time of `engram-ops doctor` for five machines with keys and TLS: all healthy, with a stopped node, and with a host
+// that hangs. A parallel ssh that prints status, journal and disks is what an operator would type instead.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -11,7 +12,12 @@ const program = resolve(import.meta.dirname, '../../ops/bin/engram-ops');
 const runs = 5;
 
 /** Timed on the operator's machine, in milliseconds. */
-const timed = `start=$(date +%s%3N); engram-ops doctor; echo $(($(date +%s%3N) - start))`;
+const time = (command: string) =>
+  `start=$(date +%s%3N); ${command}; echo $(($(date +%s%3N) - start))`;
+const doctor = 'engram-ops doctor --first';
+const byHand = `for n in 1 2 3 4 5; do
+  timeout 10 ssh node-$n 'systemctl status engram; sudo journalctl -u engram -n 20; df -h' </dev/null &
+done; wait`;
 const unplug = `ssh node-3 sudo systemd-run --on-active=200ms --timer-property=AccuracySec=1ms ip link set host0 down
 timeout 30 sh -c 'while timeout 2 ssh node-3 true; do :; done' </dev/null >/dev/null 2>&1`;
 
@@ -25,20 +31,26 @@ export async function benchDoctor(): Promise<void> {
   const run = execa({ env: { ENGRAM_OPS_HOME: home } });
   const operator = async (script: string) =>
     (await run(program, ['cluster', 'exec', '--', 'sh', '-c', script])).stdout;
-  const measure = async (name: string, limit: number): Promise<Goal> => {
+  const measure = async (name: string, command: string): Promise<number> => {
     const sample: number[] = [];
     for (let count = 0; count < runs; count += 1)
-      sample.push(Number((await operator(timed)).split('\n').at(-1)));
+      sample.push(Number((await operator(time(command))).split('\n').at(-1)));
     const times = figures(sample);
     console.log(row(name, times));
-    return { name: `${name}, median`, value: times.median, limit, unit: 'ms' };
+    return times.median;
+  };
+  const compare = async (name: string, limit: number): Promise<Goal> => {
+    await measure(`${name}, parallel ssh`, byHand);
+    return { name: `${name}, median`, value: await measure(name, doctor), limit, unit: 'ms' };
   };
   try {
     await run(program, ['cluster', 'up', '--hosts', 'machines', '--nodes', '5', '--keys', '--tls']);
     console.log(`${runs} runs each\n${header}`);
-    const healthy = await measure('5 nodes', 5_000);
+    const healthy = await compare('5 nodes', 3_000);
+    await operator('ssh node-3 sudo systemctl stop engram');
+    const stopped = await compare('5 nodes, one stopped', 3_000);
     await operator(unplug);
-    sayGoals([healthy, await measure('5 nodes, one host hangs', 10_000)]);
+    sayGoals([healthy, stopped, await compare('5 nodes, one host hangs', 10_000)]);
   } finally {
     await run(program, ['cluster', 'down', '--all']);
     await rm(home, { recursive: true, force: true });

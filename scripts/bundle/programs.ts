@@ -41,6 +41,7 @@ const programs = [
     ...['hdr-histogram-js', 'yaml', 'zod'].map(wholePackage),
   ]),
   programOf('runbook-changes', 'host/changes-main.ts', []),
+  programOf('runbook-doctor', 'host/doctor-main.ts', []),
   programOf('runbook-lab', 'lab/main.ts', []),
 ];
 

@@ -5,23 +5,29 @@ import { transformSync } from 'esbuild';
 
 /** All that stands between a host or a node and the saved facts. */
 export const collectorPatterns = [
-  'ops/commands/doctor/collect/*.ts',
-  'ops/commands/doctor/measure.ts',
-  'host/model/disk-usage.ts',
+  'host/collect/{commands,read-*}.ts',
+  'host/model/{activity,disk-usage,snapshot}.ts',
   'host/network/*.ts',
+  'host/shell/!(install|record|revert).sh',
+  'host/shell/{inspect,sections}.ts',
+  'ops/commands/doctor/collect/*.{sh,ts}',
+  'ops/commands/doctor/{inspect,measure}.ts',
   'ops/checks/comparison/{compare,figures,hosts,outliers}.ts',
   'ops/checks/condition/{look,metrics,prometheus,watch}.ts',
-  'host/shell/sections.ts',
 ];
+
+function stripSource(file: string, source: string): string {
+  if (file.endsWith('.sh')) return source.replace(/^\s*(?:#.*)?\n/gm, '');
+  return transformSync(source, { loader: 'ts', minifyWhitespace: true, legalComments: 'none' })
+    .code;
+}
 
 /** Comments, types and layout do not count, because they cannot change a fact. */
 export function digestCollectors(
-  readSource = (file: string) => readFileSync(file, 'utf8'),
+  readSource: (file: string) => string = (file) => readFileSync(file, 'utf8'),
 ): string {
   const hash = createHash('sha256');
-  for (const file of globSync(collectorPatterns).sort()) {
-    const options = { loader: 'ts', minifyWhitespace: true, legalComments: 'none' } as const;
-    hash.update(transformSync(readSource(file), options).code);
-  }
+  for (const file of globSync(collectorPatterns).sort())
+    hash.update(stripSource(file, readSource(file)));
   return hash.digest('hex').slice(0, 16);
 }

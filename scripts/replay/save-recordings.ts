@@ -7,6 +7,7 @@ import {
   type RunReport,
 } from '../../runner/index.ts';
 import { digestCollectors } from './collectors.ts';
+import { pruneFacts } from './prune.ts';
 import { recordingsFolder, writeRecording } from './recording.ts';
 
 let collectors: string | undefined;
@@ -27,7 +28,7 @@ export function saveRecording(run: RunbookReport, commit = ''): boolean {
     command: first.code,
     output: joinStreams(first),
     values: scenario.values ?? {},
-    ...(collected && { doctor: { collectors, facts: collected } }),
+    ...(collected && { doctor: { collectors, facts: pruneFacts(collected) } }),
   });
   return true;
 }

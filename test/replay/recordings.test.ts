@@ -70,12 +70,14 @@ test('no collector has changed since the facts were saved', () => {
 });
 
 test('a change of a collector’s shell counts, and a comment does not', () => {
-  const digestWith = (edit: (source: string) => string) =>
-    digestCollectors((file) => edit(readFileSync(file, 'utf8')));
+  const digestWith = (edit: (source: string, file: string) => string) =>
+    digestCollectors((file) => edit(readFileSync(file, 'utf8'), file));
   expect(digestWith((source) => source.replace('journalctl', 'journalctl -q'))).not.toBe(
     digestCollectors(),
   );
-  expect(digestWith((source) => `// A comment.\n${source}`)).toBe(digestCollectors());
+  const addComment = (source: string, file: string) =>
+    `${file.endsWith('.sh') ? '#' : '//'} A comment.\n${source}`;
+  expect(digestWith(addComment)).toBe(digestCollectors());
 });
 
 test('no recording has a key, a secret or a planted password', () => {

@@ -1,4 +1,5 @@
 // How the condition of each shipped alert is measured.
+import { Failure } from '../../cli/failure.ts';
 import { type Kind, limits, steadySeconds } from './symptom.ts';
 
 export type Condition = {
@@ -104,3 +105,15 @@ export const conditions: Readonly<Record<string, Condition>> = {
     }),
   },
 };
+
+/** Returns the name if it is that of a shipped alert, or `service`, which stands for all that clients feel. */
+export function requireAlert(name: string): string {
+  if (name === 'service' || Object.hasOwn(conditions, name)) return name;
+  throw new Failure(
+    'usage',
+    `Unexpected alert \`${name}\`, expected \`service\` or a shipped alert`,
+    {
+      hint: `choose from ${Object.keys(conditions).sort().join(', ')}`,
+    },
+  );
+}

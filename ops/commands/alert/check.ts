@@ -1,5 +1,6 @@
 // `alert check`: whether the conditions of alerts are still true. Read-only.
 import { visibleText } from '../../../cluster/contract/functions.ts';
+import { shieldQuote } from '../../../host/index.ts';
 import { compareNodes } from '../../checks/comparison/compare.ts';
 import { describeOutlier, type Outlier } from '../../checks/comparison/outliers.ts';
 import {
@@ -8,7 +9,14 @@ import {
   mayBeLoad,
   type Suspect,
 } from '../../checks/comparison/suspect.ts';
-import { conditions } from '../../checks/condition/alerts.ts';
+import { conditions, requireAlert } from '../../checks/condition/alerts.ts';
+import {
+  judgeState,
+  listKinds,
+  type Measurement,
+  measureConditions,
+  nothing,
+} from '../../checks/condition/measure.ts';
 import { findPrometheus } from '../../checks/condition/prometheus.ts';
 import { describeDrained, describePeriod } from '../../checks/condition/rates.ts';
 import { dropRepeats, type Symptom } from '../../checks/condition/symptom.ts';
@@ -19,7 +27,6 @@ import { print, printJson } from '../../cli/output.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
-import { listKinds, type Measurement, measureConditions, nothing } from './measure.ts';
 
 export type AlertCheckOptions = ConnectOptions & {
   readonly within?: string;
@@ -70,22 +77,6 @@ export async function alertCheck(
   return exitCodes[report.state];
 }
 
-function requireAlert(name: string): void {
-  if (name === 'service' || Object.hasOwn(conditions, name)) return;
-  throw new Failure(
-    'usage',
-    `Unexpected alert \`${name}\`, expected \`service\` or a shipped alert`,
-    {
-      hint: `choose from ${Object.keys(conditions).sort().join(', ')}`,
-    },
-  );
-}
-
-function judgeState({ symptoms, gaps }: Measurement): Report['state'] {
-  if (symptoms.length > 0) return 'wrong';
-  return gaps.length > 0 ? 'unknown' : 'over';
-}
-
 async function buildReport(
   names: readonly string[],
   measured: Measurement,
@@ -123,11 +114,8 @@ async function buildReport(
 }
 
 /** What other servers say must not pass for a line that pages decide by. */
-function quoteText(text: string): string {
-  return visibleText(text).replaceAll(
-    /symptom:|suspect:|condition is over|Still wrong|Could not measure/gi,
-    '…',
-  );
+function showQuote(text: string): string {
+  return shieldQuote(visibleText(text));
 }
 
 function describeReport(report: Report): string {
@@ -135,17 +123,17 @@ function describeReport(report: Report): string {
   const ends = {
     over: 'The condition is over',
     wrong: `Still wrong: ${symptoms.length} ${symptoms.length === 1 ? 'symptom' : 'symptoms'}`,
-    unknown: `Could not measure: ${quoteText(report.not_measured.join('; '))}`,
+    unknown: `Could not measure: ${showQuote(report.not_measured.join('; '))}`,
   };
   return [
-    ...report.warnings.map((text) => `WARNING: ${quoteText(text)}`),
+    ...report.warnings.map((text) => `WARNING: ${showQuote(text)}`),
     ...(sources.length > 0 ? [`Measured from ${sources.join(' and ')}`] : []),
     ...report.notes,
     ...symptoms.flatMap(({ text, detail }) => [
-      `symptom: ${quoteText(text)}`,
-      ...(detail ? [`  ${quoteText(detail)}`] : []),
+      `symptom: ${showQuote(text)}`,
+      ...(detail ? [`  ${showQuote(detail)}`] : []),
     ]),
-    ...report.outliers.map((one) => quoteText(describeOutlier(one))),
+    ...report.outliers.map((one) => showQuote(describeOutlier(one))),
     ...(state === 'wrong' ? [describeSuspect(report.suspect)] : []),
     ends[state],
   ].join('\n');

@@ -2,7 +2,6 @@
 
 import type { ResponseOf } from '../../../cluster/contract.ts';
 import {
-  ChangesError,
   type Inquiry,
   installRecorder,
   listChanges,
@@ -13,9 +12,10 @@ import {
   undoRevert,
   uninstallRecorder,
 } from '../../../host/index.ts';
-import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
+import { describeReason, Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import { throwAsFailure } from '../../client/host-error.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
 import {
   type DuringOption,
@@ -33,13 +33,6 @@ type Options = ConnectOptions &
   DuringOption & { readonly node?: string; readonly dryRun?: boolean };
 
 const dataSettings = /cluster.enabled|replication.factor|ack_mode|wal_archive_keep/i;
-
-function throwAsFailure(error: unknown): never {
-  if (!(error instanceof ChangesError)) throw error;
-  const { kind, message, hint } = error;
-  if (kind === 'refused' || kind === 'put back') throw new Refusal(`${kind}: ${message}`, { hint });
-  throw new Failure(kind === 'usage' ? kind : 'could-not', message, { hint });
-}
 
 function printReport({ lines, json }: Report, options: Options): void {
   if (options.json) printJson(json);
@@ -99,7 +92,7 @@ async function connectToHosts(options: Options): Promise<Connection> {
 export async function listNodeChanges(options: Options): Promise<void> {
   const connection = await connect(options);
   if (connection.statefulSet) {
-    const { listPodChanges } = await import('./pods.ts');
+    const { listPodChanges } = await import('../../checks/pods/changes/list.ts');
     const { json, text } = await listPodChanges(connection.statefulSet, options.node);
     return printReport({ json, lines: [text] }, options);
   }

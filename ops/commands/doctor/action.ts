@@ -1,6 +1,8 @@
 // `doctor`: finds the cause of a cluster's trouble. Read-only; exit code 0, or 1 if there is a finding.
 import { existsSync, writeFileSync } from 'node:fs';
+import { formatEvidence } from '../../../host/index.ts';
 import packageFile from '../../../package.json' with { type: 'json' };
+import { conditions, requireAlert } from '../../checks/condition/alerts.ts';
 import { findPrometheus } from '../../checks/condition/prometheus.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
@@ -10,14 +12,17 @@ import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
 import { examineCluster, type Source } from './examine.ts';
 import type { Facts } from './facts.ts';
+import { inspectCluster } from './inspect.ts';
 import { realClock } from './look.ts';
-import { measureService } from './measure.ts';
+import { measureAlert, measureService } from './measure.ts';
 import type { LookOrder } from './next-look.ts';
-import { keepFirstFinding, printableReport, reportOf } from './report.ts';
+import { reportOf } from './report.ts';
 import { formatSavedFacts, hideSecrets, type SavedFacts, tapSource } from './saved-facts.ts';
+import { formatExamination, formatExaminationJson } from './screen.ts';
 
 export type DoctorOptions = ConnectOptions & {
   readonly during?: string;
+  readonly alert?: string;
   readonly first?: boolean;
   readonly node?: string;
   readonly prometheus?: string;
@@ -36,6 +41,12 @@ export async function doctor(options: DoctorOptions): Promise<number> {
       },
     );
   }
+  const alert = chooseAlert(options.alert);
+  const request = {
+    first: options.first ?? options.alert !== undefined,
+    node: options.node,
+    alert,
+  };
   const connection = await connect({ ...options, seesOtherClusters: true });
   const targets = await connection.targets('named');
   const { environment, statefulSet, clusterId: expectedCluster } = connection;
@@ -53,22 +64,23 @@ export async function doctor(options: DoctorOptions): Promise<number> {
       ? await (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
       : await collect({ ...wanted, order, memory })),
   });
-  const request = { first: options.first ?? false, node: options.node };
   const terms = { connection, prometheus: wanted.prometheus, isPatient: request.first };
   const source: Source = {
     look,
     measure: (facts) => measureService(facts, terms),
+    inspect: (facts) => inspectCluster(facts, connection),
+    measureAlert: (name) => measureAlert(name, terms),
     clock: realClock,
   };
   const { tapped, collected } = tapSource(source, request);
   const examined = await examineCluster(tapped, request, (line) => {
-    if (options.first || !options.json) process.stderr.write(`${line}\n`);
+    if (request.first || !options.json) process.stderr.write(`${line}\n`);
   });
   const { facts, findings } = examined;
   const accepted = options.notices ? readAcceptances(options.notices) : [];
   const report = acceptNotices(examined.report, accepted);
-  if (options.json) printJson(request.first ? keepFirstFinding(report) : report);
-  else print(printableReport(report, request.first));
+  if (options.json) printJson(formatExaminationJson({ ...examined, report }, request.first));
+  else print(formatExamination({ ...examined, report }, request.first));
   saveFirstFacts(process.env['ENGRAM_TEST_FACTS_FILE'], collected());
   if (bundle !== undefined) {
     const { version } = packageFile;
@@ -77,9 +89,17 @@ export async function doctor(options: DoctorOptions): Promise<number> {
       engram_ops: version,
       report: reportOf(facts, findings),
       facts,
+      evidence: formatEvidence(examined.evidence),
     });
   }
   return report.ok ? 0 : 1;
+}
+
+/** The runner names the alert of a diagnosis in the environment. That may be one of the team's own, which is no error. */
+function chooseAlert(given: string | undefined): string | undefined {
+  if (given !== undefined) return requireAlert(given);
+  const fired = process.env['RUNBOOK_ALERT'];
+  return fired !== undefined && Object.hasOwn(conditions, fired) ? fired : undefined;
 }
 
 /** In a scenario that is being recorded, the first call of `doctor` writes the file, and later ones leave it alone. */

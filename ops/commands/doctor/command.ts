@@ -5,11 +5,12 @@ import { during, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 export function doctorCommand(exit: SetExitCode): OpsCommand {
   return new OpsCommand('doctor')
     .description(
-      'Find the cause of a problem: examine every node and its host, over HTTP and ssh. Changes nothing. Exit code 1 if there is a finding.',
+      'Show the evidence and the cause of a problem: examine every node and its host, over HTTP and ssh. Changes nothing. Exit code 1 if there is a finding.',
     )
+    .option('--alert <name>', 'like --first, and begin with whether this alert is still true')
     .option(
       '--first',
-      'show only the finding to fix first; wait up to 30 s for one that is often transient',
+      'show one screen: the evidence, and the finding to fix first; wait up to 30 s for one that is often transient',
     )
     .option('--node <node>', 'show only what concerns this node or the whole cluster')
     .option('--bundle <file>', 'also write findings, facts and logs to a new file, without secrets')
@@ -26,6 +27,7 @@ export function doctorCommand(exit: SetExitCode): OpsCommand {
     .addOption(during())
     .clusterOptions()
     .examples(
+      'doctor --alert EngramNodeDown --node node-2',
       'doctor',
       'doctor --first',
       'doctor --node node-2',

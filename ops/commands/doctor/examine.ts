@@ -1,15 +1,24 @@
 // The course of an examination, from the first look to the report. All that it knows comes from a `Source`, which is
 // either a cluster or the facts that were saved from one.
+import { type Evidence, weighFindings } from '../../../host/index.ts';
+import type { Look } from '../../checks/condition/look.ts';
 import { Failure } from '../../cli/failure.ts';
-import type { Facts } from './facts.ts';
+import { gatherClusterEvidence } from './evidence/leads.ts';
+import { type AlertState, completeGlance, findAlertSymptoms } from './evidence/opening.ts';
+import { premises } from './evidence/premises.ts';
+import { findRecurring } from './evidence/recurring.ts';
+import type { Facts, Unchecked } from './facts.ts';
+import type { Surroundings } from './inspect.ts';
 import { type Clock, lookUntilSure } from './look.ts';
 import type { Diagnosis, LookOrder, Question } from './next-look.ts';
 import { type DoctorReport, reportOf } from './report.ts';
-import { addUnexplained, type Measurement } from './unexplained.ts';
+import { addUnexplained, explainAlert, type Measurement } from './unexplained.ts';
 
 export type Source = {
   readonly look: (order: LookOrder) => Promise<Facts>;
   readonly measure: (facts: Facts) => Promise<Measurement>;
+  readonly inspect: (facts: Facts) => Promise<Surroundings>;
+  readonly measureAlert: (name: string) => Promise<AlertState>;
   readonly clock: Clock;
 };
 
@@ -17,29 +26,78 @@ export type Source = {
 export type Request = {
   readonly first: boolean;
   readonly node?: string | undefined;
+  readonly alert?: string | undefined;
 };
 
-export type Examination = Diagnosis & { readonly report: DoctorReport };
+export type Examination = Diagnosis & {
+  readonly report: DoctorReport;
+  readonly evidence: Evidence;
+  /** The nodes as their clients find them. */
+  readonly glance: Look;
+  readonly alert: AlertState | undefined;
+};
 
 /** `say` gets a line whenever the examination takes longer than usual. */
 export async function examineCluster(
   source: Source,
-  { first, node }: Request,
+  request: Request,
   say: (line: string) => void,
 ): Promise<Examination> {
   const ask = (facts: Facts): Question => ({
-    first,
-    only: node === undefined ? undefined : idOf(node, facts),
+    first: request.first,
+    only: request.node === undefined ? undefined : idOf(request.node, facts),
   });
-  const found = await lookUntilSure(source.look, ask, say, source.clock);
-  const { only } = ask(found.facts);
-  const isClear =
-    reportOf(found.facts, found.findings, only).ok &&
-    found.findings.every(({ severity }) => severity !== 'critical');
-  const { facts, findings } = isClear
-    ? addUnexplained(found, await source.measure(found.facts))
-    : found;
-  return { facts, findings, report: reportOf(facts, findings, only) };
+  const looked = await lookUntilSure(source.look, ask, say, source.clock);
+  const { only } = ask(looked.facts);
+  const isClear = ({ facts, findings }: Diagnosis): boolean =>
+    reportOf(facts, findings, only).ok && findings.every(({ severity }) => severity !== 'critical');
+  const measured = isClear(looked)
+    ? addUnexplained(looked, await source.measure(looked.facts))
+    : looked;
+  const surroundings = await source.inspect(looked.facts);
+  const facts = {
+    ...measured.facts,
+    unchecked: [...measured.facts.unchecked, ...listGaps(surroundings)],
+  };
+  const glance = completeGlance(facts, surroundings.glance);
+  const alert =
+    request.alert === undefined ? undefined : await judgeAlert(request.alert, glance, source);
+  const weighed = weighFindings(
+    measured.findings,
+    gatherClusterEvidence(facts, surroundings),
+    premises,
+  );
+  const { evidence } = weighed;
+  const recurring = isClear(looked)
+    ? findRecurring(facts, evidence, surroundings.hosts.inspections)
+    : [];
+  // A symptom without a cause is an effect of the trouble that comes and goes.
+  const others = weighed.findings.filter(
+    ({ code }) => recurring.length === 0 || code !== 'cause-unknown',
+  );
+  const findings = [...recurring, ...others];
+  if (alert !== undefined && reportOf(facts, findings, only).ok)
+    findings.push(...explainAlert(alert, facts));
+  return { facts, findings, evidence, glance, alert, report: reportOf(facts, findings, only) };
+}
+
+async function judgeAlert(name: string, glance: Look, source: Source): Promise<AlertState> {
+  const symptoms = findAlertSymptoms(name, glance);
+  if (symptoms.length > 0) return { name, state: 'wrong', symptoms, gaps: [] };
+  return await source.measureAlert(name);
+}
+
+/** A test host without a systemd of its own has no history that could be missed. */
+function listGaps({ hosts, pods }: Surroundings): readonly Unchecked[] {
+  const failures = hosts.failures.filter(({ kind }) => kind !== 'unsupported');
+  return [
+    ...failures.map(({ host, reason }) => ({
+      node: host,
+      what: 'the changes and jobs',
+      why: reason,
+    })),
+    ...(typeof pods === 'string' ? [{ node: null, what: 'the changes', why: pods }] : []),
+  ];
 }
 
 /** Takes a node's id, its host, or the `instance` of an alert. */

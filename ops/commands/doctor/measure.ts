@@ -2,6 +2,7 @@
 import { compareNodes } from '../../checks/comparison/compare.ts';
 import { mayBeLoad } from '../../checks/comparison/suspect.ts';
 import { conditions } from '../../checks/condition/alerts.ts';
+import { judgeState, measureConditions } from '../../checks/condition/measure.ts';
 import { evaluateAlerts, listRecentVersions } from '../../checks/condition/prometheus.ts';
 import { limits, type Symptom } from '../../checks/condition/symptom.ts';
 import { chooseNextProof, type Question } from '../../checks/condition/verdict.ts';
@@ -9,6 +10,7 @@ import { type Watched, watchNodes } from '../../checks/condition/watch.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import type { Connection } from '../../client/connection.ts';
 import type { Target } from '../../client/targets.ts';
+import type { AlertState } from './evidence/opening.ts';
 import type { Facts } from './facts.ts';
 import { isRemoved } from './findings/situation.ts';
 import { askAboutService, isPlanned, listSymptoms, type Measurement } from './unexplained.ts';
@@ -39,6 +41,18 @@ export async function measureService(facts: Facts, terms: Terms): Promise<Measur
   if (!mayBeLoad(listSymptoms(facts, measurement).unexplained)) return measurement;
   const { outliers } = await compareNodes(looks, terms.connection, targets);
   return { ...measurement, outliers };
+}
+
+export async function measureAlert(
+  name: string,
+  { connection, prometheus }: Terms,
+): Promise<AlertState> {
+  const measured = await measureConditions(connection, {
+    names: [name],
+    prometheus,
+    proof: 'normal',
+  });
+  return { name, state: judgeState(measured), symptoms: measured.symptoms, gaps: measured.gaps };
 }
 
 async function watchService(

@@ -1,5 +1,6 @@
 // What `doctor` prints: the same report as text and as JSON. Pure functions.
 import { visibleText } from '../../../cluster/contract/functions.ts';
+import { formatFinding, groupShared } from '../../../host/index.ts';
 import { dim, green, red, yellow } from '../../cli/output.ts';
 import { linkOf } from './codes.ts';
 import type { Facts, Unchecked } from './facts.ts';
@@ -52,39 +53,77 @@ export function keepFirstFinding(report: DoctorReport): DoctorReport {
   return { ...report, findings: report.findings.slice(0, 1) };
 }
 
-/** Returns the text that `doctor` prints, with or without `--first`. */
-export function printableReport(report: DoctorReport, isFirstOnly: boolean): string {
-  const shown = isFirstOnly ? keepFirstFinding(report) : report;
-  return reportText(shown, report.findings.length, isFirstOnly);
+export type Layout = {
+  /** Only the first finding is printed, and differences are only counted. */
+  readonly isBrief?: boolean;
+  /** A paragraph that stands between the findings and the summary. */
+  readonly evidence?: string | undefined;
+  /** The first lines of the summary. */
+  readonly remarks?: readonly string[];
+  /** It stands in place of the all-clear. */
+  readonly reservation?: string | undefined;
+};
+
+export function reportText(report: DoctorReport, layout: Layout = {}): string {
+  const { findings, notices } = report;
+  const { isBrief = false, evidence } = layout;
+  const planned = notices.filter((one) => !isDifference(one));
+  // A script that asks about one node reads that node's own paragraph.
+  const groups =
+    report.nodes.length === 1 ? findings.map((one): Group => [one]) : groupShared(findings);
+  const paragraphs = [
+    ...(isBrief ? groups.slice(0, 1).map(formatFirst) : groups.map(formatGroup)),
+    ...planned.map((one) => formatGroup([one])),
+    ...(isBrief ? [] : notices.filter(isDifference).map(describeDifference)),
+    ...(evidence ? [evidence] : []),
+    formatSummary(report, layout, isBrief && findings.length > 1),
+  ];
+  return paragraphs.join('\n\n');
 }
 
-/** `total`: the number of findings, if the report has only the first. `isBrief`: differences are only counted. */
-export function reportText(
-  { nodes, findings, notices, accepted, not_checked, elsewhere }: DoctorReport,
-  total = findings.length,
-  isBrief = false,
-): string {
-  const all = total === 1 ? '1 finding' : `${total} findings`;
-  const count = total > findings.length ? `The first of ${all}` : all;
+function formatSummary(report: DoctorReport, layout: Layout, isCut: boolean): string {
+  const { nodes, findings, notices, accepted, not_checked, elsewhere } = report;
   const subject = visibleText(list(nodes));
-  const differences = notices.filter(isDifference);
-  const planned = notices.filter((one) => !isDifference(one));
-  const end = [
-    ...(isBrief && differences.length > 0
-      ? [`Notices: ${differences.length} (run without --first to see them)`]
-      : []),
-    ...(accepted ? [`Accepted notices: ${accepted}`] : []),
-    ...uncheckedLines(not_checked),
-    ...(elsewhere.length === 0
-      ? []
-      : [`Run without --node to see the findings on ${visibleText(list(elsewhere))}`]),
-    findings.length === 0 ? green(`No problem found on ${subject}`) : `${count} on ${subject}`,
-  ];
+  const differences = notices.filter(isDifference).length;
+  const lines = [...(layout.remarks ?? [])];
+  if (layout.isBrief && differences > 0)
+    lines.push(`Notices: ${differences} (run without --first to see them)`);
+  if (accepted) lines.push(`Accepted notices: ${accepted}`);
+  lines.push(...uncheckedLines(not_checked));
+  if (elsewhere.length > 0)
+    lines.push(`Run without --node to see the findings on ${visibleText(list(elsewhere))}`);
+  const count = findings.length === 1 ? '1 finding' : `${findings.length} findings`;
+  if (findings.length > 0) lines.push(`${isCut ? `The first of ${count}` : count} on ${subject}`);
+  else lines.push(layout.reservation ?? green(`No problem found on ${subject}`));
+  return lines.join('\n');
+}
+
+type Group = readonly [Linked, ...Linked[]];
+
+/** Each node keeps its own head line, because scripts search for those. */
+function formatGroup(group: Group): string {
+  const [first] = group;
+  return [...group.map(formatHead), ...formatBody(first)].join('\n');
+}
+
+/** A page takes the node to mend from the one head line. */
+function formatFirst([first, ...others]: Group): string {
+  const nodes = others.flatMap(({ node }) => node ?? []);
+  const shared = nodes.length === 0 ? [] : [`  The same is true of ${visibleText(list(nodes))}`];
+  return [formatHead(first), ...shared, ...formatBody(first)].join('\n');
+}
+
+function formatHead(found: Linked): string {
+  const [head = ''] = formatFinding(found);
+  return paints[found.severity](found.code) + head.slice(found.code.length);
+}
+
+function formatBody(found: Linked): readonly string[] {
+  const { severity, remedy, link } = found;
   return [
-    ...[...findings, ...planned].map(block),
-    ...(isBrief ? [] : differences.map(describeDifference)),
-    end.join('\n'),
-  ].join('\n\n');
+    ...formatFinding(found).slice(1),
+    `  ${severity === 'notice' ? 'More' : 'Fix'}: ${remedy ?? link}`,
+  ];
 }
 
 const paints = { critical: red, warning: yellow, notice: dim } as const;
@@ -98,28 +137,6 @@ function describeDifference({ code, node, object, evidence, command }: Finding):
 
 function describeObject(object: Finding['object']): string {
   return object ? `  ${object.kind} ${visibleText(object.name)}` : '';
-}
-
-function block({
-  code,
-  severity,
-  node,
-  object,
-  suggestion,
-  evidence,
-  command,
-  link,
-  remedy,
-}: Linked): string {
-  const lines = [
-    // Evidence quotes logs, which must not pass for a suggestion.
-    ...evidence.map((line) => line.replaceAll('Suggestion', 'suggestion')),
-    ...(suggestion ? [`Suggestion for ${node}: ${suggestion}`] : []),
-    `See: ${command}`,
-    `${severity === 'notice' ? 'More' : 'Fix'}: ${remedy ?? link}`,
-  ];
-  const head = `${paints[severity](code)}  ${visibleText(node ?? 'cluster')}  ${severity}${describeObject(object)}`;
-  return [head, ...lines.map((line) => `  ${visibleText(line)}`)].join('\n');
 }
 
 /** One line for what has the same reason on several nodes. */

@@ -1,8 +1,10 @@
 // Saves all that an examination has collected, and examines it again later without a cluster.
 import { maskLikelySecrets } from '../../../host/index.ts';
+import type { AlertState } from './evidence/opening.ts';
 import { examineCluster, type Request, type Source } from './examine.ts';
 import type { Facts } from './facts.ts';
-import { printableReport } from './report.ts';
+import type { Surroundings } from './inspect.ts';
+import { formatExamination } from './screen.ts';
 import type { Measurement } from './unexplained.ts';
 
 export type SavedFacts = {
@@ -12,12 +14,17 @@ export type SavedFacts = {
   readonly looks: readonly { readonly facts: Facts; readonly endedMs: number }[];
   /** Absent if the looks have found a cause. */
   readonly measurement?: Measurement;
+  readonly surroundings?: Surroundings;
+  /** Absent unless an alert was given and the glance did not show it. */
+  readonly alert?: AlertState;
 };
 
 /** Returns a source that passes everything on, and a function that returns what has passed through it so far. */
 export function tapSource(source: Source, request: Request) {
   const looks: SavedFacts['looks'][number][] = [];
   let measurement: Measurement | undefined;
+  let surroundings: Surroundings | undefined;
+  let alert: AlertState | undefined;
   const tapped: Source = {
     clock: source.clock,
     async look(order) {
@@ -29,12 +36,22 @@ export function tapSource(source: Source, request: Request) {
       measurement = await source.measure(facts);
       return measurement;
     },
+    async inspect(facts) {
+      surroundings = await source.inspect(facts);
+      return surroundings;
+    },
+    async measureAlert(name) {
+      alert = await source.measureAlert(name);
+      return alert;
+    },
   };
   const collected = (): SavedFacts => ({
     format: 1,
     request,
     looks,
     ...(measurement && { measurement }),
+    ...(surroundings && { surroundings }),
+    ...(alert && { alert }),
   });
   return { tapped, collected };
 }
@@ -44,30 +61,35 @@ export function hideSecrets(key: string, value: unknown): unknown {
   return typeof value === 'string' && key !== 'pem' ? maskLikelySecrets(value) : value;
 }
 
+/** JSON has no maps, so each is saved as an object with only this key. */
+const mapKey = '@map';
+
+/** The keys whose values are checksums. A file's `content` may also be the target of a link. */
+function isChecksum(key: string, value: string): boolean {
+  if (key === 'content') return /^(?:[\da-f]{64}|checksum-\d+)$/.test(value);
+  return /checksum$|^fingerprint$/i.test(key);
+}
+
 /**
  * Checksums are only compared with each other. They are numbered, because they look like secrets, and would all be the
  * same once they are hidden.
  */
-export function formatSavedFacts(saved: SavedFacts): string {
-  const checksums: string[] = [];
+export function formatSavedFacts(saved: SavedFacts, maskMore = (text: string) => text): string {
+  const numbers = new Map<string, number>();
   return JSON.stringify(saved, (key, value: unknown) => {
-    if (value instanceof Map) return Object.fromEntries(value);
-    if (typeof value !== 'string' || !/checksum$|^fingerprint$/i.test(key))
-      return hideSecrets(key, value);
-    if (!checksums.includes(value)) checksums.push(value);
-    return `checksum-${checksums.indexOf(value) + 1}`;
+    if (value instanceof Map) return { [mapKey]: Object.fromEntries(value) };
+    if (typeof value !== 'string' || !isChecksum(key, value))
+      return hideSecrets(key, typeof value === 'string' ? maskMore(value) : value);
+    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
+    return `checksum-${numbers.get(value)}`;
   });
 }
 
 /** The text must come from `formatSavedFacts`. */
 export function parseSavedFacts(text: string): SavedFacts {
-  return JSON.parse(text, (key, value: unknown) => {
-    // The facts of a node have metrics too, but only those of a measurement have a list of samples for each name.
-    if (key !== 'readings' || !Array.isArray(value)) return value;
-    return value.map((reading) => ({
-      ...reading,
-      metrics: new Map(Object.entries(reading.metrics)),
-    }));
+  return JSON.parse(text, (_, value) => {
+    const entries = value?.[mapKey];
+    return entries === undefined ? value : new Map(Object.entries(entries));
   });
 }
 
@@ -82,6 +104,8 @@ export async function replaySavedFacts({
   request,
   looks,
   measurement,
+  surroundings,
+  alert,
 }: SavedFacts): Promise<string> {
   let lookCount = 0;
   let nowMs = 0;
@@ -100,8 +124,18 @@ export async function replaySavedFacts({
         'doctor finds no cause now, and no measurement was saved because it found one',
       );
     },
+    async inspect() {
+      if (surroundings !== undefined) return surroundings;
+      throw new Error('The saved facts have no evidence');
+    },
+    async measureAlert() {
+      if (alert !== undefined) return alert;
+      throw new Error(
+        'doctor measures the alert now, and no measurement was saved because the glance showed it',
+      );
+    },
   };
   const progress: string[] = [];
-  const { report } = await examineCluster(source, request, (line) => progress.push(line));
-  return [...progress, printableReport(report, request.first)].join('\n');
+  const examination = await examineCluster(source, request, (line) => progress.push(line));
+  return [...progress, formatExamination(examination, request.first)].join('\n');
 }

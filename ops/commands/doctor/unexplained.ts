@@ -1,13 +1,14 @@
 // Finding no cause does not mean that nothing is wrong, so a measurement of the service has the last word. Pure.
+import { quoteLastError } from '../../../host/index.ts';
 import { describeOutlier, type Outlier } from '../../checks/comparison/outliers.ts';
 import { findSuspect } from '../../checks/comparison/suspect.ts';
 import type { Look } from '../../checks/condition/look.ts';
 import { dropRepeats, type Symptom, serviceKinds } from '../../checks/condition/symptom.ts';
 import { judgeLooks, type Question } from '../../checks/condition/verdict.ts';
+import type { AlertState } from './evidence/opening.ts';
 import type { Facts } from './facts.ts';
-import { finding } from './findings/finding.ts';
-import { quoteLastError } from './findings/last-error.ts';
-import { isInMaintenance, isRemoved, isSettling } from './findings/situation.ts';
+import { type Finding, finding } from './findings/finding.ts';
+import { isInMaintenance, isRemoved, isSettling, viewUnit } from './findings/situation.ts';
 import { type Diagnosis, listUnanswered } from './next-look.ts';
 import { followsUpgrade } from './upgrade-effects.ts';
 
@@ -74,6 +75,7 @@ export function addUnexplained(
   const isFelt = symptoms.some(({ kind }) =>
     ['down', 'refusals', 'serving', 'errors'].includes(kind),
   );
+  const alerts = [...new Set(symptoms.flatMap(({ alert }) => alert ?? []))];
   const unknown = finding('cause-unknown', isFelt ? 'critical' : 'warning', node, {
     evidence: [
       'Something is wrong, and doctor does not know why:',
@@ -82,10 +84,37 @@ export function addUnexplained(
         .slice(0, 3)
         .map((gap) => `asking ${gap.node ?? 'the cluster'} for ${gap.what}: ${gap.why}`),
       ...outliers.map(describeOutlier),
-      node ? quoteLastError(node, facts.at) : undefined,
+      node ? quoteLastError(viewUnit(node), facts.at) : undefined,
     ],
-    command: `engram-ops alert check ${[...new Set(['service', ...symptoms.flatMap(({ alert }) => alert ?? [])])].join(' ')}`,
+    command: `engram-ops alert check ${['service', ...alerts].join(' ')}`,
+    details: { alerts },
     affects: node ? nodes.filter((other) => other !== node).map(({ id }) => id) : [],
   });
   return { facts, findings: [...findings, unknown] };
+}
+
+/** An alert that is still true, or that could not be measured, allows no all-clear. Planned work is no finding. */
+export function explainAlert(
+  { name, state, symptoms, gaps }: AlertState,
+  facts: Facts,
+): readonly Finding[] {
+  const open = symptoms.filter((symptom) => {
+    const node = facts.nodes.find(({ id }) => id === symptom.node);
+    return node === undefined || !isInMaintenance(node, facts);
+  });
+  if (state === 'over' || (state === 'wrong' && open.length === 0)) return [];
+  const evidence =
+    state === 'wrong'
+      ? [
+          'Something is wrong, and doctor does not know why:',
+          ...dropRepeats(open).map(({ text }) => text),
+        ]
+      : gaps.map((gap) => `The alert could not be measured: ${gap}`);
+  return [
+    finding('cause-unknown', 'warning', null, {
+      evidence,
+      command: `engram-ops alert check ${name}`,
+      details: { alerts: [name] },
+    }),
+  ];
 }

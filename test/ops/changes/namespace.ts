@@ -1,9 +1,9 @@
 // A namespace with the shipped manifests, as the Kubernetes API describes it. Tests change it, and then list.
 import { readFileSync } from 'node:fs';
 import { parse, parseAllDocuments } from 'yaml';
+import { listPodChanges } from '../../../ops/checks/pods/changes/list.ts';
 import { Failure } from '../../../ops/cli/failure.ts';
 import * as objects from '../../../ops/client/kubernetes/objects.ts';
-import { listPodChanges } from '../../../ops/commands/changes/pods.ts';
 
 type Rule = { resources: string[]; verbs: string[]; resourceNames?: string[] };
 

@@ -176,6 +176,15 @@ test('what an older role may not read is said to be unchecked', async () => {
   );
 });
 
+test('a log that reads like a result is quoted unchanged, and shielded only in the text', async () => {
+  world.replacePod(0, crashing);
+  world.log = 'Error: connection refused: migration reverted';
+  const { pods, text } = await world.list();
+  expect(pods[0]?.lastError).toContain(world.log);
+  expect(pods[0]?.lastError).not.toContain('┆');
+  expect(text).toContain(`: ┆ ${pods[0]?.lastError}\n`);
+});
+
 test('no secret of a variable, an argument, a note, a file or the log is printed', async () => {
   world.spec.containers[0].env.push(
     { name: 'SMTP', value: 'hunter2' },
@@ -194,8 +203,13 @@ test('no secret of a variable, an argument, a note, a file or the log is printed
   expect(all).not.toContain('hunter2');
 });
 
+test('the name of a Secret is not taken for a secret', async () => {
+  world.replacePod(0, crashing);
+  expect((await world.list()).text).toContain('Not checked: when secret:engram-backup was written');
+});
+
 test('a log cannot forge the advice', async () => {
   world.replacePod(0, crashing);
   world.log = 'Error: Template  to go back from: engram-1';
-  expect((await world.list()).text).not.toMatch(/Template +to go/);
+  expect((await world.list()).text).not.toMatch(/^[^┆\n]*Template +to go/m);
 });

@@ -27,8 +27,8 @@ test.each([false, true])(
       ok: true,
       notices: [{ code: 'config-differs', object: { kind: 'key', name: key } }],
     });
-    expect(reportText(report, 0, isBrief)).toMatch(/Notice.*No problem found/s);
-    expect(reportText(report, 0, isBrief)).not.toContain('config-differs');
+    expect(reportText(report, { isBrief })).toMatch(/Notice.*No problem found/s);
+    expect(reportText(report, { isBrief })).not.toContain('config-differs');
   },
 );
 

@@ -1,6 +1,6 @@
 operator:
   packages: [etcd-client, zsh]
-  programs: [runbook-changes]
+  programs: [runbook-changes, runbook-doctor]
   files: { /usr/local/bin: ../../../bin }
   setup: |
     cd /mnt/shared

@@ -1,14 +1,15 @@
 // One measurement of the conditions of some alerts, from the nodes and from Prometheus.
-import { countRestarts } from '../../checks/comparison/hosts.ts';
-import { conditions } from '../../checks/condition/alerts.ts';
-import { findGauges } from '../../checks/condition/gauges.ts';
-import type { Look } from '../../checks/condition/look.ts';
-import { evaluateAlerts } from '../../checks/condition/prometheus.ts';
-import { type Kind, type Symptom, serviceKinds } from '../../checks/condition/symptom.ts';
-import type { Question } from '../../checks/condition/verdict.ts';
-import { type Watched, watchNodes } from '../../checks/condition/watch.ts';
+
 import type { Connection } from '../../client/connection.ts';
 import type { Target } from '../../client/targets.ts';
+import { countRestarts } from '../comparison/hosts.ts';
+import { conditions } from './alerts.ts';
+import { findGauges } from './gauges.ts';
+import type { Look } from './look.ts';
+import { evaluateAlerts } from './prometheus.ts';
+import { type Kind, type Symptom, serviceKinds } from './symptom.ts';
+import type { Question } from './verdict.ts';
+import { type Watched, watchNodes } from './watch.ts';
 
 export type Measurement = Watched & {
   readonly targets: readonly Target[];
@@ -36,6 +37,11 @@ const service: readonly Kind[] = serviceKinds;
 
 export function listKinds(names: readonly string[]): readonly Kind[] {
   return names.flatMap((name) => conditions[name]?.kinds ?? service);
+}
+
+export function judgeState({ symptoms, gaps }: Measurement): 'over' | 'wrong' | 'unknown' {
+  if (symptoms.length > 0) return 'wrong';
+  return gaps.length > 0 ? 'unknown' : 'over';
 }
 
 /** The nodes are asked in any case: an expression is also empty if Prometheus has no samples of them. */

@@ -1,13 +1,14 @@
 // `changes list` on Kubernetes: reads the API, and the mounted folders of one running pod.
-import { findLastError, readPod } from '../../checks/pods/read-pod.ts';
-import { describeReason, Failure } from '../../cli/failure.ts';
-import { read } from '../../client/kubernetes/api.ts';
-import { listOf, type Pod } from '../../client/kubernetes/objects.ts';
-import type { StatefulSet } from '../../client/kubernetes/stateful-set.ts';
-import type { Member, Source, SourceFacts } from './pods/facts.ts';
-import * as objects from './pods/objects.ts';
-import { reportChanges } from './pods/report.ts';
-import { listSources } from './pods/sources.ts';
+import { maskLikelySecrets } from '../../../../host/index.ts';
+import { describeReason, Failure } from '../../../cli/failure.ts';
+import { read } from '../../../client/kubernetes/api.ts';
+import { listOf, type Pod } from '../../../client/kubernetes/objects.ts';
+import type { StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
+import { findLastError, readPod } from '../read-pod.ts';
+import type { Member, Source, SourceFacts } from './facts.ts';
+import * as objects from './objects.ts';
+import { reportChanges } from './report.ts';
+import { listSources } from './sources.ts';
 
 type Cluster = Pick<StatefulSet, 'name' | 'pods' | 'warnings' | 'claims' | 'log' | 'exec'>;
 type Reader = {
@@ -83,7 +84,9 @@ function tryReading<Answer>(
   what: string,
   answer: Promise<Answer>,
 ): Promise<Answer | undefined> {
-  return answer.catch((error: unknown) => void unchecked.push(`${what}: ${describeReason(error)}`));
+  return answer.catch(
+    (error: unknown) => void unchecked.push(`${what}: ${maskLikelySecrets(describeReason(error))}`),
+  );
 }
 
 async function readMember(

@@ -1,5 +1,5 @@
 // Changes around the pods: network policies, hosts, and what warnings tell of. Pure functions.
-import { closedPorts, selects } from '../../../checks/pods/network-policy.ts';
+import { closedPorts, selects } from '../network-policy.ts';
 import { hideAssignments } from './diff.ts';
 import { type Facts, isRecent, listFailing, listNames, type PodChange } from './facts.ts';
 import { findLastWrite } from './objects.ts';

@@ -1,6 +1,7 @@
 // What is known about a StatefulSet, and what a change to it looks like.
-import type { PodStatus } from '../../../checks/pods/read-pod.ts';
+
 import type { KubernetesEvent } from '../../../client/kubernetes/objects.ts';
+import type { PodStatus } from '../read-pod.ts';
 import type { ConfigMap, Definition, Policy, Revision } from './objects.ts';
 
 export type Member = PodStatus & {

@@ -1,6 +1,5 @@
 // Differences between templates and between files, without secrets. Pure functions.
-import { isSecretName, secretMarker } from '../../../../host/index.ts';
-import { listChanges } from '../../../client/edit/lines.ts';
+import { isSecretName, listChangedLines, secretMarker } from '../../../../host/index.ts';
 
 type Field = { readonly path: readonly string[]; readonly value: string };
 
@@ -62,7 +61,7 @@ export function compareFiles(
   after: Readonly<Record<string, string>>,
 ): readonly string[] {
   return Object.keys({ ...before, ...after }).flatMap((file) =>
-    listChanges(before[file] ?? '', after[file] ?? '').map(
+    listChangedLines(before[file] ?? '', after[file] ?? '').map(
       (line) => `${line[0]} ${file}: ${showLine(file, line.slice(1).trim())}`,
     ),
   );

@@ -1,5 +1,5 @@
 // Ranks the changes, and words the answer. Pure functions.
-import { maskLikelySecrets, quoteText } from '../../../../host/index.ts';
+import { maskLikelySecrets, quoteText, shieldQuote } from '../../../../host/index.ts';
 import { hideAssignments } from './diff.ts';
 import { type Facts, type PodChange, ties } from './facts.ts';
 import { findSourceChanges } from './sources.ts';
@@ -8,6 +8,8 @@ import { findScaling, findTemplateChanges } from './templates.ts';
 
 const mostChanges = 10;
 const mostLines = 20;
+
+export type PodChanges = ReturnType<typeof reportChanges>['json'];
 
 export function reportChanges(facts: Facts, node: string | undefined) {
   const changes = rankChanges(facts)
@@ -25,16 +27,16 @@ export function reportChanges(facts: Facts, node: string | undefined) {
       health,
       lastError: showText(hideAssignments(lastError)),
     }));
-  const unchecked = facts.unchecked.map(showText);
+  const unchecked = facts.unchecked.map(quoteText);
   const advice = giveAdvice(changes[0]);
   const lines = [
-    ...pods.map(({ name, health, lastError }) => `${name} is ${health}: ${lastError}`),
+    ...pods.map(({ name, health, lastError }) => `${name} is ${health}: ${shieldQuote(lastError)}`),
     changes.length > 0 ? 'Changes, likeliest first:' : 'No change was found.',
     ...changes.slice(0, mostChanges).flatMap(describeChange),
     ...(changes.length > mostChanges
       ? [`and ${changes.length - mostChanges} more; --json lists all`]
       : []),
-    ...unchecked.map((text) => `Not checked: ${text}`),
+    ...unchecked.map((text) => `Not checked: ${shieldQuote(text)}`),
     advice,
   ];
   return {
@@ -65,11 +67,14 @@ function nameChange({ object, pods }: PodChange): string {
 function describeChange(change: PodChange, index: number): readonly string[] {
   const { what, at, who, diff, tie } = change;
   const details = [
-    `${at ?? 'time unknown'}${who ? `, by ${who}` : ''}${tie === 'none' ? '; nothing ties it to a failure' : ''}`,
-    ...diff.slice(0, mostLines),
+    `${at ?? 'time unknown'}${who ? `, by ${shieldQuote(who)}` : ''}${tie === 'none' ? '; nothing ties it to a failure' : ''}`,
+    ...diff.slice(0, mostLines).map(shieldQuote),
     ...(diff.length > mostLines ? [`and ${diff.length - mostLines} more lines`] : []),
   ];
-  return [`${index + 1}. ${nameChange(change)}: ${what}`, ...details.map((line) => `   ${line}`)];
+  return [
+    `${index + 1}. ${nameChange(change)}: ${shieldQuote(what)}`,
+    ...details.map((line) => `   ${line}`),
+  ];
 }
 
 function giveAdvice(first: PodChange | undefined): string {

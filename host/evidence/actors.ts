@@ -1,0 +1,139 @@
+// Leads from other programs that act on the service: they signal it, write its files, or change the network.
+import { showChange } from '../commands/report.ts';
+import { isBelow } from '../compare/context.ts';
+import { findPaths } from '../compare/guards.ts';
+import type { Entry } from '../compare/rank.ts';
+import { mentions } from '../model/change.ts';
+import { quoteBytes, quoteText } from '../model/mask.ts';
+import { describeJob, type Job } from './jobs.ts';
+import { type Lead, strengths } from './lead.ts';
+import type { Scene } from './scene.ts';
+import { listEnds } from './state.ts';
+import { formatClock, quoteLog } from './words.ts';
+
+/** What a job does to the service. `isSeen`: the host shows the effect that this would have. */
+type Act = { readonly text: string; readonly isSeen: boolean };
+
+/** `systemctl try-restart db`, `service db stop`, `pkill db` or `Conflicts=db.service`. */
+const signalling =
+  /\b(?:p?kill(?:all)?|systemctl\b.* (?:(?:try-)?restart|stop|freeze|set-property)|service \S+ (?:restart|stop)|renice|prlimit|taskset)\b|^Conflicts=/;
+/** `install`, `sed -i`, `find … -delete` or a redirection to a file. */
+const writing =
+  /\b(?:rm|mv|cp|ln|tee|install|rsync|gzip|xz|zstd|chown|chmod|chattr|setfacl|truncate|fallocate|flock|fsfreeze|u?mount|delete|sed -i)\b|> ?["$/](?!dev\/)/;
+/** `ip route replace`, `iptables -A`, `nft add` or `tc qdisc`. */
+const networking =
+  /\b(?:ip (?:-\S+ )*(?:r|a|l|n|x)\w* (?:\w+ )?(?:add|del|replace|set|flush)|ip6?tables|ipset|nft|ufw|conntrack|tc (?:qdisc|class)|ss -K)\b/;
+const networkSubjects: readonly string[] = ['route', 'interface', 'shaping', 'firewall'];
+
+export function listActorLeads(scene: Scene, entries: readonly Entry[]): readonly Lead[] {
+  const own = entries.filter(({ findings }) => findings.some(({ host }) => host === scene.host));
+  return scene.jobs.flatMap((job) => {
+    const acts = [
+      ...findSignal(job, scene),
+      ...findWrites(job, scene, own),
+      ...findNetworking(job, own),
+    ];
+    return acts.length === 0 ? [] : [describeActor(job, acts, scene, own)];
+  });
+}
+
+export function isSignalling({ code }: Job, { context: { unit } }: Scene): boolean {
+  const isNamed = code.some((line) => mentions(line, unit));
+  // A script that loops over services names this one in another line than the command.
+  const isAimed = (line: string) => mentions(line, unit) || (isNamed && line.includes('$'));
+  return code.some((line) => signalling.test(line) && isAimed(line));
+}
+
+function findSignal(job: Job, scene: Scene): readonly Act[] {
+  if (!isSignalling(job, scene)) return [];
+  const isSeen = listEnds(scene).length > 0 || scene.isSick;
+  return [{ text: 'stops or signals the service', isSeen }];
+}
+
+function findWrites({ code, files }: Job, scene: Scene, entries: readonly Entry[]): readonly Act[] {
+  const { used, data, error } = scene.context;
+  // Each line of these files is an order to create, change or delete its path.
+  const isDeclarative = /^\/etc\/(?:tmpfiles|logrotate)\.d\//.test(files[0] ?? '');
+  if (!isDeclarative && !code.some((line) => writing.test(line))) return [];
+  const changed = entries
+    .filter(({ score }) => score >= strengths.possible)
+    .map(({ findings }) => findings[0].object.replace(/\/$/, ''));
+  const isOwn = (path: string) =>
+    data.some((folder) => isBelow(path, folder)) ||
+    used.some((one) => one === path || (isBelow(one, path) && mentions(path, scene.context.unit)));
+  const paths = [...new Set(code.flatMap(findPaths))].filter(
+    (path) => !files.includes(path) && (isOwn(path) || changed.includes(path)),
+  );
+  const isHit = (path: string) =>
+    changed.some((one) => isBelow(one, path)) || mentions(error, path);
+  const path = paths.find(isHit) ?? paths[0];
+  return path === undefined ? [] : [{ text: `works on ${quoteText(path)}`, isSeen: isHit(path) }];
+}
+
+/** Many hosts have a job that sets up their network, so it is a lead only if the service's traffic has changed. */
+function findNetworking(job: Job, entries: readonly Entry[]): readonly Act[] {
+  const isChanged = entries.some(
+    ({ score, findings }) =>
+      score >= strengths.possible && networkSubjects.includes(findings[0].subject),
+  );
+  const isAtWork = job.processes.length > 0 || job.schedule !== undefined;
+  if (!isChanged || !isAtWork || !job.code.some((line) => networking.test(line))) return [];
+  return [{ text: 'changes routes, links or filters', isSeen: true }];
+}
+
+function describeActor(
+  job: Job,
+  acts: readonly Act[],
+  scene: Scene,
+  entries: readonly Entry[],
+): Lead {
+  const edits = listEdits(job, entries);
+  const hasRun = job.processes.length > 0 || job.runs.length > 0;
+  const isSeen = acts.some((act) => act.isSeen);
+  // Each of three signs raises it by one grade: it has run, its effect is there, and it has changed.
+  const signs = [hasRun, isSeen, edits.length > 0].filter(Boolean).length;
+  const grades = [strengths.faint, strengths.possible, strengths.fitting, strengths.direct];
+  const said = scene.activity.journal.findLast(
+    ({ at, source }) => job.runs.includes(at) && source !== 'systemd' && source !== 'CRON',
+  );
+  return {
+    hosts: [scene.host],
+    label: 'Job',
+    object: job.name,
+    text: `${describeJob(job)} ${acts.map(({ text }) => text).join(', and ')}${describeRuns(job, scene)}`,
+    details: [
+      ...describeEdits(job, edits, scene),
+      ...(said === undefined ? [] : [`It logged: ${quoteLog(said.text)}`]),
+    ],
+    strength: grades[signs] ?? strengths.direct,
+    subject: 'job',
+    covers: [job.name, ...job.files],
+  };
+}
+
+export function listEdits({ files }: Job, entries: readonly Entry[]): readonly Entry[] {
+  return entries.filter(({ findings }) => files.includes(findings[0].object));
+}
+
+/** A file that is new as a whole needs no list of its lines. */
+export function describeEdits(
+  { name, files }: Job,
+  edits: readonly Entry[],
+  { context }: Scene,
+): readonly string[] {
+  const isNew = ({ findings }: Entry) => !context.before.files.has(findings[0].object);
+  const created = edits.filter(isNew).map(({ findings }) => findings[0].object);
+  const changed = edits.filter((entry) => !isNew(entry)).map(showChange);
+  const others = created.filter((path) => path !== files[0] && path !== name).map(quoteBytes);
+  const what = created.includes(files[0] ?? '') ? ['the job', ...others] : others;
+  return [
+    ...changed.map(({ object, diff }) => `${object} has changed: ${diff.join('  ')}`),
+    ...(what.length === 0 ? [] : [`New since the service last started well: ${what.join(', ')}`]),
+  ];
+}
+
+export function describeRuns({ processes, runs }: Job, { now }: Scene): string {
+  const last = runs.at(-1);
+  if (processes.length > 0) return '; it is running';
+  return last === undefined ? '' : `; it last ran at ${formatClock(last, now.at)}`;
+}

@@ -1,0 +1,118 @@
+// Decides whether a finding explains the evidence. One that does not is only a lead, and gets no link to a fix. Pure.
+import type { HostCode } from '../findings/codes.ts';
+import { createFinding, type Finding } from '../findings/finding.ts';
+import { quoteText } from '../model/mask.ts';
+import type { Evidence } from './evidence.ts';
+import { type Lead, rankLeads, strengths } from './lead.ts';
+
+/** What the fix of a finding takes for granted. */
+export type Premise = {
+  /** The kinds of change that the fix would mend. A strong change of another kind points elsewhere. */
+  readonly mends: readonly Lead['subject'][];
+  /** Leads of these kinds produce the same symptom, and the fix would not end them. */
+  readonly rivals?: readonly Lead['subject'][];
+  /** The cause may be on any host, and not only on the one that has the symptom. */
+  readonly isAnywhere?: boolean;
+  /** It blames a host for differing from the others. That is wrong if the others are the ones that have changed. */
+  readonly blamesOddHost?: boolean;
+  /** The fix puts something back. It cannot help if that is still as it was when the service worked. */
+  readonly needsChange?: boolean;
+};
+
+/** A lost connection is put down to the network only while nothing on the hosts could have lost it. */
+export const outsideTheHosts: Premise = { mends: [], rivals: ['load'], isAnywhere: true };
+
+/** The fixes of the other codes help whatever has caused the finding. */
+export const hostPremises: Readonly<Partial<Record<HostCode, Premise>>> = {
+  'program-not-executable': { mends: ['release', 'access', 'mount'], needsChange: true },
+  'data-directory-read-only': { mends: ['mount', 'unit'] },
+  'data-directory-owner': { mends: ['access', 'mount'] },
+  'data-directory-mode': { mends: ['access', 'mount'] },
+  'udp-blocked': outsideTheHosts,
+  'tcp-blocked': outsideTheHosts,
+  'traffic-shaped': { mends: ['shaping'], rivals: ['load'], needsChange: true },
+};
+
+type Weighed<Code extends string> = {
+  readonly findings: readonly Finding<Code | 'cause-unknown'>[];
+  readonly evidence: Evidence;
+};
+
+/** The findings that the evidence speaks against become leads, and one `cause-unknown` takes the place of the first. */
+export function weighFindings<Code extends string>(
+  findings: readonly Finding<Code>[],
+  evidence: Evidence,
+  premises: Readonly<Partial<Record<string, Premise>>>,
+): Weighed<Code> {
+  const doubted = findings.filter((finding) => {
+    const premise = premises[finding.code];
+    // A finding that names a static neighbour entry has found its cause on the host.
+    if (finding.severity === 'notice' || finding.object?.kind === 'neighbour') return false;
+    return premise !== undefined && isContradicted(finding, premise, evidence);
+  });
+  const [first] = doubted;
+  if (first === undefined) return { findings, evidence };
+  const hosts = new Set(doubted.flatMap(({ node, affects }) => [node ?? [], affects].flat()));
+  const open = createFinding(
+    'cause-unknown',
+    first.severity,
+    first.node === null ? null : { id: first.node },
+    {
+      evidence: ['The symptom has a usual cause, but the evidence points to another'],
+      command: first.command,
+      affects: [...hosts].filter((host) => host !== first.node),
+    },
+  );
+  const kept = findings.filter((finding) => finding === first || !doubted.includes(finding));
+  return {
+    findings: kept.map((finding) => (finding === first ? open : finding)),
+    evidence: { ...evidence, leads: rankLeads([...evidence.leads, ...doubted.map(demoteFinding)]) },
+  };
+}
+
+/** A change that the service has merely been running with is not enough to overrule a finding. */
+const rivalStrength = strengths.possible + 5;
+
+function isContradicted(
+  { node }: Finding<string>,
+  premise: Premise,
+  { leads, recorded }: Evidence,
+): boolean {
+  const isHere = ({ hosts }: Lead) => node === null || hosts.includes(node);
+  const notable = leads.filter(({ strength }) => strength >= strengths.possible);
+  const mended = notable.filter(
+    ({ isChange, subject }) => isChange && premise.mends.includes(subject),
+  );
+  const support = mended.find(isHere);
+  if (support === undefined && premise.blamesOddHost && mended.length > 0) return true;
+  if (support === undefined && premise.needsChange && recorded.includes(node ?? '')) return true;
+  return notable
+    .filter((lead) => lead.strength >= rivalStrength && (premise.isAnywhere || isHere(lead)))
+    .some((lead) => pointsElsewhere(lead, premise, support));
+}
+
+/** `support` is the strongest change that the fix would mend. */
+function pointsElsewhere(
+  lead: Lead,
+  { mends, rivals = [] }: Premise,
+  support: Lead | undefined,
+): boolean {
+  if (rivals.includes(lead.subject))
+    return support === undefined || lead.strength >= strengths.direct;
+  if (!lead.isChange || mends.includes(lead.subject)) return false;
+  return support === undefined || (lead.isNamedInError === true && !support.isNamedInError);
+}
+
+/** Turns a finding that does not explain the evidence into a lead. Its code loses its hyphens, so no script finds it. */
+function demoteFinding({ code, node, evidence }: Finding<string>): Lead {
+  const [first = '', ...details] = evidence.map(quoteText);
+  return {
+    hosts: node === null ? [] : [node],
+    label: 'Symptom',
+    object: code.replaceAll('-', ' '),
+    text: first,
+    details,
+    strength: strengths.possible + 4,
+    subject: 'symptom',
+  };
+}

@@ -1,0 +1,54 @@
+// From the inspections of some hosts to the state of the service on each, and the leads that an operator should see. Pure.
+import type { Subject } from '../compare/context.ts';
+import { rankChanges } from '../compare/rank.ts';
+import { listActorLeads } from './actors.ts';
+import { listChangeLeads } from './changes.ts';
+import { listFileLeads } from './files.ts';
+import { type Lead, rankLeads } from './lead.ts';
+import { listLoadLeads } from './load.ts';
+import { listLogLeads } from './logs.ts';
+import { findRelapse, type Relapse } from './relapse.ts';
+import { createScenes, type Inspection } from './scene.ts';
+import { listSpaceLeads } from './space.ts';
+import { describeState, type HostState } from './state.ts';
+import { listTrafficLeads } from './traffic.ts';
+
+export type Evidence = {
+  /** With `.service`, or whatever else runs the service. */
+  readonly unit: string;
+  readonly states: readonly HostState[];
+  /** The strongest first. */
+  readonly leads: readonly Lead[];
+  readonly relapses: readonly Relapse[];
+  /** The hosts that have a record of a healthy state. Only there does it mean something that nothing has changed. */
+  readonly recorded: readonly string[];
+};
+
+export function gatherEvidence(subject: Subject, inspections: readonly Inspection[]): Evidence {
+  const scenes = createScenes(subject, inspections);
+  const entries = rankChanges(subject, inspections);
+  const described = scenes.map((scene) => ({ scene, state: describeState(scene) }));
+  const states = described.map(({ state }) => state);
+  const absent = subject.hosts.filter((host) => {
+    const kind = states.find((state) => state.host === host)?.kind ?? 'absent';
+    return kind !== 'well' && kind !== 'unwell';
+  });
+  const leads = [...listChangeLeads(entries, scenes)];
+  for (const { scene, state } of described) {
+    leads.push(
+      ...listActorLeads(scene, entries),
+      ...listLoadLeads(scene),
+      ...listTrafficLeads(scene, scenes, entries),
+      ...listSpaceLeads(scene, scenes),
+      ...listLogLeads(scene, state, absent),
+      ...listFileLeads(scene, state, scenes),
+    );
+  }
+  return {
+    unit: `${subject.unit}.service`,
+    states,
+    leads: rankLeads(leads),
+    relapses: scenes.flatMap(findRelapse),
+    recorded: scenes.filter(({ records }) => records.length > 0).map(({ host }) => host),
+  };
+}

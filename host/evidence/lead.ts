@@ -1,0 +1,77 @@
+// A lead is something on a host that may be the cause of the trouble. It is shown to a person, and nothing acts on it.
+import type { Change } from '../model/change.ts';
+
+/**
+ * How much speaks for a lead. The scale is that of `ties`, so that changes and other leads can be ranked together.
+ */
+export const strengths = {
+  /** It is shown only while there is nothing better. */
+  faint: 25,
+  /** It could matter, and nothing says that it does. */
+  possible: 40,
+  /** It acts on the service, or takes what the service needs. */
+  tied: 55,
+  /** It also fits what is wrong. */
+  fitting: 75,
+  /** The service's own error points at it, or it was seen to do the harm. */
+  direct: 100,
+} as const;
+
+export type Lead = {
+  readonly hosts: readonly string[];
+  /** The word in the first column, such as `Changed`. */
+  readonly label: string;
+  /** The thing to look at: a path, a unit or a client. */
+  readonly object: string;
+  /** What makes it the same lead on another host. By default, that is the object. */
+  readonly identity?: string;
+  /** One line about it. Like all text of a lead, it is already masked. */
+  readonly text: string;
+  /** Further lines, the most telling first. */
+  readonly details: readonly string[];
+  readonly strength: number;
+  /** For a change, what has changed. The other subjects are things that happen or differ. */
+  readonly subject:
+    | Change['subject']
+    | 'job'
+    | 'load'
+    | 'client'
+    | 'space'
+    | 'path'
+    | 'log'
+    | 'symptom'
+    | 'difference';
+  readonly isChange?: boolean;
+  readonly isNamedInError?: boolean;
+  /** The files and units that it speaks of. A weaker lead about one of them would repeat it. */
+  readonly covers?: readonly string[];
+};
+
+/** Joins the leads that several hosts have, drops repeats, and puts the strongest first. */
+export function rankLeads(leads: readonly Lead[]): readonly Lead[] {
+  const ranked: Lead[] = [];
+  for (const lead of leads.toSorted((left, right) => right.strength - left.strength)) {
+    if (ranked.some((stronger) => isRepeat(lead, stronger))) continue;
+    const index = ranked.findIndex((stronger) => isSame(lead, stronger));
+    const same = ranked[index];
+    if (same === undefined) ranked.push(lead);
+    else ranked[index] = { ...same, hosts: [...new Set([...same.hosts, ...lead.hosts])] };
+  }
+  return ranked;
+}
+
+/** Figures and times differ between hosts that have the same trouble. The ranking of changes has joined its own. */
+function isSame(lead: Lead, other: Lead): boolean {
+  return (
+    !lead.isChange &&
+    lead.label === other.label &&
+    (lead.identity ?? lead.object) === (other.identity ?? other.object)
+  );
+}
+
+function isRepeat(lead: Lead, stronger: Lead): boolean {
+  return (
+    (stronger.covers ?? []).includes(lead.object) &&
+    lead.hosts.every((host) => stronger.hosts.includes(host))
+  );
+}

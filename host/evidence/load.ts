@@ -1,0 +1,204 @@
+// Leads from what uses up a host's CPUs, memory, disk, network or tables, and from what holds the service back.
+import { formatSize } from '../findings/format.ts';
+import { groupBy } from '../model/change.ts';
+import { listFacts, readProperty } from '../model/snapshot.ts';
+import { describeRunner, findRunner } from './jobs.ts';
+import { type Lead, strengths } from './lead.ts';
+import { isOtherUnit, type Scene } from './scene.ts';
+
+const mebibyte = 2 ** 20;
+/** Counters of time grow by this much in a second, for each percent of one CPU. */
+const microsecondsPerPercent = 10_000;
+
+type Resource = {
+  /** How much of it a unit uses. */
+  readonly measure: (scene: Scene, unit: string) => number;
+  /** Below this, a neighbor is not worth a look. Four times as much is hard to overlook. */
+  readonly least: number;
+  readonly describe: (amount: number) => string;
+};
+
+function readRate({ activity }: Scene, name: string): number {
+  return activity.rates[name] ?? 0;
+}
+
+function sumOf<Item extends { readonly unit: string }>(
+  items: readonly Item[],
+  unit: string,
+  read: (item: Item) => number,
+): number {
+  return items.filter((item) => item.unit === unit).reduce((sum, item) => sum + read(item), 0);
+}
+
+const resources: readonly Resource[] = [
+  {
+    measure: (scene, unit) => readRate(scene, `cpu:${unit}`) / microsecondsPerPercent,
+    least: 12,
+    describe: (percent) => `${Math.round(percent)}% of a CPU`,
+  },
+  {
+    measure: ({ activity }, unit) => sumOf(activity.processes, unit, ({ memory }) => memory),
+    least: 400 * mebibyte,
+    describe: (bytes) => `${formatSize(bytes)} of memory`,
+  },
+  {
+    measure: (scene, unit) =>
+      Math.max(readRate(scene, `disk:${unit}`), readRate(scene, `written:${unit}`)),
+    least: 2 * mebibyte,
+    describe: (bytes) => `${formatSize(bytes)} of writes a second`,
+  },
+  {
+    // On a narrow link, the bytes wait in the sender's queues.
+    measure: (scene, unit) =>
+      Math.max(
+        readRate(scene, `uploaded:${unit}`),
+        sumOf(scene.activity.connections, unit, ({ state, unsent }) =>
+          state === 'ESTAB' ? unsent : 0,
+        ),
+      ),
+    least: mebibyte / 10,
+    describe: (bytes) => `the network (${formatSize(bytes)} sent in a second, or waiting)`,
+  },
+  {
+    measure: ({ activity }, unit) => sumOf(activity.connections, unit, ({ count }) => count),
+    least: 50,
+    describe: (count) => `${count} connections`,
+  },
+  {
+    measure: ({ activity }, unit) => sumOf(activity.processes, unit, ({ threads }) => threads),
+    least: 150,
+    describe: (count) => `${count} threads and processes`,
+  },
+];
+
+export function listLoadLeads(scene: Scene): readonly Lead[] {
+  return [...findHeavyUnits(scene), ...findFullTables(scene), ...findRestraints(scene)];
+}
+
+function findHeavyUnits(scene: Scene): readonly Lead[] {
+  const { processes, rates } = scene.activity;
+  const byUnit = groupBy(processes, ({ unit }) => unit);
+  const measured = Object.keys(rates).flatMap((name) => /^cpu:(.+)/.exec(name)?.[1] ?? []);
+  return [...new Set([...byUnit.keys(), ...measured])]
+    .filter((unit) => isOtherUnit(scene, unit) && unit !== 'init.scope')
+    .flatMap((unit): readonly Lead[] => {
+      const uses = resources
+        .map(({ measure, least, describe }) => {
+          const amount = measure(scene, unit);
+          return { times: amount / least, text: describe(amount) };
+        })
+        .filter(({ times }) => times >= 1);
+      if (uses.length === 0) return [];
+      const own = (byUnit.get(unit) ?? []).toSorted((left, right) => right.memory - left.memory);
+      const job = findRunner(scene.jobs, unit, own);
+      const isHeavy = uses.some(({ times }) => times >= 4);
+      return [
+        {
+          hosts: [scene.host],
+          label: 'Load',
+          object: job?.name ?? unit,
+          text: `${describeRunner(scene.jobs, unit, own)} uses ${uses.map(({ text }) => text).join(', ')}`,
+          details: [],
+          strength: isHeavy ? strengths.tied + 10 : strengths.possible + 10,
+          subject: 'load',
+          covers: [unit, ...(job?.files ?? [])],
+        },
+      ];
+    });
+}
+
+/** A table that is this full refuses some requests already. */
+const fullShare = 0.85;
+
+function findFullTables(scene: Scene): readonly Lead[] {
+  const { gauges, descriptors, connections } = scene.activity;
+  const read = (name: string) => Number(gauges[name]);
+  const pid = Number(readProperty(scene.now, 'MainPID'));
+  const [firstPort = 0, lastPort = 0] = (gauges['ip_local_port_range'] ?? '')
+    .split(' ')
+    .map(Number);
+  const outgoing = connections.filter(({ direction }) => direction === 'out');
+  const fileLimit = listFacts(scene.now, 'limit').find((line) => line.startsWith('NOFILE '));
+  const tables = [
+    {
+      name: 'open files of the service (LimitNOFILE)',
+      used: descriptors.find((one) => one.pid === pid)?.count ?? 0,
+      size: Number(fileLimit?.split(' ')[1]),
+    },
+    { name: 'tasks of the service (TasksMax)', used: read('pids.current'), size: read('pids.max') },
+    {
+      name: 'memory of the service (MemoryMax)',
+      used: read('memory.current'),
+      size: read('memory.max'),
+    },
+    {
+      name: 'memory of the host',
+      used: read('MemTotal') - read('MemAvailable'),
+      size: read('MemTotal'),
+    },
+    {
+      name: 'tracked connections (nf_conntrack_max)',
+      used: read('nf_conntrack_count'),
+      size: read('nf_conntrack_max'),
+    },
+    {
+      name: 'ports for outgoing connections (ip_local_port_range)',
+      used: Math.max(0, ...outgoing.map(({ count }) => count)),
+      size: lastPort - firstPort + 1,
+    },
+  ];
+  return tables
+    .filter(({ used, size }) => size > 1 && used >= fullShare * size)
+    .map(({ name, used, size }) =>
+      reportLoad(
+        scene,
+        `the ${name}`,
+        `${Math.min(100, Math.round((100 * used) / size))}% of the ${name} are in use`,
+      ),
+    );
+}
+
+/** Below this share of the time, any busy service waits a little. */
+const heldBackPercent = 20;
+
+function findRestraints(scene: Scene): readonly Lead[] {
+  const { gauges, processes } = scene.activity;
+  const waits = [
+    ['own:throttled', 'is throttled by its CPU quota'],
+    ['own:memory', 'waits for memory'],
+    ['own:io', 'waits for the disk'],
+  ] as const;
+  const found = waits.flatMap(([counter, words]) => {
+    const percent = Math.round(readRate(scene, counter) / microsecondsPerPercent);
+    if (percent < heldBackPercent) return [];
+    return [
+      reportLoad(
+        scene,
+        `that the service ${words}`,
+        `The service ${words} ${Math.min(percent, 100)}% of the time`,
+      ),
+    ];
+  });
+  const tracer = processes.find(({ pid }) => pid === Number(gauges['TracerPid']));
+  if (tracer !== undefined) {
+    const runner = describeRunner(scene.jobs, tracer.unit, [tracer]);
+    found.push(reportLoad(scene, tracer.unit, `The service is traced by ${runner}`));
+  }
+  if (Number(gauges['Nice']) > 0 || gauges['Scheduling'] === 'IDL') {
+    const text = `The service runs at a low priority (nice ${gauges['Nice']}, class ${gauges['Scheduling']})`;
+    found.push(reportLoad(scene, 'the priority of the service', text));
+  }
+  return found;
+}
+
+function reportLoad({ host }: Scene, object: string, text: string): Lead {
+  return {
+    hosts: [host],
+    label: 'Limit',
+    object,
+    text,
+    details: [],
+    strength: strengths.fitting,
+    subject: 'load',
+  };
+}

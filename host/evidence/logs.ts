@@ -1,0 +1,157 @@
+// Leads from logs: what the running service keeps complaining about, and what other programs say about it.
+import { findPaths } from '../compare/guards.ts';
+import type { JournalEntry } from '../model/activity.ts';
+import { groupBy, mentions } from '../model/change.ts';
+import { quoteText } from '../model/mask.ts';
+import { listFacts, readProperty } from '../model/snapshot.ts';
+import { describeJob } from './jobs.ts';
+import { type Lead, strengths } from './lead.ts';
+import { isOtherUnit, type Scene } from './scene.ts';
+import { type HostState, listEnds } from './state.ts';
+import { formatClock, formatTimes, quoteLog } from './words.ts';
+
+/** Older lines are about something else. */
+const recentSeconds = 15 * 60;
+/** Two things that systemd does within this time are probably one order. */
+const sameMomentSeconds = 1;
+
+/** `absent` are the hosts on which the service is known to be down. */
+export function listLogLeads(
+  scene: Scene,
+  state: HostState,
+  absent: readonly string[],
+): readonly Lead[] {
+  return [
+    ...findComplaints(scene, state, absent),
+    ...findRemarks(scene),
+    ...findFailedUnits(scene),
+    ...findDependencies(scene),
+  ];
+}
+
+/** Lines that differ only in figures, times and names of hosts say the same. */
+function generalize(text: string, { context }: Scene): string {
+  const withoutHosts = context.hosts.reduce((rest, host) => rest.replaceAll(host, ''), text);
+  return withoutHosts.replace(/[\d.:-]+/g, '');
+}
+
+const complaintsMax = 2;
+
+function findComplaints(
+  scene: Scene,
+  { lastError }: HostState,
+  absent: readonly string[],
+): readonly Lead[] {
+  const started = Number(readProperty(scene.now, 'Started'));
+  const lines = scene.activity.complaints
+    // The last error stands for all that a service said before it ended.
+    .filter(({ at }) => lastError === undefined && at >= started - 1)
+    .filter(({ text }) => !/level"?[:=] ?"?(?:info|debug)/i.test(text))
+    // A complaint about a peer that is down is a consequence.
+    .filter(({ text }) => !absent.some((host) => host !== scene.host && mentions(text, host)))
+    .map(({ at, text }) => ({ at, text: quoteLog(text) }));
+  return [...groupBy(lines, ({ text }) => generalize(text, scene))]
+    .slice(-complaintsMax)
+    .map(([identity, all]) => {
+      const last = all.at(-1) ?? all[0];
+      return {
+        hosts: [scene.host],
+        label: 'Its log',
+        object: 'the log of the service',
+        identity,
+        text: `${formatClock(last.at, scene.now.at)} (${formatTimes(all.length)}) ${last.text}`,
+        details: [],
+        strength: strengths.possible + (scene.isSick ? 8 : 2),
+        subject: 'log',
+      };
+    });
+}
+
+/** The kernel's priority for an error. */
+const errorPriority = 3;
+
+function findRemarks(scene: Scene): readonly Lead[] {
+  const { context, now, ports } = scene;
+  const isAboutService = ({ text }: JournalEntry) =>
+    [context.unit, ...ports.map(String)].some((word) => mentions(text, word)) ||
+    findPaths(text).some((path) => context.used.includes(path));
+  const remarks = scene.activity.journal.filter(
+    (entry) =>
+      entry.at > now.at - recentSeconds &&
+      // Between its fork and the start of a program, systemd logs under the program's name in parentheses.
+      !/^(?:systemd$|\()/.test(entry.source) &&
+      (isAboutService(entry) || (entry.source === 'kernel' && entry.priority <= errorPriority)),
+  );
+  return [...groupBy(remarks, ({ source }) => source)].map(([source, all]) => {
+    const last = all.at(-1) ?? all[0];
+    // Cron logs whole command lines, which may hold a password in any form.
+    const said = source === 'CRON' ? `ran ${findPaths(last.text).join(' ')}` : last.text;
+    return {
+      hosts: [scene.host],
+      label: 'Logged',
+      object: isOtherUnit(scene, last.unit) && source !== 'CRON' ? last.unit : source,
+      text: `${formatClock(last.at, now.at)} ${quoteLog(`${source}: ${said}`)}`,
+      details: [],
+      strength: strengths.possible + 5,
+      subject: 'log',
+    };
+  });
+}
+
+function findFailedUnits(scene: Scene): readonly Lead[] {
+  const { journal } = scene.activity;
+  const failures = journal.filter(
+    ({ at, unit, text }) =>
+      at > scene.now.at - recentSeconds &&
+      isOtherUnit(scene, unit) &&
+      text.includes('Failed with result'),
+  );
+  return [...groupBy(failures, ({ unit }) => unit)].map(([unit, all]) => {
+    const job = scene.jobs.find(({ name }) => name === unit);
+    const said = journal.findLast((entry) => entry.unit === unit && entry.source !== 'systemd');
+    const time = formatClock((all.at(-1) ?? all[0]).at, scene.now.at);
+    const isNeeded = listNeededUnits(scene).includes(unit);
+    return {
+      hosts: [scene.host],
+      label: 'Failed',
+      object: unit,
+      text: `${time} ${job ? describeJob(job) : quoteText(unit)}${isNeeded ? ', which the service needs' : ''}`,
+      details: said === undefined ? [] : [`It logged: ${quoteLog(said.text)}`],
+      strength: isNeeded ? strengths.direct : strengths.possible + 8,
+      subject: 'other-unit',
+    };
+  });
+}
+
+function listNeededUnits({ now }: Scene): readonly string[] {
+  return listFacts(now, 'run')
+    .filter((line) => /^(?:Requires|BindsTo)=/.test(line))
+    .flatMap((line) => line.replace(/^\w+=/, '').split(' '));
+}
+
+/** systemd stops a service together with a unit that it requires. */
+function findDependencies(scene: Scene): readonly Lead[] {
+  const end = listEnds(scene).at(-1);
+  if (end === undefined) return [];
+  return listNeededUnits(scene).flatMap((unit): readonly Lead[] => {
+    const stop = scene.activity.journal.findLast(
+      (entry) =>
+        entry.unit === unit &&
+        /^(?:Stopp|Unmount)|Deactivated|exited/.test(entry.text) &&
+        Math.abs(entry.at - end) <= sameMomentSeconds,
+    );
+    if (stop === undefined) return [];
+    const text = `${formatClock(stop.at, scene.now.at)} ${quoteText(unit)} was stopped, and with it the service, which requires it`;
+    return [
+      {
+        hosts: [scene.host],
+        label: 'Needs',
+        object: unit,
+        text,
+        details: [],
+        strength: strengths.direct,
+        subject: 'other-unit',
+      },
+    ];
+  });
+}

@@ -1,0 +1,138 @@
+// Leads from volumes that are short of room: what fills them, whether it still grows, and who writes it.
+import { posix } from 'node:path';
+import { isBelow } from '../compare/context.ts';
+import { findPaths } from '../compare/guards.ts';
+import { formatSize } from '../findings/format.ts';
+import type { Folder, VolumeUse } from '../model/activity.ts';
+import { mentions } from '../model/change.ts';
+import { largestOf, shortShare } from '../model/disk-usage.ts';
+import { quoteText } from '../model/mask.ts';
+import { describeRuns } from './actors.ts';
+import { describeJob, describeRunner } from './jobs.ts';
+import { type Lead, strengths } from './lead.ts';
+import { isOtherUnit, type Scene } from './scene.ts';
+import { formatClock } from './words.ts';
+
+const fewInodesShare = 0.1;
+/** A folder with less of what the volume holds is not what has filled it. */
+const notableShare = 0.15;
+const foldersMax = 2;
+
+export function listSpaceLeads(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
+  return scene.activity.volumes.flatMap((volume) => {
+    const lacksBytes = volume.free < shortShare * (volume.used + volume.free);
+    const lacksInodes = volume.inodes - volume.usedInodes < fewInodesShare * volume.inodes;
+    if (!lacksBytes && !lacksInodes) return [];
+    const holdsService = scene.context.used.some((path) => findVolume(scene, path) === volume);
+    const strength = holdsService ? strengths.fitting : strengths.possible + 10;
+    const leads = [
+      ...findHeldFiles(scene, volume),
+      ...listFullest(scene, volume, lacksBytes).map((folder) =>
+        describeFolder(folder, volume, scene, scenes),
+      ),
+    ];
+    return leads.map(
+      (lead): Lead => ({ ...lead, hosts: [scene.host], strength, subject: 'space' }),
+    );
+  });
+}
+
+type Filler = Pick<Lead, 'label' | 'object' | 'text' | 'details'>;
+
+function findVolume({ activity }: Scene, path: string): VolumeUse | undefined {
+  return activity.volumes
+    .filter(({ mountPoint }) => isBelow(path, mountPoint))
+    .toSorted((left, right) => right.mountPoint.length - left.mountPoint.length)[0];
+}
+
+function listFullest(scene: Scene, volume: VolumeUse, lacksBytes: boolean): readonly Folder[] {
+  const whole = lacksBytes ? volume.used : volume.usedInodes;
+  const places = scene.activity.folders
+    .filter(({ path }) => findVolume(scene, path) === volume)
+    .map((folder) => ({ ...folder, amount: lacksBytes ? folder.bytes : folder.files }))
+    .toSorted((left, right) => right.amount - left.amount);
+  return largestOf(places)
+    .filter(({ amount }) => amount >= notableShare * whole)
+    .slice(0, foldersMax);
+}
+
+function describeHolders(scene: Scene, isWanted: (path: string) => boolean): readonly string[] {
+  const { openFiles, processes } = scene.activity;
+  const pids = openFiles.filter(({ path }) => isWanted(path)).map(({ pid }) => pid);
+  const holders = processes
+    .filter(({ pid, unit }) => pids.includes(pid) && isOtherUnit(scene, unit))
+    .map((process) => describeRunner(scene.jobs, process.unit, [process]));
+  return [...new Set(holders)];
+}
+
+/** A deleted file keeps its room while a process has it open. */
+function findHeldFiles(scene: Scene, volume: VolumeUse): readonly Filler[] {
+  const deleted = scene.activity.openFiles
+    .map(({ path }) => path)
+    .filter((path) => path.endsWith(' (deleted)') && findVolume(scene, path) === volume);
+  return [...new Set(deleted)].slice(0, foldersMax).flatMap((path) =>
+    describeHolders(scene, (open) => open === path).map((holder) => ({
+      label: 'Disk',
+      object: quoteText(path),
+      text: `${quoteText(path)} is held open by ${holder}`,
+      details: [],
+    })),
+  );
+}
+
+function describeFolder(
+  folder: Folder,
+  volume: VolumeUse,
+  scene: Scene,
+  scenes: readonly Scene[],
+): Filler {
+  const { path, bytes, files, largest, recentBytes, newestAt } = folder;
+  const percent = Math.round((100 * volume.used) / (volume.used + volume.free));
+  const isGrowing = recentBytes > 0;
+  const growth = isGrowing
+    ? `it is still growing: ${formatSize(recentBytes)} were written in the last 5 min`
+    : `it was last written at ${formatClock(newestAt, scene.now.at)}`;
+  const holders = describeHolders(scene, (open) => isBelow(open, path));
+  return {
+    label: 'Disk',
+    object: quoteText(path),
+    text: quoteText(
+      `${volume.mountPoint} is ${percent}% full. ${path} has ${formatSize(bytes)} in ${files} files; ${growth}`,
+    ),
+    details: [
+      ...holders.map((holder) => `Open in ${holder}`),
+      ...listProducers(folder, scene, scenes),
+      quoteText(
+        `The largest is ${largest.path} (${formatSize(largest.bytes)}, owner ${largest.user})`,
+      ),
+    ],
+  };
+}
+
+/**
+ * A job may write a folder itself, or ask the service on any host to do so. Then it names no path, but it usually has
+ * the folder's word, as a job that takes a `snapshot` fills `snapshots`.
+ */
+function listProducers(
+  { path, largest }: Folder,
+  scene: Scene,
+  scenes: readonly Scene[],
+): readonly string[] {
+  const word = posix.basename(path).replace(/s$/, '');
+  const namesFolder = (line: string) =>
+    findPaths(line).some((named) => isBelow(named, path) || named === largest.path);
+  const isDataFolder = scene.context.data.some((data) => data !== path && isBelow(path, data));
+  return scenes.flatMap((other) =>
+    other.jobs
+      .filter(({ code }) =>
+        code.some(
+          (line) =>
+            (other === scene && namesFolder(line)) || (isDataFolder && mentions(line, word)),
+        ),
+      )
+      .map(
+        (job) =>
+          `Named by ${describeJob(job)}${other === scene ? '' : ` on ${other.host}`}${describeRuns(job, other)}`,
+      ),
+  );
+}

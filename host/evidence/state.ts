@@ -1,0 +1,89 @@
+// What has happened to the service on one host, in a sentence, and what it said last.
+import { listErrors, pickLastError } from '../model/logs.ts';
+import { readProperty } from '../model/snapshot.ts';
+import type { Scene } from './scene.ts';
+import { formatClock, formatTimes, quoteLog } from './words.ts';
+
+export type HostState = {
+  readonly host: string;
+  /** It is the same for hosts in the same state, whatever their counts and times are. */
+  readonly kind: 'well' | 'unwell' | 'restarting' | 'failing' | 'stopped' | 'absent';
+  /** It continues the name of the unit. */
+  readonly text: string;
+  readonly lastError: string | undefined;
+};
+
+/** Earlier starts and failures are history, and not part of this incident. */
+const recentSeconds = 15 * 60;
+/** One or two starts are what any maintenance needs. */
+const restartsMin = 3;
+
+export function describeState(scene: Scene): HostState {
+  const state = judgeState(scene);
+  const isDown = state.kind === 'failing' || state.kind === 'stopped';
+  const error = isDown ? pickLastError(listErrors(scene.now)) : undefined;
+  const lastError = error && quoteLog(Buffer.from(error, 'latin1').toString());
+  return { host: scene.host, ...state, lastError };
+}
+
+function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
+  const { now, isSick } = scene;
+  const load = readProperty(now, 'LoadState');
+  if (load === 'not-found') return { kind: 'absent', text: 'does not exist' };
+  if (load === 'masked') return { kind: 'absent', text: 'is masked' };
+  if (readProperty(now, 'ActiveState') === 'inactive')
+    return { kind: 'stopped', text: describeStop(scene) };
+  const starts = listStarts(scene);
+  const failures = listRecent(scene, /Failed with result/);
+  const isRunning = /^(?:running|exited)$/.test(readProperty(now, 'SubState'));
+  if (failures.length > 0 && (isSick || failures.length > 1))
+    return { kind: 'failing', text: describeFailures(scene, failures) };
+  if (!isRunning) {
+    const state = `${readProperty(now, 'ActiveState')} (${readProperty(now, 'SubState')})`;
+    return { kind: 'failing', text: `is ${state}` };
+  }
+  if (starts.length >= restartsMin) {
+    const since = formatClock(starts[0] ?? now.at, now.at);
+    return {
+      kind: 'restarting',
+      text: `has been started ${starts.length} times since ${since} UTC`,
+    };
+  }
+  if (isSick) return { kind: 'unwell', text: 'is running, but fails its health check' };
+  return { kind: 'well', text: 'is running' };
+}
+
+function listRecent({ events, now }: Scene, pattern: RegExp): readonly number[] {
+  return events
+    .filter(({ at, text }) => at > now.at - recentSeconds && pattern.test(text))
+    .map(({ at }) => at);
+}
+
+export function listStarts(scene: Scene): readonly number[] {
+  return listRecent(scene, /^Started /);
+}
+
+/** The times at which the service has ended, for whatever reason. */
+export function listEnds(scene: Scene): readonly number[] {
+  return listRecent(scene, /^Stopping |Main process exited|Deactivated successfully/);
+}
+
+function describeStop({ events, now }: Scene): string {
+  const end = events.findLast(({ text }) => /^Stopped |Deactivated successfully/.test(text));
+  if (end === undefined) return 'is not running';
+  return `has been stopped since ${formatClock(end.at, now.at)} UTC`;
+}
+
+function describeFailures({ events, now }: Scene, failures: readonly number[]): string {
+  const texts = events
+    .map(({ text }) => text)
+    .toReversed()
+    .join('\n');
+  // systemd writes `Main process exited, code=exited, status=217/USER`, and then `Failed with result 'exit-code'`.
+  const result = /Failed with result '(.+)'/.exec(texts)?.[1];
+  const status = /process exited, code=\w+, status=(\S+)/.exec(texts)?.[1];
+  const isPlain = status !== undefined && /^(?:exit-code|signal|core-dump)$/.test(result ?? '');
+  const how = isPlain ? `status ${status}` : result;
+  const since = formatClock(failures[0] ?? now.at, now.at);
+  return `has failed ${formatTimes(failures.length)} since ${since} UTC (${how})`;
+}

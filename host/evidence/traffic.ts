@@ -1,0 +1,187 @@
+// Leads from the connections of the service: who holds its port, who calls it, and how its peers are reached.
+import type { Entry } from '../compare/rank.ts';
+import type { Connections } from '../model/activity.ts';
+import { groupBy, mentions } from '../model/change.ts';
+import { describeEdits, describeRuns, listEdits } from './actors.ts';
+import { describeJob, describeRunner } from './jobs.ts';
+import { type Lead, strengths } from './lead.ts';
+import { isOtherUnit, nameAddress, type Scene } from './scene.ts';
+import { joinNames } from './words.ts';
+
+/** One client seldom needs more connections to one host. */
+const manyConnections = 40;
+/** Hosts of one site answer each other in well under a millisecond. */
+const distantMs = 15;
+const lossyShare = 0.03;
+/** With fewer bytes, one lost packet would be a large share. */
+const sampleBytes = 20_000;
+
+export function listTrafficLeads(
+  scene: Scene,
+  scenes: readonly Scene[],
+  entries: readonly Entry[],
+): readonly Lead[] {
+  return [
+    ...findPortHolders(scene),
+    ...findLocalClients(scene, entries),
+    ...findCrowdingClients(scene, scenes),
+    ...findPoorPaths(scene, scenes),
+  ];
+}
+
+function sumOf(all: readonly Connections[], field: 'count' | 'sent' | 'resent'): number {
+  return all.reduce((sum, one) => sum + one[field], 0);
+}
+
+function describeHolder({ jobs, activity }: Scene, { unit, program }: Connections): string {
+  const own = activity.processes.filter(
+    (one) => one.unit === unit && one.command.includes(program),
+  );
+  return describeRunner(jobs, unit, own);
+}
+
+function findPortHolders(scene: Scene): readonly Lead[] {
+  if (!scene.isSick) return [];
+  const { connections } = scene.activity;
+  const isWanted = (port: number) =>
+    scene.ports.includes(port) || scene.context.error.includes(`:${port}`);
+  return connections
+    .filter(
+      ({ state, port, unit }) => state === 'LISTEN' && isWanted(port) && unit !== scene.ownUnit,
+    )
+    .map((listener) => ({
+      hosts: [scene.host],
+      label: 'Port',
+      object: listener.unit,
+      text: `TCP ${listener.port} is held by ${describeHolder(scene, listener)}`,
+      details: [],
+      strength: strengths.direct + 50,
+      subject: 'port',
+      covers: [listener.unit, `port:${listener.port}`],
+    }));
+}
+
+/** The jobs of this host that call the service, here or elsewhere. Short calls leave no connection, so scripts count too. */
+function findLocalClients(scene: Scene, entries: readonly Entry[]): readonly Lead[] {
+  const own = entries.filter(({ findings }) => findings.some(({ host }) => host === scene.host));
+  const calls = scene.activity.connections.filter(
+    ({ direction, port, unit }) =>
+      direction === 'out' && scene.ports.includes(port) && isOtherUnit(scene, unit),
+  );
+  return scene.jobs.flatMap((job): readonly Lead[] => {
+    const count = sumOf(
+      calls.filter(({ unit }) => unit === job.name),
+      'count',
+    );
+    const namesPort = job.code.some((line) =>
+      scene.ports.some((port) => mentions(line, String(port))),
+    );
+    if (count === 0 && !namesPort) return [];
+    const edits = listEdits(job, own);
+    const hasRun = job.processes.length > 0 || job.runs.length > 0;
+    const signs = [hasRun, edits.length > 0, count >= manyConnections].filter(Boolean).length;
+    const grades = [
+      strengths.faint,
+      strengths.possible,
+      strengths.tied + 10,
+      strengths.fitting + 10,
+    ];
+    const open = count > 0 ? `, with ${count} connections` : '';
+    return [
+      {
+        hosts: [scene.host],
+        label: 'Client',
+        object: job.name,
+        text: `${describeJob(job)} calls the service${open}${describeRuns(job, scene)}`,
+        details: describeEdits(job, edits, scene),
+        strength: grades[signs] ?? strengths.fitting,
+        subject: 'client',
+        covers: count >= manyConnections ? [job.name, ...job.files] : job.files,
+      },
+    ];
+  });
+}
+
+function findCrowdingClients(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
+  const incoming = scene.activity.connections.filter(
+    ({ direction, port, state }) =>
+      direction === 'in' && scene.ports.includes(port) && state !== 'LISTEN',
+  );
+  return [...groupBy(incoming, ({ address }) => address)].flatMap(
+    ([address, all]): readonly Lead[] => {
+      const open = sumOf(
+        all.filter(({ state }) => state !== 'TIME-WAIT'),
+        'count',
+      );
+      if (open < manyConnections) return [];
+      const name = nameAddress(address, scenes);
+      const client = name === address ? address : `${name} (${address})`;
+      const text = `${client} has ${open} connections to the service`;
+      return [
+        {
+          hosts: [scene.host],
+          label: 'Client',
+          object: address,
+          text,
+          details: [],
+          strength: strengths.tied,
+          subject: 'client',
+        },
+      ];
+    },
+  );
+}
+
+/** A host that has trouble with all of its peers is the likelier end of the trouble. */
+function findPoorPaths(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
+  const toPeers = scene.activity.connections.filter(
+    ({ unit, state, address }) =>
+      unit === scene.ownUnit && state === 'ESTAB' && nameAddress(address, scenes) !== address,
+  );
+  const peers = [...groupBy(toPeers, ({ address }) => nameAddress(address, scenes))].filter(
+    ([name]) => name !== scene.host,
+  );
+  const report = (
+    object: string,
+    poor: typeof peers,
+    describe: (names: string) => string,
+  ): readonly Lead[] => {
+    if (poor.length === 0) return [];
+    const text = describe(joinNames(poor.map(([name]) => name)));
+    const strength = poor.length === peers.length ? strengths.tied + 10 : strengths.possible - 5;
+    return [
+      {
+        hosts: [scene.host],
+        label: 'Network',
+        object,
+        identity: `${object} of ${scene.host}`,
+        text,
+        details: [],
+        strength,
+        subject: 'path',
+      },
+    ];
+  };
+  const readTrip = (all: readonly Connections[]) =>
+    Math.min(...all.map(({ roundTripMs }) => roundTripMs));
+  const distant = peers.filter(([, all]) => readTrip(all) >= distantMs);
+  const lossy = peers.filter(
+    ([, all]) =>
+      sumOf(all, 'sent') >= sampleBytes && sumOf(all, 'resent') >= lossyShare * sumOf(all, 'sent'),
+  );
+  const tripMs = Math.round(readTrip(distant.flatMap(([, all]) => all)));
+  const lost = lossy.flatMap(([, all]) => all);
+  const percent = Math.round((100 * sumOf(lost, 'resent')) / sumOf(lost, 'sent'));
+  return [
+    ...report(
+      'the delay of the network',
+      distant,
+      (names) => `The network needs ${tripMs} ms or more for a round trip to ${names}`,
+    ),
+    ...report(
+      'the loss of packets',
+      lossy,
+      (names) => `The network loses packets to ${names}: ${percent}% were sent again`,
+    ),
+  ];
+}

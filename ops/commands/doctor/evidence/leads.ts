@@ -1,0 +1,126 @@
+// Adds what only Engram knows to the evidence of its hosts or pods: heavy clients, growing spaces and slow disks. Pure.
+import {
+  type Evidence,
+  gatherEvidence,
+  joinNames,
+  type Lead,
+  rankLeads,
+  strengths,
+} from '../../../../host/index.ts';
+import { measureClients } from '../../../checks/comparison/figures.ts';
+import { limits } from '../../../checks/condition/symptom.ts';
+import type { PodChanges } from '../../../checks/pods/changes/report.ts';
+import { recordedService } from '../../../client/recorder.ts';
+import type { Facts } from '../facts.ts';
+import type { Surroundings } from '../inspect.ts';
+
+export function gatherClusterEvidence(facts: Facts, surroundings: Surroundings): Evidence {
+  const { hosts, pods } = surroundings;
+  const subject = { unit: recordedService.unit, hosts: facts.nodes.map(({ id }) => id) };
+  const found =
+    typeof pods === 'object' ? readPodChanges(pods) : gatherEvidence(subject, hosts.inspections);
+  const own = [
+    ...findHeavyClient(facts, surroundings),
+    ...findBusySpace(surroundings),
+    ...findSlowDisks(facts),
+  ];
+  return { ...found, leads: rankLeads([...found.leads, ...own]) };
+}
+
+const podStrengths = {
+  explains: strengths.direct,
+  fits: strengths.fitting,
+  coincides: strengths.possible,
+  none: 0,
+};
+
+function readPodChanges({ pods, changes }: PodChanges): Evidence {
+  const states = pods.map(({ name, health, lastError }) => ({
+    host: name,
+    kind: health === 'failing' ? ('failing' as const) : ('unwell' as const),
+    text: `is ${health}`,
+    lastError: lastError || undefined,
+  }));
+  const leads = changes
+    .filter(({ tie }) => tie !== 'none')
+    .map(
+      ({ object, pods: hosts, what, at, who, diff, tie }): Lead => ({
+        hosts,
+        label: 'Changed',
+        object,
+        text: `${at ? `${at.slice(11, 16)} ` : ''}${object}: ${what}${who ? `, by ${who}` : ''}`,
+        details: diff,
+        strength: podStrengths[tie],
+        subject: 'difference',
+        isChange: false,
+      }),
+    );
+  return { unit: 'the pod', states, leads, relapses: [], recorded: [] };
+}
+
+/** One client of two always has about half of the load, so it takes more to stand out. */
+const heavyPercent = 60;
+/** The mean time of a client's requests, or their sum in a minute, from which it keeps a node busy. */
+const busyMs = 5_000;
+
+function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly Lead[] {
+  const [first, second] = measureClients(glance.readings);
+  if (first === undefined || second === undefined || first.load_pct < heavyPercent) return [];
+  const spentMs = glance.readings
+    .flatMap(({ recent }) => recent?.clients ?? [])
+    .filter(({ key_id, address }) => (key_id ?? address) === first.client)
+    .reduce((sum, { duration_ms }) => sum + duration_ms, 0);
+  if (spentMs < busyMs) return [];
+  const host = nodes.find((node) =>
+    node.host?.network?.interfaces.some(({ address }) => address === first.address),
+  );
+  const origin = host ? `${host.id} (${first.address})` : first.address;
+  const name = first.name === null ? 'A client without a key' : `The key ${first.name}`;
+  return [
+    {
+      hosts: host ? [host.id] : [],
+      label: 'Client',
+      object: first.name ?? first.address,
+      text: `${name} causes ${first.load_pct}% of the load: ${first.requests} requests in a minute, from ${origin}`,
+      details: [],
+      strength: host ? strengths.fitting : strengths.tied,
+      subject: 'client',
+    },
+  ];
+}
+
+function findBusySpace({ spaces }: Surroundings): readonly Lead[] {
+  const [first] = spaces.toSorted((left, right) => right.writes - left.writes);
+  const all = spaces.reduce((sum, { writes }) => sum + writes, 0);
+  if (first === undefined || spaces.length < 2 || first.writes <= all / 2) return [];
+  const text = `The space ${first.id} has had ${first.writes} of all ${all} writes`;
+  return [
+    {
+      hosts: [],
+      label: 'Space',
+      object: first.id,
+      text,
+      details: [],
+      strength: strengths.possible,
+      subject: 'space',
+    },
+  ];
+}
+
+/** A write waits for one sync, so a disk that needs most of the objective is worth a look, also if all are so slow. */
+function findSlowDisks({ nodes }: Facts): readonly Lead[] {
+  const slow = nodes.filter(({ api }) => (api.syncMs ?? 0) >= 1_000 * limits.write);
+  if (slow.length === 0) return [];
+  const times = slow.map(({ api }) => `${Math.round(api.syncMs ?? 0)} ms`);
+  return [
+    {
+      hosts: slow.map(({ id }) => id),
+      label: 'Disk',
+      object: 'the disk',
+      text: `The disk is slow: a sync of the log takes ${joinNames(times)}, and the objective for a write is ${1_000 * limits.write} ms`,
+      details: [],
+      strength: strengths.tied,
+      subject: 'difference',
+    },
+  ];
+}

@@ -1,0 +1,64 @@
+// Trouble that comes and goes. A healthy moment is no all-clear while the trouble is due again. Pure.
+import {
+  type Evidence,
+  type Inspected,
+  isDueAgain,
+  readProperty,
+  reportRelapse,
+} from '../../../../host/index.ts';
+import type { Facts } from '../facts.ts';
+import { duration, type Finding, finding, showLog } from '../findings/finding.ts';
+import { isInMaintenance } from '../findings/situation.ts';
+import { unit } from '../findings/traits.ts';
+
+type Inspections = Inspected['inspections'];
+
+export function findRecurring(
+  facts: Facts,
+  { relapses }: Evidence,
+  inspections: Inspections,
+): readonly Finding[] {
+  const working = facts.nodes.filter((node) => !isInMaintenance(node, facts));
+  const restarted = relapses.filter(({ host }) => working.some(({ id }) => id === host));
+  if (restarted.length > 0) return restarted.map((relapse) => reportRelapse(relapse, unit));
+  // A node that is cut off also takes all others for dead, so the one that most nodes have lost is named.
+  const [worst] = working
+    .map((node) => ({ node, reports: listLosses(node.id, inspections) }))
+    .filter(({ reports }) => reports.length > 0)
+    .toSorted((left, right) => right.reports.length - left.reports.length);
+  const times = worst?.reports[0];
+  if (worst === undefined || times === undefined) return [];
+  const period = duration(1_000 * ((times.at(-1) ?? 0) - (times[0] ?? 0)));
+  return [
+    finding('cause-unknown', 'warning', worst.node, {
+      evidence: [
+        `It is a member at the moment, but it comes and goes: the others have lost it ${times.length} times in ${period}, although it kept running`,
+      ],
+      command: showLog(worst.node),
+      affects: working.filter((node) => node !== worst.node).map(({ id }) => id),
+    }),
+  ];
+}
+
+/** For each node that keeps losing this member, returns the times at which it did since the member's last start. */
+function listLosses(member: string, inspections: Inspections): readonly (readonly number[])[] {
+  const own = inspections.find(({ host }) => host === member);
+  if (own === undefined) return [];
+  const started = Number(readProperty(own.now, 'Started'));
+  return inspections.flatMap(({ now, activity }) => {
+    const times = activity.complaints
+      .filter(({ at, text }) => at > started && reportsDeath(text, member))
+      .map(({ at }) => at);
+    return isDueAgain(times, now.at) ? [times] : [];
+  });
+}
+
+function reportsDeath(line: string, member: string): boolean {
+  try {
+    const event = JSON.parse(line);
+    return event?.message === 'member-changed' && event.member === member && event.state === 'dead';
+  } catch {
+    // The log also has lines of other programs, and long lines are cut.
+    return false;
+  }
+}
