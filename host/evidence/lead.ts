@@ -70,8 +70,8 @@ function isSame(lead: Lead, other: Lead): boolean {
 }
 
 function isRepeat(lead: Lead, stronger: Lead): boolean {
-  return (
-    (stronger.covers ?? []).includes(lead.object) &&
-    lead.hosts.every((host) => stronger.hosts.includes(host))
-  );
+  if (!lead.hosts.every((host) => stronger.hosts.includes(host))) return false;
+  // A file that has changed also differs from those of the peers.
+  if (stronger.isChange) return lead.subject === 'difference' && lead.object === stronger.object;
+  return stronger.covers?.includes(lead.object) ?? false;
 }

@@ -39,8 +39,8 @@ function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
   if (failures.length > 0 && (isSick || failures.length > 1))
     return { kind: 'failing', text: describeFailures(scene, failures) };
   if (!isRunning) {
-    const state = `${readProperty(now, 'ActiveState')} (${readProperty(now, 'SubState')})`;
-    return { kind: 'failing', text: `is ${state}` };
+    const text = `is in the state ${readProperty(now, 'SubState')}`;
+    return { kind: 'failing', text };
   }
   if (starts.length >= restartsMin) {
     const since = formatClock(starts[0] ?? now.at, now.at);

@@ -35,12 +35,12 @@ const patienceFactor = 3;
 export function runSideBySide(): Fleet['run'] {
   const start = performance.now();
   const giveUp = new AbortController();
-  let timer: NodeJS.Timeout | undefined;
   return async (host, command, input) => {
     const ran = await runOverSsh(host, command, input, giveUp.signal);
     const elapsedMs = performance.now() - start;
     const limitMs = Math.max(patienceMs, patienceFactor * elapsedMs);
-    if (ran.code === 0) timer ??= setTimeout(() => giveUp.abort(), limitMs - elapsedMs).unref();
+    // The timer of the fastest answer is the first to end.
+    if (ran.code === 0) setTimeout(() => giveUp.abort(), limitMs - elapsedMs).unref();
     return ran;
   };
 }

@@ -66,7 +66,9 @@ function inspect(
     'part\tend',
   ];
   const text = [...activity, 'observer\tssh.service', 'growth\ttime\t1', `end\t${now}`].join('\n');
-  return { ...parseSurvey(name, lines.join('\n')), activity: parseActivity(text)! };
+  const parsed = parseActivity(text);
+  if (parsed === undefined) throw new Error('The made-up activity is incomplete');
+  return { ...parseSurvey(name, lines.join('\n')), activity: parsed };
 }
 
 /** Hosts are called `db-a`, `db-b` and so on. */

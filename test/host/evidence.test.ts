@@ -16,7 +16,7 @@ describe('the screen', () => {
   test('has the last error and the change of a failing host, and nothing of a healthy one', () => {
     const screen = show({ 'db-a': {}, 'db-b': misconfigured });
     expect(screen).toMatch(
-      /^db-b: db\.service is failed.*\n {2}Last error ┆ cannot create data_root/,
+      /^db-b: db\.service is in the state failed\n {2}Last error ┆ cannot create data_root/,
     );
     expect(screen).toContain('┆ + data_root = "{{ home }}/data"');
     expect(screen).not.toContain('db-a');
