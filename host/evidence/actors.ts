@@ -107,7 +107,7 @@ function describeActor(
     ],
     strength: grades[signs] ?? strengths.direct,
     subject: 'job',
-    covers: [job.name, ...job.files],
+    covers: [job.name, ...job.files, ...(said === undefined ? [] : [said.source])],
   };
 }
 
@@ -119,16 +119,15 @@ export function listEdits({ files }: Job, entries: readonly Entry[]): readonly E
 export function describeEdits(
   { name, files }: Job,
   edits: readonly Entry[],
-  { context }: Scene,
-): readonly string[] {
-  const isNew = ({ findings }: Entry) => !context.before.files.has(findings[0].object);
+  { records }: Scene): readonly string[] {
+  const isNew = ({ findings }: Entry) => records.some((record) => !record.files.has(findings[0].object));
   const created = edits.filter(isNew).map(({ findings }) => findings[0].object);
   const changed = edits.filter((entry) => !isNew(entry)).map(showChange);
   const others = created.filter((path) => path !== files[0] && path !== name).map(quoteBytes);
   const what = created.includes(files[0] ?? '') ? ['the job', ...others] : others;
   return [
     ...changed.map(({ object, diff }) => `${object} has changed: ${diff.join('  ')}`),
-    ...(what.length === 0 ? [] : [`New since the service last started well: ${what.join(', ')}`]),
+    ...(what.length === 0 ? [] : [`Recently added: ${what.join(', ')}`]),
   ];
 }
 

@@ -18,13 +18,25 @@ export function listChangeLeads(
   return (
     entries
       // That only the sick hosts have a change does not connect it to the service.
-      .filter(({ score, findings }) => Math.min(score, findings[0].score) >= strengths.faint)
+      .filter(({ score, findings }) => Math.min(score, findings[0].score) >= strengths.faint || isOtherUnit(findings[0]))
       .flatMap((entry) => {
         const [change] = entry.findings;
         const scene = scenes.find(({ host }) => host === change.host);
         return scene === undefined ? [] : [describeEntry(entry, scene)];
       })
   );
+}
+
+/** Units are seldom added or stopped, and a new one can take anything from its neighbors without naming them. */
+function isOtherUnit({ subject, unit, path }: TracedChange): boolean {
+  return subject === 'other-unit' && unit !== undefined && path === undefined;
+}
+
+function rateEntry({ findings: [change], score }: Entry, { ownUnit }: Scene): number {
+  if (isOtherUnit(change)) return Math.max(score, strengths.possible);
+  // The heading already has the state of the service, so this only adds something if it says who has changed it.
+  const isBareState = change.unit === ownUnit && change.diff.length === 0 && change.who === undefined;
+  return isBareState ? Math.min(score, strengths.possible) : score;
 }
 
 function describeEntry(entry: Entry, scene: Scene): Lead {
@@ -46,7 +58,7 @@ function describeEntry(entry: Entry, scene: Scene): Lead {
     object: name,
     text: `${time}${name}: ${what}${notes.join('')}`,
     details: putNewFirst(change.subject === 'other-file' ? diff.filter(isReadable) : diff),
-    strength: entry.score,
+    strength: rateEntry(entry, scene),
     subject: change.subject,
     isChange: true,
     isNamedInError: change.isNamedInError,

@@ -105,7 +105,7 @@ function pointsElsewhere(
 
 /** Turns a finding that does not explain the evidence into a lead. Its code loses its hyphens, so no script finds it. */
 function demoteFinding({ code, node, evidence }: Finding<string>): Lead {
-  const [first = '', ...details] = evidence.map(quoteText);
+  const [first = '', ...details] = evidence.slice(0, 2).map(quoteText);
   return {
     hosts: node === null ? [] : [node],
     label: 'Symptom',

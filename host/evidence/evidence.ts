@@ -1,6 +1,7 @@
 // From the inspections of some hosts to the state of the service on each, and the leads that an operator should see. Pure.
 import type { Subject } from '../compare/context.ts';
 import { rankChanges } from '../compare/rank.ts';
+import { readProperty } from '../model/snapshot.ts';
 import { listActorLeads } from './actors.ts';
 import { listChangeLeads } from './changes.ts';
 import { listFileLeads } from './files.ts';
@@ -29,10 +30,10 @@ export function gatherEvidence(subject: Subject, inspections: readonly Inspectio
   const entries = rankChanges(subject, inspections);
   const described = scenes.map((scene) => ({ scene, state: describeState(scene) }));
   const states = described.map(({ state }) => state);
-  const absent = subject.hosts.filter((host) => {
-    const kind = states.find((state) => state.host === host)?.kind ?? 'absent';
-    return kind !== 'well' && kind !== 'unwell';
-  });
+  const uptimes = new Map(subject.hosts.map((host) => [host, Infinity]));
+  for (const { scene, state } of described)
+    if (state.kind !== 'failing' && readProperty(scene.now, 'ActiveState') === 'active')
+      uptimes.set(scene.host, Number(readProperty(scene.now, 'Started')));
   const leads = [...listChangeLeads(entries, scenes)];
   for (const { scene, state } of described) {
     leads.push(
@@ -40,7 +41,7 @@ export function gatherEvidence(subject: Subject, inspections: readonly Inspectio
       ...listLoadLeads(scene),
       ...listTrafficLeads(scene, scenes, entries),
       ...listSpaceLeads(scene, scenes),
-      ...listLogLeads(scene, state, absent),
+      ...listLogLeads(scene, state, uptimes),
       ...listFileLeads(scene, state, scenes),
     );
   }

@@ -82,18 +82,13 @@ function findStrays({ host, now, records, context }: Scene): readonly Lead[] {
   });
 }
 
-/** The service's settings by name, without the host's own name and addresses. */
-function readSettings({
-  host,
-  now,
-  addresses,
-  context,
-}: Scene): ReadonlyMap<string, { path: string; line: string; value: string }> {
+/** The service's settings by name, without the host's own name and addresses. Limits in units differ with the hardware. */
+function readSettings({ host, now, addresses, context }: Scene): ReadonlyMap<string, { path: string; line: string; value: string }> {
   const ownNames = [host, ...listFacts(now, 'hostname'), ...addresses];
   const entries = context.config
-    .filter((path) => !isSecretPath(path))
+    .filter((path) => !isSecretPath(path) && !path.includes('/systemd/'))
     .flatMap((path) =>
-      parseStatements(now.files.get(path)?.text ?? '', !path.includes('/systemd/'))
+      parseStatements(now.files.get(path)?.text ?? '', true)
         .filter(({ kind }) => kind === 'setting')
         .map((statement) => {
           const value = ownNames.reduce((rest, name) => rest.replaceAll(name, ''), statement.value);
@@ -120,6 +115,7 @@ function findOddSettings(scene: Scene, scenes: readonly Scene[]): readonly Lead[
     hosts: [scene.host],
     label: 'Differs',
     object: path,
+    identity: `${path} on ${scene.host}`,
     text: quoteBytes(
       `${path}, unlike on ${joinNames(peers.map(({ host }) => host))}: ${all.map(([, { line }]) => maskLine(line)).join('; ')}`,
     ),

@@ -2,7 +2,7 @@
 import { formatSize } from '../findings/format.ts';
 import { groupBy } from '../model/change.ts';
 import { listFacts, readProperty } from '../model/snapshot.ts';
-import { describeRunner, findRunner } from './jobs.ts';
+import { describeJob, describeRunner, findRunner } from './jobs.ts';
 import { type Lead, strengths } from './lead.ts';
 import { isOtherUnit, type Scene } from './scene.ts';
 
@@ -72,7 +72,7 @@ const resources: readonly Resource[] = [
 ];
 
 export function listLoadLeads(scene: Scene): readonly Lead[] {
-  return [...findHeavyUnits(scene), ...findFullTables(scene), ...findRestraints(scene)];
+  return [...findHeavyUnits(scene), ...findStrayTraffic(scene), ...findFullTables(scene), ...findRestraints(scene)];
 }
 
 function findHeavyUnits(scene: Scene): readonly Lead[] {
@@ -105,6 +105,35 @@ function findHeavyUnits(scene: Scene): readonly Lead[] {
         },
       ];
     });
+}
+
+/** What a link sends beyond the TCP connections of all units. Below this, it may be headers and our own answer. */
+const strayBytesMin = 200_000;
+
+/** The kernel does not count UDP by sender, so only the units that have started lately can be named. */
+function findStrayTraffic(scene: Scene): readonly Lead[] {
+  const { now, records, activity, jobs } = scene;
+  const rates = Object.entries(activity.rates);
+  const counted = rates.filter(([name]) => name.startsWith('uploaded:')).reduce((sum, [, rate]) => sum + rate, 0);
+  const [name = '', sent = 0] =
+    rates.filter(([one]) => one.startsWith('sent:') && one !== 'sent:lo').toSorted((left, right) => right[1] - left[1])[0] ?? [];
+  if (sent < Math.max(strayBytesMin, 5 * counted)) return [];
+  const device = name.slice('sent:'.length);
+  const isKnown = (unit: string) => records.some((record) => listFacts(record, 'unit').includes(`${unit} running`));
+  const started = jobs.filter((job) => job.processes.length > 0 && job.name.endsWith('.service') && records.length > 0 && !isKnown(job.name));
+  const isNarrow = listFacts(now, 'shaping').some((line) => line.startsWith(`${device} `) && / rate /.test(line));
+  return [
+    {
+      hosts: [scene.host],
+      label: 'Load',
+      object: started[0]?.name ?? `the traffic on ${device}`,
+      text: `${device} sends ${formatSize(sent)} a second, of which the service has ${formatSize(readRate(scene, `uploaded:${scene.ownUnit}`))}`,
+      details: started.map((job) => `Started lately: ${describeJob(job)}`),
+      strength: isNarrow ? strengths.direct : strengths.possible,
+      subject: 'load',
+      covers: started.map((job) => job.name),
+    },
+  ];
 }
 
 /** A table that is this full refuses some requests already. */

@@ -15,14 +15,14 @@ const recentSeconds = 15 * 60;
 /** Two things that systemd does within this time are probably one order. */
 const sameMomentSeconds = 1;
 
-/** `absent` are the hosts on which the service is known to be down. */
+/** For each host, the time since which the service has been running there. It is infinite if the service is down. */
+export type Uptimes = ReadonlyMap<string, number>;
+
 export function listLogLeads(
   scene: Scene,
-  state: HostState,
-  absent: readonly string[],
-): readonly Lead[] {
+  state: HostState, uptimes: Uptimes): readonly Lead[] {
   return [
-    ...findComplaints(scene, state, absent),
+    ...findComplaints(scene, state, uptimes),
     ...findRemarks(scene),
     ...findFailedUnits(scene),
     ...findDependencies(scene),
@@ -36,19 +36,21 @@ function generalize(text: string, { context }: Scene): string {
 }
 
 const complaintsMax = 2;
+/** A service may need this long from its start until it answers. */
+const startSeconds = 5;
 
 function findComplaints(
   scene: Scene,
-  { lastError }: HostState,
-  absent: readonly string[],
-): readonly Lead[] {
+  { lastError }: HostState, uptimes: Uptimes): readonly Lead[] {
   const started = Number(readProperty(scene.now, 'Started'));
+  // A complaint about a peer that was down at the time is a consequence.
+  const isAboutAbsentPeer = (at: number, text: string) =>
+    [...uptimes].some(([host, since]) => host !== scene.host && at < since + startSeconds && mentions(text, host));
   const lines = scene.activity.complaints
     // The last error stands for all that a service said before it ended.
     .filter(({ at }) => lastError === undefined && at >= started - 1)
     .filter(({ text }) => !/level"?[:=] ?"?(?:info|debug)/i.test(text))
-    // A complaint about a peer that is down is a consequence.
-    .filter(({ text }) => !absent.some((host) => host !== scene.host && mentions(text, host)))
+    .filter(({ at, text }) => !isAboutAbsentPeer(at, text))
     .map(({ at, text }) => ({ at, text: quoteLog(text) }));
   return [...groupBy(lines, ({ text }) => generalize(text, scene))]
     .slice(-complaintsMax)

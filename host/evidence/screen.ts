@@ -63,7 +63,7 @@ export function describeBestLead({ leads, states }: Evidence): string {
   const failing = states.filter(({ lastError }) => lastError !== undefined).map(({ host }) => host);
   if (failing.length > 0 && (best?.strength ?? 0) < strengths.tied)
     return `No tested fix matches. The best lead is the last error on ${joinNames(failing)}.`;
-  if (best === undefined) return 'No tested fix matches, and nothing on the hosts stands out.';
+  if (best === undefined) return 'No tested fix matches, and the hosts show no cause.';
   const place = best.hosts.length === 0 ? '' : ` on ${joinNames(best.hosts.toSorted())}`;
   return `No tested fix matches. The best lead is ${quoteMark} ${best.object}${place}`;
 }

@@ -2,11 +2,12 @@
 import { posix } from 'node:path';
 import { isBelow } from '../compare/context.ts';
 import { findPaths } from '../compare/guards.ts';
+import { keyOf, parseStatements } from '../compare/statements.ts';
 import { formatSize } from '../findings/format.ts';
 import type { Folder, VolumeUse } from '../model/activity.ts';
 import { mentions } from '../model/change.ts';
 import { largestOf, shortShare } from '../model/disk-usage.ts';
-import { quoteText } from '../model/mask.ts';
+import { maskLine, quoteBytes, quoteText } from '../model/mask.ts';
 import { describeRuns } from './actors.ts';
 import { describeJob, describeRunner } from './jobs.ts';
 import { type Lead, strengths } from './lead.ts';
@@ -31,9 +32,8 @@ export function listSpaceLeads(scene: Scene, scenes: readonly Scene[]): readonly
         describeFolder(folder, volume, scene, scenes),
       ),
     ];
-    return leads.map(
-      (lead): Lead => ({ ...lead, hosts: [scene.host], strength, subject: 'space' }),
-    );
+    // The first one takes the most room.
+    return leads.map((lead, index): Lead => ({ ...lead, hosts: [scene.host], strength: index === 0 ? strength : strength - 25, subject: 'space' }));
   });
 }
 
@@ -97,16 +97,29 @@ function describeFolder(
     label: 'Disk',
     object: quoteText(path),
     text: quoteText(
-      `${volume.mountPoint} is ${percent}% full. ${path} has ${formatSize(bytes)} in ${files} files; ${growth}`,
+      `${volume.mountPoint} is ${percent}% full. ${path} has ${formatSize(bytes)} in ${files === 1 ? 'one file' : `${files} files`}; ${growth}`,
     ),
     details: [
       ...holders.map((holder) => `Open in ${holder}`),
       ...listProducers(folder, scene, scenes),
+      ...listSettings(folder, scene),
       quoteText(
         `The largest is ${largest.path} (${formatSize(largest.bytes)}, owner ${largest.user})`,
       ),
     ],
   };
+}
+
+/** The settings that are named after a folder of the service, as `wal_archive_keep` is after `wal-archive`. */
+function listSettings({ path }: Folder, { context, now }: Scene): readonly string[] {
+  if (!context.data.some((data) => data !== path && isBelow(path, data))) return [];
+  const simplify = (name: string) => name.toLowerCase().replace(/[^a-z]|s$/g, '');
+  const word = simplify(posix.basename(path));
+  const lines = context.config
+    .flatMap((file) => parseStatements(now.files.get(file)?.text ?? '', true))
+    .filter((statement) => statement.kind === 'setting' && simplify(keyOf(statement)).includes(word))
+    .map(({ name, value }) => maskLine(`${name} = ${value}`));
+  return word === '' || lines.length === 0 ? [] : [quoteBytes(`Its settings: ${lines.join('; ')}`)];
 }
 
 /**

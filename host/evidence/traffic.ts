@@ -43,8 +43,10 @@ function describeHolder({ jobs, activity }: Scene, { unit, program }: Connection
 function findPortHolders(scene: Scene): readonly Lead[] {
   if (!scene.isSick) return [];
   const { connections } = scene.activity;
+  // Without a record, only the error says which port the service wants.
+  const refusals = scene.context.error.split('\n').filter((line) => /in use|EADDRINUSE/i.test(line));
   const isWanted = (port: number) =>
-    scene.ports.includes(port) || scene.context.error.includes(`:${port}`);
+    scene.ports.includes(port) || refusals.some((line) => new RegExp(`(?::|port )${port}\\b(?![:.]\\d)`).test(line));
   return connections
     .filter(
       ({ state, port, unit }) => state === 'LISTEN' && isWanted(port) && unit !== scene.ownUnit,
@@ -113,10 +115,9 @@ function findCrowdingClients(scene: Scene, scenes: readonly Scene[]): readonly L
         all.filter(({ state }) => state !== 'TIME-WAIT'),
         'count',
       );
-      if (open < manyConnections) return [];
-      const name = nameAddress(address, scenes);
-      const client = name === address ? address : `${name} (${address})`;
-      const text = `${client} has ${open} connections to the service`;
+      // On an inspected host, the program is known, and gets a lead of its own.
+    if (open < manyConnections || nameAddress(address, scenes) !== address) return [];
+    const text = `${address} has ${open} connections to the service`;
       return [
         {
           hosts: [scene.host],

@@ -43,7 +43,9 @@ function checkState(host: UnitView, service: Service): readonly Finding[] {
 
 function findLastFailure(host: UnitView, service: Service): Exit | undefined {
   const crashes = service.exits.filter(({ crashed }) => crashed);
-  const isRelapsing = crashes.length >= 2 && (service.upMs ?? recoveredMs) < recoveredMs;
+  // What systemd has ended because of a limit or a watchdog, it will end again.
+  const isDoomed = /^(?:timeout|watchdog|oom-kill)$/.test(crashes.at(-1)?.result ?? '');
+  const isRelapsing = (crashes.length >= 2 || isDoomed) && (service.upMs ?? recoveredMs) < recoveredMs;
   return findCurrentFailure(host) ?? (isRelapsing ? crashes.at(-1) : undefined);
 }
 

@@ -27,7 +27,7 @@ const lowLevel = /level"?[:=] ?"?(?:info|debug)/i;
 const sudoCall = /^([\w.@-]+) :.*?COMMAND=\S*\/([\w.-]+)/;
 // COMMAND=/usr/bin/cat /etc/db.conf, or: COMMAND=/usr/bin/systemctl status db
 const readingCall =
-  /COMMAND=\S*\/(?:cat|test|ls|grep|stat|true|readlink|journalctl)\b| (?:show|status|list|is-\w+)\b/;
+  /COMMAND=\S*\/(?:cat|test|ls|grep|stat|true|readlink|journalctl|d[fu]|ps|ss|tail|head)\b| (?:show|status|list|is-\w+)\b/;
 // COMMAND=/usr/bin/systemctl stop db
 const unitCall = /COMMAND=\S*(?:systemctl|systemd-run|service) /;
 

@@ -1,5 +1,6 @@
 // Makes saved facts small enough to commit. It drops what a host has in all of its states and no rule reads.
 import type { Inspected } from '../../host/index.ts';
+import type { Facts } from '../../ops/commands/doctor/facts.ts';
 import { formatSavedFacts, parseSavedFacts } from '../../ops/commands/doctor/saved-facts.ts';
 import { maskSettingLine } from '../../runner/mask/secrets.ts';
 
@@ -20,12 +21,23 @@ export function pruneFacts(text: string): string {
   const hasRecords = hosts.inspections.every(({ records }) => records.length > 0);
   const inspections = hosts.inspections.map((one) => pruneInspection(one, hasRecords));
   const surroundings = { ...saved.surroundings, hosts: { ...hosts, inspections } };
-  return formatSavedFacts({ ...saved, surroundings }, maskPasswordOption);
+  const looks = saved.looks.map((look) => ({ ...look, facts: pruneLogs(look.facts) }));
+  return formatSavedFacts({ ...saved, looks, surroundings }, maskPasswordOption);
 }
 
 /** Other programs' command lines are never printed, but they are saved, and may have a form such as `-pSECRET`. */
 function maskPasswordOption(text: string): string {
   return text.replace(/^.* -p[^\s-].*$/gm, maskSettingLine);
+}
+
+/** A node logs each write of a client. Only the last lines of a log are ever read whatever they say. */
+function dropAuditLines(lines: readonly string[]): readonly string[] {
+  return lines.filter((line, index) => index >= lines.length - 10 || !line.includes('"message":"audit"'));
+}
+
+function pruneLogs(facts: Facts): Facts {
+  const nodes = facts.nodes.map((node) => ({ ...node, host: node.host && { ...node.host, log: dropAuditLines(node.host.log) } }));
+  return { ...facts, nodes };
 }
 
 function pruneInspection(inspection: Inspection, hasRecords: boolean): Inspection {
@@ -49,6 +61,7 @@ function pruneInspection(inspection: Inspection, hasRecords: boolean): Inspectio
   const prune = (state: Snapshot): Snapshot => {
     const facts = new Map(state.facts);
     for (const kind of parsedKinds) facts.delete(kind);
+    facts.set('log', dropAuditLines(facts.get('log') ?? []));
     for (const kind of hasRecords ? comparedKinds : []) {
       const everywhere = states.map((other) => new Set(other.facts.get(kind)));
       facts.set(

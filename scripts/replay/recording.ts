@@ -1,7 +1,7 @@
 // The recording of one incident: what the first command of its page collected and printed in a run on machines.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import * as z from 'zod';
 
 const recordingSchema = z.object({
@@ -32,8 +32,11 @@ export function readRecording(scenario: string): Recording {
   return recordingSchema.parse(JSON.parse(text));
 }
 
+/** The highest quality saves a tenth of the size, and takes seconds for each recording. */
+const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
+
 export function writeRecording(scenario: string, recording: Recording): void {
   const path = locateRecording(scenario);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, brotliCompressSync(JSON.stringify(recording)));
+  writeFileSync(path, brotliCompressSync(JSON.stringify(recording), { params }));
 }

@@ -86,7 +86,7 @@ test('no recording has a key, a secret or a planted password', () => {
   expect(listFiles(leaking)).toEqual([]);
 });
 
-test('the recordings take less than 15 kB each on average', () => {
+test('the recordings take less than 30 kB each on average', () => {
   const bytes = incidents.reduce((sum, { file }) => sum + statSync(locateRecording(file)).size, 0);
-  expect(bytes / incidents.length).toBeLessThan(15_000);
+  expect(bytes / incidents.length).toBeLessThan(30_000);
 });

@@ -8,6 +8,7 @@ import { type AlertState, completeGlance, findAlertSymptoms } from './evidence/o
 import { premises } from './evidence/premises.ts';
 import { findRecurring } from './evidence/recurring.ts';
 import type { Facts, Unchecked } from './facts.ts';
+import type { Finding } from './findings/finding.ts';
 import type { Surroundings } from './inspect.ts';
 import { type Clock, lookUntilSure } from './look.ts';
 import type { Diagnosis, LookOrder, Question } from './next-look.ts';
@@ -71,14 +72,17 @@ export async function examineCluster(
   const recurring = isClear(looked)
     ? findRecurring(facts, evidence, surroundings.hosts.inspections)
     : [];
-  // A symptom without a cause is an effect of the trouble that comes and goes.
-  const others = weighed.findings.filter(
-    ({ code }) => recurring.length === 0 || code !== 'cause-unknown',
-  );
-  const findings = [...recurring, ...others];
+  const findings = addRecurring(weighed.findings, recurring);
   if (alert !== undefined && reportOf(facts, findings, only).ok)
     findings.push(...explainAlert(alert, facts));
   return { facts, findings, evidence, glance, alert, report: reportOf(facts, findings, only) };
+}
+
+/** Of two findings without a cause, the measured one says more. A known cause also explains what was measured. */
+function addRecurring(findings: readonly Finding[], recurring: readonly Finding[]): Finding[] {
+  const isOpen = ({ code }: Finding) => code === 'cause-unknown';
+  if (findings.some(isOpen) && recurring.every(isOpen)) return [...findings];
+  return [...recurring, ...findings.filter((one) => !isOpen(one))];
 }
 
 async function judgeAlert(name: string, glance: Look, source: Source): Promise<AlertState> {

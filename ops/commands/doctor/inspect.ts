@@ -3,7 +3,7 @@ import type { ResponseOf } from '../../../cluster/contract.ts';
 import { type Inspected, inspectHosts } from '../../../host/index.ts';
 import { type Look, takeLook } from '../../checks/condition/look.ts';
 import type { PodChanges } from '../../checks/pods/changes/report.ts';
-import { describeReason } from '../../cli/failure.ts';
+import { describeReason, Failure } from '../../cli/failure.ts';
 import type { Connection } from '../../client/connection.ts';
 import { getText } from '../../client/node-api.ts';
 import { reachRecorders } from '../../client/recorder.ts';
@@ -12,8 +12,8 @@ import type { Facts, NodeFacts } from './facts.ts';
 export type Surroundings = {
   /** The metrics and the recent clients of the nodes that answer. */
   readonly glance: Look;
-  /** How many writes each space has had. It is asked only if a volume is short of room. */
-  readonly spaces: readonly { readonly id: string; readonly writes: number }[];
+  /** The settings that an operator can change through the API, as they are in effect. Absent if no node has said. */
+  readonly replication?: Readonly<Record<string, string | number>>;
   /** Each host is called by the id of its node. */
   readonly hosts: Inspected;
   /** On Kubernetes, the changes of the StatefulSet, or why they could not be read. */
@@ -22,18 +22,31 @@ export type Surroundings = {
 
 /** These hosts have just answered, so this only limits one that is very busy. */
 const inspectionMs = 30_000;
-const spacesMs = 3_000;
+const configMs = 3_000;
 
 export async function inspectCluster(facts: Facts, connection: Connection): Promise<Surroundings> {
   const answering = facts.nodes.filter(({ api }) => api.health !== null);
   const targets = answering.map(({ id, url }) => ({ node: id, url }));
-  const [glance, spaces, hosts, pods] = await Promise.all([
+  const [glance, replication, hosts, pods] = await Promise.all([
     takeLook(targets, () => []),
-    countWrites(answering),
+    askReplication(answering),
     inspectNodeHosts(facts.nodes, connection),
     inspectPods(connection),
   ]);
-  return { glance, spaces, hosts, ...(pods && { pods }) };
+  return { glance, hosts, ...(replication && { replication }), ...(pods && { pods }) };
+}
+
+/** This only adds a lead, and the node has just answered the same request, so a failure leaves the lead out. */
+async function askReplication(nodes: readonly NodeFacts[]): Promise<Surroundings['replication']> {
+  const asked = nodes.find(({ api }) => api.configuration !== null && api.partition?.majority);
+  if (asked === undefined) return undefined;
+  try {
+    const config: ResponseOf<'getConfig'> = JSON.parse(await getText(asked.url, '/api/v1/cluster/config', configMs));
+    return config.replication;
+  } catch (error) {
+    if (error instanceof Failure) return undefined;
+    throw error;
+  }
 }
 
 function inspectNodeHosts(nodes: readonly NodeFacts[], connection: Connection): Promise<Inspected> {
@@ -53,21 +66,5 @@ async function inspectPods({ statefulSet }: Connection): Promise<Surroundings['p
     return (await listPodChanges(statefulSet, undefined)).json;
   } catch (error) {
     return describeReason(error);
-  }
-}
-
-/** The count only adds a lead, so a node that does not answer in time leaves it out. */
-async function countWrites(nodes: readonly NodeFacts[]): Promise<Surroundings['spaces']> {
-  const asked = nodes.find(({ api }) => api.partition?.majority);
-  const isShort = nodes.some(({ host }) => (host?.volume?.largest.length ?? 0) > 0);
-  if (asked === undefined || !isShort) return [];
-  try {
-    const text = await getText(asked.url, '/api/v1/cluster/spaces', spacesMs);
-    const { spaces }: ResponseOf<'getSpaces'> = JSON.parse(text);
-    return spaces.map(({ id, last_sequence }) => ({ id, writes: last_sequence ?? 0 }));
-  } catch (error) {
-    // This throws again unless the error is an expected one.
-    describeReason(error);
-    return [];
   }
 }

@@ -76,12 +76,16 @@ function isChecksum(key: string, value: string): boolean {
  */
 export function formatSavedFacts(saved: SavedFacts, maskMore = (text: string) => text): string {
   const numbers = new Map<string, number>();
+  const toNumbered = (checksum: string): string => {
+    if (!numbers.has(checksum)) numbers.set(checksum, numbers.size + 1);
+    return `checksum-${numbers.get(checksum)}`;
+  };
   return JSON.stringify(saved, (key, value: unknown) => {
     if (value instanceof Map) return { [mapKey]: Object.fromEntries(value) };
-    if (typeof value !== 'string' || !isChecksum(key, value))
-      return hideSecrets(key, typeof value === 'string' ? maskMore(value) : value);
-    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
-    return `checksum-${numbers.get(value)}`;
+    if (typeof value !== 'string') return value;
+    if (isChecksum(key, value)) return toNumbered(value);
+    // systemd's id of a run is only compared too.
+    return hideSecrets(key, maskMore(value.replace(/(?<=^InvocationID=).+/, toNumbered)));
   });
 }
 

@@ -8,7 +8,8 @@ import {
   strengths,
 } from '../../../../host/index.ts';
 import { measureClients } from '../../../checks/comparison/figures.ts';
-import { limits } from '../../../checks/condition/symptom.ts';
+import { listLabel, sumMetric, sumUp } from '../../../checks/condition/metrics.ts';
+import { limits, toWord } from '../../../checks/condition/symptom.ts';
 import type { PodChanges } from '../../../checks/pods/changes/report.ts';
 import { recordedService } from '../../../client/recorder.ts';
 import type { Facts } from '../facts.ts';
@@ -19,10 +20,11 @@ export function gatherClusterEvidence(facts: Facts, surroundings: Surroundings):
   const subject = { unit: recordedService.unit, hosts: facts.nodes.map(({ id }) => id) };
   const found =
     typeof pods === 'object' ? readPodChanges(pods) : gatherEvidence(subject, hosts.inspections);
+  const isShort = found.leads.some(({ subject }) => subject === 'space');
   const own = [
     ...findHeavyClient(facts, surroundings),
-    ...findBusySpace(surroundings),
-    ...findSlowDisks(facts),
+    ...(isShort ? findGrowingSpace(surroundings) : []),
+    ...findSlowDisks(facts), ...findOverrides(facts, surroundings),
   ];
   return { ...found, leads: rankLeads([...found.leads, ...own]) };
 }
@@ -89,22 +91,31 @@ function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly L
   ];
 }
 
-function findBusySpace({ spaces }: Surroundings): readonly Lead[] {
-  const [first] = spaces.toSorted((left, right) => right.writes - left.writes);
-  const all = spaces.reduce((sum, { writes }) => sum + writes, 0);
-  if (first === undefined || spaces.length < 2 || first.writes <= all / 2) return [];
-  const text = `The space ${first.id} has had ${first.writes} of all ${all} writes`;
-  return [
-    {
-      hosts: [],
-      label: 'Space',
-      object: first.id,
-      text,
-      details: [],
-      strength: strengths.possible,
-      subject: 'space',
-    },
-  ];
+/** All spaces share one log, so only the bytes that their primaries have sent say which of them fills it. */
+function findGrowingSpace({ glance }: Surroundings): readonly Lead[] {
+  const metric = 'engram_replication_bytes_total';
+  const names = glance.readings.flatMap(({ metrics }) => listLabel(metrics, metric, 'space'));
+  const spaces = [...new Set(names)].map((space) => ({
+    space,
+    bytes: sumUp(glance.readings.map(({ metrics }) => sumMetric(metrics, metric, { direction: 'sent', space }))),
+  }));
+  const [first] = spaces.toSorted((left, right) => right.bytes - left.bytes);
+  const share = (first?.bytes ?? 0) / sumUp(spaces.map(({ bytes }) => bytes));
+  if (first === undefined || !(share > 0.5)) return [];
+  const object = toWord(first.space);
+  const text = `The space ${object} has had ${Math.round(100 * share)}% of the bytes written since the nodes started`;
+  return [{ hosts: [], label: 'Space', object, text, details: [], strength: strengths.tied, subject: 'space' }];
+}
+
+/** A setting that was changed through the API is in no file, so no host shows the change. */
+function findOverrides({ nodes }: Facts, { replication = {} }: Surroundings): readonly Lead[] {
+  return Object.entries(replication).flatMap(([name, value]): readonly Lead[] => {
+    const object = `cluster.replication.${name}`;
+    const inFiles = [...new Set(nodes.flatMap(({ api }) => api.configuration?.[object] ?? []))];
+    if (inFiles.length === 0 || inFiles.includes(String(value))) return [];
+    const text = `${object} was set to ${toWord(String(value))} through the API; the files say ${joinNames(inFiles.map(toWord))}`;
+    return [{ hosts: [], label: 'Changed', object, text, details: [], strength: strengths.possible + 5, subject: 'settings', isChange: true }];
+  });
 }
 
 /** A write waits for one sync, so a disk that needs most of the objective is worth a look, also if all are so slow. */
