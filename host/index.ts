@@ -57,7 +57,12 @@ export {
   unsetKey,
 } from './edit/toml.ts';
 export { type HostFile, type Login, readFile, replaceFile } from './edit/transfer.ts';
-export { hostPremises, outsideTheHosts, type Premise, weighFindings } from './evidence/doubts.ts';
+export {
+  findHostPremise,
+  outsideTheHosts,
+  type Premise,
+  weighFindings,
+} from './evidence/doubts.ts';
 export { type Evidence, gatherEvidence } from './evidence/evidence.ts';
 export { type Lead, rankLeads, strengths } from './evidence/lead.ts';
 export { isDueAgain, reportRelapse } from './evidence/relapse.ts';

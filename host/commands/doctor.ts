@@ -1,6 +1,6 @@
 // `runbook-doctor`: the evidence and the findings for any systemd service.
 import { examineUnit, type UnitExamination } from '../collect/examine.ts';
-import { hostPremises, weighFindings } from '../evidence/doubts.ts';
+import { findHostPremise, weighFindings } from '../evidence/doubts.ts';
 import { type Evidence, gatherEvidence } from '../evidence/evidence.ts';
 import { strengths } from '../evidence/lead.ts';
 import { reportRelapse } from '../evidence/relapse.ts';
@@ -38,7 +38,7 @@ export async function examineService(fleet: Fleet, inspect: Fleet['run']): Promi
   const { findings, evidence } = weighFindings(
     examined.findings,
     gatherEvidence(fleet, inspections),
-    hostPremises,
+    findHostPremise,
   );
   const problems = findings.filter(({ severity }) => severity !== 'notice');
   const relapses = evidence.relapses.filter(

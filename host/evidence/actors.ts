@@ -1,10 +1,11 @@
 // Leads from other programs that act on the service: they signal it, write its files, or change the network.
 import { showChange } from '../commands/report.ts';
-import { isBelow } from '../compare/context.ts';
+import { isBelow, listCodeLines } from '../compare/context.ts';
 import { findPaths } from '../compare/guards.ts';
 import type { Entry } from '../compare/rank.ts';
-import { mentions } from '../model/change.ts';
-import { quoteBytes, quoteText } from '../model/mask.ts';
+import { mentions, subtract } from '../model/change.ts';
+import { maskForeignLine, quoteBytes, quoteText } from '../model/mask.ts';
+import { readProperty } from '../model/snapshot.ts';
 import { describeJob, type Job } from './jobs.ts';
 import { type Lead, strengths } from './lead.ts';
 import type { Scene } from './scene.ts';
@@ -25,7 +26,11 @@ const networking =
   /\b(?:ip (?:-\S+ )*(?:r|a|l|n|x)\w* (?:\w+ )?(?:add|del|replace|set|flush)|ip6?tables|ipset|nft|ufw|conntrack|tc (?:qdisc|class)|ss -K)\b/;
 const networkSubjects: readonly string[] = ['route', 'interface', 'shaping', 'firewall'];
 
-export function listActorLeads(scene: Scene, entries: readonly Entry[]): readonly Lead[] {
+export function listActorLeads(
+  scene: Scene,
+  entries: readonly Entry[],
+  scenes: readonly Scene[],
+): readonly Lead[] {
   const own = entries.filter(({ findings }) => findings.some(({ host }) => host === scene.host));
   return scene.jobs.flatMap((job) => {
     const acts = [
@@ -33,7 +38,8 @@ export function listActorLeads(scene: Scene, entries: readonly Entry[]): readonl
       ...findWrites(job, scene, own),
       ...findNetworking(job, own),
     ];
-    return acts.length === 0 ? [] : [describeActor(job, acts, scene, own)];
+    if (acts.length === 0) return [];
+    return [addDifferences(describeActor(job, acts, scene, own), job, scene, scenes)];
   });
 }
 
@@ -46,7 +52,7 @@ export function isSignalling({ code }: Job, { context: { unit } }: Scene): boole
 
 function findSignal(job: Job, scene: Scene): readonly Act[] {
   if (!isSignalling(job, scene)) return [];
-  const isSeen = listEnds(scene).length > 0 || scene.isSick;
+  const isSeen = listEnds(scene).length > 0 || readProperty(scene.now, 'SubState') !== 'running';
   return [{ text: 'stops or signals the service', isSeen }];
 }
 
@@ -111,6 +117,31 @@ function describeActor(
   };
 }
 
+/** The same job often runs on all hosts. Where its files differ, the host with the newer ones has changed. */
+function addDifferences(lead: Lead, { files }: Job, scene: Scene, scenes: readonly Scene[]): Lead {
+  const differences = files.flatMap((path) => {
+    const own = scene.activity.scripts[path];
+    const older = scenes.flatMap(({ host, activity }) => {
+      const theirs = activity.scripts[path];
+      if (own === undefined || theirs === undefined || theirs.modifiedAt >= own.modifiedAt)
+        return [];
+      const lines = listCodeLines(subtract(own.lines, theirs.lines).join('\n'));
+      return lines.length === 0 ? [] : [{ host, lines }];
+    });
+    return older.slice(0, 1).map(({ host, lines }) => {
+      const shown = lines.map((line) => maskForeignLine(line, scene.context.unit));
+      return quoteText(`${path} is newer than on ${host}, and differs in: ${shown.join('; ')}`);
+    });
+  });
+  if (differences.length === 0) return lead;
+  return {
+    ...lead,
+    identity: `${lead.object}, changed`,
+    details: [...differences, ...lead.details],
+    strength: lead.strength + 5,
+  };
+}
+
 export function listEdits({ files }: Job, entries: readonly Entry[]): readonly Entry[] {
   return entries.filter(({ findings }) => files.includes(findings[0].object));
 }
@@ -119,8 +150,10 @@ export function listEdits({ files }: Job, entries: readonly Entry[]): readonly E
 export function describeEdits(
   { name, files }: Job,
   edits: readonly Entry[],
-  { records }: Scene): readonly string[] {
-  const isNew = ({ findings }: Entry) => records.some((record) => !record.files.has(findings[0].object));
+  { records }: Scene,
+): readonly string[] {
+  const isNew = ({ findings }: Entry) =>
+    records.some((record) => !record.files.has(findings[0].object));
   const created = edits.filter(isNew).map(({ findings }) => findings[0].object);
   const changed = edits.filter((entry) => !isNew(entry)).map(showChange);
   const others = created.filter((path) => path !== files[0] && path !== name).map(quoteBytes);

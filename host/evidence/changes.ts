@@ -18,7 +18,10 @@ export function listChangeLeads(
   return (
     entries
       // That only the sick hosts have a change does not connect it to the service.
-      .filter(({ score, findings }) => Math.min(score, findings[0].score) >= strengths.faint || isOtherUnit(findings[0]))
+      .filter(
+        ({ score, findings }) =>
+          Math.min(score, findings[0].score) >= strengths.faint || isOtherUnit(findings[0]),
+      )
       .flatMap((entry) => {
         const [change] = entry.findings;
         const scene = scenes.find(({ host }) => host === change.host);
@@ -35,7 +38,8 @@ function isOtherUnit({ subject, unit, path }: TracedChange): boolean {
 function rateEntry({ findings: [change], score }: Entry, { ownUnit }: Scene): number {
   if (isOtherUnit(change)) return Math.max(score, strengths.possible);
   // The heading already has the state of the service, so this only adds something if it says who has changed it.
-  const isBareState = change.unit === ownUnit && change.diff.length === 0 && change.who === undefined;
+  const isBareState =
+    change.unit === ownUnit && change.diff.length === 0 && change.who === undefined;
   return isBareState ? Math.min(score, strengths.possible) : score;
 }
 

@@ -1,6 +1,6 @@
 // Decides whether a finding explains the evidence. One that does not is only a lead, and gets no link to a fix. Pure.
 import type { HostCode } from '../findings/codes.ts';
-import { createFinding, type Finding } from '../findings/finding.ts';
+import { createFinding, type Finding, readDetails } from '../findings/finding.ts';
 import { quoteText } from '../model/mask.ts';
 import type { Evidence } from './evidence.ts';
 import { type Lead, rankLeads, strengths } from './lead.ts';
@@ -23,7 +23,7 @@ export type Premise = {
 export const outsideTheHosts: Premise = { mends: [], rivals: ['load'], isAnywhere: true };
 
 /** The fixes of the other codes help whatever has caused the finding. */
-export const hostPremises: Readonly<Partial<Record<HostCode, Premise>>> = {
+const hostPremises: Readonly<Record<string, Premise>> = {
   'program-not-executable': { mends: ['release', 'access', 'mount'], needsChange: true },
   'data-directory-read-only': { mends: ['mount', 'unit'] },
   'data-directory-owner': { mends: ['access', 'mount'] },
@@ -31,7 +31,12 @@ export const hostPremises: Readonly<Partial<Record<HostCode, Premise>>> = {
   'udp-blocked': outsideTheHosts,
   'tcp-blocked': outsideTheHosts,
   'traffic-shaped': { mends: ['shaping'], rivals: ['load'], needsChange: true },
-};
+} satisfies Partial<Record<HostCode, Premise>>;
+
+export function findHostPremise({ code, object }: Finding<string>): Premise | undefined {
+  // A finding that names a static neighbour entry has found its cause on the host.
+  return object?.kind === 'neighbour' ? undefined : hostPremises[code];
+}
 
 type Weighed<Code extends string> = {
   readonly findings: readonly Finding<Code | 'cause-unknown'>[];
@@ -42,12 +47,11 @@ type Weighed<Code extends string> = {
 export function weighFindings<Code extends string>(
   findings: readonly Finding<Code>[],
   evidence: Evidence,
-  premises: Readonly<Partial<Record<string, Premise>>>,
+  findPremise: (finding: Finding<Code>) => Premise | undefined,
 ): Weighed<Code> {
   const doubted = findings.filter((finding) => {
-    const premise = premises[finding.code];
-    // A finding that names a static neighbour entry has found its cause on the host.
-    if (finding.severity === 'notice' || finding.object?.kind === 'neighbour') return false;
+    const premise = findPremise(finding);
+    if (finding.severity === 'notice') return false;
     return premise !== undefined && isContradicted(finding, premise, evidence);
   });
   const [first] = doubted;
@@ -104,8 +108,14 @@ function pointsElsewhere(
 }
 
 /** Turns a finding that does not explain the evidence into a lead. Its code loses its hyphens, so no script finds it. */
-function demoteFinding({ code, node, evidence }: Finding<string>): Lead {
-  const [first = '', ...details] = evidence.slice(0, 2).map(quoteText);
+function demoteFinding(finding: Finding<string>): Lead {
+  const { code, node, evidence } = finding;
+  // The screen has the last error already.
+  const { error } = readDetails(finding);
+  const [first = '', ...details] = evidence
+    .slice(0, 2)
+    .filter((line, index) => index === 0 || !error || !line.includes(error))
+    .map(quoteText);
   return {
     hosts: node === null ? [] : [node],
     label: 'Symptom',

@@ -37,8 +37,8 @@ export function gatherEvidence(subject: Subject, inspections: readonly Inspectio
   const leads = [...listChangeLeads(entries, scenes)];
   for (const { scene, state } of described) {
     leads.push(
-      ...listActorLeads(scene, entries),
-      ...listLoadLeads(scene),
+      ...listActorLeads(scene, entries, scenes),
+      ...listLoadLeads(scene, entries),
       ...listTrafficLeads(scene, scenes, entries),
       ...listSpaceLeads(scene, scenes),
       ...listLogLeads(scene, state, uptimes),

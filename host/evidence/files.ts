@@ -83,7 +83,12 @@ function findStrays({ host, now, records, context }: Scene): readonly Lead[] {
 }
 
 /** The service's settings by name, without the host's own name and addresses. Limits in units differ with the hardware. */
-function readSettings({ host, now, addresses, context }: Scene): ReadonlyMap<string, { path: string; line: string; value: string }> {
+function readSettings({
+  host,
+  now,
+  addresses,
+  context,
+}: Scene): ReadonlyMap<string, { path: string; line: string; value: string }> {
   const ownNames = [host, ...listFacts(now, 'hostname'), ...addresses];
   const entries = context.config
     .filter((path) => !isSecretPath(path) && !path.includes('/systemd/'))

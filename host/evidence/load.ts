@@ -1,4 +1,5 @@
 // Leads from what uses up a host's CPUs, memory, disk, network or tables, and from what holds the service back.
+import type { Entry } from '../compare/rank.ts';
 import { formatSize } from '../findings/format.ts';
 import { groupBy } from '../model/change.ts';
 import { listFacts, readProperty } from '../model/snapshot.ts';
@@ -71,8 +72,13 @@ const resources: readonly Resource[] = [
   },
 ];
 
-export function listLoadLeads(scene: Scene): readonly Lead[] {
-  return [...findHeavyUnits(scene), ...findStrayTraffic(scene), ...findFullTables(scene), ...findRestraints(scene)];
+export function listLoadLeads(scene: Scene, entries: readonly Entry[]): readonly Lead[] {
+  return [
+    ...findHeavyUnits(scene),
+    ...findStrayTraffic(scene, entries),
+    ...findFullTables(scene),
+    ...findRestraints(scene),
+  ];
 }
 
 function findHeavyUnits(scene: Scene): readonly Lead[] {
@@ -107,21 +113,40 @@ function findHeavyUnits(scene: Scene): readonly Lead[] {
     });
 }
 
-/** What a link sends beyond the TCP connections of all units. Below this, it may be headers and our own answer. */
+/** The most that a TCP segment adds to the traffic of an ordinary link. */
+const segmentBytes = 1_500;
+/** A link that sends less than this in a second is not busy. */
 const strayBytesMin = 200_000;
 
 /** The kernel does not count UDP by sender, so only the units that have started lately can be named. */
-function findStrayTraffic(scene: Scene): readonly Lead[] {
+function findStrayTraffic(scene: Scene, entries: readonly Entry[]): readonly Lead[] {
   const { now, records, activity, jobs } = scene;
   const rates = Object.entries(activity.rates);
-  const counted = rates.filter(([name]) => name.startsWith('uploaded:')).reduce((sum, [, rate]) => sum + rate, 0);
   const [name = '', sent = 0] =
-    rates.filter(([one]) => one.startsWith('sent:') && one !== 'sent:lo').toSorted((left, right) => right[1] - left[1])[0] ?? [];
-  if (sent < Math.max(strayBytesMin, 5 * counted)) return [];
+    rates
+      .filter(([one]) => one.startsWith('sent:') && one !== 'sent:lo')
+      .toSorted((left, right) => right[1] - left[1])[0] ?? [];
+  if (sent < Math.max(strayBytesMin, 2 * segmentBytes * readRate(scene, 'tcp:OutSegs'))) return [];
   const device = name.slice('sent:'.length);
-  const isKnown = (unit: string) => records.some((record) => listFacts(record, 'unit').includes(`${unit} running`));
-  const started = jobs.filter((job) => job.processes.length > 0 && job.name.endsWith('.service') && records.length > 0 && !isKnown(job.name));
-  const isNarrow = listFacts(now, 'shaping').some((line) => line.startsWith(`${device} `) && / rate /.test(line));
+  const isKnown = (unit: string) =>
+    records.some((record) => listFacts(record, 'unit').includes(`${unit} running`));
+  const started = jobs.filter(
+    (job) =>
+      job.processes.length > 0 &&
+      job.name.endsWith('.service') &&
+      records.length > 0 &&
+      !isKnown(job.name),
+  );
+  // A limit that is new, and that no file saves, is more likely a leftover than the speed of the link.
+  const isForgotten = entries
+    .flatMap(({ findings }) => findings)
+    .some(
+      ({ host, subject, savedIn = [] }) =>
+        host === scene.host && subject === 'shaping' && savedIn.length === 0,
+    );
+  const isNarrow = listFacts(now, 'shaping').some(
+    (line) => line.startsWith(`${device} `) && / rate /.test(line),
+  );
   return [
     {
       hosts: [scene.host],
@@ -129,7 +154,7 @@ function findStrayTraffic(scene: Scene): readonly Lead[] {
       object: started[0]?.name ?? `the traffic on ${device}`,
       text: `${device} sends ${formatSize(sent)} a second, of which the service has ${formatSize(readRate(scene, `uploaded:${scene.ownUnit}`))}`,
       details: started.map((job) => `Started lately: ${describeJob(job)}`),
-      strength: isNarrow ? strengths.direct : strengths.possible,
+      strength: isNarrow && !isForgotten ? strengths.direct : strengths.possible,
       subject: 'load',
       covers: started.map((job) => job.name),
     },

@@ -18,9 +18,7 @@ const sameMomentSeconds = 1;
 /** For each host, the time since which the service has been running there. It is infinite if the service is down. */
 export type Uptimes = ReadonlyMap<string, number>;
 
-export function listLogLeads(
-  scene: Scene,
-  state: HostState, uptimes: Uptimes): readonly Lead[] {
+export function listLogLeads(scene: Scene, state: HostState, uptimes: Uptimes): readonly Lead[] {
   return [
     ...findComplaints(scene, state, uptimes),
     ...findRemarks(scene),
@@ -39,13 +37,13 @@ const complaintsMax = 2;
 /** A service may need this long from its start until it answers. */
 const startSeconds = 5;
 
-function findComplaints(
-  scene: Scene,
-  { lastError }: HostState, uptimes: Uptimes): readonly Lead[] {
+function findComplaints(scene: Scene, { lastError }: HostState, uptimes: Uptimes): readonly Lead[] {
   const started = Number(readProperty(scene.now, 'Started'));
   // A complaint about a peer that was down at the time is a consequence.
   const isAboutAbsentPeer = (at: number, text: string) =>
-    [...uptimes].some(([host, since]) => host !== scene.host && at < since + startSeconds && mentions(text, host));
+    [...uptimes].some(
+      ([host, since]) => host !== scene.host && at < since + startSeconds && mentions(text, host),
+    );
   const lines = scene.activity.complaints
     // The last error stands for all that a service said before it ended.
     .filter(({ at }) => lastError === undefined && at >= started - 1)

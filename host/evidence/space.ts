@@ -33,7 +33,14 @@ export function listSpaceLeads(scene: Scene, scenes: readonly Scene[]): readonly
       ),
     ];
     // The first one takes the most room.
-    return leads.map((lead, index): Lead => ({ ...lead, hosts: [scene.host], strength: index === 0 ? strength : strength - 25, subject: 'space' }));
+    return leads.map(
+      (lead, index): Lead => ({
+        ...lead,
+        hosts: [scene.host],
+        strength: index === 0 ? strength : strength - 25,
+        subject: 'space',
+      }),
+    );
   });
 }
 
@@ -117,7 +124,9 @@ function listSettings({ path }: Folder, { context, now }: Scene): readonly strin
   const word = simplify(posix.basename(path));
   const lines = context.config
     .flatMap((file) => parseStatements(now.files.get(file)?.text ?? '', true))
-    .filter((statement) => statement.kind === 'setting' && simplify(keyOf(statement)).includes(word))
+    .filter(
+      (statement) => statement.kind === 'setting' && simplify(keyOf(statement)).includes(word),
+    )
     .map(({ name, value }) => maskLine(`${name} = ${value}`));
   return word === '' || lines.length === 0 ? [] : [quoteBytes(`Its settings: ${lines.join('; ')}`)];
 }

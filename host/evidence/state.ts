@@ -22,7 +22,9 @@ export function describeState(scene: Scene): HostState {
   const state = judgeState(scene);
   const isDown = state.kind === 'failing' || state.kind === 'stopped';
   // A service that was stopped in good order has not ended because of its last warning.
-  const errors = listErrors(scene.now).filter(({ text }) => state.kind === 'failing' || !/\bwarn/i.test(text));
+  const errors = listErrors(scene.now).filter(
+    ({ text }) => state.kind === 'failing' || !/\bwarn/i.test(text),
+  );
   const error = isDown ? pickLastError(errors) : undefined;
   const lastError = error && quoteLog(Buffer.from(error, 'latin1').toString());
   return { host: scene.host, ...state, lastError };

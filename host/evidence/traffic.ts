@@ -44,9 +44,12 @@ function findPortHolders(scene: Scene): readonly Lead[] {
   if (!scene.isSick) return [];
   const { connections } = scene.activity;
   // Without a record, only the error says which port the service wants.
-  const refusals = scene.context.error.split('\n').filter((line) => /in use|EADDRINUSE/i.test(line));
+  const refusals = scene.context.error
+    .split('\n')
+    .filter((line) => /in use|EADDRINUSE/i.test(line));
   const isWanted = (port: number) =>
-    scene.ports.includes(port) || refusals.some((line) => new RegExp(`(?::|port )${port}\\b(?![:.]\\d)`).test(line));
+    scene.ports.includes(port) ||
+    refusals.some((line) => new RegExp(`(?::|port )${port}\\b(?![:.]\\d)`).test(line));
   return connections
     .filter(
       ({ state, port, unit }) => state === 'LISTEN' && isWanted(port) && unit !== scene.ownUnit,
@@ -116,8 +119,8 @@ function findCrowdingClients(scene: Scene, scenes: readonly Scene[]): readonly L
         'count',
       );
       // On an inspected host, the program is known, and gets a lead of its own.
-    if (open < manyConnections || nameAddress(address, scenes) !== address) return [];
-    const text = `${address} has ${open} connections to the service`;
+      if (open < manyConnections || nameAddress(address, scenes) !== address) return [];
+      const text = `${address} has ${open} connections to the service`;
       return [
         {
           hosts: [scene.host],

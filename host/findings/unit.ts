@@ -45,7 +45,8 @@ function findLastFailure(host: UnitView, service: Service): Exit | undefined {
   const crashes = service.exits.filter(({ crashed }) => crashed);
   // What systemd has ended because of a limit or a watchdog, it will end again.
   const isDoomed = /^(?:timeout|watchdog|oom-kill)$/.test(crashes.at(-1)?.result ?? '');
-  const isRelapsing = (crashes.length >= 2 || isDoomed) && (service.upMs ?? recoveredMs) < recoveredMs;
+  const isRelapsing =
+    (crashes.length >= 2 || isDoomed) && (service.upMs ?? recoveredMs) < recoveredMs;
   return findCurrentFailure(host) ?? (isRelapsing ? crashes.at(-1) : undefined);
 }
 

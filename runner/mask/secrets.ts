@@ -21,7 +21,10 @@ const notAfterPath = String.raw`(?<!/[\w.-]{1,100}: {1,20})`;
 /** Secrets that are known by what stands before them. That is the first group, and it stays. */
 const introduced = [
   // `password=hunter2`, `"api_key": "hunter2"`
-  new RegExp(String.raw`(${names}["']?[ \t]{0,20}[=:][ \t]{0,20})${notAfterPath}${value}`, 'gi'),
+  new RegExp(
+    String.raw`(${names}["']?[ \t]{0,20}(?:=>|=(?!>)|:)[ \t]{0,20})${notAfterPath}${value}`,
+    'gi',
+  ),
   // `--token hunter2`
   new RegExp(`((?:--${names}|requirepass) )(?!-)${value}`, 'gi'),
   // `Authorization: Bearer hunter2`

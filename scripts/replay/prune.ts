@@ -32,11 +32,16 @@ function maskPasswordOption(text: string): string {
 
 /** A node logs each write of a client. Only the last lines of a log are ever read whatever they say. */
 function dropAuditLines(lines: readonly string[]): readonly string[] {
-  return lines.filter((line, index) => index >= lines.length - 10 || !line.includes('"message":"audit"'));
+  return lines.filter(
+    (line, index) => index >= lines.length - 10 || !line.includes('"message":"audit"'),
+  );
 }
 
 function pruneLogs(facts: Facts): Facts {
-  const nodes = facts.nodes.map((node) => ({ ...node, host: node.host && { ...node.host, log: dropAuditLines(node.host.log) } }));
+  const nodes = facts.nodes.map((node) => ({
+    ...node,
+    host: node.host && { ...node.host, log: dropAuditLines(node.host.log) },
+  }));
   return { ...facts, nodes };
 }
 

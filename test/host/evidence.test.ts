@@ -1,6 +1,6 @@
 // What the screen of evidence shows for each kind of trouble, and what it leaves out.
 import { describe, expect, test } from 'vitest';
-import { hostPremises, weighFindings } from '../../host/evidence/doubts.ts';
+import { findHostPremise, type Premise, weighFindings } from '../../host/evidence/doubts.ts';
 import { describeBestLead } from '../../host/evidence/screen.ts';
 import { createFinding } from '../../host/findings/finding.ts';
 import { parseActivity } from '../../host/model/activity.ts';
@@ -152,14 +152,14 @@ describe('trouble that comes and goes', () => {
 });
 
 describe('a finding gets a fix only if it explains the evidence', () => {
-  const weigh = (code: string, hosts: Record<string, Host>, premises: object = hostPremises) => {
+  const weigh = (code: string, hosts: Record<string, Host>, findPremise = findHostPremise) => {
     const found = createFinding(
       code,
       'critical',
       { id: 'db-a' },
       { evidence: ['seen'], command: 'true' },
     );
-    return weighFindings([found], gather(hosts), premises as typeof hostPremises);
+    return weighFindings([found], gather(hosts), findPremise);
   };
   const listCodes = (...args: Parameters<typeof weigh>) =>
     weigh(...args).findings.map(({ code }) => code);
@@ -193,7 +193,7 @@ describe('a finding gets a fix only if it explains the evidence', () => {
   test('the host that has changed is the suspect, even if most hosts have', () => {
     const secret = '/etc/db/cluster-secret';
     const changed = { before: { [secret]: 'a' }, changed: { [secret]: 'b' }, error: 'it broke' };
-    const premises = { differs: { mends: ['secret'], blamesOddHost: true } };
+    const premises = (): Premise => ({ mends: ['secret'], blamesOddHost: true });
     expect(
       listCodes('differs', { 'db-a': {}, 'db-b': changed, 'db-c': changed }, premises),
     ).toEqual(['cause-unknown']);

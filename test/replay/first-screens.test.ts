@@ -24,6 +24,13 @@ function describeAnswer({ recording }: Incident, { output }: Replayed): string {
   return code === undefined ? 'no finding' : `${code} on ${node} → ${page}${anchor}`;
 }
 
+/** Such a recording tests the findings alone. Recording the incident again adds the evidence. */
+function describeLack({ recording: { doctor } }: Incident): string {
+  return doctor === undefined || doctor.facts.includes('"surroundings":')
+    ? ''
+    : '; recorded without evidence';
+}
+
 test('the first screen of every incident is the accepted one', async () => {
   const lines: string[] = [];
   const verdicts: Replayed[] = [];
@@ -32,7 +39,8 @@ test('the first screen of every incident is the accepted one', async () => {
     try {
       const replayed = await replayIncident(incident);
       verdicts.push(replayed);
-      lines.push(`${name}: ${describeVerdict(replayed)}; ${describeAnswer(incident, replayed)}`);
+      const answer = describeAnswer(incident, replayed) + describeLack(incident);
+      lines.push(`${name}: ${describeVerdict(replayed)}; ${answer}`);
     } catch (error) {
       expect.soft(`${name}: ${(error as Error).message}`).toBe(`${name}: can be replayed`);
     }

@@ -5,7 +5,7 @@ import type { Look } from '../../checks/condition/look.ts';
 import { Failure } from '../../cli/failure.ts';
 import { gatherClusterEvidence } from './evidence/leads.ts';
 import { type AlertState, completeGlance, findAlertSymptoms } from './evidence/opening.ts';
-import { premises } from './evidence/premises.ts';
+import { findPremise } from './evidence/premises.ts';
 import { findRecurring } from './evidence/recurring.ts';
 import type { Facts, Unchecked } from './facts.ts';
 import type { Finding } from './findings/finding.ts';
@@ -66,7 +66,7 @@ export async function examineCluster(
   const weighed = weighFindings(
     measured.findings,
     gatherClusterEvidence(facts, surroundings),
-    premises,
+    (found) => findPremise(found, facts),
   );
   const { evidence } = weighed;
   const recurring = isClear(looked)

@@ -41,7 +41,9 @@ async function askReplication(nodes: readonly NodeFacts[]): Promise<Surroundings
   const asked = nodes.find(({ api }) => api.configuration !== null && api.partition?.majority);
   if (asked === undefined) return undefined;
   try {
-    const config: ResponseOf<'getConfig'> = JSON.parse(await getText(asked.url, '/api/v1/cluster/config', configMs));
+    const config: ResponseOf<'getConfig'> = JSON.parse(
+      await getText(asked.url, '/api/v1/cluster/config', configMs),
+    );
     return config.replication;
   } catch (error) {
     if (error instanceof Failure) return undefined;

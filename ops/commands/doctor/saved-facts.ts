@@ -97,6 +97,12 @@ export function parseSavedFacts(text: string): SavedFacts {
   });
 }
 
+/** Stands in for the evidence of facts that were saved without any. */
+const uninspected: Surroundings = {
+  glance: { at: 0, readings: [], silent: [] },
+  hosts: { inspections: [], failures: [] },
+};
+
 /** The time that a further look is assumed to take, if the rules ask for more looks than were saved. */
 const repeatedLookMs = 3_000;
 
@@ -129,8 +135,7 @@ export async function replaySavedFacts({
       );
     },
     async inspect() {
-      if (surroundings !== undefined) return surroundings;
-      throw new Error('The saved facts have no evidence');
+      return surroundings ?? uninspected;
     },
     async measureAlert() {
       if (alert !== undefined) return alert;

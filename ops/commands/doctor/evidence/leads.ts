@@ -24,7 +24,8 @@ export function gatherClusterEvidence(facts: Facts, surroundings: Surroundings):
   const own = [
     ...findHeavyClient(facts, surroundings),
     ...(isShort ? findGrowingSpace(surroundings) : []),
-    ...findSlowDisks(facts), ...findOverrides(facts, surroundings),
+    ...findSlowDisks(facts),
+    ...findOverrides(facts, surroundings),
   ];
   return { ...found, leads: rankLeads([...found.leads, ...own]) };
 }
@@ -62,17 +63,19 @@ function readPodChanges({ pods, changes }: PodChanges): Evidence {
 
 /** One client of two always has about half of the load, so it takes more to stand out. */
 const heavyPercent = 60;
-/** The mean time of a client's requests, or their sum in a minute, from which it keeps a node busy. */
+/** A client whose requests take less time than this in a minute keeps no node busy. */
 const busyMs = 5_000;
 
 function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly Lead[] {
   const [first, second] = measureClients(glance.readings);
-  if (first === undefined || second === undefined || first.load_pct < heavyPercent) return [];
-  const spentMs = glance.readings
-    .flatMap(({ recent }) => recent?.clients ?? [])
-    .filter(({ key_id, address }) => (key_id ?? address) === first.client)
-    .reduce((sum, { duration_ms }) => sum + duration_ms, 0);
-  if (spentMs < busyMs) return [];
+  if (first === undefined || second === undefined) return [];
+  const rows = glance.readings.flatMap(({ recent }) => recent?.clients ?? []);
+  const sumTime = (some: typeof rows) => sumUp(some.map(({ duration_ms }) => duration_ms));
+  const spentMs = sumTime(
+    rows.filter(({ key_id, address }) => (key_id ?? address) === first.client),
+  );
+  const percent = Math.round((100 * spentMs) / sumTime(rows));
+  if (spentMs < busyMs || percent < heavyPercent) return [];
   const host = nodes.find((node) =>
     node.host?.network?.interfaces.some(({ address }) => address === first.address),
   );
@@ -83,7 +86,7 @@ function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly L
       hosts: host ? [host.id] : [],
       label: 'Client',
       object: first.name ?? first.address,
-      text: `${name} causes ${first.load_pct}% of the load: ${first.requests} requests in a minute, from ${origin}`,
+      text: `${name} takes ${percent}% of the time spent on requests: it made ${first.requests} in a minute, from ${origin}`,
       details: [],
       strength: host ? strengths.fitting : strengths.tied,
       subject: 'client',
@@ -97,14 +100,28 @@ function findGrowingSpace({ glance }: Surroundings): readonly Lead[] {
   const names = glance.readings.flatMap(({ metrics }) => listLabel(metrics, metric, 'space'));
   const spaces = [...new Set(names)].map((space) => ({
     space,
-    bytes: sumUp(glance.readings.map(({ metrics }) => sumMetric(metrics, metric, { direction: 'sent', space }))),
+    bytes: sumUp(
+      glance.readings.map(({ metrics }) =>
+        sumMetric(metrics, metric, { direction: 'sent', space }),
+      ),
+    ),
   }));
   const [first] = spaces.toSorted((left, right) => right.bytes - left.bytes);
   const share = (first?.bytes ?? 0) / sumUp(spaces.map(({ bytes }) => bytes));
   if (first === undefined || !(share > 0.5)) return [];
   const object = toWord(first.space);
   const text = `The space ${object} has had ${Math.round(100 * share)}% of the bytes written since the nodes started`;
-  return [{ hosts: [], label: 'Space', object, text, details: [], strength: strengths.tied, subject: 'space' }];
+  return [
+    {
+      hosts: [],
+      label: 'Space',
+      object,
+      text,
+      details: [],
+      strength: strengths.tied,
+      subject: 'space',
+    },
+  ];
 }
 
 /** A setting that was changed through the API is in no file, so no host shows the change. */
@@ -114,7 +131,18 @@ function findOverrides({ nodes }: Facts, { replication = {} }: Surroundings): re
     const inFiles = [...new Set(nodes.flatMap(({ api }) => api.configuration?.[object] ?? []))];
     if (inFiles.length === 0 || inFiles.includes(String(value))) return [];
     const text = `${object} was set to ${toWord(String(value))} through the API; the files say ${joinNames(inFiles.map(toWord))}`;
-    return [{ hosts: [], label: 'Changed', object, text, details: [], strength: strengths.possible + 5, subject: 'settings', isChange: true }];
+    return [
+      {
+        hosts: [],
+        label: 'Changed',
+        object,
+        text,
+        details: [],
+        strength: strengths.possible + 5,
+        subject: 'settings',
+        isChange: true,
+      },
+    ];
   });
 }
 

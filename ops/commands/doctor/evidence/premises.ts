@@ -1,10 +1,11 @@
 // What the fixes of Engram's findings take for granted. A finding whose premise the evidence denies is only a lead.
-import { hostPremises, outsideTheHosts, type Premise } from '../../../../host/index.ts';
+import { findHostPremise, outsideTheHosts, type Premise } from '../../../../host/index.ts';
 import type { Code } from '../codes.ts';
+import type { Facts } from '../facts.ts';
+import type { Finding } from '../findings/finding.ts';
 
 /** The fixes of the other codes help whatever has caused the finding. */
-export const premises: Readonly<Partial<Record<Code, Premise>>> = {
-  ...hostPremises,
+const premises: Readonly<Partial<Record<Code, Premise>>> = {
   'node-missing': outsideTheHosts,
   'secret-file-unusable': { mends: ['access', 'secret', 'settings'], rivals: ['job'] },
   'cluster-secret-differs': { mends: ['secret', 'settings'], rivals: ['job'], blamesOddHost: true },
@@ -13,3 +14,10 @@ export const premises: Readonly<Partial<Record<Code, Premise>>> = {
   'replication-lag': { mends: [], rivals: ['client', 'load'], isAnywhere: true },
   'node-not-answering': { mends: [], rivals: ['client', 'load'], isAnywhere: true },
 };
+
+export function findPremise(found: Finding, { nodes }: Facts): Premise | undefined {
+  const data = nodes.find(({ id }) => id === found.node)?.host?.data;
+  // A directory that holds the node's data is the right one, even if the setting that names it is new.
+  if (found.code === 'data-directory-read-only' && data?.node === found.node) return undefined;
+  return premises[found.code] ?? findHostPremise(found);
+}
