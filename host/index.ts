@@ -73,7 +73,6 @@ export {
   quoteMark,
   screenLines,
 } from './evidence/screen.ts';
-export type { HostState } from './evidence/state.ts';
 export { joinNames } from './evidence/words.ts';
 export {
   certificateFields,

@@ -24,6 +24,8 @@ export type Inquiry = Fleet &
     readonly node?: string | undefined;
     /** Lists only the likeliest changes and what weakens the answer, for a chat message. */
     readonly isBrief?: boolean;
+    /** The command that shows the evidence other than changes. */
+    readonly doctor?: string;
     readonly findVeto?: (surveys: readonly Survey[]) => Promise<Veto>;
   };
 
@@ -188,6 +190,7 @@ function formatList(
       at < mostEntries || entry === choice.askAbout || choice.worthTrying.includes(entry),
   );
   const leftOut = entries.length - shown.length;
+  const isUnexplained = inquiry.doctor !== undefined && hosts.some(({ healthy }) => !healthy) && choice.worthTrying.length === 0;
   return [
     ...hosts.flatMap(formatHost),
     ...formatFailures(failures),
@@ -195,6 +198,7 @@ function formatList(
     '',
     ...(leftOut > 0 ? [`${leftOut} more, less likely; --json lists all`] : []),
     ...formatConfigHint(inquiry, entries[0]),
+    ...(isUnexplained ? [`hint: \`${inquiry.doctor}\` also looks at full disks, load and jobs`] : []),
     formatResult(choice),
   ];
 }

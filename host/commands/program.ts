@@ -110,6 +110,7 @@ export function createProgram(): Command {
         options,
         listChanges({
           ...reachHosts(hosts, options),
+          doctor: `runbook-doctor ${hosts.join(' ')} --unit ${options.unit}`,
           isBrief: process.env['RUNBOOK_BRIEF'] === '1',
         }),
       ),

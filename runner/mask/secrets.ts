@@ -1,9 +1,8 @@
 // Masks what looks like a secret, in text for which no list of secrets is known. Pure, and also runs in browsers.
 
-import { secretFormats } from '../model/secret-formats.ts';
+import { secretFormats, secretMarker } from '../model/secret-formats.ts';
 
-/** Stands in the place of a secret. */
-export const secretMarker = '[masked]';
+export { secretMarker };
 
 /** How the name of a secret ends, as in `DB_PASSWORD` or `api-key`. */
 const names =

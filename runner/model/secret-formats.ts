@@ -9,3 +9,6 @@ export const secretFormats = [
   /\beyJ[\w-]{10,}\.eyJ[\w-]{10,}\.[\w-]{10,}/,
   /-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]+-----|$)/,
 ];
+
+/** Stands in the place of a secret. */
+export const secretMarker = '[masked]';

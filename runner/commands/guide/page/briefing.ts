@@ -1,8 +1,8 @@
 // What somebody has to know before agreeing to a step, in `guide` and in `approve`.
 
-import { secretMarker } from '../../../mask/secrets.ts';
 import { escapeControls } from '../../../model/escape-controls.ts';
 import type { Step } from '../../../model/runbook.ts';
+import { secretMarker } from '../../../model/secret-formats.ts';
 import type { ShellParts } from '../../../model/shell-parts.ts';
 import type { StepPlace } from './journal-entry.ts';
 import { describeStanding, type Standing, standingsNear } from './standing.ts';

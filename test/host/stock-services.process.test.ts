@@ -1,0 +1,106 @@
+// `runbook-doctor` and `runbook-changes` on nginx and PostgreSQL as Debian ships them.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { labEnv, program } from '../lab/lab.ts';
+import { needsMachines } from '../ops/support/machines.ts';
+
+const env = { ...labEnv, RUNBOOK_LAB_HOME: `${labEnv.RUNBOOK_LAB_HOME} of stock services` };
+const lab = (args: readonly string[], input = '') => execa(program, args, { env, input, reject: false, all: true });
+
+/** Runs a script on the operator's host, and resolves to all that it prints. */
+async function operate(script: string, input = ''): Promise<string> {
+  const { all } = await lab(['shell', '--', 'sh', '-c', script], input);
+  console.log(`$ ${script}\n${all}`);
+  return all;
+}
+
+const asRoot = (host: string, script: string) => operate(`ssh ${host} sudo sh`, script);
+const examineWeb = () => operate('runbook-doctor web-1 --unit nginx');
+const examineDatabase = () => operate('runbook-doctor db-1 --unit postgresql@15-main');
+const site = '/etc/nginx/sites-available/default';
+const data = '/var/lib/postgresql/15/main';
+
+describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 }, () => {
+  beforeAll(async () => {
+    const { exitCode, all } = await lab(['up', join(import.meta.dirname, 'stock-services.lab.yml')]);
+    expect(exitCode, all).toBe(0);
+  }, 900_000);
+  afterAll(() => lab(['down', '--all']), 120_000);
+
+  test('have no finding while they are healthy, without any preparation', async () => {
+    expect(await examineWeb()).toMatch(/^No finding: nginx.service is running on web-1$/m);
+    expect(await examineDatabase()).toMatch(/^No finding/m);
+  });
+
+  test('a host that does not answer is a finding, and the other is still examined', async () => {
+    expect(await operate('runbook-doctor web-1 no-such-host --unit nginx')).toMatch(/^host-unreachable {2}no-such-host/m);
+  });
+
+  test('without a record, the unit that holds the port is named', async () => {
+    await asRoot('web-1', `systemctl stop nginx; systemd-run --unit squatter perl -MIO::Socket -e '$s = IO::Socket::INET->new(LocalPort => 80, Listen => 1, Reuse => 1); sleep 600'
+      timeout 10 sh -c 'until ss -ltn | grep -q :80; do sleep 0.2; done'; systemctl start nginx`);
+    expect(await examineWeb()).toMatch(/TCP 80 is held by squatter.service/);
+    await asRoot('web-1', 'systemctl stop squatter; systemctl start nginx');
+  });
+
+  test('the recorder and the records of the last release keep working', async () => {
+    await operate("runbook-changes install web-1 --unit nginx --healthy 'curl -fsS localhost' --config /etc/nginx --data /var/www");
+    const released = readFileSync(join(import.meta.dirname, 'released/recorder.sh.txt'), 'utf8');
+    const store = '/var/lib/runbook-changes/nginx';
+    await operate('ssh web-1 "sudo tee /usr/local/lib/runbook-changes/nginx.sh >/dev/null"', `UNIT=nginx STORE=${store}; . $STORE/profile\n${released}`);
+    await asRoot('web-1', `rm -r ${store}/records; systemctl restart nginx
+      timeout 60 sh -c 'until ls ${store}/records/*/facts; do sleep 0.5; done' 2>/dev/null
+      sed -i 's/listen 80 default/lisen 80 default/' ${site}; systemctl restart nginx`);
+    expect(await examineWeb()).toMatch(/Last error ┆ .*unknown directive "lisen".*┆ \+ lisen 80 default_server/s);
+    const id = /^Worth trying: (\S+)$/m.exec(await operate('runbook-changes list web-1 --unit nginx'))?.[1];
+    await operate(`runbook-changes revert ${id} web-1 --unit nginx --node web-1; ssh web-1 sudo systemctl restart nginx`);
+    expect(await examineWeb()).toMatch(/^No finding/m);
+    expect(await operate(`runbook-changes undo ${id} web-1 --unit nginx; ssh web-1 grep -c lisen ${site}`)).toMatch(/^undone .*^1$/ms);
+  });
+
+  describe('PostgreSQL, without --config', () => {
+    const restart = 'systemctl reset-failed; systemctl restart postgresql@15-main';
+    beforeAll(async () => {
+      await operate('runbook-changes install db-1 --unit postgresql@15-main --healthy pg_isready');
+    }, 120_000);
+
+    test.each([
+      {
+        cause: 'a bad value',
+        make: "echo 'max_connections = 0' >> /etc/postgresql/15/main/postgresql.conf",
+        mend: "sed -i '$d' /etc/postgresql/15/main/postgresql.conf",
+        shown: /Last error ┆ .*max_connections.*┆ \+ max_connections = 0/s,
+        next: /^Worth trying: /m,
+      },
+      {
+        cause: 'ALTER SYSTEM with a misspelt library',
+        make: `sudo -u postgres psql -c "alter system set shared_preload_libraries = 'pg_stat_statments'"`,
+        mend: `sed -i /statments/d ${data}/postgresql.auto.conf`,
+        shown: /Changed +┆ .*postgresql.auto.conf: shared_preload_libraries/,
+        next: /^Worth trying: /m,
+      },
+      {
+        cause: 'a data directory with mode 777',
+        make: `chmod 777 ${data}`,
+        mend: `chmod 700 ${data}`,
+        shown: /Last error ┆ .*invalid permissions.*┆ \+ postgres:postgres:777/s,
+        next: /^Ask the owner: /m,
+      },
+    ])('shows $cause', async ({ make, mend, shown, next }) => {
+      await asRoot('db-1', `${make}; ${restart}`);
+      const [screen, list] = [await examineDatabase(), await operate('runbook-changes list db-1 --unit postgresql@15-main')];
+      await asRoot('db-1', `${mend}; ${restart}`);
+      expect(screen).toMatch(shown);
+      expect(list).toMatch(next);
+    });
+
+    test('shows what has filled the volume', async () => {
+      await asRoot('db-1', `cat /dev/zero > /var/lib/postgresql/dump.sql; ${restart}`);
+      const list = await operate('runbook-changes list db-1 --unit postgresql@15-main');
+      expect(await examineDatabase()).toMatch(/dump\.sql.*^disk-full {2}db-1/ms);
+      expect(list).toContain('hint: `runbook-doctor db-1 --unit postgresql@15-main`');
+    });
+  });
+});
