@@ -190,7 +190,10 @@ function formatList(
       at < mostEntries || entry === choice.askAbout || choice.worthTrying.includes(entry),
   );
   const leftOut = entries.length - shown.length;
-  const isUnexplained = inquiry.doctor !== undefined && hosts.some(({ healthy }) => !healthy) && choice.worthTrying.length === 0;
+  const isUnexplained =
+    inquiry.doctor !== undefined &&
+    hosts.some(({ healthy }) => !healthy) &&
+    choice.worthTrying.length === 0;
   return [
     ...hosts.flatMap(formatHost),
     ...formatFailures(failures),
@@ -198,7 +201,9 @@ function formatList(
     '',
     ...(leftOut > 0 ? [`${leftOut} more, less likely; --json lists all`] : []),
     ...formatConfigHint(inquiry, entries[0]),
-    ...(isUnexplained ? [`hint: \`${inquiry.doctor}\` also looks at full disks, load and jobs`] : []),
+    ...(isUnexplained
+      ? [`hint: \`${inquiry.doctor}\` also looks at full disks, load and jobs`]
+      : []),
     formatResult(choice),
   ];
 }

@@ -55,7 +55,7 @@ const secretInId = '***';
 
 // # Owner: dba@example.org, # Managed by Ansible or MAILTO=backup
 const ownerNote =
-  /(?:\b(?:owner|maintainer|contact): *|managed by |^MAILTO=)([a-z][a-z@._-]{0,60}[a-z])(?!\w)/im;
+  /(?:\b(?:owner|maintainer|contact): *|managed by (?:the )?|^MAILTO=)([a-z][a-z@._-]{0,60}[a-z])(?!\w)/im;
 
 /** Returns what identifies the parts of a change from one record to the next. */
 export function listKeys({ object, what, keys = [what] }: Change): readonly string[] {

@@ -113,6 +113,7 @@ function describeActor(
     ],
     strength: grades[signs] ?? strengths.direct,
     subject: 'job',
+    isOver: job.processes.length === 0,
     covers: [job.name, ...job.files, ...(said === undefined ? [] : [said.source])],
   };
 }

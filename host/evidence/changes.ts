@@ -3,7 +3,8 @@ import { showChange } from '../commands/report.ts';
 import type { Entry } from '../compare/rank.ts';
 import type { TracedChange } from '../compare/trace.ts';
 import { mentions } from '../model/change.ts';
-import { quoteText, secretMarker } from '../model/mask.ts';
+import { quoteBytes, quoteText, secretMarker } from '../model/mask.ts';
+import { listFacts } from '../model/snapshot.ts';
 import { type Lead, strengths } from './lead.ts';
 import type { Scene } from './scene.ts';
 import { formatClock } from './words.ts';
@@ -15,19 +16,12 @@ export function listChangeLeads(
   entries: readonly Entry[],
   scenes: readonly Scene[],
 ): readonly Lead[] {
-  return (
-    entries
-      // That only the sick hosts have a change does not connect it to the service.
-      .filter(
-        ({ score, findings }) =>
-          Math.min(score, findings[0].score) >= strengths.faint || isOtherUnit(findings[0]),
-      )
-      .flatMap((entry) => {
-        const [change] = entry.findings;
-        const scene = scenes.find(({ host }) => host === change.host);
-        return scene === undefined ? [] : [describeEntry(entry, scene)];
-      })
-  );
+  return entries
+    .flatMap((entry) => {
+      const scene = scenes.find(({ host }) => host === entry.findings[0].host);
+      return scene === undefined ? [] : [describeEntry(entry, scene)];
+    })
+    .filter(({ strength }) => strength >= strengths.faint);
 }
 
 /** Units are seldom added or stopped, and a new one can take anything from its neighbors without naming them. */
@@ -35,12 +29,38 @@ function isOtherUnit({ subject, unit, path }: TracedChange): boolean {
   return subject === 'other-unit' && unit !== undefined && path === undefined;
 }
 
-function rateEntry({ findings: [change], score }: Entry, { ownUnit }: Scene): number {
+/** An option or a variable, as in `--force-fips` or `NODE_OPTIONS`. */
+const distinctWord = /--[a-z][\w-]{3,}|\b[A-Z]+(?:_[A-Z\d]+)+\b/g;
+
+function isQuotedInError({ diff, subject }: TracedChange, { context }: Scene): boolean {
+  const added = diff.filter((line) => line.startsWith('+')).join(' ');
+  const words: readonly string[] =
+    subject === 'other-file' ? [] : (added.match(distinctWord) ?? []);
+  return words.some((word) => mentions(context.error, word));
+}
+
+function rateEntry({ findings: [change], score }: Entry, scene: Scene): number {
+  if (isQuotedInError(change, scene)) return Math.max(score, strengths.direct);
   if (isOtherUnit(change)) return Math.max(score, strengths.possible);
+  // That only the sick hosts have a change does not connect it to the service.
+  if (change.score < strengths.faint) return 0;
+  // Keys are changed while all is well, but in an incident each such change is worth a look.
+  if (change.subject === 'secret') return Math.max(score, strengths.possible + 3);
   // The heading already has the state of the service, so this only adds something if it says who has changed it.
   const isBareState =
-    change.unit === ownUnit && change.diff.length === 0 && change.who === undefined;
+    change.unit === scene.ownUnit && change.diff.length === 0 && change.who === undefined;
   return isBareState ? Math.min(score, strengths.possible) : score;
+}
+
+/** A rule that drops is half of the story: the rules that should admit the traffic are the other. */
+function listAdmissions({ subject }: TracedChange, { now, ports }: Scene): readonly string[] {
+  if (subject !== 'firewall') return [];
+  const isForService = (rule: string) =>
+    ports.some((port) => mentions(rule, String(port))) || rule.includes(' @');
+  const rules = listFacts(now, 'firewall')
+    .filter((rule) => /accept/i.test(rule) && isForService(rule))
+    .map((rule) => rule.replace(/ (?:-m comment --)?comment ".*?"/, ''));
+  return rules.length === 0 ? [] : [quoteBytes(`Admitted by: ${rules.join('; ')}`)];
 }
 
 function describeEntry(entry: Entry, scene: Scene): Lead {
@@ -61,7 +81,10 @@ function describeEntry(entry: Entry, scene: Scene): Lead {
     label: 'Changed',
     object: name,
     text: `${time}${name}: ${what}${notes.join('')}`,
-    details: putNewFirst(change.subject === 'other-file' ? diff.filter(isReadable) : diff),
+    details: [
+      ...putNewFirst(change.subject === 'other-file' ? diff.filter(isReadable) : diff),
+      ...listAdmissions(change, scene),
+    ],
     strength: rateEntry(entry, scene),
     subject: change.subject,
     isChange: true,

@@ -7,8 +7,13 @@ import { type Lead, rankLeads, strengths } from './lead.ts';
 
 /** What the fix of a finding takes for granted. */
 export type Premise = {
-  /** The kinds of change that the fix would mend. A strong change of another kind points elsewhere. */
-  readonly mends: readonly Lead['subject'][];
+  /**
+   * The kinds of change that the fix would mend. A strong change of another kind points elsewhere. Without this list,
+   * the fix helps whatever has changed.
+   */
+  readonly mends?: readonly Lead['subject'][];
+  /** The fix replaces only these files, so it does not mend a change of another one. */
+  readonly files?: readonly string[];
   /** Leads of these kinds produce the same symptom, and the fix would not end them. */
   readonly rivals?: readonly Lead['subject'][];
   /** The cause may be on any host, and not only on the one that has the symptom. */
@@ -24,10 +29,13 @@ export const outsideTheHosts: Premise = { mends: [], rivals: ['load'], isAnywher
 
 /** The fixes of the other codes help whatever has caused the finding. */
 const hostPremises: Readonly<Record<string, Premise>> = {
-  'program-not-executable': { mends: ['release', 'access', 'mount'], needsChange: true },
+  'program-not-executable': { mends: ['release', 'access'], rivals: ['mount'], needsChange: true },
   'data-directory-read-only': { mends: ['mount', 'unit'] },
   'data-directory-owner': { mends: ['access', 'mount'] },
   'data-directory-mode': { mends: ['access', 'mount'] },
+  'service-stopped': { rivals: ['job'] },
+  'route-missing': { mends: ['route', 'interface'] },
+  'packet-filter': { mends: ['firewall'] },
   'udp-blocked': outsideTheHosts,
   'tcp-blocked': outsideTheHosts,
   'traffic-shaped': { mends: ['shaping'], rivals: ['load'], needsChange: true },
@@ -77,33 +85,34 @@ export function weighFindings<Code extends string>(
 /** A change that the service has merely been running with is not enough to overrule a finding. */
 const rivalStrength = strengths.possible + 5;
 
+function isMended({ isChange, subject, object }: Lead, { mends, files }: Premise): boolean {
+  if (!isChange) return false;
+  return (mends?.includes(subject) ?? true) && (files?.includes(object) ?? true);
+}
+
 function isContradicted(
   { node }: Finding<string>,
   premise: Premise,
   { leads, recorded }: Evidence,
 ): boolean {
   const isHere = ({ hosts }: Lead) => node === null || hosts.includes(node);
-  const notable = leads.filter(({ strength }) => strength >= strengths.possible);
-  const mended = notable.filter(
-    ({ isChange, subject }) => isChange && premise.mends.includes(subject),
-  );
+  const mended = leads.filter((lead) => isMended(lead, premise));
   const support = mended.find(isHere);
   if (support === undefined && premise.blamesOddHost && mended.length > 0) return true;
   if (support === undefined && premise.needsChange && recorded.includes(node ?? '')) return true;
-  return notable
+  return leads
     .filter((lead) => lead.strength >= rivalStrength && (premise.isAnywhere || isHere(lead)))
     .some((lead) => pointsElsewhere(lead, premise, support));
 }
 
 /** `support` is the strongest change that the fix would mend. */
-function pointsElsewhere(
-  lead: Lead,
-  { mends, rivals = [] }: Premise,
-  support: Lead | undefined,
-): boolean {
-  if (rivals.includes(lead.subject))
-    return support === undefined || lead.strength >= strengths.direct;
-  if (!lead.isChange || mends.includes(lead.subject)) return false;
+function pointsElsewhere(lead: Lead, premise: Premise, support: Lead | undefined): boolean {
+  if (premise.rivals?.includes(lead.subject) && !lead.isOver) {
+    // A mount explains the changes of the files below it, and so does a job that was seen to make them.
+    const explainsSupport = lead.subject === 'mount' || lead.strength >= strengths.direct;
+    return support === undefined || explainsSupport;
+  }
+  if (!lead.isChange || isMended(lead, premise)) return false;
   return support === undefined || (lead.isNamedInError === true && !support.isNamedInError);
 }
 

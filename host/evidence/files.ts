@@ -16,7 +16,12 @@ export function listFileLeads(
   state: HostState,
   scenes: readonly Scene[],
 ): readonly Lead[] {
-  return [...findNamedFiles(scene, state), ...findStrays(scene), ...findOddSettings(scene, scenes)];
+  return [
+    ...findNamedFiles(scene, state),
+    ...findStrays(scene),
+    ...findOddSettings(scene, scenes),
+    ...findMissingMounts(scene, scenes),
+  ];
 }
 
 function describeFile(
@@ -80,6 +85,33 @@ function findStrays({ host, now, records, context }: Scene): readonly Lead[] {
       subject: 'difference',
     };
   });
+}
+
+/** A file system that holds a file of the service on all peers, and that this host does not have. */
+function findMissingMounts(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
+  const listMounts = ({ now }: Scene) =>
+    listFacts(now, 'mount').map((line) => line.replace(/ .*/, ''));
+  const peers = scenes.filter((other) => other !== scene);
+  const [first] = peers;
+  if (first === undefined) return [];
+  const { used } = scene.context;
+  return listMounts(first)
+    .filter(
+      (path) =>
+        !listMounts(scene).includes(path) && peers.every((peer) => listMounts(peer).includes(path)),
+    )
+    .filter((path) => used.some((one) => isBelow(one, path) && !scene.now.files.has(one)))
+    .map((path) => ({
+      hosts: [scene.host],
+      label: 'Differs',
+      object: quoteBytes(path),
+      text: quoteBytes(
+        `${path} has files of the service on ${joinNames(peers.map(({ host }) => host))}, and is not mounted here`,
+      ),
+      details: [],
+      strength: strengths.direct + 10,
+      subject: 'mount',
+    }));
 }
 
 /** The service's settings by name, without the host's own name and addresses. Limits in units differ with the hardware. */

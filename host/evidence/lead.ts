@@ -42,6 +42,8 @@ export type Lead = {
     | 'symptom'
     | 'difference';
   readonly isChange?: boolean;
+  /** It is a job that has done its work and ended, so it would not undo a fix at once. */
+  readonly isOver?: boolean;
   readonly isNamedInError?: boolean;
   /** The files and units that it speaks of. A weaker lead about one of them would repeat it. */
   readonly covers?: readonly string[];

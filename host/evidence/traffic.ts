@@ -91,7 +91,7 @@ function findLocalClients(scene: Scene, entries: readonly Entry[]): readonly Lea
       strengths.tied + 10,
       strengths.fitting + 10,
     ];
-    const open = count > 0 ? `, with ${count} connections` : '';
+    const open = count > 1 ? `, with ${count} connections` : '';
     return [
       {
         hosts: [scene.host],

@@ -3,6 +3,7 @@
 import { type Evidence, weighFindings } from '../../../host/index.ts';
 import type { Look } from '../../checks/condition/look.ts';
 import { Failure } from '../../cli/failure.ts';
+import { findBursts } from './evidence/bursts.ts';
 import { gatherClusterEvidence } from './evidence/leads.ts';
 import { type AlertState, completeGlance, findAlertSymptoms } from './evidence/opening.ts';
 import { findPremise } from './evidence/premises.ts';
@@ -52,9 +53,8 @@ export async function examineCluster(
   const { only } = ask(looked.facts);
   const isClear = ({ facts, findings }: Diagnosis): boolean =>
     reportOf(facts, findings, only).ok && findings.every(({ severity }) => severity !== 'critical');
-  const measured = isClear(looked)
-    ? addUnexplained(looked, await source.measure(looked.facts))
-    : looked;
+  const measurement = isClear(looked) ? await source.measure(looked.facts) : undefined;
+  const measured = measurement === undefined ? looked : addUnexplained(looked, measurement);
   const surroundings = await source.inspect(looked.facts);
   const facts = {
     ...measured.facts,
@@ -69,9 +69,13 @@ export async function examineCluster(
     (found) => findPremise(found, facts),
   );
   const { evidence } = weighed;
-  const recurring = isClear(looked)
-    ? findRecurring(facts, evidence, surroundings.hosts.inspections)
-    : [];
+  const recurring =
+    measurement === undefined
+      ? []
+      : [
+          ...findRecurring(facts, evidence, surroundings.hosts.inspections),
+          ...findBursts(facts, surroundings, measurement.looks),
+        ];
   const findings = addRecurring(weighed.findings, recurring);
   if (alert !== undefined && reportOf(facts, findings, only).ok)
     findings.push(...explainAlert(alert, facts));

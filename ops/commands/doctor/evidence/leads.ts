@@ -66,7 +66,7 @@ const heavyPercent = 60;
 /** A client whose requests take less time than this in a minute keeps no node busy. */
 const busyMs = 5_000;
 
-function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly Lead[] {
+export function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly Lead[] {
   const [first, second] = measureClients(glance.readings);
   if (first === undefined || second === undefined) return [];
   const rows = glance.readings.flatMap(({ recent }) => recent?.clients ?? []);
