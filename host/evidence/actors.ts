@@ -156,7 +156,11 @@ export function describeEdits(
   const isNew = ({ findings }: Entry) =>
     records.some((record) => !record.files.has(findings[0].object));
   const created = edits.filter(isNew).map(({ findings }) => findings[0].object);
-  const changed = edits.filter((entry) => !isNew(entry)).map(showChange);
+  // Without a record, only the time of a file is known, and not what it had before.
+  const changed = edits
+    .filter((entry) => !isNew(entry))
+    .map(showChange)
+    .filter(({ diff }) => diff.length > 0);
   const others = created.filter((path) => path !== files[0] && path !== name).map(quoteBytes);
   const what = created.includes(files[0] ?? '') ? ['the job', ...others] : others;
   return [

@@ -40,8 +40,10 @@ function judgeState(scene: Scene): Pick<HostState, 'kind' | 'text'> {
   const starts = listStarts(scene);
   const failures = listRecent(scene, /Failed with result/);
   const isRunning = /^(?:running|exited)$/.test(readProperty(now, 'SubState'));
-  if (failures.length > 0 && (isSick || failures.length > 1))
-    return { kind: 'failing', text: describeFailures(scene, failures) };
+  if (failures.length > 0 && (isSick || failures.length > 1)) {
+    const present = isRunning && !isSick ? 'is running now, but ' : '';
+    return { kind: 'failing', text: `${present}${describeFailures(scene, failures)}` };
+  }
   if (!isRunning) {
     const text = `is in the state ${readProperty(now, 'SubState')}`;
     return { kind: 'failing', text };

@@ -36,6 +36,8 @@ function blameSystemd(traits: Traits, service: Service, exit: Exit): Blame | und
   for (const { name, wrong, right } of suspects) {
     const directive = findDirective(service, name);
     if (directive === undefined || wrong?.test(directive.line ?? '') === false) continue;
+    // What the package ships, such as a test of the configuration before each start, only reports the fault.
+    if (/^\/(?:usr|lib)\//.test(directive.file)) continue;
     return blameDirective(traits.unit, 'directive', directive, right && `${name}=${right}`);
   }
   const isKilled = exit.result === 'signal' && exit.status === 'status=9/KILL';

@@ -20,7 +20,7 @@ type Author = { readonly who: string; readonly at: number };
 const journalLine = /^(\d+\.\d+) ([^\s:[]+)\S*: +(.*)/s;
 // FATAL: could not bind, or: Main process exited, code=exited, status=1/FAILURE
 const trouble =
-  /error|fail|fatal|panic|cannot|could not|unexpected|invalid|denied|refus|timeout|timed out|kill|unmet|warn|no such|status=|out of memory/i;
+  /error|fail|fatal|panic|emerg\b|cannot|could not|unexpected|invalid|denied|refus|timeout|timed out|kill|unmet|warn|no such|status=|out of memory/i;
 // level=info, or: "level":"debug"
 const lowLevel = /level"?[:=] ?"?(?:info|debug)/i;
 // alice : PWD=/ ; USER=root ; COMMAND=/usr/bin/sed -i s/a/b/ /etc/db.conf

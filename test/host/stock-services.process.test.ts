@@ -12,7 +12,6 @@ const lab = (args: readonly string[], input = '') => execa(program, args, { env,
 /** Runs a script on the operator's host, and resolves to all that it prints. */
 async function operate(script: string, input = ''): Promise<string> {
   const { all } = await lab(['shell', '--', 'sh', '-c', script], input);
-  console.log(`$ ${script}\n${all}`);
   return all;
 }
 
@@ -39,7 +38,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
   });
 
   test('without a record, the unit that holds the port is named', async () => {
-    await asRoot('web-1', `systemctl stop nginx; systemd-run --unit squatter perl -MIO::Socket -e '$s = IO::Socket::INET->new(LocalPort => 80, Listen => 1, Reuse => 1); sleep 600'
+    await asRoot('web-1', `systemctl stop nginx; systemd-run --unit squatter perl -MIO::Socket -e 'IO::Socket::INET->new(LocalPort => 80, Listen => 1, Reuse => 1)->accept'
       timeout 10 sh -c 'until ss -ltn | grep -q :80; do sleep 0.2; done'; systemctl start nginx`);
     expect(await examineWeb()).toMatch(/TCP 80 is held by squatter.service/);
     await asRoot('web-1', 'systemctl stop squatter; systemctl start nginx');
@@ -97,9 +96,9 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     });
 
     test('shows what has filled the volume', async () => {
-      await asRoot('db-1', `cat /dev/zero > /var/lib/postgresql/dump.sql; ${restart}`);
+      await asRoot('db-1', `systemctl stop postgresql@15-main; cat /dev/zero > /var/lib/postgresql/dump.sql; ${restart}`);
       const list = await operate('runbook-changes list db-1 --unit postgresql@15-main');
-      expect(await examineDatabase()).toMatch(/dump\.sql.*^disk-full {2}db-1/ms);
+      expect(await examineDatabase()).toMatch(/^disk-full {2}db-1.*dump\.sql/ms);
       expect(list).toContain('hint: `runbook-doctor db-1 --unit postgresql@15-main`');
     });
   });
