@@ -36,7 +36,7 @@ export function listActorLeads(
     const acts = [
       ...findSignal(job, scene),
       ...findWrites(job, scene, own),
-      ...findNetworking(job, own),
+      ...findNetworking(job, scene, own),
     ];
     if (acts.length === 0) return [];
     return [addDifferences(describeActor(job, acts, scene, own), job, scene, scenes)];
@@ -77,14 +77,25 @@ function findWrites({ code, files }: Job, scene: Scene, entries: readonly Entry[
 }
 
 /** Many hosts have a job that sets up their network, so it is a lead only if the service's traffic has changed. */
-function findNetworking(job: Job, entries: readonly Entry[]): readonly Act[] {
+function findNetworking(job: Job, scene: Scene, entries: readonly Entry[]): readonly Act[] {
   const isChanged = entries.some(
     ({ score, findings }) =>
       score >= strengths.possible && networkSubjects.includes(findings[0].subject),
   );
   const isAtWork = job.processes.length > 0 || job.schedule !== undefined;
-  if (!isChanged || !isAtWork || !job.code.some((line) => networking.test(line))) return [];
+  const isFelt = isChanged || precedesComplaint(job, scene);
+  if (!isFelt || !isAtWork || !job.code.some((line) => networking.test(line))) return [];
   return [{ text: 'changes routes, links or filters', isSeen: true }];
+}
+
+/** A service notices a lost link within this time. */
+const noticeSeconds = 10;
+
+/** What a job has changed may be back by now. Then only its log shows that it acted just before the service complained. */
+function precedesComplaint({ runs }: Job, { activity: { complaints, journal } }: Scene): boolean {
+  return journal
+    .filter(({ at, source }) => runs.includes(at) && source !== 'systemd' && source !== 'CRON')
+    .some((said) => complaints.some(({ at }) => at >= said.at && at < said.at + noticeSeconds));
 }
 
 function describeActor(

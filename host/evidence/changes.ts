@@ -7,6 +7,7 @@ import { quoteBytes, quoteText, secretMarker } from '../model/mask.ts';
 import { listFacts } from '../model/snapshot.ts';
 import { type Lead, strengths } from './lead.ts';
 import type { Scene } from './scene.ts';
+import { listEnds } from './state.ts';
 import { formatClock } from './words.ts';
 
 /** A program logs a change at most this long before or after it has made it. */
@@ -29,6 +30,11 @@ function isOtherUnit({ subject, unit, path }: TracedChange): boolean {
   return subject === 'other-unit' && unit !== undefined && path === undefined;
 }
 
+/** The scripts of a package can do anything, and one that has failed has left its work half done. */
+function isUnfinishedPackage({ subject, diff }: TracedChange): boolean {
+  return subject === 'package' && diff.some((line) => /^\+.* (?:half-\w+|unpacked)$/.test(line));
+}
+
 /** An option or a variable, as in `--force-fips` or `NODE_OPTIONS`. */
 const distinctWord = /--[a-z][\w-]{3,}|\b[A-Z]+(?:_[A-Z\d]+)+\b/g;
 
@@ -41,7 +47,8 @@ function isQuotedInError({ diff, subject }: TracedChange, { context }: Scene): b
 
 function rateEntry({ findings: [change], score }: Entry, scene: Scene): number {
   if (isQuotedInError(change, scene)) return Math.max(score, strengths.direct);
-  if (isOtherUnit(change)) return Math.max(score, strengths.possible);
+  if (isOtherUnit(change) || isUnfinishedPackage(change))
+    return Math.max(score, strengths.possible);
   // That only the sick hosts have a change does not connect it to the service.
   if (change.score < strengths.faint) return 0;
   // Keys are changed while all is well, but in an incident each such change is worth a look.
@@ -89,6 +96,8 @@ function describeEntry(entry: Entry, scene: Scene): Lead {
     subject: change.subject,
     isChange: true,
     isNamedInError: change.isNamedInError,
+    hasEndedService:
+      change.isNamedInError && listEnds(scene).some((end) => end >= (change.at ?? Infinity)),
   };
 }
 

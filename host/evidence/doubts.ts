@@ -22,6 +22,8 @@ export type Premise = {
   readonly blamesOddHost?: boolean;
   /** The fix puts something back. It cannot help if that is still as it was when the service worked. */
   readonly needsChange?: boolean;
+  /** The fix only starts the service or clears its count. It cannot help while a change keeps ending the service. */
+  readonly onlyStarts?: boolean;
 };
 
 /** A lost connection is put down to the network only while nothing on the hosts could have lost it. */
@@ -33,7 +35,7 @@ const hostPremises: Readonly<Record<string, Premise>> = {
   'data-directory-read-only': { mends: ['mount', 'unit'] },
   'data-directory-owner': { mends: ['access', 'mount'] },
   'data-directory-mode': { mends: ['access', 'mount'] },
-  'service-stopped': { rivals: ['job'] },
+  'service-stopped': { rivals: ['job'], onlyStarts: true },
   'route-missing': { mends: ['route', 'interface'] },
   'packet-filter': { mends: ['firewall'] },
   'udp-blocked': outsideTheHosts,
@@ -41,7 +43,9 @@ const hostPremises: Readonly<Record<string, Premise>> = {
   'traffic-shaped': { mends: ['shaping'], rivals: ['load'], needsChange: true },
 } satisfies Partial<Record<HostCode, Premise>>;
 
-export function findHostPremise({ code, object }: Finding<string>): Premise | undefined {
+export function findHostPremise({ code, object, severity }: Finding<string>): Premise | undefined {
+  // A mere warning says that the service runs again.
+  if (code === 'service-crashing' && severity === 'warning') return { onlyStarts: true };
   // A finding that names a static neighbour entry has found its cause on the host.
   return object?.kind === 'neighbour' ? undefined : hostPremises[code];
 }
@@ -112,6 +116,7 @@ function pointsElsewhere(lead: Lead, premise: Premise, support: Lead | undefined
     const explainsSupport = lead.subject === 'mount' || lead.strength >= strengths.direct;
     return support === undefined || explainsSupport;
   }
+  if (premise.onlyStarts && lead.hasEndedService) return true;
   if (!lead.isChange || isMended(lead, premise)) return false;
   return support === undefined || (lead.isNamedInError === true && !support.isNamedInError);
 }

@@ -45,6 +45,8 @@ export type Lead = {
   /** It is a job that has done its work and ended, so it would not undo a fix at once. */
   readonly isOver?: boolean;
   readonly isNamedInError?: boolean;
+  /** The service has ended since this change, with an error that points at it. */
+  readonly hasEndedService?: boolean;
   /** The files and units that it speaks of. A weaker lead about one of them would repeat it. */
   readonly covers?: readonly string[];
 };

@@ -5,6 +5,7 @@ import {
   isDueAgain,
   readProperty,
   reportRelapse,
+  strengths,
 } from '../../../../host/index.ts';
 import type { Facts } from '../facts.ts';
 import { duration, type Finding, finding, showLog } from '../findings/finding.ts';
@@ -15,7 +16,7 @@ type Inspections = Inspected['inspections'];
 
 export function findRecurring(
   facts: Facts,
-  { relapses }: Evidence,
+  { relapses, leads }: Evidence,
   inspections: Inspections,
 ): readonly Finding[] {
   const working = facts.nodes.filter((node) => !isInMaintenance(node, facts));
@@ -23,16 +24,17 @@ export function findRecurring(
   if (restarted.length > 0) return restarted.map((relapse) => reportRelapse(relapse, unit));
   // A node that is cut off also takes all others for dead, so the one that most nodes have lost is named.
   const [worst] = working
-    .map((node) => ({ node, reports: listLosses(node.id, inspections) }))
+    .map((node) => ({ node, reports: listLosses(node.id, inspections, leads) }))
     .filter(({ reports }) => reports.length > 0)
     .toSorted((left, right) => right.reports.length - left.reports.length);
   const times = worst?.reports[0];
   if (worst === undefined || times === undefined) return [];
   const period = duration(1_000 * ((times.at(-1) ?? 0) - (times[0] ?? 0)));
+  const losses = times.length === 1 ? 'just now' : `${times.length} times in ${period}`;
   return [
     finding('cause-unknown', 'warning', worst.node, {
       evidence: [
-        `It is a member at the moment, but it comes and goes: the others have lost it ${times.length} times in ${period}, although it kept running`,
+        `It is a member at the moment, but it comes and goes: the others have lost it ${losses}, although it kept running`,
       ],
       command: showLog(worst.node),
       affects: working.filter((node) => node !== worst.node).map(({ id }) => id),
@@ -40,16 +42,28 @@ export function findRecurring(
   ];
 }
 
+/** One loss is enough for this long, if a job that fits it is still running. */
+const singleLossSeconds = 60;
+
 /** For each node that keeps losing this member, returns the times at which it did since the member's last start. */
-function listLosses(member: string, inspections: Inspections): readonly (readonly number[])[] {
+function listLosses(
+  member: string,
+  inspections: Inspections,
+  leads: Evidence['leads'],
+): readonly (readonly number[])[] {
   const own = inspections.find(({ host }) => host === member);
   if (own === undefined) return [];
   const started = Number(readProperty(own.now, 'Started'));
+  const hasSuspect = leads.some(
+    ({ subject, hosts, isOver, strength }) =>
+      subject === 'job' && hosts.includes(member) && !isOver && strength >= strengths.fitting,
+  );
   return inspections.flatMap(({ now, activity }) => {
     const times = activity.complaints
       .filter(({ at, text }) => at > started && reportsDeath(text, member))
       .map(({ at }) => at);
-    return isDueAgain(times, now.at) ? [times] : [];
+    const isFresh = times.some((at) => at > now.at - singleLossSeconds);
+    return isDueAgain(times, now.at) || (hasSuspect && isFresh) ? [times] : [];
   });
 }
 
