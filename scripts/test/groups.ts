@@ -12,7 +12,7 @@ export interface Group {
 const runner = ['runner/**', 'test/runner/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'];
 const programs = [
   ...['cluster/**', 'lab/**', 'ops/**', 'deployments/**', 'public/openapi.json', 'test/ops/**'],
-  ...['host/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'],
+  ...['host/**', 'runner/{mask,model}/**', 'scripts/bundle/**', 'scripts/bundle-*.ts'],
 ];
 const manual = ['content/guides/**', 'content/reference/**', 'public/schemas/**'];
 /** The site without its pages. It draws the calculator and a validation report with code of `ops/`. */
@@ -36,6 +36,8 @@ export const groups: readonly Group[] = [
   { name: 'repository', tests: ['test/runner/hard-cases/table.test.ts'], inputs: 'all' },
   // It matches the output of `doctor` against rows.
   { name: 'repository', tests: ['test/ops/doctor/notices.test.ts'], inputs: 'all' },
+  // It matches the evidence of hosts against rows.
+  { name: 'repository', tests: ['test/runner/judge/quoted-evidence.test.ts'], inputs: 'all' },
   // It reads every page.
   { name: 'repository', tests: ['test/scripts/verify.process.test.ts'], inputs: 'all' },
   // It copies the repository.
@@ -66,7 +68,7 @@ export const groups: readonly Group[] = [
   {
     name: 'host',
     tests: ['test/host/**'],
-    inputs: [...programs, 'test/host/**', 'test/cluster/**', 'test/site/support/**'],
+    inputs: [...programs, 'test/{host,lab}/**', 'test/cluster/**', 'test/site/support/**'],
   },
   {
     name: 'lab',

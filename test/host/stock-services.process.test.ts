@@ -7,7 +7,8 @@ import { labEnv, program } from '../lab/lab.ts';
 import { needsMachines } from '../ops/support/machines.ts';
 
 const env = { ...labEnv, RUNBOOK_LAB_HOME: `${labEnv.RUNBOOK_LAB_HOME} of stock services` };
-const lab = (args: readonly string[], input = '') => execa(program, args, { env, input, reject: false, all: true });
+const lab = (args: readonly string[], input = '') =>
+  execa(program, args, { env, input, reject: false, all: true });
 
 /** Runs a script on the operator's host, and resolves to all that it prints. */
 async function operate(script: string, input = ''): Promise<string> {
@@ -23,7 +24,10 @@ const data = '/var/lib/postgresql/15/main';
 
 describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 }, () => {
   beforeAll(async () => {
-    const { exitCode, all } = await lab(['up', join(import.meta.dirname, 'stock-services.lab.yml')]);
+    const { exitCode, all } = await lab([
+      'up',
+      join(import.meta.dirname, 'stock-services.lab.yml'),
+    ]);
     expect(exitCode, all).toBe(0);
   }, 900_000);
   afterAll(() => lab(['down', '--all']), 120_000);
@@ -34,29 +38,52 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
   });
 
   test('a host that does not answer is a finding, and the other is still examined', async () => {
-    expect(await operate('runbook-doctor web-1 no-such-host --unit nginx')).toMatch(/^host-unreachable {2}no-such-host/m);
+    expect(await operate('runbook-doctor web-1 no-such-host --unit nginx')).toMatch(
+      /^host-unreachable {2}no-such-host/m,
+    );
   });
 
   test('without a record, the unit that holds the port is named', async () => {
-    await asRoot('web-1', `systemctl stop nginx; systemd-run --unit squatter perl -MIO::Socket -e 'IO::Socket::INET->new(LocalPort => 80, Listen => 1, Reuse => 1)->accept'
-      timeout 10 sh -c 'until ss -ltn | grep -q :80; do sleep 0.2; done'; systemctl start nginx`);
+    await asRoot(
+      'web-1',
+      `systemctl stop nginx; systemd-run --unit squatter perl -MIO::Socket -e 'IO::Socket::INET->new(LocalPort => 80, Listen => 1, Reuse => 1)->accept'
+      timeout 10 sh -c 'until ss -ltn | grep -q :80; do sleep 0.2; done'; systemctl start nginx`,
+    );
     expect(await examineWeb()).toMatch(/TCP 80 is held by squatter.service/);
     await asRoot('web-1', 'systemctl stop squatter; systemctl start nginx');
   });
 
   test('the recorder and the records of the last release keep working', async () => {
-    await operate("runbook-changes install web-1 --unit nginx --healthy 'curl -fsS localhost' --config /etc/nginx --data /var/www");
+    await operate(
+      "runbook-changes install web-1 --unit nginx --healthy 'curl -fsS localhost' --config /etc/nginx --data /var/www",
+    );
     const released = readFileSync(join(import.meta.dirname, 'released/recorder.sh.txt'), 'utf8');
     const store = '/var/lib/runbook-changes/nginx';
-    await operate('ssh web-1 "sudo tee /usr/local/lib/runbook-changes/nginx.sh >/dev/null"', `UNIT=nginx STORE=${store}; . $STORE/profile\n${released}`);
-    await asRoot('web-1', `rm -r ${store}/records; systemctl restart nginx
+    await operate(
+      'ssh web-1 "sudo tee /usr/local/lib/runbook-changes/nginx.sh >/dev/null"',
+      `UNIT=nginx STORE=${store}; . $STORE/profile\n${released}`,
+    );
+    await asRoot(
+      'web-1',
+      `rm -r ${store}/records; systemctl restart nginx
       timeout 60 sh -c 'until ls ${store}/records/*/facts; do sleep 0.5; done' 2>/dev/null
-      sed -i 's/listen 80 default/lisen 80 default/' ${site}; systemctl restart nginx`);
-    expect(await examineWeb()).toMatch(/Last error ┆ .*unknown directive "lisen".*┆ \+ lisen 80 default_server/s);
-    const id = /^Worth trying: (\S+)$/m.exec(await operate('runbook-changes list web-1 --unit nginx'))?.[1];
-    await operate(`runbook-changes revert ${id} web-1 --unit nginx --node web-1; ssh web-1 sudo systemctl restart nginx`);
+      sed -i 's/listen 80 default/lisen 80 default/' ${site}; systemctl restart nginx`,
+    );
+    expect(await examineWeb()).toMatch(
+      /Last error ┆ .*unknown directive "lisen".*┆ \+ lisen 80 default_server/s,
+    );
+    const id = /^Worth trying: (\S+)$/m.exec(
+      await operate('runbook-changes list web-1 --unit nginx'),
+    )?.[1];
+    await operate(
+      `runbook-changes revert ${id} web-1 --unit nginx --node web-1; ssh web-1 sudo systemctl restart nginx`,
+    );
     expect(await examineWeb()).toMatch(/^No finding/m);
-    expect(await operate(`runbook-changes undo ${id} web-1 --unit nginx; ssh web-1 grep -c lisen ${site}`)).toMatch(/^undone .*^1$/ms);
+    expect(
+      await operate(
+        `runbook-changes undo ${id} web-1 --unit nginx; ssh web-1 grep -c lisen ${site}`,
+      ),
+    ).toMatch(/^undone .*^1$/ms);
   });
 
   describe('PostgreSQL, without --config', () => {
@@ -89,14 +116,20 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
       },
     ])('shows $cause', async ({ make, mend, shown, next }) => {
       await asRoot('db-1', `${make}; ${restart}`);
-      const [screen, list] = [await examineDatabase(), await operate('runbook-changes list db-1 --unit postgresql@15-main')];
+      const [screen, list] = [
+        await examineDatabase(),
+        await operate('runbook-changes list db-1 --unit postgresql@15-main'),
+      ];
       await asRoot('db-1', `${mend}; ${restart}`);
       expect(screen).toMatch(shown);
       expect(list).toMatch(next);
     });
 
     test('shows what has filled the volume', async () => {
-      await asRoot('db-1', `systemctl stop postgresql@15-main; cat /dev/zero > /var/lib/postgresql/dump.sql; ${restart}`);
+      await asRoot(
+        'db-1',
+        `systemctl stop postgresql@15-main; cat /dev/zero > /var/lib/postgresql/dump.sql; ${restart}`,
+      );
       const list = await operate('runbook-changes list db-1 --unit postgresql@15-main');
       expect(await examineDatabase()).toMatch(/^disk-full {2}db-1.*dump\.sql/ms);
       expect(list).toContain('hint: `runbook-doctor db-1 --unit postgresql@15-main`');

@@ -98,7 +98,10 @@ export async function listNodeChanges(options: Options): Promise<void> {
   }
   const inquiry = await prepareInquiry(connection, options);
   const isBrief = process.env['RUNBOOK_BRIEF'] === '1';
-  printReport(await listChanges({ ...inquiry, isBrief, doctor: 'engram-ops doctor' }).catch(throwAsFailure), options);
+  printReport(
+    await listChanges({ ...inquiry, isBrief, doctor: 'engram-ops doctor' }).catch(throwAsFailure),
+    options,
+  );
 }
 
 export async function revertNodeChange(id: string, options: Options): Promise<void> {
