@@ -87,7 +87,7 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     writeBundle(bundle, {
       format: 1,
       engram_ops: version,
-      report: reportOf(facts, findings),
+      report: formatExaminationJson({ ...examined, report: reportOf(facts, findings) }, false),
       facts,
       evidence: formatEvidence(examined.evidence),
     });
