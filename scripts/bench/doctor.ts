@@ -15,8 +15,9 @@ const runs = 5;
 const time = (command: string) =>
   `start=$(date +%s%3N); ${command}; echo $(($(date +%s%3N) - start))`;
 const doctor = 'engram-ops doctor --first';
+// A shared ssh connection to a host that hangs would keep the output open, even after the timeout.
 const byHand = `for n in 1 2 3 4 5; do
-  timeout 10 ssh node-$n 'systemctl status engram; sudo journalctl -u engram -n 20; df -h' </dev/null &
+  timeout 10 ssh node-$n 'systemctl status engram; sudo journalctl -u engram -n 20; df -h' </dev/null >/dev/null 2>&1 &
 done; wait`;
 const unplug = `ssh node-3 sudo systemd-run --on-active=200ms --timer-property=AccuracySec=1ms ip link set host0 down
 timeout 30 sh -c 'while timeout 2 ssh node-3 true; do :; done' </dev/null >/dev/null 2>&1`;
