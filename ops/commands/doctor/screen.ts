@@ -35,12 +35,12 @@ export function formatExamination(examination: Examination, isBrief: boolean): s
     .join('\n\n');
 }
 
-function listOpening({ alert, glance, report }: Examination): readonly string[] {
+function listOpening({ alert, facts, glance, report }: Examination): readonly string[] {
   if (alert === undefined && report.ok) return [];
   const lines =
     alert === undefined
-      ? [[...describeAbsent(glance), describeClients(glance)].join(' ')]
-      : [describeAlert(alert), describeClients(glance)];
+      ? [[...describeAbsent(glance, facts), describeClients(glance)].join(' ')]
+      : [describeAlert(alert, facts), describeClients(glance)];
   return lines.map(visibleText);
 }
 

@@ -14,7 +14,7 @@ const sources = [
   'astro.config.mjs',
   'runbook.config.ts',
   'cluster',
-  'changes',
+  'host',
   'lab',
   'ops',
   'tsconfig.json',

@@ -33,30 +33,42 @@ export function findAlertSymptoms(name: string, look: Look): readonly Symptom[] 
 
 const symptomsMax = 3;
 
-export function describeAlert({ name, state, symptoms, gaps }: AlertState): string {
+export function describeAlert({ name, state, symptoms, gaps }: AlertState, facts: Facts): string {
   if (state === 'over') return `${name} is no longer true.`;
   if (state === 'unknown') return `${name} could not be measured: ${gaps.join('; ')}.`;
   const down = symptoms.flatMap(({ kind, node }) =>
     kind === 'down' && node !== null ? [node] : [],
   );
   const others = dropRepeats(symptoms).filter(({ kind }) => kind !== 'down');
-  const texts = [...describeSilence(down), ...others.map(({ text }) => text)];
+  const texts = [...describeSilence(down, facts), ...others.map(({ text }) => text)];
   return `${name} is still true: ${texts.slice(0, symptomsMax).join('; ')}.`;
 }
 
-function describeSilence(nodes: readonly string[]): readonly string[] {
-  if (nodes.length === 0) return [];
-  return [`${joinNames(nodes)} ${nodes.length === 1 ? 'does' : 'do'} not answer`];
+/** A node whose address gives an answer that is not a node's must not be called silent. */
+function describeSilence(nodes: readonly string[], facts: Facts): readonly string[] {
+  const foreign = nodes.filter((node) =>
+    facts.nodes.some(({ id, api }) => id === node && api.failure?.kind === 'foreign'),
+  );
+  const silent = nodes.filter((node) => !foreign.includes(node));
+  const texts: string[] = [];
+  if (silent.length > 0)
+    texts.push(`${joinNames(silent)} ${silent.length === 1 ? 'does' : 'do'} not answer`);
+  if (foreign.length > 0) {
+    const verb = foreign.length === 1 ? 'answers' : 'answer';
+    texts.push(`${joinNames(foreign)} ${verb}, but not with the health of a cluster's node`);
+  }
+  return texts;
 }
 
 /** For the screen without an alert. */
-export function describeAbsent({ silent }: Look): readonly string[] {
-  return describeSilence(silent.map(({ node }) => node)).map((text) => `${text}.`);
+export function describeAbsent({ silent }: Look, facts: Facts): readonly string[] {
+  const nodes = silent.map(({ node }) => node);
+  return describeSilence(nodes, facts).map((text) => `${text}.`);
 }
 
 export function describeClients(look: Look): string {
   if (look.readings.length === 0)
-    return 'No node answers this host, so clients are probably not served at all.';
+    return 'No node reports its health to this host, so clients may not be served at all.';
   const majority = listMajority(look);
   const [first] = majority;
   if (first === undefined) return 'No node has a majority, so all writes are refused.';
