@@ -5,7 +5,7 @@ import type { AlertsConfig } from '../cli/runbook-config.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Heading, Runbook } from '../model/runbook.ts';
 import { addLocale, type SiteLayout, splitLocale } from '../model/site.ts';
-import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
+import { listAlertRoutes, runbookUrlPath } from '../parse/alert-slug.ts';
 import { foreignFrontMatter } from '../parse/foreign-front-matter.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
 import { readReferences } from '../parse/references.ts';
@@ -100,7 +100,7 @@ const pathsBy: Readonly<Record<Generator, (page: Source) => readonly string[]>> 
   starlight({ runbook, text, stem, values, isDraft, site }) {
     if (isDraft || stem.includes('/_')) return [];
     const { alerts = [], aliases = [] } = runbook.runbook ?? {};
-    const routes = [...alerts.map(alertSlug), ...alerts, ...aliases].map((slug) =>
+    const routes = [...listAlertRoutes(alerts), ...aliases].map((slug) =>
       runbookUrlPath(slug, site?.move['/operations/runbooks/']),
     );
     const own = pagePath('/', `/${runbook.file}`, text);

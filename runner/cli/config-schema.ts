@@ -44,6 +44,7 @@ const target = z.strictObject({
   env: variables.exactOptional(),
   secrets: z.array(variableName).exactOptional(),
   policy: policy.exactOptional(),
+  labels: z.record(z.string().min(1), z.string()).exactOptional(),
 });
 
 const time = z

@@ -112,6 +112,8 @@ export interface TargetConfig {
   readonly secrets?: readonly string[];
   /** Which steps may run. `production`: confirm mutating steps, refuse destructive ones. Default: `open`, all. */
   readonly policy?: 'open' | 'production' | PolicyConfig;
+  /** The labels of the alerts that are about it, such as `{ cluster: 'production' }`. Other alerts are not diagnosed on it. Default: all alerts are. */
+  readonly labels?: Readonly<Record<string, string>>;
 }
 
 export interface PolicyConfig {

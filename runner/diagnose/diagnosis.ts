@@ -14,7 +14,7 @@ export type Values = Readonly<Record<string, string>>;
 export interface NextValues {
   /** Parameters and captures. */
   readonly values: Values;
-  /** The directory, and the variables that the step uses. */
+  /** The directory, the variables that the step uses, and those that earlier steps have exported. */
   readonly shell: Readonly<Record<string, string | null>>;
 }
 

@@ -9,7 +9,7 @@ import type { Values } from './diagnosis.ts';
 export interface Incident {
   readonly page: LoadedPage;
   readonly alerts: readonly Alert[];
-  /** The labels that the pages take values from. */
+  /** The labels that the pages take values from, and those that say which system it is about. */
   readonly subject: Values;
 }
 
@@ -28,6 +28,8 @@ export function sortAlerts(
   pages: AlertPages,
   given: Values = {},
 ): SortedAlerts {
+  const targets = Object.values(pages.opened.settings.config.targets ?? {});
+  const placeLabels = ['cluster', ...targets.flatMap(({ labels = {} }) => Object.keys(labels))];
   const named = [...Map.groupBy(all, ({ labels }) => labels['alertname'])].map(
     ([name, alerts]) => ({ alerts, found: lookUpPage(name, pages) }),
   );
@@ -37,7 +39,7 @@ export function sortAlerts(
       : splitBySubject(
           page,
           groups.flatMap(({ alerts }) => alerts),
-          given,
+          { given, placeLabels },
         )
           .toSorted((left, right) => rankSeverity(left) - rankSeverity(right))
           .map((incident, at) => ({ incident, rank: 2 * at + rankSeverity(incident) })),
@@ -77,7 +79,7 @@ function lookUpPage(
 function splitBySubject(
   page: LoadedPage,
   all: readonly Alert[],
-  given: Values,
+  { given, placeLabels }: { readonly given: Values; readonly placeLabels: readonly string[] },
 ): readonly Incident[] {
   const used = new Set(
     [page.runbook, ...(page.library?.pages.values() ?? [])]
@@ -89,7 +91,7 @@ function splitBySubject(
   const pickSubject = ({ labels }: Alert) =>
     JSON.stringify(
       Object.entries(labels)
-        .filter(([name]) => used.has(name))
+        .filter(([name]) => used.has(name) || placeLabels.includes(name))
         .sort(),
     );
   return [...Map.groupBy(all, pickSubject)].map(([key, alerts]) => ({

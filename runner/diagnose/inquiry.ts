@@ -13,8 +13,10 @@ import { isTeardown, type Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
+import { exportedNames } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 import { type PlanOptions, planRun, planRuns } from '../plan/plan-run.ts';
+import { safeLine } from '../report/safe-lines.ts';
 import type { AfterStepHook } from '../run/after-step.ts';
 import type { StepGate } from '../run/context.ts';
 import { describeRun } from '../run/describe-run.ts';
@@ -39,6 +41,8 @@ export class Inquiry {
   readonly #startedAt = timestamp();
   readonly #start = performance.now();
   readonly #finished: StepReport[] = [];
+  /** What the steps so far have put into the environment, or taken out of it. */
+  readonly #exported: string[] = [];
   #running: StepReport | undefined;
   #next: NextValues = { values: {}, shell: {} };
   #values: Values;
@@ -56,6 +60,7 @@ export class Inquiry {
         `\`${wrong.file}\` has a mistake: ${wrong.message}`,
         '`runbook check` shows it',
       );
+    refuseOtherSystem(incident, project);
     const labels = incident.alerts.map((alert) => alert.labels);
     this.planning = {
       ...project.planning,
@@ -77,7 +82,11 @@ export class Inquiry {
   }
 
   readonly gate: StepGate = async ({ phase, step, values, read }) => {
-    this.#next = { values, shell: await read(['PWD', ...usedNames(step)]) };
+    this.#next = {
+      values,
+      shell: await read([...new Set(['PWD', ...usedNames(step), ...this.#exported])]),
+    };
+    if (step.language === 'shell') this.#exported.push(...exportedNames(step.code));
     if (!isReadOnly(step)) return `Step \`${step.id}\` is ${describeClass(step)}, not read-only`;
     this.#running = reportNotRun(phase, step, 'skip', 'It has not finished');
     return undefined;
@@ -140,6 +149,23 @@ export class Inquiry {
       durationMs: performance.now() - this.#start,
       steps,
     };
+  }
+}
+
+/** A diagnosis of this target would look like one of the alert's system, and so would its command. */
+function refuseOtherSystem({ subject }: Incident, { opened, planning }: Project): void {
+  const name = planning.target?.name ?? '';
+  const { labels = {} } = opened.settings.config.targets?.[name] ?? {};
+  for (const [label, own] of Object.entries(labels)) {
+    if (subject[label] === own) continue;
+    const found =
+      subject[label] === undefined
+        ? `no label \`${label}\``
+        : `\`${label}=${safeLine(subject[label])}\``;
+    throw new UserError(
+      `The alert has ${found}, but the target \`${name}\` is for \`${label}=${own}\``,
+      'send it to a receiver with the right `--target`',
+    );
   }
 }
 

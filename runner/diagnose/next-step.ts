@@ -7,7 +7,8 @@ import { describeClass } from '../model/step-class.ts';
 import { namesSetBy } from '../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../model/used-names.ts';
 import { safeLines } from '../report/safe-lines.ts';
-import { type Diagnosis, findStep, type Values, withoutSecrets } from './diagnosis.ts';
+import { type Diagnosis, findStep, pageOf, type Values, withoutSecrets } from './diagnosis.ts';
+import { type Environment, findEnvironment } from './environment.ts';
 import { readLeadIn } from './lead-in.ts';
 
 export interface NextStep {
@@ -32,16 +33,21 @@ export function describeNextStep(
   const earlier = diagnosis.run.steps
     .filter(({ outcome }) => outcome === 'pass')
     .map((each) => findStep(each, diagnosis));
-  const { values, missing } = findValues(step, earlier, diagnosis);
+  const environment = findEnvironment(step, earlier, diagnosis);
+  const { values, missing } = findValues(step, earlier, environment.names, diagnosis);
   const text = diagnosis.mask(step.code);
   const assignments = Object.entries(values).map(([name, value]) => {
     const items = readArray(value);
     return `${name}=${items ? `(${items.map(shellWord).join(' ')})` : shellWord(value)}`;
   });
   const hasMoved = earlier.some((each) => /(?:^|[;&\n])\s*(?:cd|pushd)\s/.test(each.code));
+  const directory = hasMoved
+    ? [`cd ${shellWord(diagnosis.mask(diagnosis.next.shell['PWD'] ?? ''))}`]
+    : [];
   const guards = [
+    ...environment.loaders.map(diagnosis.mask),
     ...missing.map((name) => `: "\${${name}:?set it first}"`),
-    ...(hasMoved ? [`cd ${shellWord(diagnosis.mask(diagnosis.next.shell['PWD'] ?? ''))}`] : []),
+    ...directory,
   ];
   const isShell = step.language === 'shell';
   const command = guards.length > 0 ? `${guards.join(' && ')} && {\n${text}\n}` : text;
@@ -61,11 +67,20 @@ export function describeNextStep(
     title: step.title || step.id,
     step: step.id,
     risk: step.isByHand ? 'by hand' : describeClass(step),
-    note: diagnosis.mask(readLeadIn(sources.get(handOver.file) ?? '', step.span.line)),
+    note: diagnosis.mask(
+      readLeadIn(sources.get(handOver.file) ?? '', pageOf(handOver.file, diagnosis), step),
+    ),
     missing: [...missing, ...functions.map((name) => `${name}()`)],
     blocks:
       isShell && !step.isByHand
-        ? [block('bash', [findPrelude(step) ?? [], assignments, command].flat().join('\n'))]
+        ? [
+            block(
+              'bash',
+              [findPrelude(step) ?? [], enclose(assignments, environment, command)]
+                .flat()
+                .join('\n'),
+            ),
+          ]
         : [
             ...exports,
             step.isByHand ? block('text', fillIn(text, values)) : block(step.language, text),
@@ -73,8 +88,26 @@ export function describeNextStep(
   };
 }
 
+/** A subshell keeps the page's environment out of the reader's later commands. */
+function enclose(
+  assignments: readonly string[],
+  { names, removed, loaders }: Environment,
+  command: string,
+): readonly string[] {
+  if (names.length + removed.length + loaders.length === 0) return [...assignments, command];
+  const exported = assignments.map((text) =>
+    names.includes(text.replace(/=.*/s, '')) ? `export ${text}` : text,
+  );
+  return ['(', ...exported, ...removed.map((name) => `unset ${name}`), command, ')'];
+}
+
 /** A value that a step has computed may be a secret that nobody listed, so it is given only if the ticket has it already. */
-function findValues(step: Step, earlier: readonly Step[], diagnosis: Diagnosis) {
+function findValues(
+  step: Step,
+  earlier: readonly Step[],
+  exported: readonly string[],
+  diagnosis: Diagnosis,
+) {
   const { next, run, plan } = diagnosis;
   const printed = [
     ...earlier.map((each) => each.code),
@@ -91,9 +124,11 @@ function findValues(step: Step, earlier: readonly Step[], diagnosis: Diagnosis) 
         ),
       )) ||
     earlier.some((each) => namesSetBy(each).includes(name));
-  const names = usedNames({ ...step, each: [] }).filter(isOfRun);
+  const names = [...new Set([...usedNames({ ...step, each: [] }).filter(isOfRun), ...exported])];
   const plain = names.flatMap((name) => {
-    const value = next.shell[name] ?? null;
+    const value = Object.hasOwn(next.shell, name)
+      ? (next.shell[name] ?? null)
+      : (known[name] ?? null);
     const isShown =
       value !== null &&
       (value === next.values[name] ||

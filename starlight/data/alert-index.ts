@@ -1,6 +1,6 @@
 // Maps URLs under /operations/runbooks/ to pages: two for every alert, as its rule links and as people type its name, and
 // one for every alias in the front matter.
-import { alertSlug } from '../../runner/index.ts';
+import { alertSlug, listAlertRoutes } from '../../runner/index.ts';
 
 /** The data of a page that the index needs. */
 export interface IndexedPage {
@@ -30,7 +30,7 @@ export function alertEntries(pages: readonly IndexedPage[]): readonly AlertEntry
 export function landingPages(pages: readonly IndexedPage[]): ReadonlyMap<string, string> {
   const targets = new Map<string, string>();
   for (const page of pages) {
-    for (const slug of new Set([...page.alerts.map(alertSlug), ...page.alerts, ...page.aliases])) {
+    for (const slug of new Set([...listAlertRoutes(page.alerts), ...page.aliases])) {
       const taken = targets.get(slug);
       if (taken !== undefined) {
         throw new Error(

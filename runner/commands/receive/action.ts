@@ -1,6 +1,7 @@
 // `runbook receive`: checks its options, and serves until it is told to stop.
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
+import { getProxyForUrl } from 'proxy-from-env';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import type { PageOptions } from '../../cli/open-pages.ts';
@@ -13,13 +14,13 @@ import { openProject } from '../../diagnose/project.ts';
 import { NothingToDo, UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import type { Format } from './message.ts';
+import { type Format, guessFormat } from './chats.ts';
 import type { Log } from './metrics.ts';
 import { startReceiver } from './receiver.ts';
 
 export interface ReceiveOptions extends PageOptions {
   readonly postTo: string;
-  readonly format: Format;
+  readonly format?: Format;
   readonly listen: string;
   readonly tokenFile?: string;
   readonly state?: string;
@@ -29,6 +30,10 @@ export interface ReceiveOptions extends PageOptions {
 
 export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<number> {
   const webhook = readWebhook(options.postTo, io);
+  const format = options.format ?? guessFormat(webhook);
+  // Discord's address for Slack's format would show Slack's escapes as they are.
+  if (format === 'discord') webhook.pathname = webhook.pathname.replace(/\/slack$/, '');
+  const proxy = readProxy(webhook);
   const token = options.tokenFile === undefined ? undefined : readToken(options.tokenFile, io);
   const address = parseAddress(options.listen, token);
   const project = await openProject(options, io);
@@ -57,7 +62,7 @@ export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<n
   );
   const receiver = await startReceiver(
     { ...project, secrets },
-    { ...address, token, webhook, format: options.format, folder, log },
+    { ...address, token, webhook: { url: webhook, proxy }, format, folder, log },
   );
   log('listening', receiver.url);
   if (!io.signal.aborted) await once(io.signal, 'abort');
@@ -82,6 +87,22 @@ function readWebhook(given: string, io: Io): URL {
   if (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text)) return new URL(text);
   throw new UserError(
     'Unexpected `--post-to`, expected one http or https URL, or a UTF-8 file with nothing else in it',
+  );
+}
+
+/** From `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY`, in either case. It may hold a password, so errors do not repeat it. */
+function readProxy(webhook: URL): URL | undefined {
+  const text = getProxyForUrl(webhook.href);
+  if (text === '') return undefined;
+  // The library gives an address without a scheme that of the webhook, but such a proxy speaks plain HTTP.
+  const isBare = Object.entries(process.env).some(
+    ([name, value]) => /_proxy$/i.test(name) && `${webhook.protocol}//${value}` === text,
+  );
+  const proxy = URL.parse(isBare ? text.replace(/^https:/, 'http:') : text);
+  if (proxy !== null && /^https?:$/.test(proxy.protocol)) return proxy;
+  throw new UserError(
+    'Unexpected proxy for the webhook, expected an http or https URL',
+    'correct `HTTPS_PROXY`, or list the host of the webhook in `NO_PROXY`',
   );
 }
 

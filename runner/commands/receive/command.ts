@@ -4,6 +4,7 @@ import type { Io } from '../../cli/io.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import { assignment } from '../options/values.ts';
 import type { ReceiveOptions } from './action.ts';
+import { formats } from './chats.ts';
 
 export function addReceive(program: Command, io: Io, onExit: OnExit): void {
   program
@@ -13,12 +14,13 @@ export function addReceive(program: Command, io: Io, onExit: OnExit): void {
     )
     .requiredOption(
       '--post-to <url>',
-      'the webhook that gets the messages, or a file that contains its URL',
+      'the webhook that gets the messages, or a file that contains its URL; `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` apply',
     )
     .addOption(
-      new Option('--format <format>', 'what that webhook expects')
-        .choices(['slack', 'json'])
-        .default('slack'),
+      new Option(
+        '--format <format>',
+        'what that webhook expects; `markdown` is for Mattermost (default: by its address, or else `slack`)',
+      ).choices(formats),
     )
     .option(
       '--listen <address>',

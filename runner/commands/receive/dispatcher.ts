@@ -1,6 +1,11 @@
 // Decides which alerts get a diagnosis, and when. Whatever arrives, the work is bounded.
 import type { Alert, Notification } from '../../cli/alert-labels.ts';
-import { type Incident, mostIncidents, sortAlerts } from '../../diagnose/incidents.ts';
+import {
+  type Incident,
+  mostIncidents,
+  type SortedAlerts,
+  sortAlerts,
+} from '../../diagnose/incidents.ts';
 import { nameIncident } from '../../diagnose/secrets.ts';
 import { createChangesReader } from '../../diagnose/what-changed.ts';
 import { Digest } from './digest.ts';
@@ -14,9 +19,16 @@ const budget = { diagnoses: 30, windowMs: 10 * 60_000 };
 /** Of one notification. Looking for a page that does not exist takes a millisecond. */
 const mostNames = 100;
 
+const endedOrWaiting: readonly NoticeKind[] = ['resolved', 'partly_resolved', 'queued'];
+
 interface OpenJob extends Job {
   readonly firing: Set<string>;
   done?: Promise<void>;
+}
+
+interface Sorted extends SortedAlerts {
+  /** The groups of alerts whose names are over the limit. */
+  readonly rest: readonly (readonly Alert[])[];
 }
 
 export class Dispatcher {
@@ -31,7 +43,7 @@ export class Dispatcher {
     this.#digest = new Digest(context.post);
     const post: JobContext['post'] = (message) => {
       // An old "resolved" must not follow the diagnosis of an alert that fires again, nor "queued" its result.
-      if (this.#digest.has('resolved') || this.#digest.has('queued')) this.#digest.flush();
+      if (endedOrWaiting.some((kind) => this.#digest.has(kind))) this.#digest.flush();
       context.post(message);
     };
     this.#context = { ...context, post };
@@ -46,11 +58,10 @@ export class Dispatcher {
     metrics.countAlerts('repeated', alerts.length - news.length);
     const wanted = news.filter(({ labels }) => !ignored.includes(labels['alertname'] ?? ''));
     metrics.countAlerts('no_page', news.length - wanted.length);
+    const firing = this.#sort(wanted.filter(({ isFiring }) => isFiring));
+    for (const incident of firing.incidents) this.#ledger.assign(incident);
     this.#resolve(wanted.filter(({ isFiring }) => !isFiring));
-    this.#admit(
-      wanted.filter(({ isFiring }) => isFiring),
-      now,
-    );
+    this.#admit(firing, now);
     const cut = { labels: { groupKey, truncated: `${truncated}` }, isFiring: true, startsAt: '' };
     if (truncated === 0 || !(this.#ledger.note(cut, now) || news.length > 0)) return;
     metrics.countAlerts('truncated', truncated);
@@ -69,7 +80,7 @@ export class Dispatcher {
     this.#digest.flush();
   }
 
-  #sort(alerts: readonly Alert[]) {
+  #sort(alerts: readonly Alert[]): Sorted {
     const { project } = this.#context;
     const groups = [...Map.groupBy(alerts, ({ labels }) => labels['alertname']).values()];
     return {
@@ -84,12 +95,18 @@ export class Dispatcher {
       for (const key of keys) firing.delete(key);
       if (firing.size === 0) stop.abort('resolved');
     }
-    for (const incident of this.#sort(alerts).incidents) this.#mention('resolved', incident);
+    if (alerts.length === 0) return;
+    const isOpen = this.#ledger.listOpen();
+    for (const incident of this.#sort(alerts).incidents) {
+      if (!isOpen(incident)) this.#mention('resolved', incident);
+      else
+        for (const alert of incident.alerts)
+          this.#mention('partly_resolved', describeAlone(alert, incident));
+    }
   }
 
-  #admit(all: readonly Alert[], receivedAt: number): void {
+  #admit({ incidents, withoutPage, rest }: Sorted, receivedAt: number): void {
     const { project, metrics } = this.#context;
-    const { incidents, withoutPage, rest } = this.#sort(all);
     let readChanges: Job['readChanges'] | undefined;
     for (const incident of incidents) {
       if (!this.#takeRoom(incident, receivedAt)) {
@@ -145,7 +162,14 @@ export class Dispatcher {
 
   #mention(kind: NoticeKind, incident: Omit<Incident, 'page'>): void {
     const { metrics, project } = this.#context;
-    if (kind !== 'queued') metrics.countAlerts(kind, incident.alerts.length);
+    if (kind !== 'queued')
+      metrics.countAlerts(kind === 'partly_resolved' ? 'resolved' : kind, incident.alerts.length);
     this.#digest.add(kind, incident.alerts.length, () => nameIncident(incident, project));
   }
+}
+
+/** Only its other labels tell an alert from the rest of its incident. */
+function describeAlone(alert: Alert, { subject }: Incident): Omit<Incident, 'page'> {
+  const { severity, job: _, ...others } = alert.labels;
+  return { alerts: [alert], subject: { ...subject, ...(severity && { severity }), ...others } };
 }

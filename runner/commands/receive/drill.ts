@@ -155,7 +155,7 @@ export class DiagnosisDrill {
         host: '127.0.0.1',
         port: 0,
         token: undefined,
-        webhook,
+        webhook: { url: webhook },
         format: 'json',
         folder,
         log: () => undefined,

@@ -1,6 +1,7 @@
 // Remembers alerts, because Alertmanager sends a whole group again whenever one of its alerts changes. Pure.
 import { createHash } from 'node:crypto';
 import type { Alert } from '../../cli/alert-labels.ts';
+import type { Incident } from '../../diagnose/incidents.ts';
 
 /** A reminder after this time wakes someone again, who needs a fresh diagnosis. */
 const freshMs = 60 * 60_000;
@@ -12,8 +13,36 @@ export function identifyAlert({ labels }: Alert): string {
     .digest('base64');
 }
 
+/** The same for all alerts of one incident, in every notification. */
+function identifyIncident({ page, subject }: Incident): string {
+  return createHash('sha256')
+    .update(JSON.stringify([page.runbook.file, subject]))
+    .digest('base64');
+}
+
+interface Firing {
+  readonly startsAt: number;
+  readonly seenAt: number;
+  incident?: string;
+}
+
 export class Ledger {
-  readonly #firing = new Map<string, { readonly startsAt: number; readonly seenAt: number }>();
+  readonly #firing = new Map<string, Firing>();
+
+  /** For alerts that have been noted as firing. */
+  assign(incident: Incident): void {
+    const key = identifyIncident(incident);
+    for (const alert of incident.alerts) {
+      const firing = this.#firing.get(identifyAlert(alert));
+      if (firing !== undefined) firing.incident = key;
+    }
+  }
+
+  /** Returns a function that says whether any alert of an incident fires now. */
+  listOpen(): (incident: Incident) => boolean {
+    const open = new Set([...this.#firing.values()].map(({ incident }) => incident));
+    return (incident) => open.has(identifyIncident(incident));
+  }
 
   /** Whether the alert is news: it has begun, is due for a fresh diagnosis, or has ended after it was seen firing. */
   note(alert: Alert, now: number): boolean {

@@ -1,12 +1,12 @@
-// The messages of the receiver, and their text for Slack and for other programs. Pure.
+// The messages of the receiver, and their text for chats and for other programs. Pure.
 import type { Summary } from '../../diagnose/summary.ts';
 import { count, formatDate } from '../../report/format-time.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
-
-export type Format = 'slack' | 'json';
+import { chats, type Format, type Style } from './chats.ts';
 
 const noticeTitles = {
   resolved: 'Resolved',
+  partly_resolved: 'Ended, but other alerts of the same incident still fire',
   queued: 'Waiting for other diagnoses to end',
   left_out: 'Left out, too many at once',
   truncated: 'Left out, truncated by Alertmanager',
@@ -37,50 +37,6 @@ export type Message =
 
 export type Body = { readonly text: string };
 
-interface Style {
-  readonly bold: (text: string) => string;
-  /** For a page's own words. */
-  readonly prose: (text: string) => string;
-  /** For labels and output. */
-  readonly quote: (text: string) => string;
-  readonly output: (text: string) => string;
-  /** Changes no character that a reader would copy. */
-  readonly command: (text: string) => string;
-  readonly link: (url: string, title: string) => string;
-}
-
-const escapeSlack = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-/** Slack has no escape for a backtick, and some chats find these mentions even in code. */
-const defuse = (text: string): string =>
-  escapeSlack(text)
-    .replaceAll('`', "'")
-    .replaceAll(/@(?=(?:channel|here|all|everyone)\b)/gi, '@\u200b');
-const fence = (text: string): string => `\`\`\`\n${text}\n\`\`\``;
-const keep = (text: string): string => text;
-
-const styles: Readonly<Record<Format, Style>> = {
-  slack: {
-    bold: (text) => `*${text}*`,
-    prose: defuse,
-    quote: (text) => `\`${defuse(text)}\``,
-    output: (text) => fence(defuse(text)),
-    command: (text) => fence(escapeSlack(text)),
-    link: (url, title) => `<${escapeSlack(url.replaceAll('|', '%7C'))}|${title}>`,
-  },
-  json: {
-    bold: keep,
-    prose: keep,
-    quote: keep,
-    output: (text) => text.replaceAll(/^/gm, '  '),
-    command: keep,
-    link: (url, title) => `${title}: ${url}`,
-  },
-};
-
-/** Slack splits a text of over 4,000 characters, even within a command. The rest is room for a note about a delay. */
-const mostCharacters = 3_900;
-
 /** How many characters the parts of a message may have. */
 interface Layout {
   /** Of one piece of output or prose. */
@@ -109,14 +65,28 @@ const layouts: readonly Layout[] = [
   { room: 20, changesRoom: 0, screenColumns: 0 },
 ];
 
+/** What a message needs besides its link. */
+const linklessCharacters = 1_600;
+
 export function formatMessage(message: Message, format: Format): Body {
+  const { style, mostCharacters } = chats[format];
+  const shown = shortenLink(message, mostCharacters - linklessCharacters);
   let text = '';
   for (const layout of layouts) {
-    text = listLines(message, styles[format], layout).filter(Boolean).join('\n');
+    text = listLines(shown, style, layout).filter(Boolean).join('\n');
     if (text.length <= mostCharacters) break;
   }
+  if (format === 'json') return { text, ...{ schema: 1, ...message } };
   const slack = { parse: 'none', link_names: false, unfurl_links: false, unfurl_media: false };
-  return { text, ...(format === 'slack' ? slack : { schema: 1, ...message }) };
+  return { text, ...(format === 'slack' && slack) };
+}
+
+/** The part after `#` holds the results so far. Without it, the link still opens the page with the alert's values. */
+function shortenLink(message: Message, room: number): Message {
+  if (message.kind === 'notices' || message.link === undefined) return message;
+  const bare = message.link.replace(/#.*/, '');
+  const link = [message.link, bare, bare.replace(/\?.*/, '')].find(({ length }) => length <= room);
+  return { ...message, link };
 }
 
 function cut(text: string, room: number): string {

@@ -14,12 +14,13 @@ import { setTimeout as pause } from 'node:timers/promises';
 import * as z from 'zod';
 import { HostTrouble } from '../../errors.ts';
 import { formatTime } from '../../report/format-time.ts';
-import { type Body, type Format, formatMessage, type Message } from './message.ts';
+import { type Format, formatRequest } from './chats.ts';
+import { type Body, formatMessage, type Message } from './message.ts';
 import type { Log, Metrics } from './metrics.ts';
-import { postMessage } from './post.ts';
+import { postMessage, type Webhook } from './post.ts';
 
 export interface OutboxSettings {
-  readonly webhook: URL;
+  readonly webhook: Webhook;
   readonly format: Format;
   readonly folder: string;
   readonly log: Log;
@@ -126,7 +127,7 @@ export class Outbox {
 
   /** False if it is left for the next start. */
   async #send({ name, at, body }: Entry): Promise<boolean> {
-    const { webhook, log } = this.#settings;
+    const { webhook, format, log } = this.#settings;
     const { signal } = this.#closing;
     let reason = 'it is an hour old';
     for (
@@ -136,7 +137,10 @@ export class Outbox {
     ) {
       const minutes = Math.floor((Date.now() - at) / 60_000);
       const note = minutes > 0 ? `Delayed by ${minutes} min: check that this is still true.\n` : '';
-      const failure = await postMessage(webhook, { ...body, text: note + body.text });
+      const failure = await postMessage(
+        webhook,
+        formatRequest({ ...body, text: note + body.text }, format),
+      );
       if (failure === undefined) {
         this.#useDisk(() => rmSync(join(this.#waiting, name), { force: true }));
         this.#metrics.countPost('delivered');
