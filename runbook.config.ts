@@ -11,6 +11,8 @@ export const config: RunbookConfig = {
     'check/missing-undo': 'error',
     'check/long-change': 'error',
     'check/hidden-state': 'error',
+    'check/unset-variable': 'error',
+    'check/row-wording': 'error',
     'check/shellcheck': 'warning',
   },
   alerts: {

@@ -63,7 +63,7 @@ export {
 export type { SourceSpan } from './model/source.ts';
 export { namesNeededBy, variablesUsedBy } from './model/step-variables.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
-export { alertSlug, runbookUrlPath } from './parse/alert-slug.ts';
+export { alertSlug, listAlertRoutes, runbookUrlPath } from './parse/alert-slug.ts';
 export { withoutDrillText } from './parse/drill-marks.ts';
 export { fixtureFactsSchema, runbookFactsSchema } from './parse/front-matter.ts';
 export { type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';

@@ -6,7 +6,9 @@ import { type Finding, splitLines } from './rule.ts';
 import { findHiddenState } from './rules/hidden-state.ts';
 import { findLongChanges } from './rules/long-change.ts';
 import { findMissingUndos } from './rules/missing-undo.ts';
+import { findUnclearRows } from './rules/row-wording.ts';
 import { placeComments, type ShellCheckComments } from './rules/shellcheck.ts';
+import { findUnsetVariables } from './rules/unset-variable.ts';
 import { applyOwnSilences } from './silences.ts';
 import { toDiagnostics } from './to-diagnostics.ts';
 
@@ -19,18 +21,26 @@ export function isTurnedOn(code: string, { rules }: OptionalSettings): boolean {
   return (rules?.[code] ?? 'off') !== 'off';
 }
 
-/** `comments`: undefined if ShellCheck has not run. */
+interface Context {
+  /** Undefined if ShellCheck has not run. */
+  readonly comments: ShellCheckComments | undefined;
+  /** Variables that the page may get from elsewhere. */
+  readonly supplied: ReadonlySet<string>;
+}
+
 export function checkOptional(
   runbook: Runbook,
   source: string,
   settings: OptionalSettings,
-  comments: ShellCheckComments | undefined,
+  { comments, supplied }: Context,
 ): readonly Diagnostic[] {
   const lines = splitLines(source);
   const rules: Record<OptionalCode, (() => Iterable<Finding>) | undefined> = {
     'check/missing-undo': () => findMissingUndos(runbook, lines),
     'check/long-change': () => findLongChanges(runbook, lines, settings.maxChangeLines),
     'check/hidden-state': () => findHiddenState(runbook, lines),
+    'check/unset-variable': () => findUnsetVariables(runbook, lines, supplied),
+    'check/row-wording': () => findUnclearRows(runbook),
     'check/shellcheck': comments && (() => placeComments(runbook, lines, comments)),
   };
   const findings = Object.entries(rules).flatMap(([code, rule]) =>

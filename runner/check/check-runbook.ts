@@ -20,6 +20,7 @@ import { repeatedChange } from './rules/repeated-change.ts';
 import { scenario } from './rules/scenario.ts';
 import { secondShell } from './rules/second-shell.ts';
 import { sections } from './rules/sections.ts';
+import { shellSyntax } from './rules/shell-syntax.ts';
 import { typedSecret } from './rules/typed-secret.ts';
 import { unclassedChange } from './rules/unclassed-change.ts';
 import { understatedRisk } from './rules/understated-risk.ts';
@@ -46,6 +47,7 @@ const rules: readonly Rule[] = [
   fenceInStep,
   invisibleCharacter,
   prompt,
+  shellSyntax,
   onlyExitCode,
   unverifiedChange,
   unseenChange,

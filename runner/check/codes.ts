@@ -25,6 +25,13 @@ export const checkCodes = {
     meaning: 'A command starts with a prompt, so it fails if a reader copies it.',
     fix: 'Remove the prompt, and show output in a `text expect` block below the command.',
   },
+  'check/shell-syntax': {
+    severity: 'warning',
+    isOverlooked: true,
+    meaning:
+      'The shell cannot parse a block, so a run fails when it gets there, perhaps after a change or in the middle of an undo.',
+    fix: 'Correct the command. Replace text such as `<sha>` with the variable of a parameter.',
+  },
   'check/fence-in-step': {
     severity: 'error',
     meaning:

@@ -19,6 +19,16 @@ export const optionalCodes = {
     meaning: `A step relies on what an earlier one left in the shell, so it acts differently when it is pasted into a new shell. ${optional}`,
     fix: 'Print a value and capture it, or make it a parameter. Repeat a setting in each step that needs it, or limit it to a subshell.',
   },
+  'check/unset-variable': {
+    severity: 'warning',
+    meaning: `A step uses a variable that no parameter, step, fixture or config sets. A change does not run unless the environment has it. ${optional}`,
+    fix: 'Correct its name or declare it as a parameter. If it may be empty, give it a fallback with `:-`.',
+  },
+  'check/row-wording': {
+    severity: 'warning',
+    meaning: `A row has other words around its link than the few that are allowed. A reader obeys them, and a run does not. ${optional}`,
+    fix: 'Write only the link, or `See`, `Run`, `Use`, `Follow`, `Go to` or `Continue with` before it. Explain in a column before `Then`.',
+  },
   'check/shellcheck': {
     severity: 'warning',
     meaning: `ShellCheck has found a problem in a step. ${optional}`,

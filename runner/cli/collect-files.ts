@@ -1,8 +1,10 @@
 // Resolves arguments to Markdown files: a file itself, all pages below a folder, or the matches of a pattern,
 // sorted by path. Synchronous, because listing takes microseconds and loading `node:fs/promises` a millisecond.
-import { globSync, readdirSync, readFileSync, statSync } from 'node:fs';
+
+import { globSync, readdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { UserError } from '../errors.ts';
+import { readPageBytes } from '../site/page-bytes.ts';
 
 /** Third-party folders. Also skipped: `_…` (fixtures and drafts) and `.…` (files of tools). */
 const foreignFolders: ReadonlySet<string> = new Set(['node_modules']);
@@ -114,7 +116,9 @@ function walk(folder: string, cwd: string): string[] {
 /** `.mdx` files count if they say that they run; most of them are pages of a site with components. */
 function isPage(file: string): boolean {
   if (/\.(?:md|markdown)$/i.test(file)) return true;
-  return /\.mdx$/i.test(file) && /^(?:runbook|fixture|scenario):/m.test(readFileSync(file, 'utf8'));
+  return (
+    /\.mdx$/i.test(file) && /^(?:runbook|fixture|scenario):/m.test(readPageBytes(file).toString())
+  );
 }
 
 function kindOf(path: string): 'file' | 'folder' | 'other' | 'none' {

@@ -34,7 +34,9 @@ export class Translations {
       file.diagnostics.push(
         planDiagnostic('plan/translation-differs', file.runbook, difference.span, {
           message: difference.message,
-          hint: 'use the original until this is fixed; commands, expected output, the keywords of tables, and the headings Setup, Teardown and Rollback are not translated',
+          hint:
+            difference.hint ??
+            'use the original until this is fixed; commands, expected output, the keywords of tables, and the headings Setup, Teardown and Rollback are not translated',
         }),
       );
     this.#originals.set(file, difference ? undefined : original);

@@ -1,6 +1,5 @@
 // Reads, parses and checks single files, each once.
 
-import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { CheckOptions } from '../check/check-runbook.ts';
 import type { Template } from '../check/template.ts';
@@ -11,6 +10,7 @@ import type { Runbook } from '../model/runbook.ts';
 import type { SiteLayout } from '../model/site.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { findOriginal } from '../site/layout.ts';
+import { readPageBytes } from '../site/page-bytes.ts';
 import { buildId } from './build-id.ts';
 import type { PageFile } from './collect-files.ts';
 import { type CheckedPage, fnv1a, openPageCache, type PageCache } from './page-cache.ts';
@@ -129,7 +129,7 @@ async function readAndCheck(
 
 export function readPage(path: string): Uint8Array | undefined {
   try {
-    return readFileSync(path);
+    return readPageBytes(path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;

@@ -1,11 +1,12 @@
 // Reads the pages that the links of alerts may lead to.
 
-import { globSync, readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { readSitePage, type SitePage } from '../alerts/generators.ts';
 import { UserError } from '../errors.ts';
 import type { SiteLayout } from '../model/site.ts';
 import { findOriginal } from '../site/layout.ts';
+import { readPageBytes } from '../site/page-bytes.ts';
 import type { AlertsConfig } from './runbook-config.ts';
 
 export function publishedPages(
@@ -25,6 +26,6 @@ export function publishedPages(
   return files
     .filter((file) => !findOriginal(site, join(cwd, file)))
     .sort()
-    .map((file) => readSitePage(file, readFileSync(join(cwd, file), 'utf8'), generator, site))
+    .map((file) => readSitePage(file, readPageBytes(join(cwd, file)).toString(), generator, site))
     .filter(({ paths }) => paths.length > 0);
 }

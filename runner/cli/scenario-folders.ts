@@ -1,7 +1,9 @@
 // Tells whether a page belongs to a project with scenarios.
-import { type Dirent, existsSync, readdirSync, readFileSync } from 'node:fs';
+
+import { type Dirent, existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { foldersUpwards } from '../plan/resolve-link.ts';
+import { readPageBytes } from '../site/page-bytes.ts';
 import { collectFiles, isLeftOut } from './collect-files.ts';
 import { configFileNames } from './config.ts';
 import { isOutside } from './repository.ts';
@@ -55,7 +57,7 @@ export class ScenarioFolders {
       (existsSync(folder) &&
         collectFiles([folder], parent).some(({ absolute }) =>
           /^\uFEFF?---\s.*^["']?scenario["']?\s*:|^#+ (?:Cause|Outcome)\s*$/ms.test(
-            readFileSync(absolute, 'utf8'),
+            readPageBytes(absolute).toString(),
           ),
         ));
     this.#known.set(folder, found);

@@ -9,11 +9,12 @@ import { backgroundMark } from './background-mark.ts';
 /** `lasting`: the processes outlive the shell. `passing`: they end with it. */
 export type Lifetime = 'lasting' | 'passing';
 
-/** `__rb_v GROUP` sets `__rb_vs` to the members that end, and `__rb_vn` to those that no list accounts for. */
+/** `__rb_v GROUP [PID...]` looks at these processes, or at all. It sets `__rb_vs` to the members that end, and `__rb_vn` to those that no list accounts for. */
 export const sortMembers = [
-  '__rb_v() { local f s p up=() is=(); __rb_vs=; __rb_vn=',
-  '  if [[ -e /proc/self/stat ]]; then for f in /proc/[0-9]*; do builtin read -r s <$f/stat || continue; s=(${s##*\\) })',
-  '    [[ ${s[2]} == "$1" && ${s[0]} != Z ]] && up[${f#/proc/}]=${s[1]}; done',
+  '__rb_v() { local f s p up=() is=() all=("${@:2}"); __rb_vs=; __rb_vn=',
+  '  if [[ -e /proc/self/stat ]]; then (($# > 1)) || all=(/proc/[0-9]*)',
+  '    for f in "${all[@]#/proc/}"; do builtin read -r s </proc/$f/stat || continue; s=(${s##*\\) })',
+  '    [[ ${s[2]} == "$1" && ${s[0]} != Z ]] && up[f]=${s[1]}; done',
   '  else while builtin read -r -a s; do [[ ${s[2]} == "$1" && ${s[3]} != Z* ]] && up[${s[0]}]=${s[1]}',
   '    done < <(command ps -A -o pid= -o ppid= -o pgid= -o stat=); fi',
   '  for p in $(<"$__rb_d/lasting"); do is[p]=stays; done',
@@ -22,7 +23,23 @@ export const sortMembers = [
   `    while builtin read -r -d '' s; do [[ $s == ${backgroundMark}=job-* && -d $__rb_d/\${s#*=} ]] && is[p]=ends; done </proc/$p/environ`,
   '    s=; for ((f = p; f > 0; f = ${up[f]:-0})); do s+=${is[f]}; done',
   '    [[ $s == *stays* && $s != *ends* ]] || __rb_vs+=" $p"; [[ $s || $p == "$1" ]] || __rb_vn+=" $p"',
-  '  done; [[ $__rb_vs ]]; }',
+  '  done; __rb_va=${!up[*]}; [[ $__rb_vs ]]; }',
+].join('\n');
+
+/** With more new processes than this since the last look, the numbers may have begun again, so all are looked at. */
+const newProcessesMax = 400;
+
+/**
+ * `__rb_t` sets `__rb_tp` to the pids that have been given out since the look before the last, or to nothing if it cannot
+ * tell. A process can only join the group by being forked, so the others of a busy host need not be read. The overlap
+ * finds one that had its number, but was not listed yet.
+ */
+const listNewPids = [
+  '__rb_t() { local k n l p; __rb_tp=; builtin read -r l </proc/sys/kernel/ns_last_pid',
+  '  while builtin read -r k n; do [[ $k != processes ]] || break; done </proc/stat',
+  '  set -- $__rb_th "${n:-0}" "${l:-0}"; __rb_th=${*: -4}; (($# > 2)) || { __rb_th=$*; return; }',
+  `  (($1 > 0 && $2 > 0 && n - $1 <= ${newProcessesMax} && l >= $2 && l - $2 <= ${newProcessesMax})) || return`,
+  '  for ((p = $2; p <= l; p++)); do __rb_tp+=" $p"; done; }',
 ].join('\n');
 
 /**
@@ -39,7 +56,9 @@ export function lastingRequests(graceMs: number): string {
   return [
     ': >"$__rb_d/lasting"; : >"$__rb_d/passing"',
     sortMembers,
-    '__rb_n() { __rb_v "$(<"$__rb_d/pid")"; builtin echo $__rb_vn >>"$__rb_d/$1"; }',
+    listNewPids,
+    '__rb_n() { __rb_t; [[ $__rb_va ]] || __rb_tp=',
+    '  __rb_v "$(<"$__rb_d/pid")" ${__rb_tp:+$__rb_va $__rb_tp}; builtin echo $__rb_vn >>"$__rb_d/$1"; }',
     '__rb_k() { local b i t p told=(); b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
     // A step that has ended the shell itself was not stopped by anybody.
     '  kill -0 $b || __rb_n lasting',

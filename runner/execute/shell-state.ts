@@ -43,6 +43,10 @@ export async function readState(session: Session): Promise<ShellState | undefine
   return state;
 }
 
+export function isExported({ variables }: ShellState, name: string): boolean {
+  return /^declare -\w*x/.test(variables.get(name) ?? '');
+}
+
 /** The parts that `after` has set, changed or removed; the directory is that of `after`. */
 export function differences(before: ShellState, after: ShellState): ShellParts {
   const changed = (kind: 'variables' | 'functions'): readonly string[] =>

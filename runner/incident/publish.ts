@@ -28,7 +28,7 @@ function trimStep(step: Step): Step {
   return {
     ...step,
     expectations: step.expectations.map((expectation) => ({ ...expectation, span })),
-    ...(rows && { decision: { rows, span } }),
+    ...(rows && { decision: { ...decision, rows, span } }),
     ...(undo && { undo: trimStep(undo) }),
   };
 }

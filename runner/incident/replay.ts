@@ -123,7 +123,7 @@ export class Replay {
       { ...before, variables },
       { kind: 'result', outcome, row, captured, undoValues },
     );
-    return { ...visit, variables, row: settleRow(before.state, step, { row, captured }) };
+    return { ...visit, variables, row: settleRow(before, step, { row, captured }) };
   }
 
   /** A change that was copied, or has failed, may have taken effect. A row that says *Undo* must offer its undo too. */

@@ -5,6 +5,8 @@ import type { SourceSpan } from './source.ts';
 export interface Decision {
   /** The first one that matches is followed. */
   readonly rows: readonly DecisionRow[];
+  /** A remedy that has changed something gets no second try. Absent: it gets one. */
+  readonly isTriedOnce?: true;
   /** The whole table. */
   readonly span: SourceSpan;
 }

@@ -37,6 +37,8 @@ export interface Step {
   readonly isMarkedReadOnly?: boolean;
   /** The gravest change among its commands. Added when the page is loaded, not by the parser. */
   readonly recognised?: RecognisedChange;
+  /** For a change, the variables that it needs and that nothing on its page sets. Absent: none. */
+  readonly outerNames?: readonly string[];
   /** Whether the page marks the step, outside the section *Drill*, as one that only a drill runs. Absent: no. */
   readonly isDrillOnly?: boolean;
   /** Time limit for one attempt in milliseconds. Default 60,000. */
@@ -136,6 +138,8 @@ export interface RunbookFacts {
   readonly local?: boolean;
   /** Only blocks with the word `run` are steps. Absent: all shell blocks are. */
   readonly run?: 'marked';
+  /** How often a remedy that changes something runs for one finding. Absent: twice. */
+  readonly tries?: 1 | 2;
   /** For `--tag`. Default: none. */
   readonly tags: readonly string[];
   /** Input values of the page, in the order of the front matter. */

@@ -7,3 +7,6 @@ export interface SourceSpan {
   /** Column after the last character. */
   readonly endColumn: number;
 }
+
+/** In characters. One mebibyte is a hundred times the longest useful page. */
+export const longestPage = 1024 * 1024;

@@ -9,6 +9,26 @@ export function assignedNames(code: string): readonly string[] {
   return [...new Set([...code.matchAll(assignment)].flatMap(([, name]) => name ?? []))];
 }
 
+/** For example `read -r OLD < limit`, `printf -v OLD %s 1` or `for OLD in *`. */
+const otherAssignment = /\b(?:read|mapfile|readarray|printf -v|for)\s[^;&|<\n]*/g;
+
+/** Also the variables that a builtin or a loop sets. */
+export function mayAssign(code: string, name: string): boolean {
+  if (assignedNames(code).includes(name)) return true;
+  return (code.match(otherAssignment) ?? []).some((text) => text.split(/\s+/).includes(name));
+}
+
+/** For example `export A=1 B`, `declare -x A=1` or `unset A`. */
+const environmentChange = /\b(?:export|unset|(?:declare|typeset) -\w*x\w*)\s([^;&|\n]*)/g;
+
+/** Names that the code puts into the environment of programs, or takes out of it. */
+export function exportedNames(code: string): readonly string[] {
+  return [...code.matchAll(environmentChange)].flatMap(([, text = '']) => {
+    const words = text.replaceAll(/"[^"]*"|'[^']*'|\$\([^)]*\)?/g, '').split(/\s+/);
+    return words.flatMap((word) => /^([A-Za-z_]\w*)(?:=|$)/.exec(word)?.[1] ?? []);
+  });
+}
+
 /** What the step captures or assigns, what the rows of its decision capture, and the elements of its loops. */
 export function namesSetBy({
   captures,

@@ -21,10 +21,15 @@ export function usedNames(step: Step): readonly string[] {
   return [...names].filter((name) => !setsFirst(code, name));
 }
 
-/** Those whose empty value could lead to a wrong change: the step neither tests them nor has a fallback. */
+/** Those whose empty value could lead to a wrong change. */
 export function listRequiredNames(step: Step): readonly string[] {
+  const isHarmless = classOf(step) === 'read-only' && step.decision === undefined && !step.isByHand;
+  return isHarmless ? [] : listUnguardedNames(step);
+}
+
+/** Those that the step neither tests nor has a fallback for. */
+export function listUnguardedNames(step: Step): readonly string[] {
   const { code, decision, captures } = step;
-  if (classOf(step) === 'read-only' && decision === undefined && !step.isByHand) return [];
   const own = [...captures, ...(decision?.rows ?? []).flatMap((row) => row.captures)];
   return usedNames({ ...step, each: [] }).filter(
     (name) =>

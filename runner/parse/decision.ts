@@ -1,6 +1,7 @@
 // Reads a table as a decision: `| If it reports | … | Then |`.
 import type { PhrasingContent } from 'mdast';
 import type { Decision, DecisionRow } from '../model/decision.ts';
+import type { Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import type { Table, TableRow } from './blocks.ts';
 import type { Report } from './diagnostics.ts';
@@ -66,6 +67,13 @@ export function readDecision(table: Table, report: Report): Decision {
     span: table.span,
     rows: rows.filter(fits).flatMap((row) => readRow(row, table.definitions, report) ?? []),
   };
+}
+
+/** Marks each decision, because a row may lead to a page whose front matter says something else. */
+export function allowOneTry(sections: readonly Section[]): readonly Section[] {
+  const mark = (step: Step): Step =>
+    step.decision ? { ...step, decision: { ...step.decision, isTriedOnce: true } } : step;
+  return sections.map((section) => ({ ...section, steps: section.steps.map(mark) }));
 }
 
 function readRow(written: TableRow, definitions: Table['definitions'], report: Report) {

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { expectedObject, isNarrow } from '../model/audit.ts';
 import { shortestSecret } from '../model/parameter-value.ts';
 import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
+import { alertNameForm } from './alert-slug.ts';
 import { parseDuration, parseWait } from './duration.ts';
 import { captureAliasesSchema, parametersSchema } from './parameter-schema.ts';
 
@@ -40,7 +41,7 @@ export const runbookFactsSchema = z
     rollback: sentence('expected one sentence'),
     /** Names of the alerts that link to this page. Default: none. */
     alerts: list(
-      form(/^[A-Za-z_]\w*$/, 'expected the name of an alert, such as `DiskFull`'),
+      form(alertNameForm, 'expected the name of an alert, such as `DiskFull`'),
       'expected a list of alert names',
     ).default([]),
     /** Additional slugs for this page. Default: none. */
@@ -54,6 +55,8 @@ export const runbookFactsSchema = z
     local: z.boolean({ error: 'expected `true` or `false`' }).exactOptional(),
     /** `marked`: only blocks with the word `run` are steps. Default `all`: every shell block is. */
     run: z.enum(['all', 'marked'], { error: 'expected `all` or `marked`' }).optional(),
+    /** How often a remedy that changes something runs for one finding. Default 2. */
+    tries: z.literal([1, 2], { error: 'expected `1` or `2`' }).exactOptional(),
     /** Selects the page for `--tag`. Default: none. */
     tags: list(
       form(slug, 'expected lower-case letters, digits and hyphens'),
@@ -169,6 +172,7 @@ export const runbookKeys: readonly string[] = [
   'fixture',
   'local',
   'run',
+  'tries',
   'tags',
   'parameters',
   'timeout',

@@ -2,8 +2,9 @@
 import type { Root } from 'mdast';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
-import type { SourceSpan } from '../model/source.ts';
+import { longestPage, type SourceSpan } from '../model/source.ts';
 import { listBlocks, type PageBlock } from './blocks.ts';
+import { allowOneTry } from './decision.ts';
 import { collectDiagnostics, type Report } from './diagnostics.ts';
 import { readDrillRegions } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
@@ -32,7 +33,8 @@ export interface ParsedRunbook {
 export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbook {
   const { report, inOrder } = collectDiagnostics(path);
   const source = readSource(text);
-  if (source.damage !== undefined) {
+  // A page that is too long may have been cut in the middle of a character.
+  if (source.damage !== undefined && source.text.length <= longestPage) {
     report('parse/not-utf-8', source.damage, 'Unexpected byte, expected UTF-8');
   }
   const root = isReadable(source, report) ? parseMarkdown(source.text) : undefined;
@@ -63,6 +65,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   const read = readSections(blocks, options, report);
   const headings = readHeadings(blocks, source.lines);
   const outline = { headings, blocks, parameters: frontMatter.runbook?.parameters ?? [] };
+  const sections = frontMatter.runbook?.tries === 1 ? allowOneTry(read.sections) : read.sections;
   return {
     runbook: {
       file: path,
@@ -72,7 +75,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       ...(frontMatter.fixture && { fixture: frontMatter.fixture }),
       ...(frontMatter.scenario && { scenario: frontMatter.scenario }),
       ...read,
-      ...(runs && { sections: withOutline(read.sections, outline, report) }),
+      ...(runs && { sections: withOutline(sections, outline, report) }),
       ...(headings.length > 0 && { headings }),
     },
     diagnostics: inOrder(),
@@ -86,8 +89,6 @@ export function locateFrontMatter(text: string | Uint8Array, path: readonly stri
   return locateValue(lines.slice(1, Math.max(end, 1)), 2, path) ?? spanInLine(1, 1, 3);
 }
 
-/** One mebibyte, a hundred times the longest useful page. */
-export const longestPage = 1024 * 1024;
 /** Limit for nested lists and quotes on one line, because the parsing time grows with its square. */
 const deepestNesting = 100;
 /** Such an indentation requires a hundred levels of nesting. */
@@ -100,7 +101,7 @@ function isReadable({ text, lines }: SourceText, report: Report): boolean {
     report(
       'parse/too-large',
       spanInLine(1, 1, 1),
-      `Unexpected page of ${text.length} characters, expected at most ${longestPage}`,
+      `Unexpected length of the page, expected at most ${longestPage} characters`,
     );
     return false;
   }

@@ -77,7 +77,7 @@ function classifyLink(link: RowLink | undefined): Action {
 }
 
 const negatedLink =
-  /(?:\b(?:not|cannot|no|never|avoid|without|instead of|rather than|skip(?! to))|n['’]t)\b[^:.;,–—]*§|§[^:.;,–—]*(?:\b(?:not|never|forbidden)|n['’]t)\b/;
+  /(?:\b(?:not|cannot|no|never|avoid|without|instead of|rather than|skip(?! to)|refrain|abstain|resist|beware|hold off|(?:stay|keep) away|steer clear|anything but|except)|n['’]t)\b[^:.;,–—]*§|§[^:.;,–—]*(?:\b(?:not|never|forbidden|prohibited|off[- ]limits)|n['’]t)\b/;
 const prohibition = /(?:^|[:.;,(–—] ?)(?:do not|don['’]t|never|avoid)\b(?! (?:wait|delay|panic))/;
 const condition =
   /\b(?:if|unless|only (?:when|after|with)|optional(?:ly)?|consider|maybe|approval|ask)\b/;

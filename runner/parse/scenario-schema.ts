@@ -1,6 +1,7 @@
 // The schema of the `scenario:` key. Messages complete the sentence *Unexpected X, …*.
 import * as z from 'zod';
 import type { ScenarioFacts } from '../model/runbook.ts';
+import { alertNameForm } from './alert-slug.ts';
 import { objectsSchema, plantedSchema } from './front-matter.ts';
 
 const form = (pattern: RegExp, expected: string) =>
@@ -48,7 +49,7 @@ const firstScreen = z.union(
 const shape = {
   fixture: form(slug, 'expected the name of a fixture, such as `cluster`').optional(),
   with: values('NODE_COUNT: 5'),
-  alert: form(/^[A-Za-z_]\w*$/, 'expected the name of an alert, such as `DiskFull`').optional(),
+  alert: form(alertNameForm, 'expected the name of an alert, such as `DiskFull`').optional(),
   labels: values('node: $HIT'),
   page: form(
     /\.(?:mdx?|markdown)$/i,

@@ -26,7 +26,7 @@ export function checkRoute(page: Runbook, library: Library): readonly Diagnostic
     decision?.rows[0] !== undefined && decision.rows.every(({ action }) => action === 'remedy')
       ? planDiagnostic('plan/circle', page, decision.rows[0].span, {
           message: `Unexpected decision without a way out, expected a row that continues or stops: \`${id}\` runs again after each remedy`,
-          hint: 'add a row for the output of a healthy system, with the action `Continue`',
+          hint: 'add a row for the output of a healthy system, with the action `Continue`, or `Continue with` and a link',
         })
       : [],
   );

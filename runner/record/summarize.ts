@@ -1,10 +1,12 @@
 // Turns the runs of a report into those of a record.
+
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
+import { readPageBytes } from '../site/page-bytes.ts';
 import { outlineParameters, outlineSteps } from '../site/step-outline.ts';
 import type { RecordedRun, RecordedStep } from './format.ts';
 import { detectPrivateText } from './private-text.ts';
@@ -68,7 +70,7 @@ export function summarizeRuns(
 
 function readDigest(path: string, sha256: string): string {
   if (!existsSync(path)) return '';
-  const { runbook } = parseRunbook({ path, text: readFileSync(path) });
+  const { runbook } = parseRunbook({ path, text: readPageBytes(path) });
   return runbook.sha256 === sha256 ? digestSteps(runbook) : '';
 }
 

@@ -3,7 +3,13 @@
 
 import { bindText, readBindings } from '../execute/bindings.ts';
 import type { Session } from '../execute/session.ts';
-import { differences, readState, restoreParts, type ShellState } from '../execute/shell-state.ts';
+import {
+  differences,
+  isExported,
+  readState,
+  restoreParts,
+  type ShellState,
+} from '../execute/shell-state.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
@@ -78,6 +84,11 @@ export class LedShell {
       ...Object.fromEntries(known),
       ...(!(session instanceof NoShell) && (await readBindings(arrays, session))),
     };
+  };
+
+  readonly listExported = (): readonly string[] => {
+    const last = this.#known?.last;
+    return last ? this.#own().variables.filter((name) => isExported(last, name)) : [];
   };
 
   readonly bind = async ({ PWD: directory, ...bindings }: Bindings): Promise<void> => {

@@ -2,6 +2,7 @@
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import { listLostNames } from '../walk/lost-values.ts';
 import type { WalkEvent } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
 import type { RunState } from './run-state.ts';
@@ -10,9 +11,9 @@ import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-c
 import type { Visit } from './visit.ts';
 import { walk } from './walk.ts';
 
-interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read'> {
+interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read' | 'listExported'> {
   readonly bind: (bindings: Bindings) => Promise<void>;
-  readonly run: (phase: PlannedPhase, step: Step, options: RunStepOptions) => Promise<RanStep>;
+  readonly run: (visit: Visit, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
   readonly skip: (phase: PlannedPhase, step: Step, reason: string) => StepReport;
 }
@@ -28,10 +29,12 @@ export async function runControlled(
   const visit = async (visited: Visit): Promise<WalkEvent> => {
     const skip = (reason: string): StepReport => steps.skip(visited.phase, visited.step, reason);
     let ran: RanStep | undefined;
+    let before: Bindings = {};
     const run = async (options: RunStepOptions = {}): Promise<RanStep> => {
+      before = await steps.read(visited.undoNames);
       ran =
         notExecuted(visited.step, skip) ??
-        withSettledRow(visited, await steps.run(visited.phase, visited.step, options));
+        withSettledRow(visited, await steps.run(visited, options));
       return ran;
     };
     if (phase.kind === 'steps') stopReason ??= state.ending?.skipReason;
@@ -42,15 +45,18 @@ export async function runControlled(
             inspect: steps.inspect,
             mask: steps.mask,
             read: steps.read,
+            listExported: steps.listExported,
             run,
           })
         : undefined;
     if (decision?.kind === 'event') return decision.event;
     if (decision?.kind === 'stop') stopReason = decision.reason;
     const reason = decision?.kind === 'skip' ? decision.reason : (stopReason ?? 'Not run');
-    state.finish(ran?.report ?? skip(reason), visited);
-    const outcome = ran?.report.outcome ?? 'skip';
     const chosen = decision?.kind === 'go-on' ? decision : undefined;
+    if (chosen?.request !== 'retry') state.finish(ran?.report ?? skip(reason), visited);
+    const outcome = ran?.report.outcome ?? 'skip';
+    const after = await steps.read(visited.undoNames);
+    const failedTry = ran && outcome !== 'pass' && { before, after, isShellLost: ran.isShellLost };
     return {
       kind: 'result',
       outcome: outcome === 'error' ? 'fail' : outcome,
@@ -58,7 +64,8 @@ export async function runControlled(
       row: chosen && (chosen.row ?? ran?.row),
       captured: { ...ran?.captured, ...chosen?.captured },
       noAnswer: ran?.noAnswer,
-      undoValues: await steps.read(visited.undoNames),
+      undoValues: after,
+      lostNames: failedTry ? listLostNames(visited.step, failedTry) : [],
     };
   };
   await walk(state, phase, {

@@ -25,6 +25,7 @@ import type { RanStep, RunStepOptions, StepController } from './step-controller.
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
 import { runUnattended } from './unattended.ts';
+import type { Visit } from './visit.ts';
 
 /** Acts in place of the page's steps, and reports what it did. */
 export type Substitute = (
@@ -238,14 +239,12 @@ class RunbookRun {
       values,
       checkJobs: () => state.checkJobs(),
     });
-    const run = (
-      at: PlannedPhase,
-      step: Step,
-      { variables = {}, signal }: RunStepOptions,
-    ): Promise<RanStep> => {
+    const run = (visit: Visit, { variables = {}, signal }: RunStepOptions): Promise<RanStep> => {
       const signals = [state.context.signal, ...(signal === undefined ? [] : [signal])];
       const limits = { signal: AbortSignal.any(signals), keepsOutput: true };
-      return shell.run(step, variables, (session) => state.execute(at, step, session, limits));
+      return shell.run(visit.step, variables, (session) =>
+        state.executeVisit(visit, session, limits),
+      );
     };
     const skip = (at: PlannedPhase, step: Step, reason: string): StepReport =>
       state.notRun(at, step, 'skip', reason);
@@ -259,6 +258,7 @@ class RunbookRun {
       inspect: shell.inspect,
       mask: shell.mask,
       read: shell.read,
+      listExported: shell.listExported,
       bind: shell.bind,
     });
     await shell.close();

@@ -20,6 +20,7 @@ import type { RanStep } from './step-controller.ts';
 import { reportFailedJob, reportNotRun } from './step-report.ts';
 import type { HeldBack, StepEnd } from './stop-rule.ts';
 import { wallClockMs } from './timestamp.ts';
+import { UndoEnvironments } from './undo-environment.ts';
 import { RunValues } from './values.ts';
 import type { Visit } from './visit.ts';
 
@@ -67,6 +68,7 @@ export class RunState {
   /** `--prove again` has interrupted the page. */
   isAbandoned = false;
   #scenarioShell: Session | NoShell | undefined;
+  readonly #environments = new UndoEnvironments();
 
   constructor(plan: Plan, context: RunbookContext, folder: RunFolder) {
     this.plan = plan;
@@ -127,6 +129,17 @@ export class RunState {
     const mayLeak = ownerOf(phase.kind) === 'fixture' || phase.kind === 'cause';
     if (hasLeaked && !mayLeak) this.leaks.push(ran.report);
     return ran;
+  }
+
+  /** Executes the step at which a walk stands. */
+  async executeVisit(
+    visit: Visit,
+    session: Session | NoShell,
+    options: StepLimits,
+  ): ReturnType<RunState['execute']> {
+    const execute = () => this.execute(visit.phase, visit.step, session, options);
+    if (session instanceof NoShell) return await execute();
+    return await this.#environments.around(visit, session, execute);
   }
 
   /** Notes when something was done to the system. `step` is undefined if the test acts, and not the page. */

@@ -5,7 +5,7 @@ import type { Visit } from './visit.ts';
 
 /** Names the row that the walk will follow, which may be `still the same` and not the one that matched. */
 export function withSettledRow<Ran extends RanStep>({ walk, step }: Visit, ran: Ran): Ran {
-  const row = settleRow(walk.state, step, ran);
+  const row = settleRow(walk, step, ran);
   return row === ran.row
     ? ran
     : { ...ran, row, report: { ...ran.report, ...reportRow(step, row) } };

@@ -69,6 +69,8 @@ export interface StepTurn extends Visit {
   readonly inspect: (options?: InspectOptions) => Promise<ShellView>;
   /** Values of the shell; of a lost one, the last that it had. Not masked. */
   readonly read: (names: readonly string[]) => Promise<Bindings>;
+  /** The exported variables that have been set since the shell began, by whatever means. */
+  readonly listExported: () => readonly string[];
   /** Masks all secrets that the run knows so far. */
   readonly mask: (text: string) => string;
   /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
@@ -80,8 +82,11 @@ export type StepDecision =
   | {
       readonly kind: 'go-on';
       readonly row?: number;
-      /** `undo`: take back the latest changes instead. `reenter`: continue the interrupted procedure instead. */
-      readonly request?: 'undo' | 'reenter';
+      /**
+       * `undo`: take back the latest changes instead. `reenter`: continue the interrupted procedure instead. `retry`:
+       * offer the undo of this try, and then the step again.
+       */
+      readonly request?: 'undo' | 'reenter' | 'retry';
       /** The values that were set in place of the captures of that row. */
       readonly captured?: Readonly<Record<string, string>>;
     }

@@ -2,6 +2,7 @@
 
 import { bindText, readBindings } from '../execute/bindings.ts';
 import type { Session } from '../execute/session.ts';
+import { describeCaveat } from '../model/change.ts';
 import { mayChange, type PlannedPhase } from '../model/plan.ts';
 import { findFirstCommand } from '../model/report.ts';
 import { classOf } from '../model/step-class.ts';
@@ -94,17 +95,15 @@ async function take(
   visit: Visit,
   shell: PhaseShell,
 ): Promise<StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer'>> {
-  const { phase, step, required } = visit;
+  const { phase, step } = visit;
   const { session, read, limit } = shell;
   if (step.skipReason !== undefined) {
     run.finish(run.notRun(phase, step, 'skip', step.skipReason), visit);
     return held;
   }
   const values = run.values.of(phase);
-  const unsure = await read(required.filter((name) => !Object.hasOwn(values, name)));
-  const missing = required.find((name) => unsure[name] === null);
-  if (missing !== undefined) {
-    const reason = `\`${missing}\` has no value here: the step or row that sets it was not reached, or its turn of a loop has ended`;
+  const reason = await describeUnset(visit, values, read);
+  if (reason !== undefined) {
     const outcome = phase.kind === 'steps' ? 'fail' : 'error';
     run.finish({ ...run.notRun(phase, step, 'error', reason), outcome }, visit);
     return stopped;
@@ -132,7 +131,9 @@ async function take(
   const depth = visit.walk.state.stack.length - 1;
   if (output !== undefined) run.diagnoses = noteOutput(run.diagnoses, plain, output, depth);
   const report = await auditStep(run, step, plain, read);
-  const warnings = [...(report.warnings ?? []), ...[...replaced.values()].map(mask)];
+  const caveat = visit.undoes && describeCaveat(visit.undoes.change);
+  const doubts = [...replaced.values(), ...(caveat ? [caveat] : [])];
+  const warnings = [...(report.warnings ?? []), ...doubts.map(mask)];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
   if (!end.hasHeld) return end;
   const undone = await proveUndo(run, visit, end.row, async (undo) => {
@@ -145,20 +146,37 @@ async function take(
   return end;
 }
 
+/** The reason why the step must not run, if it lacks a variable. */
+async function describeUnset(
+  { phase, step, required }: Visit,
+  values: Readonly<Record<string, string>>,
+  read: PhaseShell['read'],
+): Promise<string | undefined> {
+  const outer = phase.kind === 'steps' ? (step.outerNames ?? []) : [];
+  const names = [...required, ...outer].filter((name) => !Object.hasOwn(values, name));
+  const inShell = await read(names);
+  const missing = names.find((name) => inShell[name] === null);
+  if (missing === undefined) return undefined;
+  return required.includes(missing)
+    ? `\`${missing}\` has no value here: the step or row that sets it was not reached, or its turn of a loop has ended`
+    : `\`${missing}\` has no value, and nothing on the page sets it, so the change has not run. Export it, or write \`\${${missing}:-}\` if it may be empty`;
+}
+
 /** Keeps what the judges of a scenario need: the output of the page's first command, and the times of its changes. */
 function executeObserved(
   run: RunState,
-  { phase, step }: Visit,
+  visit: Visit,
   session: Session | NoShell,
   limits: StepLimits,
 ): ReturnType<RunState['execute']> {
+  const { phase, step } = visit;
   const isOfPage = phase.kind === 'steps';
   const isFirstScreen =
     isOfPage &&
     run.plan.scenario?.facts.firstScreen !== undefined &&
     findFirstCommand(run.reports) === undefined;
   const execute = () =>
-    run.execute(phase, step, session, isFirstScreen ? { ...limits, keepsOutput: true } : limits);
+    run.executeVisit(visit, session, isFirstScreen ? { ...limits, keepsOutput: true } : limits);
   return isOfPage && classOf(step) !== 'read-only' ? run.intervene(step, execute) : execute();
 }
 

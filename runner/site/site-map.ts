@@ -1,5 +1,6 @@
 // The addresses that a site has: its pages in all languages, the plugin's routes, and its other files.
-import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+
+import { existsSync, globSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Runbook } from '../model/runbook.ts';
 import {
@@ -14,6 +15,7 @@ import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
 import { pagePath } from '../plan/site-paths.ts';
 import { findOriginal } from './layout.ts';
+import { readPageBytes } from './page-bytes.ts';
 
 export interface RouteClash {
   /** Absolute. */
@@ -40,7 +42,7 @@ export class SiteMap {
     for (const name of globSync('**/*.{md,mdx,mdoc}', { cwd: site.folder })) {
       if (/(?:^|\/)_/.test(name)) continue;
       const file = join(site.folder, name);
-      const text = readFileSync(file, 'utf8');
+      const text = readPageBytes(file).toString();
       this.texts.set(file, text);
       this.#byPath.set(pagePath(site.folder, file, text), file);
     }

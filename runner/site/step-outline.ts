@@ -21,6 +21,7 @@ const forReaders = new Set([
   'example',
   'reason',
   'recognised',
+  'outerNames',
 ]);
 
 /** One text for each step, in page order. */

@@ -38,7 +38,9 @@ export function followFinding(draft: Draft, finding: Finding): void {
   } else if (transition.course === undefined) stopAndPass(draft, 'escalation', finding.action);
   else {
     const inVain =
-      transition.kind === 'remedy' ? describeFutility(step, frame.findings, finding) : undefined;
+      transition.kind === 'remedy'
+        ? describeFutility(draft.state, step, frame.findings)
+        : undefined;
     const problem = inVain ?? pushCall(draft, transition.kind, transition.course);
     if (problem !== undefined) stopAndPass(draft, 'fail', problem);
   }

@@ -1,10 +1,46 @@
 // A row that has matched, with its captures.
+import { listNames } from '../model/aliases.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
-import type { Bindings, Finding } from './state.ts';
+import { includeUndos } from '../model/outline.ts';
+import { stepKey } from '../model/route.ts';
+import type { Step } from '../model/runbook.ts';
+import { namesNeededBy } from '../model/step-variables.ts';
+import { usedNames } from '../model/used-names.ts';
+import { isMeasurement, isProgress } from './measurement.ts';
+import type { Program } from './program.ts';
+import type { Bindings, Finding, WalkState } from './state.ts';
 
-export function createFinding(row: DecisionRow, values: Bindings, at: number): Finding {
+/** A walk that stands at a deciding step. */
+export interface Walk {
+  readonly program: Program;
+  readonly state: WalkState;
+}
+
+/** How many remedies one decision may lead to. */
+export const remediesMax = 50;
+
+/**
+ * A measurement that the remedy does not use, such as a lag, makes no new finding by moving. It keeps its earlier value
+ * here, unless it shows that the remedy is getting the job done.
+ */
+export function createFinding(walk: Walk, row: DecisionRow, values: Bindings, at: number): Finding {
+  const frame = walk.state.stack.at(-1);
+  const findings = frame?.findings ?? [];
+  const [when, action] = [describeWhen(row), row.title];
+  const earlier = findings.findLast((one) => one.when === when && one.action === action);
   const captured = Object.fromEntries(row.captures.map((name) => [name, values[name] ?? null]));
-  return { when: describeWhen(row), action: row.title, captured, at };
+  const step = frame && walk.program.findStep(frame);
+  if (frame === undefined || step === undefined || earlier === undefined)
+    return { when, action, captured, at };
+  const used = listNamesOfRemedy(walk.program, walk.program.getBody(frame).file, step, row);
+  const triesLeft = step.decision?.isTriedOnce ? 0 : remediesMax - findings.length;
+  for (const [name, now] of Object.entries(captured)) {
+    const before = earlier.captured[name] ?? null;
+    if (used.has(name) || now === null || before === null || !isMeasurement(row, name, now))
+      continue;
+    if (!isProgress(row, name, { before, now, triesLeft })) captured[name] = before;
+  }
+  return { when, action, captured, at };
 }
 
 export function isSameFinding(one: Finding, other: Finding | undefined): boolean {
@@ -13,4 +49,27 @@ export function isSameFinding(one: Finding, other: Finding | undefined): boolean
     one.action === other.action &&
     Object.entries(one.captured).every(([name, value]) => other.captured[name] === value)
   );
+}
+
+/** The variables that the row's procedure names, or any procedure that it leads to. */
+function listNamesOfRemedy(
+  program: Program,
+  file: string,
+  step: Step,
+  row: DecisionRow,
+): ReadonlySet<string> {
+  const { ways = {} } = program.source.route ?? {};
+  const way = ways[stepKey(file, step)]?.[step.decision?.rows.indexOf(row) ?? -1];
+  const courses = new Set(way && 'course' in way && way.course ? [way.course] : []);
+  const names: string[] = [];
+  for (const procedure of courses) {
+    const body = program.getBody({ procedure, hasSetup: true });
+    names.push(...body.parameters.flatMap(listNames));
+    for (const each of includeUndos(body.steps)) {
+      names.push(...usedNames(each), ...namesNeededBy(each));
+      for (const next of ways[stepKey(body.file, each)] ?? [])
+        if ('course' in next && next.course) courses.add(next.course);
+    }
+  }
+  return new Set(names);
 }

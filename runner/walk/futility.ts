@@ -1,11 +1,7 @@
 // Recognizes a remedy that does not help, and finds the row that the page has for this case.
 import type { Step } from '../model/runbook.ts';
-import { createFinding, isSameFinding } from './finding.ts';
+import { createFinding, isSameFinding, remediesMax, type Walk } from './finding.ts';
 import type { Bindings, Finding, WalkState } from './state.ts';
-
-/** How often a remedy is tried for the same finding without a new one in between, and how many there may be in all. */
-const triesMax = 2;
-const remediesMax = 50;
 
 /** The findings like the last one, since the latest that was new. */
 export function listRepeats(findings: readonly Finding[]): readonly Finding[] {
@@ -15,28 +11,43 @@ export function listRepeats(findings: readonly Finding[]): readonly Finding[] {
   return findings.slice(lastNew).filter((one) => isSameFinding(one, findings.at(-1)));
 }
 
+/**
+ * How often a remedy runs for the same finding without a new one in between. One that only waits or looks is no repair,
+ * and always gets its second try.
+ */
+function countTries({ changedAt }: WalkState, step: Step, repeats: readonly Finding[]): number {
+  const hasChanged = changedAt > (repeats[0]?.at ?? changedAt);
+  return step.decision?.isTriedOnce && hasChanged ? 1 : 2;
+}
+
+/** Undefined while the remedy of the last finding may run. */
 export function describeFutility(
-  { id }: Step,
+  state: WalkState,
+  step: Step,
   findings: readonly Finding[],
-  last: Finding,
 ): string | undefined {
-  const isInVain = listRepeats(findings).length > triesMax;
-  if (!isInVain && findings.length <= remediesMax) return undefined;
-  const after = isInVain ? `${triesMax} tries of “${last.action}”` : `${remediesMax} remedies`;
-  return `The page does not fix this: after ${after}, \`${id}\` still reports ${last.when}`;
+  const repeats = listRepeats(findings);
+  const tries = countTries(state, step, repeats);
+  const last = findings.at(-1);
+  const isInVain = repeats.length > tries;
+  if (last === undefined || (!isInVain && findings.length <= remediesMax)) return undefined;
+  const count = tries === 1 ? 'one try' : `${tries} tries`;
+  const after = isInVain ? `${count} of “${last.action}”` : `${remediesMax} remedies`;
+  return `The page does not fix this: after ${after}, \`${step.id}\` still reports ${last.when}`;
 }
 
 /** The row to follow: `still the same` takes the place of a matching row whose remedy has had its tries. */
 export function settleRow(
-  { stack, suspended }: WalkState,
-  { decision }: Step,
+  walk: Walk,
+  step: Step,
   matched: { readonly row?: number | undefined; readonly captured?: Bindings | undefined },
 ): number | undefined {
-  const rows = decision?.rows ?? [];
+  const { state } = walk;
+  const rows = step.decision?.rows ?? [];
   const row = rows[matched.row ?? -1];
   const fallback = rows.findIndex(({ when }) => when.kind === 'same');
-  if (row?.action !== 'remedy' || fallback < 0 || suspended) return matched.row;
-  const found = createFinding(row, matched.captured ?? {}, 0);
-  const repeats = listRepeats([...(stack.at(-1)?.findings ?? []), found]);
-  return repeats.length > triesMax ? fallback : matched.row;
+  if (row?.action !== 'remedy' || fallback < 0 || state.suspended) return matched.row;
+  const found = createFinding(walk, row, matched.captured ?? {}, state.clock);
+  const findings = [...(state.stack.at(-1)?.findings ?? []), found];
+  return describeFutility(state, step, findings) === undefined ? matched.row : fallback;
 }

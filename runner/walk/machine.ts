@@ -3,18 +3,27 @@
 import type { Omission } from '../model/report.ts';
 import { classOf, isChange } from '../model/step-class.ts';
 import { assignedNames } from '../model/step-variables.ts';
+import {
+  addChange,
+  canUndo,
+  listLastTry,
+  listLatestChanges,
+  listVainChanges,
+  needsFreshStart,
+  withLostNames,
+} from './changes.ts';
 import { findTransition, followFinding, returnToCaller, stopAndPass } from './decisions.ts';
 import { Draft, type Halt } from './draft.ts';
 import { createFinding, isSameFinding } from './finding.ts';
-import { settleRow } from './futility.ts';
+import { describeFutility, settleRow } from './futility.ts';
 import { endTurn, enterLoop, isInside } from './loops.ts';
 import { listElements } from './position.ts';
 import { listCaptures, type Program } from './program.ts';
 import { claim, shadow } from './scopes.ts';
 import { type Destination, seekStep } from './seek.ts';
-import type { Bindings, Values, WalkState } from './state.ts';
+import type { Bindings, Finding, Values, WalkState } from './state.ts';
 import { reenter, suspend } from './suspend.ts';
-import { beginUndo, canUndo, continueUndo, listLatestChanges, listVainChanges } from './undo.ts';
+import { beginUndo, continueUndo } from './undo.ts';
 
 export interface StepResult {
   readonly kind: 'result';
@@ -22,9 +31,9 @@ export interface StepResult {
   readonly outcome: 'pass' | 'fail' | 'skip';
   /**
    * `stop`: end the walk. `undo`: take back the latest changes, and end it. `reenter`: continue the suspended
-   * procedure, whichever row matches. Default: go on.
+   * procedure, whichever row matches. `retry`: take back this try, and come to the step again. Default: go on.
    */
-  readonly request?: 'stop' | 'undo' | 'reenter' | undefined;
+  readonly request?: 'stop' | 'undo' | 'reenter' | 'retry' | undefined;
   /** Index of the row to follow. Absent: the next step follows. */
   readonly row?: number | undefined;
   readonly captured?: Values | undefined;
@@ -32,6 +41,8 @@ export interface StepResult {
   readonly noAnswer?: string | undefined;
   /** The values of `Position.undoNames` after the step. */
   readonly undoValues?: Bindings | undefined;
+  /** Those of them that a failed step has left in doubt. */
+  readonly lostNames?: readonly string[] | undefined;
 }
 
 /** `start`: moves a new state to its first step. `recheck`: goes back to the step that led here, and returns after it. */
@@ -93,11 +104,13 @@ function takeResult(draft: Draft, result: StepResult): void {
   if (undo !== undefined) continueUndo(draft, undo, result.outcome === 'pass');
   else if (state.isStopped) draft.goToNext();
   else if (result.request === 'undo') beginUndo(draft, 'request', listLatestChanges(state));
+  else if (result.request === 'retry') beginUndo(draft, 'retry', listLastTry(state));
   else decide(draft, result);
   state.suspended = undefined;
 }
 
-function noteStep(draft: Draft, { outcome, captured = {}, undoValues = {} }: StepResult): void {
+function noteStep(draft: Draft, result: StepResult): void {
+  const { outcome, captured = {}, undoValues = {}, lostNames = [] } = result;
   const { state, program, step, file } = draft;
   const elements = listElements(state);
   const set = [...step.captures, ...Object.keys(captured), ...assignedNames(step.code)];
@@ -110,16 +123,15 @@ function noteStep(draft: Draft, { outcome, captured = {}, undoValues = {} }: Ste
   if (classOf(step) !== 'read-only') state.changedAt = state.clock;
   if (!program.hasUndo || !isChange(step) || program.source.undoneSteps) return;
   const change = { at: state.clock, file, step: step.id, elements, values: undoValues };
-  // A restored state has the change already if it was begun before.
-  state.changes = [...state.changes.filter(({ at }) => at !== change.at), change];
+  state.changes = addChange(program, state.changes, withLostNames(change, lostNames));
 }
 
 function decide(draft: Draft, result: StepResult): void {
-  const { state, frame, step, program } = draft;
+  const { state, frame, step } = draft;
   const { captured = {}, request, noAnswer } = result;
-  const index = settleRow(state, step, result) ?? -1;
+  const index = settleRow(draft, step, result) ?? -1;
   const row = step.decision?.rows[index];
-  const finding = row && createFinding(row, captured, state.clock - 1);
+  const finding = row && createFinding(draft, row, captured, state.clock - 1);
   const before = frame.findings.at(-1);
   const isSame = finding !== undefined && isSameFinding(finding, before);
   if (state.suspended && (isSame || finding === undefined || request === 'reenter'))
@@ -131,14 +143,28 @@ function decide(draft: Draft, result: StepResult): void {
       'escalation',
       `${noAnswer}. The page’s row may not apply: ${finding.action}`,
     );
-  else {
-    const latest = row?.when.kind === 'same' ? listVainChanges(state) : listLatestChanges(state);
-    const tried = latest.filter(({ at }) => before !== undefined && at > before.at);
-    const isInVain = isSame || findTransition(draft, index)?.kind === 'stop';
-    frame.findings = [...frame.findings, finding];
-    if (row?.undoes) beginUndo(draft, 'row', latest);
-    else if (program.source.offersUndo && isInVain && canUndo(program, tried))
-      beginUndo(draft, 'offer', tried);
-    else followFinding(draft, finding);
-  }
+  else takeFinding(draft, index, finding);
+}
+
+/** Follows the row, after any undo that must come first. */
+function takeFinding(draft: Draft, index: number, finding: Finding): void {
+  const { state, frame, step, program } = draft;
+  const row = step.decision?.rows[index];
+  const before = frame.findings.at(-1);
+  const isRepeat = isSameFinding(finding, before);
+  const isSpent = row?.when.kind === 'same';
+  const latest = isSpent ? listVainChanges(state) : listLatestChanges(state);
+  const tried = latest.filter(({ at }) => before !== undefined && at > before.at);
+  const { kind } = findTransition(draft, index) ?? {};
+  frame.findings = [...frame.findings, finding];
+  const isLastTry = step.decision?.isTriedOnce === true;
+  const isOffered = program.source.offersUndo
+    ? isRepeat || kind === 'stop' || (isSpent && isLastTry)
+    : isRepeat && isLastTry;
+  const getsSecondTry =
+    isRepeat && kind === 'remedy' && describeFutility(state, step, frame.findings) === undefined;
+  if (row?.undoes) beginUndo(draft, 'row', latest);
+  else if (isOffered && canUndo(program, tried)) beginUndo(draft, 'offer', tried);
+  else if (getsSecondTry && needsFreshStart(program, tried)) beginUndo(draft, 'second-try', tried);
+  else followFinding(draft, finding);
 }

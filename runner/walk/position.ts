@@ -70,6 +70,7 @@ export function findPosition(program: Program, state: WalkState): Position | und
     ...Object.keys(elements),
     ...body.parameters.map(({ name }) => name),
     ...program.source.parameters,
+    ...program.exported,
   ];
   return {
     file: body.file,

@@ -4,7 +4,7 @@ import { listNames } from '../model/aliases.ts';
 import type { Change } from '../model/change.ts';
 import { type Procedure, type Route, routedSteps, stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
-import { namesSetBy } from '../model/step-variables.ts';
+import { exportedNames, namesSetBy } from '../model/step-variables.ts';
 import type { CallFrame } from './state.ts';
 
 export interface ProgramSource {
@@ -36,6 +36,8 @@ export class Program {
   readonly scoped: ReadonlySet<string>;
   /** All variables that a step sets. */
   readonly written: ReadonlySet<string>;
+  /** Variables that the steps or the runner export, so that a program may read them although no command names them. */
+  readonly exported: ReadonlySet<string>;
   readonly #steps = new Map<string, Step>();
   readonly #bodies = new Map<string, Body>();
 
@@ -58,6 +60,16 @@ export class Program {
       ...all.flatMap(({ each = [] }) => each.map(({ element }) => element)),
       ...(all.some(({ each, decision }) => each ?? decision) ? all.flatMap(listCaptures) : []),
     ]);
+    this.exported = new Set([
+      ...this.scoped,
+      ...all.flatMap(listCaptures),
+      ...all.flatMap(({ language, code }) => (language === 'shell' ? exportedNames(code) : [])),
+    ]);
+  }
+
+  /** Those of one page, as far as the walk can reach them. */
+  listSteps(file: string): readonly Step[] {
+    return [...this.#steps].flatMap(([key, step]) => (key === stepKey(file, step) ? step : []));
   }
 
   findChange({ file, step }: Pick<Change, 'file' | 'step'>): Step | undefined {

@@ -81,8 +81,11 @@ export interface PageUse {
 }
 
 export interface UndoFrame {
-  /** `row`: the page asks for it. `offer`: a remedy did not help. `request`: the user asks for it. */
-  readonly cause: 'row' | 'offer' | 'request';
+  /**
+   * `row`: the page asks for it. `offer`: a remedy did not help. `request`: the user asks for it. `retry`: a change has
+   * failed, and is about to run again. `second-try`: the same for a remedy that did not help.
+   */
+  readonly cause: 'row' | 'offer' | 'request' | 'retry' | 'second-try';
   /** The visits of the changes that are left, newest first. */
   queue: readonly number[];
   shadowed: Bindings;

@@ -3,42 +3,7 @@ import type { Change } from '../model/change.ts';
 import { findRow, findTransition, followFinding, stopAndPass } from './decisions.ts';
 import type { Draft } from './draft.ts';
 import { createFinding } from './finding.ts';
-import { listRepeats } from './futility.ts';
-import type { Program } from './program.ts';
-import { listScopes, type UndoFrame, type WalkState } from './state.ts';
-
-/**
- * What *undo* means at the current step, newest first: the changes of the remedy that it has just tried, or else those
- * of this turn, procedure or page.
- */
-export function listLatestChanges({ stack, changes }: WalkState): readonly Change[] {
-  const newest = changes.at(-1)?.at ?? -1;
-  const frame = stack.at(-1);
-  const starts = [
-    listScopes(stack).at(-1)?.since ?? 0,
-    ...(frame?.findings ?? []).map(({ at }) => at + 1),
-  ];
-  const since = starts.findLast((start) => start <= newest);
-  return since === undefined
-    ? []
-    : changes.slice(changes.findLastIndex(({ at }) => at < since) + 1).toReversed();
-}
-
-/** The changes of every try of the remedy that has just run, newest first. */
-export function listVainChanges({ stack, changes }: WalkState): readonly Change[] {
-  const [first] = listRepeats(stack.at(-1)?.findings ?? []);
-  return changes.filter(({ at }) => first !== undefined && at > first.at).toReversed();
-}
-
-export function canUndo(
-  program: Program,
-  changes: readonly Pick<Change, 'file' | 'step'>[],
-): boolean {
-  const first = changes
-    .map((change) => program.findChange(change))
-    .find((step) => step?.noUndo?.kind !== 'unneeded');
-  return first?.undo !== undefined;
-}
+import type { UndoFrame, WalkState } from './state.ts';
 
 export function beginUndo(
   draft: Draft,
@@ -68,7 +33,7 @@ function prepareUndo(draft: Draft, undo: UndoFrame): void {
   for (let change = findUndone(state); change; change = findUndone(state)) {
     const step = program.findChange(change);
     if (step?.undo !== undefined) {
-      undo.shadowed = draft.readAll(Object.keys(change.values));
+      undo.shadowed = draft.readAll([...Object.keys(change.values), ...(change.lost ?? [])]);
       draft.restore(change.values);
       return;
     }
@@ -86,6 +51,7 @@ function endUndo(draft: Draft, { cause, hasRun }: UndoFrame): void {
   state.undo = undefined;
   if (frame.step === null) state.stack = [];
   else if (state.isStopped) draft.goToNext();
+  else if (cause === 'retry') return;
   else if (blocker !== undefined && (hasRun || cause !== 'offer')) {
     const why = program.findChange(blocker)?.noUndo?.reason ?? 'the page does not say how';
     stopAndPass(draft, 'escalation', `\`${blocker.step}\` cannot be undone: ${why}`);
@@ -111,7 +77,7 @@ function giveUpRemedy(draft: Draft, title: string): void {
     stopAndPass(draft, 'fail', `“${title}” did not help, and was undone`);
     return;
   }
-  const finding = createFinding(row, {}, state.clock - 1);
+  const finding = createFinding(draft, row, {}, state.clock - 1);
   frame.findings = [...frame.findings, finding];
   followFinding(draft, finding);
 }

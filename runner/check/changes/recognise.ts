@@ -3,7 +3,9 @@
 import { includeUndos } from '../../model/outline.ts';
 import { inRunOrder } from '../../model/run-order.ts';
 import type { RecognisedChange, Runbook, Step } from '../../model/runbook.ts';
+import { isChange } from '../../model/step-class.ts';
 import { optionValue } from '../shell/inner-commands.ts';
+import { findOuterNames } from '../shell/outer-names.ts';
 import { Scope } from '../shell/scope.ts';
 import { type Offsets, type Traced, traceStep } from '../shell/trace.ts';
 import { gravest, isRehearsal, mutating, type Recogniser } from './change.ts';
@@ -24,15 +26,18 @@ export interface StepTrace {
   readonly changes: readonly FoundChange[];
 }
 
-/** The page with `recognised` on each step that has a known change. */
+/** The page with `recognised` on each step that has a known change, and `outerNames` on each change that has any. */
 export function withRecognisedChanges(runbook: Runbook): Runbook {
   const found = new Map(tracePage(runbook).map(({ step, changes }) => [step, gravest(changes)]));
+  const outer = findOuterNames(runbook).byStep;
   const marked = (step: Step): Step => {
     const change = found.get(step);
     const whole = step.undo ? { ...step, undo: marked(step.undo) } : step;
-    return change
+    const classed = change
       ? { ...whole, recognised: { risk: change.risk, command: change.command } }
       : whole;
+    const names = isChange(classed) ? outer.get(step) : undefined;
+    return names ? { ...classed, outerNames: [...names.keys()] } : classed;
   };
   const sections = runbook.sections.map((each) => ({ ...each, steps: each.steps.map(marked) }));
   return { ...runbook, sections };

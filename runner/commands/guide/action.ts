@@ -77,15 +77,19 @@ function refusePractice(page: LoadedPage, { settings }: OpenedPages): void {
 
 function refuseWithoutTerminal(
   wanted: string | undefined,
-  { alert = 'FILE' }: GuideCommandOptions,
+  { alert = 'FILE', undo, resume, rollback, from }: GuideCommandOptions,
   io: Io,
 ): void {
   if (io.stdin.isTerminal && io.stdout.isTerminal) return;
   const path = wanted !== undefined && isFile(wanted, io.cwd) ? wanted : `--alert ${alert}`;
   const which = io.stdin.isTerminal ? 'standard output' : 'standard input';
+  // `run` would start at the top, and make the changes again.
+  const isPartial = undo || resume || rollback || from !== undefined;
   throw new UserError(
     `\`guide\` asks before each step, so it needs a terminal: ${which} is not one`,
-    `\`runbook run ${path}\` runs without asking`,
+    isPartial
+      ? 'start it in a terminal; over SSH, use `ssh -t`'
+      : `\`runbook run ${path}\` runs without asking`,
   );
 }
 

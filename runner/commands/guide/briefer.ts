@@ -1,4 +1,5 @@
 // Looks at the shell and the journals before a step, and says what its approver has to know.
+import { describeCaveat } from '../../model/change.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
@@ -53,6 +54,8 @@ export class Briefer {
   readonly #assigned = new Set<string>();
   /** Variables whose values are from an earlier visit of the step that sets them. */
   readonly #stale = new Set<string>();
+  /** Variables that the current undo waits for. */
+  #awaited = new Set<string>();
   #lostDirectory: string | undefined;
   /** The directory of the earlier run, until the shell has been sent there. */
   #directory: string | undefined;
@@ -67,7 +70,10 @@ export class Briefer {
     this.#lostFunctions = new Set(of.earlier?.lost.functions);
     if (of.isUndoing === true) this.#lostDirectory = of.earlier?.directory;
     else this.#directory = of.earlier?.directory;
-    of.variables.onSet((name) => this.#noteSet(name));
+    of.variables.onSet((name) => {
+      this.#awaited.delete(name);
+      this.#noteSet(name);
+    });
   }
 
   placeOf({ step, phase, elements, isRouted }: StepTurn): StepPlace {
@@ -89,7 +95,8 @@ export class Briefer {
   }
 
   /** Before anything else is done with the step. */
-  noteVisit({ step, elements, procedure, mask }: StepTurn): void {
+  noteVisit({ step, elements, procedure, undoes, mask }: StepTurn): void {
+    this.#awaited = new Set(undoes?.change.lost);
     this.#of.variables.maskAlso(mask);
     this.noteBindings(elements);
     this.#of.variables.overwrite(new Map(Object.entries(elements)));
@@ -124,10 +131,16 @@ export class Briefer {
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
     const { view, news, isUnexpected } = await this.#inspect(turn, probes);
     const standings = standingsOf(journal.entries);
-    const used = usedNames({ ...step, each: [] });
+    const change = turn.undoes?.change;
+    const used = [...new Set([...usedNames({ ...step, each: [] }), ...(change?.lost ?? [])])];
     const near = standingsNear(standings, place);
     const missing = used.filter((name) => this.#isMissing(name, turn, view, near));
-    const doubts = [...this.#doubts(step, view), ...missing.map(describeMissing)];
+    const caveat = change && describeCaveat(change);
+    const doubts = [
+      ...this.#doubts(step, view),
+      ...missing.map((name) => describeMissing(name, step)),
+      ...(caveat ? [`${caveat}.`] : []),
+    ];
     const known = used.filter((name) => view.values.has(name) && !missing.includes(name));
     const { directory } = view.own;
     const briefing = {
@@ -221,7 +234,9 @@ export class Briefer {
     const { step } = turn;
     const steps = this.stepsAround(turn);
     if (isReservedVariable(name)) return false;
-    if (turn.required.includes(name) && !values.has(name)) return true;
+    if (this.#awaited.has(name)) return true;
+    const isRequired = turn.required.includes(name) || step.outerNames?.includes(name);
+    if (isRequired && !values.has(name)) return true;
     if (turn.undoes) return false;
     if (this.#lostVariables.has(name) || this.#stale.has(name)) return true;
     if (variables.has(name) || (this.#assigned.has(name) && values.has(name))) return false;

@@ -1,6 +1,6 @@
 // Restores a walk from the last checkpoint of a journal, and from what was written after it.
-import type { Change } from '../../model/change.ts';
 import type { Plan } from '../../model/plan.ts';
+import type { Step } from '../../model/runbook.ts';
 import { createProgram } from '../../run/walk.ts';
 import { findRow } from '../../walk/decisions.ts';
 import type { StepResult } from '../../walk/machine.ts';
@@ -10,11 +10,11 @@ import { fitsProgram, mapBindings, mapState, type ValueMap } from '../../walk/sa
 import { type Bindings, listScopes, type WalkState } from '../../walk/state.ts';
 import { findUndone } from '../../walk/undo.ts';
 import { type Checkpoint, checkpointSchema, withheld } from './checkpoint-schema.ts';
-import { listOpenChanges } from './page/changes.ts';
 import type { JournalEntry } from './page/journal-entry.ts';
 import { applyPatch } from './page/patch.ts';
 import type { Progress } from './page/resume.ts';
 import { nameOf } from './page/step-place.ts';
+import { restoreChanges } from './restore-changes.ts';
 
 interface Found {
   readonly entries: readonly JournalEntry[];
@@ -63,10 +63,11 @@ export function restoreWalk(plan: Plan, found: Found): Resumption | undefined {
   );
   if (!fitsProgram(program, state)) return undefined;
   // An undo that has passed since is still where the walk stands.
-  state.changes = restoreChanges(plan, {
-    ...found,
-    entries: found.entries.slice(0, state.undo ? at : undefined),
-  });
+  state.changes = restoreChanges(
+    plan,
+    program,
+    found.entries.slice(0, state.undo ? at : undefined),
+  );
   state.labels = { ...state.labels, ...plan.alert?.labels };
   state.pageUses = state.pageUses.map((use) => ({ ...use, isSetUp: false }));
   const bindings = { ...mapBindings(saved.bindings, fill), ...listSetSince(later, fill) };
@@ -97,23 +98,14 @@ export function restoreWalk(plan: Plan, found: Found): Resumption | undefined {
     ),
     undoValues: state.changes.at(-1)?.values,
   };
-  return { state, bindings, step: last.step, result: isSettled ? result : undefined };
+  const rest = isSettled ? result : findRetry(state, step);
+  return { state, bindings, step: last.step, result: rest };
 }
 
-/** A secret that the environment supplies is left to it. */
-export function restoreChanges(plan: Plan, found: Found): readonly Change[] {
-  const { written } = createPageProgram(plan);
-  return listOpenChanges(found.entries, plan.runbook.file).map((change) => {
-    const own = Object.entries(change.values).filter(
-      ([name, value]) => value !== withheld || written.has(name),
-    );
-    return {
-      ...change,
-      values: mapBindings(Object.fromEntries(own), (_, value) =>
-        value === withheld ? null : value,
-      ),
-    };
-  });
+/** A change that was begun and has not passed is offered for an undo before it runs again. */
+function findRetry({ changes, clock }: WalkState, step: Step | undefined): StepResult | undefined {
+  const isBegun = step?.undo !== undefined && changes.at(-1)?.at === clock;
+  return isBegun ? { kind: 'result', outcome: 'skip', request: 'retry' } : undefined;
 }
 
 export function createPageProgram(plan: Plan): Program {

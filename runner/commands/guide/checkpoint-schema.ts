@@ -55,7 +55,7 @@ export const checkpointSchema: z.ZodType<Checkpoint> = z.object({
     changes: z.tuple([]),
     undo: z
       .object({
-        cause: z.enum(['row', 'offer', 'request']),
+        cause: z.enum(['row', 'offer', 'request', 'retry', 'second-try']),
         queue: z.array(z.int()),
         shadowed: bindings,
         hasRun: z.boolean(),

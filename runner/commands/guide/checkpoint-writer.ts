@@ -58,13 +58,16 @@ export class CheckpointWriter {
     undoes,
     undoNames,
     read,
+    listExported,
   }: StepTurn): Promise<UndoFacts> {
     if (undoes !== undefined) return { undoes: undoes.change.at };
     if (!program.hasUndo || program.source.undoneSteps || phase.kind !== 'steps' || !isChange(step))
       return {};
-    return {
-      change: { at: state.clock, values: mapBindings(await read(undoNames), this.#hideSecret) },
-    };
+    const unnamed = step.undo ? listExported().filter((name) => !undoNames.includes(name)) : [];
+    const names = [...undoNames, ...unnamed.filter((name) => program.written.has(name))];
+    const lost = unnamed.filter((name) => !program.written.has(name));
+    const values = mapBindings(await read(names), this.#hideSecret);
+    return { change: { at: state.clock, values, ...(lost.length > 0 && { lost }) } };
   }
 
   readonly #hideSecret: ValueMap = (name, value) => {

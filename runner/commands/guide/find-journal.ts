@@ -4,26 +4,23 @@ import { hostname } from 'node:os';
 import { basename } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { readProcess } from '../../execute/process-table.ts';
-import type { Runbook, Step } from '../../model/runbook.ts';
-import { count } from '../../report/format-time.ts';
-import { safeLine } from '../../report/safe-lines.ts';
+import type { Runbook } from '../../model/runbook.ts';
 import { readOuterValues } from './checkpoint-reader.ts';
 import { isSamePlace, journalsOf, openJournal, type StoredJournal } from './journal-file.ts';
-import { splitUndoRuns } from './page/changes.ts';
+import { listUndoneSteps, splitUndoRuns } from './page/changes.ts';
 import { renameParameters } from './page/renamed-parameters.ts';
-import { describeChanges, type Progress, readProgress } from './page/resume.ts';
+import { type Progress, readProgress } from './page/resume.ts';
 import { standingsOf } from './page/standing.ts';
-import { type Asking, askYesOrNo, LeftAtStart } from './questions.ts';
-import { stepDigests } from './step-digests.ts';
+import { isMasked } from './restore-changes.ts';
 
-export interface Found {
-  readonly path: string;
-  readonly entries: StoredJournal['entries'];
+export interface Found extends StoredJournal {
   readonly progress: Progress;
   /** A new run of Rollback starts from this journal: it takes the variables, and writes a journal of its own. */
   readonly isUndone: boolean;
   /** A journal in which steps of Rollback have run since this one was last written. */
   readonly rolledBackIn?: string;
+  /** For an undo or a rollback: what has happened since the run, each as a phrase. */
+  readonly since?: readonly string[];
 }
 
 export interface Wanted {
@@ -31,20 +28,25 @@ export interface Wanted {
   readonly named: string | undefined;
   readonly isRollback: boolean;
   readonly place: string;
+  /** The parameters that the caller has given. */
+  readonly values: Readonly<Record<string, string>>;
 }
 
 /** The named file, or the newest incomplete journal of this page. For Rollback, a complete main path will do too. */
 export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Found {
   const { named, isRollback } = wanted;
-  const { path, entries } =
-    named === undefined ? newestOpen(runbook, wanted, cwd) : openJournal(named, cwd);
+  const {
+    path,
+    entries,
+    isCutOff = false,
+  } = named === undefined ? newestOpen(runbook, wanted, cwd) : openJournal(named, cwd);
   const { forward, undoing } = splitUndoRuns(entries);
   if (!isRollback && undoing.some((entry) => 'undoes' in entry))
     throw new UserError(
       `Changes of \`${path}\` have been undone, so it cannot be resumed`,
       '`--undo` undoes the rest; without `--resume`, the page starts over',
     );
-  const stored = { path, entries: forward };
+  const stored = { path, entries: forward, isCutOff };
   const progress = readOwnProgress(forward, runbook);
   const isOfRollback = progress.started.rollback === true;
   if (isOfRollback && !isRollback)
@@ -66,11 +68,27 @@ export function findJournal(runbook: Runbook, wanted: Wanted, cwd: string): Foun
   }
   refuseIfWritten(readProgress(entries), path);
   const rolledBackIn = isRollback ? undefined : rollbackSince(stored, runbook, cwd);
-  return { ...stored, progress, isUndone, ...(rolledBackIn !== undefined && { rolledBackIn }) };
+  const since = isUndone ? describeUndone(entries) : [];
+  return { ...stored, progress, isUndone, since, ...(rolledBackIn && { rolledBackIn }) };
+}
+
+/** For a rollback without a journal: the newest real run of the page on this target. */
+export function findLastRun(
+  { file }: Runbook,
+  wanted: Wanted,
+  cwd: string,
+): StoredJournal | undefined {
+  return journalsOf(file, cwd).find(({ entries }) => {
+    const { practice, rollback, target } = readProgress(entries).started;
+    const isSameWork =
+      isSamePlace(target, wanted.place) && listOtherValues(entries, wanted.values).length === 0;
+    return !practice && !rollback && isSameWork && hasRun(entries);
+  });
 }
 
 /** The named file, or the newest journal of this page in which a step may have changed something. */
-export function findJournalToUndo(runbook: Runbook, { named, place }: Wanted, cwd: string): Found {
+export function findJournalToUndo(runbook: Runbook, wanted: Wanted, cwd: string): Found {
+  const { named } = wanted;
   const changed = journalsOf(runbook.file, cwd).filter(
     ({ entries }) =>
       !readProgress(entries).started.practice &&
@@ -78,10 +96,7 @@ export function findJournalToUndo(runbook: Runbook, { named, place }: Wanted, cw
         (entry) => 'change' in entry || (entry.kind === 'finished' && entry.risk !== 'read-only'),
       ),
   );
-  const newest = changed.find(({ entries }) =>
-    isSamePlace(readProgress(entries).started.target, place),
-  );
-  const stored = named === undefined ? (newest ?? changed[0]) : openJournal(named, cwd);
+  const stored = named === undefined ? chooseJournal(changed, wanted) : openJournal(named, cwd);
   if (stored === undefined)
     throw new UserError(
       `No journal of \`${runbook.file}\` has a change to undo`,
@@ -94,7 +109,59 @@ export function findJournalToUndo(runbook: Runbook, { named, place }: Wanted, cw
     );
   refuseIfWritten(readProgress(stored.entries), stored.path);
   const rolledBackIn = rollbackSince(stored, runbook, cwd);
-  return { ...stored, progress, isUndone: false, ...(rolledBackIn && { rolledBackIn }) };
+  const since = describeLaterRun(stored, progress, changed);
+  return { ...stored, progress, isUndone: false, since, ...(rolledBackIn && { rolledBackIn }) };
+}
+
+/** The newest one of this target with the caller's values, or else of this target, or else of any. */
+function chooseJournal(
+  journals: readonly StoredJournal[],
+  { place, values }: Pick<Wanted, 'place' | 'values'>,
+): StoredJournal | undefined {
+  const here = journals.filter(({ entries }) =>
+    isSamePlace(readProgress(entries).started.target, place),
+  );
+  const fitting = here.find(({ entries }) => listOtherValues(entries, values).length === 0);
+  return fitting ?? here[0] ?? journals[0];
+}
+
+/** The names of those parameters that the run of the journal had, but never with these values. */
+export function listOtherValues(
+  entries: StoredJournal['entries'],
+  values: Wanted['values'],
+): readonly string[] {
+  const set = entries.filter((entry) => entry.kind === 'variable');
+  return Object.keys(values).filter((name) => {
+    const had = set.filter((entry) => entry.name === name && entry.source !== 'capture');
+    const isKnown = had.some(({ value }) => value !== undefined && !isMasked(value));
+    return isKnown && had.every(({ value }) => value !== values[name]);
+  });
+}
+
+/** For a rollback that would take the same changes back a second time. */
+export function describeUndone(entries: StoredJournal['entries']): readonly string[] {
+  const steps = listUndoneSteps(entries).map((name) => `\`${name}\``);
+  if (steps.length === 0) return [];
+  return [
+    `the changes of ${steps.join(', ')} are already undone, so Rollback may take back too much`,
+  ];
+}
+
+/** An undo puts back what was there before its own change, and so also takes back what a later run has done. */
+function describeLaterRun(
+  { entries }: StoredJournal,
+  { started, variables }: Progress,
+  changed: readonly StoredJournal[],
+): readonly string[] {
+  const later = changed.find((other) => {
+    const own = readProgress(other.entries).started;
+    const isSameWork =
+      isSamePlace(own.target, started.target) &&
+      listOtherValues(other.entries, variables).length === 0;
+    const isOpen = !own.rollback && listUndoneSteps(other.entries).length === 0;
+    return own.at > (entries[0]?.at ?? '') && isSameWork && isOpen;
+  });
+  return later ? [`a later run has made changes with the same values, see \`${later.path}\``] : [];
 }
 
 function readOwnProgress(entries: StoredJournal['entries'], { runbook }: Runbook): Progress {
@@ -120,8 +187,8 @@ function hasRun(entries: StoredJournal['entries']): boolean {
   return [...standingsOf(entries).values()].some(({ begunAt }) => begunAt.length > 0);
 }
 
-/** One of this target if there is any. */
-function newestOpen({ file }: Runbook, { isRollback, place }: Wanted, cwd: string): StoredJournal {
+function newestOpen({ file }: Runbook, wanted: Wanted, cwd: string): StoredJournal {
+  const { isRollback } = wanted;
   const open = journalsOf(file, cwd).filter(({ entries }) => {
     const { isComplete, started } = readProgress(entries);
     if (started.practice) return false;
@@ -129,8 +196,7 @@ function newestOpen({ file }: Runbook, { isRollback, place }: Wanted, cwd: strin
     if (isRollback && !hasRun(entries)) return false;
     return started.rollback === true ? isRollback && !isComplete : isRollback || !isComplete;
   });
-  const found =
-    open.find(({ entries }) => isSamePlace(readProgress(entries).started.target, place)) ?? open[0];
+  const found = chooseJournal(open, wanted);
   if (found !== undefined) return found;
   throw new UserError(
     `There is no unfinished journal of \`${file}\` to resume`,
@@ -147,26 +213,4 @@ function refuseIfWritten({ witness }: Progress, path: string): void {
   throw new UserError(
     `The journal \`${path}\` is in use: process ${witness.pid} of ${witness.who} is still writing to it`,
   );
-}
-
-/** Lists the page's changes since then, and asks whether to continue. */
-export async function acceptChanges(
-  { progress, path, isUndone }: Found,
-  { runbook, steps }: { readonly runbook: Runbook; readonly steps: readonly Step[] },
-  asking: Asking,
-): Promise<void> {
-  if (progress.sha256 === runbook.sha256) return;
-  const changes = isUndone
-    ? ['Rollback may not fit what the steps did then']
-    : describeChanges(progress.started.steps, stepDigests(steps), progress.done);
-  const shown = changes.slice(0, 10).map((change) => `  • ${safeLine(change)}`);
-  const rest = changes.length - shown.length;
-  const list = [
-    ...(changes.length === 0 ? ['  • only the text has changed; the steps are the same'] : shown),
-    ...(rest > 0 ? [`  … and ${count(rest, 'more change')}`] : []),
-  ];
-  await asking.terminal.print(
-    `\`${runbook.file}\` has changed since \`${path}\` was written:\n${list.join('\n')}\n`,
-  );
-  if (!(await askYesOrNo('Continue with the page as it is now?', asking))) throw new LeftAtStart();
 }

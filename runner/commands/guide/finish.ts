@@ -12,10 +12,11 @@ import { safeLine } from '../../report/safe-lines.ts';
 import { createPageProgram } from './checkpoint-reader.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
-import { listOpenChanges, splitUndoRuns } from './page/changes.ts';
+import { splitUndoRuns } from './page/changes.ts';
 import type { EarlyEnd, StepPlace } from './page/journal-entry.ts';
 import { type Standing, standingsOf } from './page/standing.ts';
 import { nameOf } from './page/step-place.ts';
+import { restoreChanges } from './restore-changes.ts';
 import { stepsToUndo } from './rollback.ts';
 import type { GuideSession } from './session.ts';
 import { wrapText } from './wrap-text.ts';
@@ -133,11 +134,8 @@ async function tellHowToRollBack(
   const { runbook, options, terminal } = request;
   if (options.fixture === true || options.rollback === true || options.undo) return;
   const program = createPageProgram(plan);
-  if (
-    listOpenChanges(journal.entries, runbook.file).some(
-      (change) => program.findChange(change)?.undo,
-    )
-  ) {
+  const open = restoreChanges(plan, program, journal.entries);
+  if (open.some((change) => program.findChange(change)?.undo)) {
     const undoing = resumeCommand(
       { ...request, options: { ...options, undo: true } },
       journal.path,

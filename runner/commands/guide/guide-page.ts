@@ -11,18 +11,26 @@ import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { runPlan } from '../../run/run-plan.ts';
-import { acceptDifferences } from './accept-resume.ts';
+import { acceptEdits } from './accept-edits.ts';
+import { acceptDifferences, askAboutDifferences, refuseOtherValues } from './accept-resume.ts';
 import { Briefer } from './briefer.ts';
-import { acceptChanges, type Found, findJournal, findJournalToUndo } from './find-journal.ts';
+import {
+  describeUndone,
+  type Found,
+  findJournal,
+  findJournalToUndo,
+  findLastRun,
+} from './find-journal.ts';
 import { endJournal, finishGuide } from './finish.ts';
 import type { GuideRequest } from './guide-request.ts';
-import { JournalWriter, journalsOf, newJournalPath } from './journal-file.ts';
+import { describeCutOff, JournalWriter, journalsOf, newJournalPath } from './journal-file.ts';
 import { type Opening, tellOpening, writeOpening } from './opening.ts';
 import type { EarlyEnd } from './page/journal-entry.ts';
 import type { Look } from './page/screens.ts';
 import { passesIn, usualDuration } from './page/usual-duration.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
+import type { Asking } from './questions.ts';
 import { RunRecord } from './run-record.ts';
 import { GuideSession } from './session.ts';
 import { consent, placeName, refuseOtherTarget } from './start.ts';
@@ -32,7 +40,7 @@ import { Variables } from './variables.ts';
 
 /** Resolves to the exit code. Throws `LeftAtStart` if the user quits before the first step. */
 export async function guidePage(request: GuideRequest): Promise<number> {
-  const { opened, runbook, options, terminal, io } = request;
+  const { opened, options, terminal, io } = request;
   const { allow = [], confirm } = options;
   const target = resolveTarget(options.target, opened.settings.config);
   if (target === undefined) {
@@ -41,14 +49,12 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const look = lookOf(terminal, io);
   const asking = { terminal, look: look() };
   const place = placeName(request, target);
-  const wanted = { named: options.journal, isRollback: options.rollback === true, place };
-  const find = options.undo ? findJournalToUndo : findJournal;
-  const found = options.resume || options.undo ? find(runbook, wanted, io.cwd) : undefined;
-  if (found !== undefined) refuseOtherTarget(found, place);
+  const found = await openEarlierRun(request, place, asking);
   const whole = await planGuide(request, { target, found, asking });
   const all = stepsOf(whole);
   const masker = maskerOf(whole, environmentOf(opened, io));
-  if (found !== undefined) await acceptChanges(found, { runbook, steps: all }, asking);
+  if (found !== undefined && options.undo) refuseOtherValues(found, whole);
+  if (found !== undefined) await acceptEdits(found, { plan: whole, steps: all }, asking);
   const start = findStartingPoint(whole, all, options, found);
   if (start === undefined) return await endJournal(request, openWriter(request, found), all);
   if (found !== undefined)
@@ -64,6 +70,26 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   takeParameters(variables, plan, found);
   await tellOpening(request, opening, look());
   return await leadThrough(request, opening, { target, variables, look, lists, isConfirmed });
+}
+
+/** Undefined if the run needs no journal. */
+async function openEarlierRun(
+  { runbook, options, io }: GuideRequest,
+  place: string,
+  asking: Asking,
+): Promise<Found | undefined> {
+  const isRollback = options.rollback === true;
+  const wanted = { named: options.journal, isRollback, place, values: options.param ?? {} };
+  if (!options.resume && !options.undo) {
+    const last = isRollback ? findLastRun(runbook, wanted, io.cwd) : undefined;
+    if (last !== undefined)
+      await askAboutDifferences(last.path, describeUndone(last.entries), asking);
+    return undefined;
+  }
+  const found = (options.undo ? findJournalToUndo : findJournal)(runbook, wanted, io.cwd);
+  refuseOtherTarget(found, place);
+  if (found.isCutOff) await asking.terminal.print(`${describeCutOff(found.path)}\n`);
+  return found;
 }
 
 async function leadThrough(

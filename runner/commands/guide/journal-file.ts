@@ -8,13 +8,14 @@ import {
   readdirSync,
   readFileSync,
   writeFileSync,
+  writeSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { readInput } from '../../cli/read-input.ts';
 import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { HostTrouble, UserError } from '../../errors.ts';
 import type { JournalEntry, NewEntry } from './page/journal-entry.ts';
-import { readJournal } from './page/journal-schema.ts';
+import { isCutOff, readJournal } from './page/journal-schema.ts';
 import { readProgress } from './page/resume.ts';
 
 export class JournalWriter {
@@ -51,12 +52,15 @@ export class JournalWriter {
     return writer;
   }
 
-  /** Appends to an existing file. First removes an incomplete last line. */
+  /** Appends to an existing file. First removes an incomplete last line, or ends a complete one. */
   static reopen(path: string, cwd: string): JournalWriter {
     const absolute = resolve(cwd, path);
     const descriptor = open(absolute, 'r+', path, aCopy);
-    const whole = readFileSync(absolute).lastIndexOf('\n') + 1;
-    ftruncateSync(descriptor, whole);
+    const bytes = readFileSync(absolute);
+    const text = bytes.toString();
+    const end = isCutOff(text) ? bytes.lastIndexOf('\n') : Buffer.byteLength(text.trimEnd());
+    writeSync(descriptor, '\n', end);
+    ftruncateSync(descriptor, end + 1);
     closeSync(descriptor);
     return new JournalWriter(
       path,
@@ -104,6 +108,8 @@ export interface StoredJournal {
   /** As given by the caller, or relative to the working directory. */
   readonly path: string;
   readonly entries: readonly JournalEntry[];
+  /** Its last line is incomplete, and was left out. */
+  readonly isCutOff?: boolean;
 }
 
 /** The journals of this page, newest first. Ignores files that are not journals. */
@@ -112,14 +118,19 @@ export function journalsOf(page: string, cwd: string): readonly StoredJournal[] 
     .filter((name) => name.includes(`-${slugOf(page)}`))
     .flatMap((name) => {
       const path = join(journalFolder, name);
-      const read = readJournal(readIfPossible(join(cwd, path)));
+      const text = readIfPossible(join(cwd, path));
+      const read = readJournal(text);
       if (read.kind === 'damaged') return [];
       const [started] = read.entries;
       const isOfPage =
         started?.kind === 'started' && resolve(cwd, started.page) === resolve(cwd, page);
-      return isOfPage ? [{ path, entries: read.entries }] : [];
+      return isOfPage ? [{ path, entries: read.entries, isCutOff: isCutOff(text) }] : [];
     })
     .toSorted((one, other) => startOf(other) - startOf(one));
+}
+
+export function describeCutOff(path: string): string {
+  return `The last line of \`${path}\` is incomplete, and is left out. The run was probably killed while it wrote that line.`;
 }
 
 function startOf({ entries }: StoredJournal): number {
@@ -164,7 +175,7 @@ export function openJournal(path: string, cwd: string): StoredJournal {
     throw new UserError(`The journal \`${path}\` could not be read (${code})`);
   }
   const read = readJournal(text);
-  if (read.kind === 'journal') return { path, entries: read.entries };
+  if (read.kind === 'journal') return { path, entries: read.entries, isCutOff: isCutOff(text) };
   throw new UserError(
     `Unexpected line ${read.line} of \`${path}\`, expected an entry of a journal: ${read.reason}`,
   );

@@ -12,7 +12,7 @@ import type { Found } from './find-journal.ts';
 import type { GuideRequest } from './guide-request.ts';
 import type { JournalWriter } from './journal-file.ts';
 import { describeParts } from './page/briefing.ts';
-import type { NewEntry, Witness } from './page/journal-entry.ts';
+import type { NewEntry, Started, Witness } from './page/journal-entry.ts';
 import { type Look, openingLines } from './page/screens.ts';
 import type { WayBack } from './page/way-back.ts';
 import type { StartingPoint } from './starting-point.ts';
@@ -45,14 +45,16 @@ export function writeOpening(
     ...(options.undo && { undo: true }),
     step,
     sha256: runbook.sha256,
+    ...listLinkedPages(plan),
   });
 }
 
 export function startedEntry(
-  { runbook: { file, title, sha256 } }: Plan,
+  plan: Plan,
   witness: Witness,
   run: Pick<Opening, 'place' | 'steps'> & Readonly<Record<'isPractice' | 'isRollback', boolean>>,
 ): NewEntry {
+  const { file, title, sha256 } = plan.runbook;
   return {
     kind: 'started',
     schema: 1,
@@ -60,11 +62,18 @@ export function startedEntry(
     page: file,
     title,
     sha256,
+    ...listLinkedPages(plan),
     target: run.place,
     practice: run.isPractice,
     ...(run.isRollback && { rollback: true }),
     steps: stepDigests(run.steps),
   };
+}
+
+function listLinkedPages({ route, runbook }: Plan): Pick<Started, 'linked'> {
+  const pages = Object.entries(route?.pages ?? {}).filter(([file]) => file !== runbook.file);
+  const linked = Object.fromEntries(pages.map(([file, { sha256 }]) => [file, sha256]));
+  return pages.length > 0 ? { linked } : {};
 }
 
 export function witnessOf(plan: Plan, { env }: Io): Witness {

@@ -16,6 +16,7 @@ import { nameOf } from './page/step-place.ts';
 import { indexOfRow, type OpenRemedy } from './page/way-back.ts';
 import { mark, Presenter } from './presenter.ts';
 import type { SessionOptions } from './session-options.ts';
+import { undoesBeforeRetry } from './undo-notes.ts';
 
 export class GuideSession {
   readonly #options: SessionOptions;
@@ -146,6 +147,7 @@ export class GuideSession {
           : await this.#dialogue.afterFailure(turn);
       if (after === undefined) return { kind: 'go-on' };
       if (after.kind !== 'retry') return this.#follow(turn, after);
+      if (undoesBeforeRetry(turn)) return { kind: 'go-on', request: 'retry' };
     }
   }
 
@@ -156,7 +158,12 @@ export class GuideSession {
   ): Promise<AfterFailure | undefined> {
     const { suspended, stack } = turn.walk.state;
     const [before, now] = [stack.at(-1)?.findings.at(-1), turn.step.decision?.rows[matched ?? -1]];
-    if (suspended && before && now && !isSameFinding(createFinding(now, captured, 0), before)) {
+    if (
+      suspended &&
+      before &&
+      now &&
+      !isSameFinding(createFinding(turn.walk, now, captured, 0), before)
+    ) {
       const left = { action: before.action, lastStep: suspended.frames.at(-1)?.step ?? '' };
       return await this.#dialogue.aboutOpenRemedy(turn, left, findRow(turn.step, before));
     }

@@ -1,10 +1,12 @@
 // What the lead of a run is told about values and shells that are gone.
 import { createHash } from 'node:crypto';
+import type { Step } from '../../model/runbook.ts';
 import type { ShellParts } from '../../model/shell-parts.ts';
 import type { ShellLoss, ShellView, StepTurn } from '../../run/step-controller.ts';
 import { describeParts } from './page/briefing.ts';
 
-export function describeMissing(name: string): string {
+export function describeMissing(name: string, { outerNames }: Step): string {
+  if (outerNames?.includes(name)) return `\`${name}\` is not set, and nothing on the page sets it.`;
   return `\`${name}\` is not set: the step that sets it failed or did not run, or its shell is gone.`;
 }
 

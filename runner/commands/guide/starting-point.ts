@@ -4,15 +4,11 @@ import type { Change } from '../../model/change.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
-import {
-  createPageProgram,
-  type Resumption,
-  restoreChanges,
-  restoreWalk,
-} from './checkpoint-reader.ts';
+import { createPageProgram, type Resumption, restoreWalk } from './checkpoint-reader.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideCommandOptions } from './guide-request.ts';
 import { type WayBack, wayBack } from './page/way-back.ts';
+import { restoreChanges } from './restore-changes.ts';
 import { firstStep, withoutLoopsAbove } from './start.ts';
 import { describeChanges } from './undo-notes.ts';
 
@@ -37,7 +33,7 @@ export function findStartingPoint(
 ): StartingPoint | undefined {
   const journal = found?.isUndone === false ? found : undefined;
   if (journal && options.undo) return planUndo(plan, journal);
-  const changes = journal ? restoreChanges(plan, journal) : [];
+  const changes = journal ? restoreChanges(plan, createPageProgram(plan), journal.entries) : [];
   const from = (first: string | null | undefined) =>
     steps.slice(
       Math.max(
@@ -77,7 +73,8 @@ function planUndo(whole: Plan, journal: Found): StartingPoint {
     return setup.size > 0 && phase.file === runbook.file ? phase : [];
   });
   const plan = { ...whole, phases, undoneSteps: allSteps(runbook) };
-  const [program, changes] = [createPageProgram(plan), restoreChanges(plan, journal)];
+  const program = createPageProgram(plan);
+  const changes = restoreChanges(plan, program, journal.entries);
   if (changes.some((change) => program.findChange(change)?.undo))
     return { plan, rest: [], changes };
   throw new UserError(

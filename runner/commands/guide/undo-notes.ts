@@ -3,17 +3,30 @@ import type { Change } from '../../model/change.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
+import { canUndo, listLatestChanges } from '../../walk/changes.ts';
 import { listStepsAhead } from '../../walk/position.ts';
 import type { Program } from '../../walk/program.ts';
-import { canUndo, listLatestChanges } from '../../walk/undo.ts';
 import { nameOf } from './page/step-place.ts';
 
 /** Undefined unless the step is an undo. */
 export function describeUndo({ undoes }: StepTurn): string | undefined {
-  const what = `This step undoes \`${undoes?.change.step}\`, with the values that it had.`;
-  return undoes?.cause === 'offer'
-    ? `The remedy did not end the trouble. ${what} Skip it to keep the change.`
-    : undoes && what;
+  if (undoes === undefined) return undefined;
+  const what = `This step undoes \`${undoes.change.step}\`, with the values that it had.`;
+  switch (undoes.cause) {
+    case 'offer':
+      return `The remedy did not end the trouble. ${what} Skip it to keep the change.`;
+    case 'retry':
+    case 'second-try':
+      return `The last try may have changed something, and the next one would save that as the old state. ${what} Skip it to try again on top of the last try.`;
+    case 'row':
+    case 'request':
+      return what;
+  }
+}
+
+/** Whether another try of the step must be preceded by the offer to undo the last one. */
+export function undoesBeforeRetry({ walk, phase, step }: StepTurn): boolean {
+  return step.undo !== undefined && phase.kind === 'steps' && !walk.program.source.undoneSteps;
 }
 
 /** `hasRun`: whether the current step was begun. */

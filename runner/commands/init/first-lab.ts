@@ -80,6 +80,7 @@ runbook:
   prerequisites: []
   rollback: Stop the service again.
   alerts: [${exampleAlert}]
+  tries: 1
   parameters:
     HOST: { description: The host in the alert., pattern: '[\\w.-]+', example: app-1, label: host }
 ---

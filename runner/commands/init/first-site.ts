@@ -95,6 +95,15 @@ const restoreImage = (lockFile: string) => `      - id: week
           path: ~/lab-layers.tar
           key: lab-\${{ steps.week.outputs.week }}-\${{ hashFiles('${lockFile}', '**/_fixtures/*.yml') }}
 `;
+// biome-ignore lint/suspicious/noTemplateCurlyInString: these are expressions of GitHub
+const resultsKey = 'runbook-${{ github.run_id }}-${{ github.run_attempt }}';
+const saveResults = `      # Also after a failure, or the next run would publish an older result as the latest.
+      - uses: actions/cache/save@v5
+        if: \${{ !cancelled() }}
+        with:
+          path: .runbook
+          key: ${resultsKey}
+`;
 const layers = '/var/cache/runbook-lab';
 const tar = `sudo tar --directory ${layers} --numeric-owner --xattrs --xattrs-include='*' --file ~/lab-layers.tar`;
 
@@ -128,10 +137,10 @@ jobs:
       - uses: actions/setup-node@v6
         with: { node-version: 24 }
       # Keeps the results of earlier runs and drills.
-      - uses: actions/cache@v5
+      - uses: actions/cache/restore@v5
         with:
           path: .runbook
-          key: runbook-\${{ github.run_id }}
+          key: ${resultsKey}
           restore-keys: runbook-
 `,
     run(packages.install),
@@ -146,6 +155,7 @@ jobs:
     hasLab && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,
     hasLab && run(`[ -f ~/lab-layers.tar ] || ${tar} --create --exclude ./set-ups .`),
     hasLab && run('sudo chown -R "$USER" .') + anyway,
+    saveResults,
     hasSite && run('npx --no astro build') + anyway,
     hasSite &&
       `      - uses: actions/upload-pages-artifact@v5\n${anyway}        id: site\n        with: { path: dist }\n${publishJob}`,

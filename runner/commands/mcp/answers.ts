@@ -18,6 +18,12 @@ export function describeAnswer(given: StepAnswer, { gate: { target } }: PageSess
       const text = `The page skips this step: ${reason}\nNothing has run. ${describeNext(ahead)}`;
       return [text, { state: 'skipped', reason, ...dataOf(ahead) }];
     }
+    case 'undo-first': {
+      const reason =
+        'The failed try may have changed something, and another would save that as the old state. Run or skip its undo, and then this step again';
+      const text = `${reason}.\nNothing has run. ${describeNext(given.ahead)}`;
+      return [text, { state: 'skipped', reason, ...dataOf(given.ahead) }];
+    }
     case 'new-shell':
       return [
         `${given.news}\nNothing has run. If the step still makes sense, call \`run_step\` again.`,

@@ -16,7 +16,7 @@ import { JournalWriter, newJournalPath } from '../guide/journal-file.ts';
 import { startedEntry, witnessOf } from '../guide/opening.ts';
 import type { EarlyEnd } from '../guide/page/journal-entry.ts';
 import { RunRecord } from '../guide/run-record.ts';
-import { mayRequestUndo } from '../guide/undo-notes.ts';
+import { mayRequestUndo, undoesBeforeRetry } from '../guide/undo-notes.ts';
 import { Variables } from '../guide/variables.ts';
 import { describeTurn, type NextStep } from './next-step.ts';
 import { type Held, StepGate } from './step-gate.ts';
@@ -43,6 +43,8 @@ export type StepAnswer =
     }
   /** The page says that the block never runs. */
   | { readonly kind: 'skipped'; readonly reason: string; readonly ahead: Ahead }
+  /** Nothing ran, because the undo of the step's failed try comes first. */
+  | { readonly kind: 'undo-first'; readonly ahead: Ahead }
   /** Nothing ran, because the assistant has to know this first. */
   | { readonly kind: 'new-shell'; readonly news: string }
   | Held;
@@ -132,6 +134,10 @@ export class PageSession {
       if (step.skipReason !== undefined) {
         const reason = step.skipReason;
         return { kind: 'skipped', reason, ahead: await this.#skip(turn, reason) };
+      }
+      if (turn === this.#lastRun && undoesBeforeRetry(turn)) {
+        await this.#goOn(turn, { kind: 'go-on', request: 'retry' });
+        return { kind: 'undo-first', ahead: await this.ahead() };
       }
       const brief = await this.#briefer.brief(turn, true);
       if (signal.aborted || this.#ended.signal.aborted)

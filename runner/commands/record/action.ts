@@ -9,7 +9,9 @@ import { readReportFile } from '../../cli/read-report.ts';
 import { localTarget } from '../../cli/targets.ts';
 import { prepareReport, writeReport } from '../../cli/write-report.ts';
 import { UserError } from '../../errors.ts';
-import { hasFinished } from '../../model/report.ts';
+import type { Plan } from '../../model/plan.ts';
+import { hasFinished, type RunbookReport } from '../../model/report.ts';
+import type { Step } from '../../model/runbook.ts';
 import { formatRecord } from '../../record/format.ts';
 import { summarizeRuns } from '../../record/summarize.ts';
 import { count } from '../../report/format-time.ts';
@@ -51,6 +53,15 @@ export async function recordCommand(
       `\`${file}\` is not a whole run: it lacks ${count(missing.length, 'verdict')}, such as that of \`${(missing[0].scenario ?? missing[0].runbook).file}\``,
       runAgain,
     );
+  for (const plan of prepared.plans) {
+    const run = runbooks.find((each) => runKey(each, io.cwd) === planKey(plan, io.cwd));
+    const step = run && findUnvisited(plan, run);
+    if (step !== undefined)
+      throw new UserError(
+        `\`${file}\` is not a whole run: step \`${step.id}\` of \`${plan.runbook.file}\` was not part of it`,
+        'run all pages again, without `--step`',
+      );
+  }
   const runs = summarizeRuns({ ...report, runbooks }, { root, cwd: io.cwd, env: io.env });
   const edited = runs
     .flatMap((run) => Object.entries(run.pages))
@@ -64,6 +75,17 @@ export async function recordCommand(
     `${json ? JSON.stringify({ schema: 1, file: out, runs: runs.length, passed }) : summary}\n`,
   );
   return exitCodes.pass;
+}
+
+/** A whole run reports each step of the main path, or says why it was left out. Loops and tabs depend on values. */
+function findUnvisited(plan: Plan, run: RunbookReport): Step | undefined {
+  const told = new Set([
+    ...run.steps.map(({ id }) => id),
+    ...(run.leftOut ?? []).flatMap(({ steps }) => steps),
+  ]);
+  const main = plan.phases.flatMap(({ kind, steps }) => (kind === 'steps' ? steps : []));
+  const isEdited = run.sha256 !== plan.runbook.sha256;
+  return isEdited ? undefined : main.find(({ id, each }) => each === undefined && !told.has(id));
 }
 
 function writeRecord(path: string, text: string): void {

@@ -1,18 +1,23 @@
-// The changes that a journal records, and the parts of it in which they were undone.
-import type { Change } from '../../../model/change.ts';
+// The parts of a journal in which changes were undone.
 import type { JournalEntry } from './journal-entry.ts';
+import { nameOf } from './step-place.ts';
 
-/** Those that were begun and are not undone, oldest first. `file`: the page of the journal. */
-export function listOpenChanges(entries: readonly JournalEntry[], file: string): readonly Change[] {
-  const open = new Map<number, Change>();
+/** The steps whose change has been undone, and not made again. */
+export function listUndoneSteps(entries: readonly JournalEntry[]): readonly string[] {
+  const steps = new Map<number, string>();
+  const undone = new Set<string>();
   for (const entry of entries) {
     if (entry.kind !== 'decided' && entry.kind !== 'finished') continue;
-    const { change, undoes, page = file, step, each = {} } = entry;
-    if (change !== undefined) open.set(change.at, { ...change, file: page, step, elements: each });
-    if (undoes !== undefined && entry.kind === 'finished' && entry.outcome === 'pass')
-      open.delete(undoes);
+    const name = nameOf(entry);
+    if (entry.change !== undefined) {
+      steps.set(entry.change.at, name);
+      undone.delete(name);
+    }
+    const step = steps.get(entry.undoes ?? -1);
+    if (step !== undefined && entry.kind === 'finished' && entry.outcome === 'pass')
+      undone.add(step);
   }
-  return [...open.values()];
+  return [...undone];
 }
 
 /** `undoing`: the entries that `--undo` has written. */

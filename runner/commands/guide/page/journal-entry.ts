@@ -32,6 +32,8 @@ export interface Started extends Stamped, Witness {
   readonly title: string;
   /** SHA-256 of the page, hexadecimal. */
   readonly sha256: string;
+  /** By file, the same for each page that its rows lead to. Absent: none, or an older journal. */
+  readonly linked?: Readonly<Record<string, string>>;
   /** Name of the target; otherwise `local shell` or `fixture`. */
   readonly target: string;
   /** True for a training run on a fixture. The fixture ends with the guide, so the run cannot be resumed. */
@@ -51,6 +53,7 @@ export interface Resumed extends Stamped, Witness {
   readonly step: string;
   /** Differs from `started` if the page has changed and the user continued anyway. */
   readonly sha256: string;
+  readonly linked?: Readonly<Record<string, string>>;
 }
 
 /** A variable for later steps: a parameter, a capture, or a value set by the user. */
@@ -84,8 +87,11 @@ export interface EarlyEnd {
 
 /** Only in runs whose pages have an undo. */
 export interface UndoFacts {
-  /** The step is a change. `values`: those that its undo needs, before the step or after it. */
-  readonly change?: Pick<Change, 'at' | 'values'>;
+  /**
+   * The step is a change. `values`: those that its undo needs, before the step or after it. `lost`: exported variables
+   * that were loaded from elsewhere, and are left out because they may be secrets.
+   */
+  readonly change?: Pick<Change, 'at' | 'values' | 'lost'>;
   /** The step is the undo of the change with this `at`. */
   readonly undoes?: number;
 }

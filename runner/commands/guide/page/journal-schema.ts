@@ -11,6 +11,7 @@ const witness = {
   targetDigest: z.string().exactOptional(),
 };
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
+const linked = z.record(z.string(), sha256).exactOptional();
 const name = z.string().regex(/^[A-Za-z_]\w*$/);
 const line = z.int().min(1);
 const place = {
@@ -18,7 +19,13 @@ const place = {
   page: z.string().exactOptional(),
   each: z.record(name, z.string()).exactOptional(),
   routed: z.literal(true).exactOptional(),
-  change: z.object({ at: z.int(), values: z.record(name, z.string().nullable()) }).exactOptional(),
+  change: z
+    .object({
+      at: z.int(),
+      values: z.record(name, z.string().nullable()),
+      lost: z.array(name).exactOptional(),
+    })
+    .exactOptional(),
   undoes: z.int().exactOptional(),
 };
 const row = z
@@ -34,6 +41,7 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
     page: z.string(),
     title: z.string(),
     sha256,
+    linked,
     target: z.string(),
     practice: z.boolean(),
     rollback: z.boolean().exactOptional(),
@@ -46,6 +54,7 @@ const entrySchema: z.ZodType<JournalEntry> = z.discriminatedUnion('kind', [
     undo: z.literal(true).exactOptional(),
     step: z.string(),
     sha256,
+    linked,
   }),
   z.object({
     at,
@@ -113,12 +122,17 @@ export type ReadJournal =
   /** `line` starts at 1. */
   | { readonly kind: 'damaged'; readonly line: number; readonly reason: string };
 
+/** Whether the text ends in the middle of an entry. An entry that only lacks its line end, as after a paste, is whole. */
+export function isCutOff(text: string): boolean {
+  const rest = text.slice(text.lastIndexOf('\n') + 1);
+  return rest.trim() !== '' && parse(rest) === undefined;
+}
+
 /** An incomplete last line is ignored: the process died while writing it. */
 export function readJournal(text: string): ReadJournal {
-  const lines = text
-    .slice(0, text.lastIndexOf('\n') + 1)
-    .split('\n')
-    .slice(0, -1);
+  const whole = isCutOff(text) ? text.slice(0, text.lastIndexOf('\n') + 1) : text;
+  const content = whole.replace(/^\uFEFF/, '').trimEnd();
+  const lines = content === '' ? [] : content.split('\n');
   const entries: JournalEntry[] = [];
   for (const [index, source] of lines.entries()) {
     const read = entrySchema.safeParse(parse(source));

@@ -9,6 +9,8 @@ export interface Progress {
   readonly witness: Witness;
   /** Hash of the page that this process used. */
   readonly sha256: string;
+  /** The same for the pages that it links to, by file. */
+  readonly linked: Readonly<Record<string, string>>;
   /** Steps that need not run again: they passed, were skipped, or were left as they are. */
   readonly done: ReadonlySet<string>;
   /** Step that was started, but whose end is unknown because the guide died. */
@@ -40,6 +42,7 @@ export function readProgress(entries: readonly JournalEntry[]): Progress {
     started,
     witness: last ?? started,
     sha256: last?.sha256 ?? started.sha256,
+    linked: last?.linked ?? {},
     done,
     ...(inFlight !== undefined && { inFlight }),
     ...readShell(entries),
