@@ -5,7 +5,7 @@ import { checkSite } from './check-site.ts';
 import { isShallowClone } from './data/git-history.ts';
 import { runbooksIntegration } from './integration.ts';
 import { englishLabels } from './labels/catalog.ts';
-import { readLocales } from './locales.ts';
+import { chooseLanguages, readLocales } from './locales.ts';
 import { addRemarkPlugins } from './markdown/remark-plugins.ts';
 import { parseOptions, type RunbooksOptions } from './options.ts';
 import { ownFile } from './own-file.ts';
@@ -35,7 +35,12 @@ export function runbooks(userOptions: RunbooksOptions = {}): StarlightPlugin {
         injectTranslations({ en: { ...englishLabels, ...(options.search && searchLabels) } }),
       'config:setup': async (setup) => {
         const { config, astroConfig, logger } = setup;
-        const locales = readLocales(config, (lang) => setup.useTranslations(lang).all());
+        const languages = chooseLanguages(config, astroConfig.i18n);
+        const locales = readLocales(languages, (lang) => setup.useTranslations(lang).all());
+        if (languages !== config && locales.length > 1)
+          logger.warn(
+            "The languages are in Astro's `i18n`, so Starlight gives plugins no translated labels. Move them to Starlight's `locales` to translate the labels of runbooks.",
+          );
         const project = await readProject(astroConfig, locales);
         const warn = (message: string): void => logger.warn(message);
         checkSite(project, warn);

@@ -10,9 +10,10 @@ tests:
     interval: 15s
     input_series:
       - series: probe_success{job="engram-probe", instance="node-1:7432"}
-        values: 1x479 0x19 1x120
+        # Prometheus 2 counts a sample at the very start of a range, and Prometheus 3 does not. So there is none at 1h2m.
+        values: 1x247 stale 1x230 0x19 1x120
     alert_rule_test:
-      # 1 of 121 evaluations: 0.8 %, below 1.44 %.
+      # 1 of 120 evaluations: 0.8 %, below 1.44 %.
       - eval_time: 2h
         alertname: EngramAvailabilityFastBurn
         exp_alerts: []
@@ -23,7 +24,7 @@ tests:
             exp_annotations:
               summary: Engram is burning its availability budget fast
               description: >-
-                For 4.132% of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will
+                For 4.167% of the last hour, no node served reads, or none served writes. At this rate the 30-day budget will
                 be gone in 2 days.
               response_time: 5 minutes
               runbook_url: https://docs.engram.example/operations/runbooks/engram-availability-fast-burn
