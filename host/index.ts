@@ -46,6 +46,7 @@ export {
   replaceLine,
   revertLines,
 } from './edit/lines.ts';
+export { reloadScript } from './edit/scripts.precomputed.ts';
 export {
   addElement,
   findSyntaxError,

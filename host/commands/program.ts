@@ -134,8 +134,9 @@ export function createProgram(): Command {
   )
     .argument('<id>', 'as for `revert`')
     .argument('<host>', 'the host to change', parseName)
+    .option('--receipt <word>', 'only if it is the revert that printed this receipt', parseName)
     .action((id, host, options) =>
-      printReport(options, undoRevert(reachHosts([host], options), id, host)),
+      printReport(options, undoRevert(reachHosts([host], options), id, host, options.receipt)),
     );
   addRecorderVerbs(program);
   return program;

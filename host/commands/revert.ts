@@ -1,7 +1,8 @@
 // The command `revert`: one change, on one host at a time.
+import { randomBytes } from 'node:crypto';
 import { canRevert } from '../compare/rank.ts';
 import { listKeys, type TracedChange } from '../compare/trace.ts';
-import { type Plan, quoteWords, reverseDiff } from '../model/change.ts';
+import { actsAtOnce, type Plan, quoteWords, reverseDiff } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
 import { quoteBytes, shieldQuote } from '../model/mask.ts';
 import { readProperty, type Survey } from '../model/snapshot.ts';
@@ -61,10 +62,22 @@ function isDown(surveys: readonly Survey[], host: string): boolean {
 }
 
 /** The host keeps a description beside the undo, for `undo` and for its history. */
-function writeRevertCall(change: TracedChange, { steps }: Plan, needsRestart: boolean): string {
+function writeRevertCall(
+  change: TracedChange,
+  { steps, needsRestart }: Plan,
+  receipt: string,
+): string {
   const about = [formatObject(change), formatRestart(needsRestart), ...listKeys(change)].join('\t');
-  const commands = steps.flatMap(({ run, undo }) => [run, undo]);
-  return quoteWords('revert_change', change.id, about, ...commands);
+  const commands = steps.flatMap(({ run, undo, look = '' }) => [run, undo, look]);
+  return quoteWords('revert_change', change.id, receipt, about, ...commands);
+}
+
+/** Returns a caution if the host has said that it did not reload systemd. */
+export function describeReload(answer: string): readonly string[] {
+  if (!answer.split('\n').includes('not-loaded')) return [];
+  return [
+    'not in effect yet: systemd was not reloaded, because that would also apply the edits of other units',
+  ];
 }
 
 function formatResult(object: string, isDryRun: boolean, needsRestart: boolean): string {
@@ -97,7 +110,18 @@ export async function revertChange(
   const [first] = findings;
   const plan = requirePlan(first);
   const needsRestart = plan.needsRestart || isDown(surveys, first.host);
-  if (!isDryRun) await callHost(inquiry, first.host, writeRevertCall(first, plan, needsRestart));
+  const commands = plan.steps.map(({ run }) => run);
+  if (inquiry.node !== undefined && actsAtOnce(commands, plan.needsRestart))
+    await inquiry.requireSpare?.(first.host);
+  const receipt = isDryRun ? null : randomBytes(4).toString('hex');
+  const answer =
+    receipt === null
+      ? ''
+      : await callHost(
+          inquiry,
+          first.host,
+          writeRevertCall(first, { ...plan, needsRestart }, receipt),
+        );
 
   const object = formatObject(first);
   const hosts = findings
@@ -112,11 +136,15 @@ export async function revertChange(
       dry_run: isDryRun,
       hosts,
       restart_needed: needsRestart,
+      receipt,
+      reload_pending: describeReload(answer).length > 0,
     },
     lines: [
       ...formatFailures(failures),
       ...hosts.flatMap(({ host, diff }) => [`${host}:`, ...diff.map((line) => formatDetail(line))]),
       ...listCautions(first),
+      ...describeReload(answer),
+      ...(receipt === null ? [] : [`receipt: ${receipt}`]),
       `${formatResult(object, isDryRun, needsRestart)} on ${names}`,
       formatRestart(needsRestart),
     ],

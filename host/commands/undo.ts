@@ -1,13 +1,13 @@
 // `undo`: puts a host back as it was before a revert.
 import { dirname } from 'node:path';
 import { revertLines } from '../edit/lines.ts';
-import { quoteWords } from '../model/change.ts';
+import { actsAtOnce, quoteWords } from '../model/change.ts';
 import { ChangesError } from '../model/error.ts';
 import { quoteBytes } from '../model/mask.ts';
 import { sumText } from '../model/snapshot.ts';
 import { callHost, type Fleet } from '../shell/call.ts';
 import type { Report } from './report.ts';
-import { formatRestart, requireId } from './revert.ts';
+import { describeReload, formatRestart, requireId } from './revert.ts';
 
 /** A file that somebody has edited since the revert. Texts have one character for each byte, and are null for no file. */
 type EditedFile = {
@@ -60,16 +60,34 @@ function mergeFile(
   );
 }
 
-export async function undoRevert(fleet: Fleet, id: string, host: string): Promise<Report> {
+/** An undo that stops the service or cuts its host off must not cost the others their majority. */
+async function guardUndo(fleet: Fleet, id: string, host: string): Promise<void> {
+  if (fleet.requireSpare === undefined) return;
+  const stored = await callHost(fleet, host, quoteWords('print_revert', id));
+  const [about = '', ...commands] = stored.split('\n');
+  const needsRestart = about.split('\t')[2] === formatRestart(true);
+  if (actsAtOnce(commands, needsRestart)) await fleet.requireSpare(host);
+}
+
+/** With a `receipt`, only the revert that printed it is undone. */
+export async function undoRevert(
+  fleet: Fleet,
+  id: string,
+  host: string,
+  receipt = '',
+): Promise<Report> {
   requireId(id);
+  await guardUndo(fleet, id, host);
   const edited = await fetchEditedFiles(fleet, id, host);
   const merges = edited.flatMap((file) => mergeFile(file, host));
-  const about = await callHost(fleet, host, quoteWords('undo_change', id, ...merges));
+  const answer = await callHost(fleet, host, quoteWords('undo_change', id, receipt, ...merges));
+  const about = answer.split('\n').at(-1) ?? '';
   const [, object, restart] = about.split('\t');
   const needsRestart = restart === formatRestart(true);
   return {
     json: { id, host, changed: object !== undefined, restart_needed: needsRestart },
     lines: [
+      ...describeReload(answer),
       object
         ? `undone ${id}: ${object} on ${host} is as it was before the revert`
         : `undone already, or never taken back: ${id} on ${host}`,

@@ -16,7 +16,14 @@ import { describePair, listChangedPairs, type Pair } from './file-pair.ts';
 import { compareForeign } from './foreign.ts';
 import { reasons } from './guards.ts';
 import { compareHostsFile, compareResolver } from './names.ts';
-import { classifyPath, isInRelease, isOwnSettings, leadsToProgram, nameFiles } from './paths.ts';
+import {
+  classifyPath,
+  isInRelease,
+  isOwnSettings,
+  leadsToProgram,
+  nameFiles,
+  resolvedServers,
+} from './paths.ts';
 import { isSecretFile } from './secrets.ts';
 import { compareSettings } from './settings.ts';
 
@@ -136,7 +143,9 @@ function compareNameFile(context: Context, pair: Pair): readonly Change[] {
     return compareForeign(context, pair);
   if (path === '/etc/hosts') return compareHostsFile(context, path, old);
   const changes = compareResolver(context, path, old);
-  return changes.length > 0 ? changes : compareForeign(context, pair);
+  if (changes.length === 0) return compareForeign(context, pair);
+  const remedy = { reason: 'systemd-resolved writes it', command: 'resolvectl status' };
+  return path === resolvedServers ? changes.map((change) => ({ ...change, remedy })) : changes;
 }
 
 function comparePair(context: Context, pair: Pair): readonly Change[] {

@@ -11,11 +11,13 @@ export const reasons = {
   secret: 'secrets, certificates and revocations are never taken back',
   data: 'it decides which data the service has',
   foreign: 'it belongs to somebody else',
+  shared: 'it applies to other services too',
+  exposure: 'the service would listen on more addresses again',
 } as const;
 
-// auth_mode, requirepass or --keyfile
+// auth_mode, requirepass, security.rate_limiting or --keyfile
 const accessStem =
-  /auth|tls|ssl|cert|secret|pass|token|credential|cipher|encrypt|trust|verify|secure|audit|revo[kc]|apikey|key(?:file|store|tab)/i;
+  /auth|tls|ssl|cert|secret|pass|token|credential|cipher|encrypt|trust|verify|secur[ei]|rate.?limit|audit|revo[kc]|apikey|key(?:file|store|tab)/i;
 // api_key, allowed_hosts or protected-mode, but not keyspace or cache
 const accessWord =
   /(?<![a-z])(?:keys?|ca|crl|acl|cors|(?:dis)?allow\w*|deny|protected|users?|admin\w*)(?![a-z])/i;
@@ -31,6 +33,33 @@ const accessList = /[/._-](?:hba|ident|htpasswd|passwd|acl|userlist)(?:[._-][^/]
 const settingName = /^[\w.-]+|--[\w-]+|[\w.-]+(?="? ?[=:])/g;
 // /var/lib/db, but no part of http://a/b
 const absolutePath = /(?<![\w:/])\/[\w.@+/-]*[\w.@+-]/g;
+
+// http_bind, listen_addresses or --listen-client-urls
+const bindSetting = /bind|listen/i;
+// 0.0.0.0:80, [::]:80, *:80, '*' or a port without an address, as in `listen=80`
+const everyAddress = /(?<![\d.])0\.0\.0\.0|\[::\]|\*|[= ]["']?:?\d+["';]?(?: |$)/;
+// 127.0.0.1:80, [::1] or localhost
+const loopbackAddress = /(?<![\d.])127\.|\[::1\]|localhost/;
+// /etc/systemd/system/service.d/50-baseline.conf, /etc/systemd/system/system.slice.d/limits.conf or /etc/systemd/system.conf
+const sharedUnitFile =
+  /\/systemd\/(?:[^/]+\/)?(?:service\.d\/|[^/]+\.slice(?:\.d\/|$)|system\.conf)/;
+
+/** Whether systemd applies the file to more than one service. */
+export const isSharedUnitFile = (path: string): boolean => sharedUnitFile.test(path);
+
+/** How far the addresses in these settings reach: only this host, some networks, or all. */
+function measureExposure(lines: readonly string[]): number | undefined {
+  const binds = lines.filter((line) => bindSetting.test(line.replace(/[= ].*/, '')));
+  if (binds.length === 0) return undefined;
+  if (binds.some((line) => everyAddress.test(line))) return 2;
+  return binds.every((line) => loopbackAddress.test(line)) ? 0 : 1;
+}
+
+/** Without a setting of its own, a service may listen anywhere. */
+function wouldListenWider(removed: readonly string[], added: readonly string[]): boolean {
+  const present = measureExposure(added);
+  return present !== undefined && (measureExposure(removed) ?? 2) > present;
+}
 
 /** Whether a setting, variable or option of this name may decide who has access. */
 export function guardsAccess(name: string): boolean {
@@ -100,6 +129,7 @@ export function findGuard(
 
   const wouldLoseTls = countHttps(added) > countHttps(removed);
   if (wouldLoseTls || names.some(guardsAccess)) return reasons.access;
+  if (wouldListenWider(removed, added)) return reasons.exposure;
   const wouldRestoreSecret = removed.some((line) => maskLine(line) !== line);
   if (wouldRestoreSecret || paths.some((one) => isSecretFile(context, one))) return reasons.secret;
   if (names.some((name) => dataSafety.test(name) || context.dataSettings?.test(name)))

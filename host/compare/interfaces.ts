@@ -11,7 +11,7 @@ import {
 } from './context.ts';
 import { reasons } from './guards.ts';
 import { listPeerDevices } from './routing.ts';
-import { addSavedLines } from './saved.ts';
+import { addSavedLines, leaveToNetworkManager } from './saved.ts';
 
 // `mtu 9000` of ifupdown, or `MTUBytes=9000` of networkd
 const mtuSetting = /^mtu(?:bytes)?\b/i;
@@ -36,13 +36,18 @@ function describeLink(context: Context, fact: ChangedFact): Change {
     remedy: { reason: reasons.foreign, command: `sudo ${set(from)}` },
   };
   if (!listPeerDevices(context).includes(device)) return foreign;
-  const change = {
+  const look = quoteWords('cat', `/sys/class/net/${device}/mtu`, `/sys/class/net/${device}/flags`);
+  const hasOtherMtu = readOption(from, 'mtu') !== readOption(to, 'mtu');
+  const change: Change = {
     ...foreign,
     tie: ties.likely,
     why: "the service's packets pass it",
-    remedy: { steps: [{ run: set(from), undo: set(to) }], needsRestart: false },
+    remedy: hasOtherMtu
+      ? { reason: 'other traffic on the interface may need its MTU', command: `sudo ${set(from)}` }
+      : { steps: [{ run: set(from), undo: set(to), look }], needsRestart: false },
   };
-  return addSavedLines(context, change, (line) => isSavedLink(fact, line));
+  const saved = addSavedLines(context, change, (line) => isSavedLink(fact, line));
+  return leaveToNetworkManager(context, saved, [device]);
 }
 
 export function compareLinks(context: Context): readonly Change[] {

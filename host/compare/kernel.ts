@@ -62,7 +62,7 @@ function planParameters(group: Group): Change['remedy'] {
   const steps = group.map(([path, from, to]) => {
     const set = (value: string) =>
       `${quoteWords('echo', value)} >${quoteWords(`/proc/sys/${path}`)}`;
-    return { run: set(from), undo: set(to) };
+    return { run: set(from), undo: set(to), look: quoteWords('cat', `/proc/sys/${path}`) };
   });
   return { steps, needsRestart: readAtStart.test(first) };
 }

@@ -10,10 +10,12 @@ function describeLimit(
   { unit, now }: Context,
   [name, from, to]: ChangedFact,
   writeCommand: (value: string) => string,
+  readCommand: string,
 ): Change {
   const isTighter = parseLimit(to) < parseLimit(from);
   // After a restart there is nothing left to undo.
   const hasRestarted = `${quoteWords('test', readProperty(now, 'MainPID'))} != "$(systemctl show "$UNIT.service" -p MainPID --value)"`;
+  const look = `if ${hasRestarted}; then cat "$step.seen"; else ${readCommand}; fi`;
   return {
     subject: 'unit',
     object: `unit:${unit}.service`,
@@ -24,7 +26,7 @@ function describeLimit(
     why: 'applied to the running process',
     clues: [findFamily(`Limit${name}`).error ?? ''],
     remedy: {
-      steps: [{ run: writeCommand(from), undo: `${hasRestarted} || ${writeCommand(to)}` }],
+      steps: [{ run: writeCommand(from), undo: `${hasRestarted} || ${writeCommand(to)}`, look }],
       needsRestart: false,
     },
   };
@@ -34,8 +36,11 @@ function compareProcessLimits(context: Context): readonly Change[] {
   const pid = readProperty(context.now, 'MainPID');
   return pairFacts(context, 'limit', ' ').map((fact) => {
     const option = `--${fact[0].toLowerCase()}`;
-    return describeLimit(context, fact, (value) =>
-      quoteWords('prlimit', '--pid', pid, `${option}=${value.replace(' ', ':')}`),
+    return describeLimit(
+      context,
+      fact,
+      (value) => quoteWords('prlimit', '--pid', pid, `${option}=${value.replace(' ', ':')}`),
+      quoteWords('prlimit', '--pid', pid, option, '--output', 'SOFT,HARD'),
     );
   });
 }
@@ -51,7 +56,12 @@ function compareGroupLimits(context: Context): readonly Change[] {
   if (isFromUnit) return [];
   return pairFacts(context, 'cgroup', ':').map(([path, from, to]) => {
     const writeCommand = (value: string) => `${quoteWords('echo', value)} >${quoteWords(path)}`;
-    return describeLimit(context, [posix.basename(path), from, to], writeCommand);
+    return describeLimit(
+      context,
+      [posix.basename(path), from, to],
+      writeCommand,
+      quoteWords('cat', path),
+    );
   });
 }
 

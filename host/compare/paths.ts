@@ -4,11 +4,15 @@ import { readProperty } from '../model/snapshot.ts';
 import { type Context, isBelow } from './context.ts';
 import { isSecretFile } from './secrets.ts';
 
+/** systemd-resolved writes this file from its own settings and from DHCP. */
+export const resolvedServers = '/run/systemd/resolve/resolv.conf';
+
 /** The files by which every program resolves names. */
 export const nameFiles: readonly string[] = [
   '/etc/hosts',
   '/etc/resolv.conf',
   '/etc/nsswitch.conf',
+  resolvedServers,
 ];
 
 // The db.service of /etc/systemd/system/db.service, or of /run/systemd/system.control/db.service.d/50-CPUQuota.conf

@@ -19,7 +19,7 @@ import {
 } from './context.ts';
 import { reasons } from './guards.ts';
 import { listPeerDevices, tracePeers } from './routing.ts';
-import { addSavedLines } from './saved.ts';
+import { addSavedLines, leaveToNetworkManager } from './saved.ts';
 
 type Kind = 'route' | 'rule' | 'neighbour';
 
@@ -35,17 +35,27 @@ function readDestination(kind: Kind, fact: string): string | undefined {
   return parseRoutes([fact.replace(/^-[46] /, '')])[0]?.destination;
 }
 
+/** Returns the command that prints the entries which an undo could replace. Only static neighbours count. */
+function writeLook(kind: Kind, family: readonly string[], destination = 'all'): string {
+  if (kind === 'neighbour')
+    return quoteWords('ip', 'neighbour', 'show', 'to', destination, 'nud', 'permanent');
+  if (kind === 'rule') return quoteWords('ip', ...family, 'rule', 'show');
+  const routes = quoteWords('ip', ...family, 'route', 'show', 'table', 'all', 'exact', destination);
+  return `${routes} | sed -E 's/ (linkdown|expires [^ ]+)//g'`;
+}
+
 function planRemoval(kind: Kind, fact: string): Step {
   const words = splitWords(fact.replace('PERMANENT', 'nud permanent'));
   const family = kind === 'neighbour' ? [] : words.slice(0, 1);
   const write = (verb: string) =>
     quoteWords('ip', ...family, kind, verb, ...words.slice(family.length));
-  return { run: write('del'), undo: write(kind === 'rule' ? 'add' : 'replace') };
+  const look = writeLook(kind, family, readDestination(kind, fact));
+  return { run: write('del'), undo: write(kind === 'rule' ? 'add' : 'replace'), look };
 }
 
 function planReturn(kind: Kind, fact: string): Step {
-  const { run, undo } = planRemoval(kind, fact);
-  return { run: undo, undo: run };
+  const step = planRemoval(kind, fact);
+  return { ...step, run: step.undo, undo: step.run };
 }
 
 /** Whether the line of a script makes this route, rule or neighbour. `ip` accepts `ro`, `ru` and `ne` for them. */
@@ -111,7 +121,14 @@ function describeForPeers(context: Context, kind: Kind, { removed, added }: Fact
       ? { reason: "it carries other people's traffic too", command: `sudo ${steps[0]?.run}` }
       : { steps, needsRestart: false },
   };
-  return addSavedLines(context, change, (line) => facts.some((one) => isSavedAs(kind, one, line)));
+  const saved = addSavedLines(context, change, (line) =>
+    facts.some((one) => isSavedAs(kind, one, line)),
+  );
+  return leaveToNetworkManager(
+    context,
+    saved,
+    facts.map((fact) => readDestination(kind, fact) ?? ''),
+  );
 }
 
 function describeForOthers(kind: Kind, line: string): Change {

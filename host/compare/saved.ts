@@ -1,5 +1,5 @@
 // A setting of the kernel is often saved in a file too, and would be back after the next boot.
-import { type Change, formatDiff, planWrite, subtract } from '../model/change.ts';
+import { type Change, formatDiff, mentions, planWrite, subtract } from '../model/change.ts';
 import { maskLine } from '../model/mask.ts';
 import type { FileEntry } from '../model/snapshot.ts';
 import { type Context, listCodeLines } from './context.ts';
@@ -88,4 +88,31 @@ export function addSavedLines(
       reverses: [...(remedy.reverses ?? change.diff), ...lines],
     },
   };
+}
+
+// /etc/netplan/50-site.yaml, /etc/NetworkManager/system-connections/eth0.nmconnection or /etc/systemd/network/10-eth0.network
+const managedNetworkFile =
+  /^\/etc\/(?:netplan|NetworkManager\/system-connections|systemd\/network|sysconfig\/network-scripts)\//;
+
+/**
+ * A network manager sets its values again at the next boot. Its files have their own syntax, and are often private. So a
+ * change stays if such a file has changed too, unless its text is known and has none of the `words`.
+ */
+export function leaveToNetworkManager(
+  { before, now }: Context,
+  change: Change,
+  words: readonly string[],
+): Change {
+  if (!('steps' in change.remedy)) return change;
+  const [path] =
+    [...now.files].find(([name, { type, content, text }]) => {
+      const isEdited = type === 'f' && before.files.get(name)?.content !== content;
+      const maySetIt = text === undefined || words.some((word) => mentions(text, word));
+      return (
+        managedNetworkFile.test(name) && isEdited && maySetIt && !change.savedIn?.includes(name)
+      );
+    }) ?? [];
+  if (path === undefined) return change;
+  const reason = `${path} has changed too, and may set it again at the next boot`;
+  return { ...change, savedIn: [path], remedy: { reason } };
 }

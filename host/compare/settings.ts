@@ -1,12 +1,19 @@
 // Changes in the files that the service or systemd reads for it: one for each setting, or family of settings.
 import { posix } from 'node:path';
-import { type Change, escapePattern, mentions, planWrite, ties } from '../model/change.ts';
+import {
+  type Change,
+  escapePattern,
+  mentions,
+  planWrite,
+  quoteWords,
+  ties,
+} from '../model/change.ts';
 import { maskLine } from '../model/mask.ts';
 import type { FileEntry } from '../model/snapshot.ts';
 import type { Context } from './context.ts';
 import { judgeEdits } from './edit-ties.ts';
 import { type EditGroup, groupEdits, isGarbled, nameEdit, showEdit } from './edits.ts';
-import { findGuard } from './guards.ts';
+import { findGuard, isSharedUnitFile, reasons } from './guards.ts';
 import { classifyPath, isSystemdFile } from './paths.ts';
 import { isPublic, listVersions } from './secrets.ts';
 import {
@@ -148,7 +155,6 @@ function describeGroup(context: Context, edited: EditedFile, group: EditGroup): 
     identity: showEdits(context, path, added),
     isAboutAddresses: keys.every((key) => key === 'address'),
     clues: [...clues, ...listLineClues(edited, group)],
-    hadWildcardAddress: removesWildcardAddress(group),
     remedy: guard ? { reason: guard } : planRevert(context, edited, group),
   };
 }
@@ -164,6 +170,15 @@ export function compareSettings(context: Context, path: string): readonly Change
   const edited = { path, edits, changed: selectMeaningful(edits) };
   if (edited.changed.length === 0) return [];
   if (old && (!file?.text || hasLostSettings(before, now, isCutOff(old, file))))
-    return [describeDamage(context, edited, old)];
-  return groupEdits(edited.changed).map((group) => describeGroup(context, edited, group));
+    return [leaveShared(context, path, describeDamage(context, edited, old))];
+  return groupEdits(edited.changed).map((group) =>
+    leaveShared(context, path, describeGroup(context, edited, group)),
+  );
+}
+
+/** The service can get an exception in a drop-in of its own, and the others keep the rule. */
+function leaveShared({ unit }: Context, path: string, change: Change): Change {
+  if (!isSharedUnitFile(path)) return change;
+  const command = `sudo ${quoteWords('systemctl', 'edit', unit)}`;
+  return { ...change, remedy: { reason: reasons.shared, command } };
 }

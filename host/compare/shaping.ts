@@ -92,7 +92,9 @@ function planShaping(
     if (old === undefined && (hasChildren || !isDeletable)) return [];
     const run = old ? writeCommand(device, old, 'replace') : writeCommand(device, queue, 'del');
     const undo = writeCommand(device, queue, 'replace');
-    return run && undo && run !== undo ? { run, undo } : [];
+    // The counters in the lines change by themselves.
+    const look = `${quoteWords('tc', queue.kind, 'show', 'dev', device)} | sed -E 's/ (refcnt|direct_packets_stat) [0-9]+//g'`;
+    return run && undo && run !== undo ? { run, undo, look } : [];
   });
 }
 
@@ -127,7 +129,12 @@ function describeShaping(context: Context, device: string, { removed, added }: F
     // Lost queues and filters are not set up again, so only the commands say what a revert does.
     remedy: steps.length > 0 ? { steps, needsRestart: false, reverses: [] } : { reason, command },
   };
-  return addSavedLines(context, change, (line) => met.some((one) => isSavedAs(device, one, line)));
+  const saved = addSavedLines(context, change, (line) =>
+    met.some((one) => isSavedAs(device, one, line)),
+  );
+  const [file] = saved.savedIn ?? [];
+  if (file === undefined || !('steps' in saved.remedy)) return saved;
+  return { ...saved, remedy: { reason: `${file} sets it on purpose`, command } };
 }
 
 export function compareShaping(context: Context): readonly Change[] {

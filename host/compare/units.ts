@@ -40,6 +40,7 @@ function findPause({ now }: Context, name: string): State | undefined {
   const step = {
     run: writeOrder(isFrozen ? 'thaw' : 'kill --signal=CONT', name),
     undo: writeOrder(isFrozen ? 'freeze' : 'kill --signal=STOP', name),
+    look: writeOrder('show -p InvocationID', name),
   };
   return { what: 'paused', tie: ties.blocking, remedy: { steps: [step], needsRestart: false } };
 }

@@ -6,3 +6,4 @@ const readScript = (name: string): string =>
 
 export const replaceScript: string = readScript('replace');
 export const loginScript: string = readScript('login');
+export const reloadScript: string = readScript('reload');

@@ -1,6 +1,8 @@
 // Decides whether a finding explains the evidence. One that does not is only a lead, and gets no link to a fix. Pure.
+
 import type { HostCode } from '../findings/codes.ts';
 import { createFinding, type Finding, readDetails } from '../findings/finding.ts';
+import { deniedError } from '../model/directives.ts';
 import { quoteText } from '../model/mask.ts';
 import type { Evidence } from './evidence.ts';
 import { type Lead, rankLeads, strengths } from './lead.ts';
@@ -43,7 +45,11 @@ const hostPremises: Readonly<Record<string, Premise>> = {
   'traffic-shaped': { mends: ['shaping'], rivals: ['load'], needsChange: true },
 } satisfies Partial<Record<HostCode, Premise>>;
 
-export function findHostPremise({ code, object, severity }: Finding<string>): Premise | undefined {
+export function findHostPremise(found: Finding<string>): Premise | undefined {
+  const { code, object, severity } = found;
+  // A mount that forbids the program to run is a known cause. One that hides the program is not.
+  if (code === 'program-not-executable' && deniedError.test(readDetails(found).error ?? ''))
+    return { mends: ['release', 'access', 'mount'], needsChange: true };
   // A mere warning says that the service runs again.
   if (code === 'service-crashing' && severity === 'warning') return { onlyStarts: true };
   // A finding that names a static neighbour entry has found its cause on the host.

@@ -107,5 +107,9 @@ export type Unrunnable = {
 export function reportUnrunnable(host: UnitView, { path, failure, command }: Unrunnable): Finding {
   const evidence = [`${host.service?.user ?? 'root'} cannot run ${path}: ${failure}`];
   const severity = rateUntilRestart(host);
-  return createFinding('program-not-executable', severity, host, { evidence, command });
+  return createFinding('program-not-executable', severity, host, {
+    evidence,
+    command,
+    details: { error: failure },
+  });
 }

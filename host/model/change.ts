@@ -5,6 +5,8 @@ import type { FileEntry } from './snapshot.ts';
 export type Step = {
   readonly run: string;
   readonly undo: string;
+  /** Prints the state of what the step changes, if that is no file. The undo refuses once it prints something else. */
+  readonly look?: string;
   /** The command means nothing to an operator, and may hold the text of a file, so it is never printed. */
   readonly isInternal?: true;
 };
@@ -102,6 +104,17 @@ export type Change = {
 
 /** A tie with its reason. */
 export type Verdict = Pick<Change, 'tie' | 'why' | 'clues' | 'isReadAtStart'>;
+
+/** These only edit what a program reads. */
+const fileCommand = /^(?:write_file|restore_file|set_link) /;
+
+/** Whether these commands of a revert or an undo change how the running service behaves, without a restart. */
+export function actsAtOnce(commands: readonly string[], needsRestart: boolean): boolean {
+  return commands.some((command) => {
+    if (!fileCommand.test(command)) return true;
+    return !needsRestart && !command.includes('/systemd/');
+  });
+}
 
 /** Joins words to a shell command. */
 export function quoteWords(...words: readonly string[]): string {

@@ -24,6 +24,8 @@ export type Fleet = {
   readonly hosts: readonly string[];
   /** Default: the one that the host got with its recorder. */
   readonly profile?: Profile;
+  /** Throws if the service cannot do without this host now. Asked before a revert or an undo that acts at once. */
+  readonly requireSpare?: (host: string) => Promise<void>;
   /** Runs a shell command on a host. */
   readonly run: (host: string, command: string, input: Buffer) => Promise<Ran>;
 };

@@ -142,6 +142,8 @@ find_files() {
   print_lines "$roles" | sed -nE "s,^program$tab(/opt/.+/).*,\\1,p" | describe_files 3 | head -n 2000
   print_lines /etc /run/systemd/system /run/systemd/system.control /run/systemd/transient /var/spool/cron | describe_files 6
   print_lines /usr/local | describe_files 3
+  # With systemd-resolved, /etc/resolv.conf only names the local stub, and this file has the servers.
+  print_lines /run/systemd/resolve/resolv.conf | describe_files 0
 }
 
 # The last column has the target of a link, the checksum of a small file, the size and time of a large one, or "-" for data.
@@ -230,6 +232,6 @@ print_texts() {
     }
     $1 == "config" { own[$2] = 1 }
     $1 != "file" || $9 == "" || (tolower($2) ~ secrets && !is_ordinary($2, $4)) { next }
-    ($4 ~ /[4-7]$/ || own[$2] || $2 ~ /\/(cron|systemd|sysctl)/) && (total += $9) < 16000000 { print $2 }' |
-    with_lines grep -L -e 'PRIVATE KEY' | with_lines grep -IHZ '' | tr '\0' '\t' | tag text
+    ($4 ~ /[4-7]$/ || own[$2] || $2 ~ /\/(cron|sysctl|systemd\/(system|user))/) && (total += $9) < 16000000 { print $2 }' |
+    with_lines grep -LE -e 'PRIVATE KEY' -e '^[[:space:]]*(Private|Preshared)Key *=' | with_lines grep -IHZ '' | tr '\0' '\t' | tag text
 } 2>/dev/null

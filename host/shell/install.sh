@@ -22,7 +22,7 @@ install_recorder() {
 uninstall_recorder() {
   if [ -e "$units/$recorder" ]; then
     systemctl stop "$recorder" 2>/dev/null
-    rm -f "$units/$UNIT.service.wants/$recorder" && put_file "$units/$recorder" "$(sum_file "$units/$recorder")" '' || return
+    rm -f "$units/$UNIT.service.wants/$recorder" && put_file "$units/$recorder" "$(sum_file "$units/$recorder")" '' >/dev/null || return
   fi
   rm -rf "$recorder_script" "$STORE" || return
   rmdir "$units/$UNIT.service.wants" "${recorder_script%/*}" "${STORE%/*}" 2>/dev/null

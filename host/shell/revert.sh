@@ -1,19 +1,17 @@
 # shellcheck shell=sh disable=SC2154
-# Takes a change back step by step, and keeps the undo of each step in $kept. Follows record.sh and
-# ../edit/replace.sh.
+# Takes a change back step by step, and keeps the undo of each step in $kept. Follows record.sh and the
+# scripts of ../edit/.
 
 refuse() { print_lines "$1" >&2; exit 45; }
 as_root() { "$@"; }
 
 # A reload puts everybody's edits of units into effect, so it is left to the operator if there are any.
-may_reload() {
-  ! systemctl show '*.service' '*.timer' '*.socket' --all -p Id,NeedDaemonReload | grep -B1 '=yes$' | grep ^Id= | grep -qvxF "Id=$UNIT.service"
-}
+may_reload() { ! list_pending_edits | grep -qvxF "$UNIT.service"; }
 
 # put_file PATH CHECKSUM CONTENT [OWNER MODE]: CONTENT is a file. If it does not exist, PATH is removed.
 put_file() {
   reload=true
-  case $1 in */systemd/*) ! may_reload || reload='systemctl daemon-reload' ;; esac
+  case $1 in */systemd/*) if may_reload; then reload='systemctl daemon-reload'; else reload='echo not-loaded'; fi ;; esac
   { [ ! -e "$3" ] || cat "$3"; } | replace_file "$1" "$2" "$(sum_file "$3")" 755 "${5:-}" "${4:-}"
   case $? in
     0) $reload || true ;;
@@ -82,30 +80,53 @@ note_history() {
 
 list_undos() { find "$kept" -name '*.undo' 2>/dev/null | sort -r; }
 
+# Prints the present state of the object that the step changes, if that is no file.
+look_at_object() { (eval "$(cat "$step.look")") 2>/dev/null; }
+
+# Each undo that has run keeps its file under another name, until all have.
 undo_steps() {
   for undo in $(list_undos); do
     step=${undo%.undo}
-    (eval "$(cat "$undo")") && rm "$undo" || return
+    (eval "$(cat "$undo")") && mv "$undo" "$step.undone" || return
   done
 }
 
-# revert_change ID ABOUT COMMAND UNDO [COMMAND UNDO]…: all steps or none, also if the connection is lost.
+# After an undo has failed, repeats the steps that were undone before it. Earlier releases have not kept them.
+redo_steps() {
+  for undone in $(find "$kept" -name '*.undone' | sort); do
+    step=${undone%.undone}
+    [ -e "$step.run" ] && (eval "$(cat "$step.run")") && mv "$undone" "$step.undo" || return
+  done
+}
+
+# revert_change ID RECEIPT ABOUT [COMMAND UNDO LOOK]…: all steps or none, also if the connection is lost.
 revert_change() {
   trap '' HUP PIPE
   kept=$STORE/reverts/$1 count=10000
   lock_store || exit
   [ -z "$(find "$kept" -name '*.undo' -mmin -1 2>/dev/null)" ] || refuse 'somebody else has just taken it back'
-  rm -rf "$kept" && mkdir -p "$kept" && print_lines "$1$tab$2" >"$kept/about" || exit
-  shift 2
+  rm -rf "$kept" && mkdir -p "$kept" && print_lines "$2" >"$kept/receipt" && print_lines "$1$tab$3" >"$kept/about" || exit
+  shift 3
   while [ $# -gt 0 ]; do
     step=$kept/$((count += 1))
-    print_lines "$2" >"$step.undo" && (eval "$1")
+    print_lines "$1" >"$step.run" && print_lines "$3" >"$step.look" && print_lines "$2" >"$step.undo" && (eval "$1")
     code=$?
     [ "$code" = 0 ] || { rm -f "$step.undo"; undo_steps; exit "$code"; }
-    shift 2
+    shift 3
+  done
+  for undo in $(list_undos); do
+    step=${undo%.undo}
+    look_at_object >"$step.seen"
   done
   find "$STORE/reverts" -mindepth 1 -maxdepth 1 -printf '%T@ %p\n' | sort -rn | sed '1,20d; s/^[^ ]* //' | with_lines rm -r
   note_history reverted
+}
+
+# print_revert ID: the description of a revert that is not undone, and then the command of each undo.
+print_revert() {
+  kept=$STORE/reverts/$1
+  [ -n "$(list_undos)" ] || return 0
+  cat "$kept/about" && for undo in $(list_undos); do cat "$undo"; done
 }
 
 # Prints the content in Base64, or a dash if there is no such file.
@@ -128,20 +149,29 @@ check_undos() {
   for undo in $(list_undos); do
     step=${undo%.undo} call=$(cat "$undo")
     case ${call%% *} in restore_file | set_access | set_link) (is_check=yes; eval "$call") || return ;; esac
+    [ ! -e "$step.seen" ] || [ "$(look_at_object)" = "$(cat "$step.seen")" ] ||
+      refuse "$(cut -f 2 "$kept/about") has changed again since the revert"
   done
 }
 
-# undo_change ID [STEP CHECKSUM BASE64]…, with a merge for each line of print_edited_files.
+# undo_change ID RECEIPT [STEP CHECKSUM BASE64]…, with a merge for each line of print_edited_files. RECEIPT may be empty.
 # Prints what the change was, or nothing if it has not been taken back.
 undo_change() {
   trap '' HUP PIPE
   kept=$STORE/reverts/$1
   [ -n "$(list_undos)" ] || return 0
   lock_store || return
-  shift
+  [ -z "$2" ] || [ "$2" = "$(cat "$kept/receipt" 2>/dev/null)" ] || refuse 'it was taken back by somebody else, with another receipt'
+  shift 2
   while [ $# -gt 0 ]; do
     print_lines "$3" | base64 -d >"$kept/${1##*/}.merged-$2" || return
     shift 3
   done
-  check_undos && undo_steps && note_history undone && cat "$kept/about"
+  check_undos || return
+  if ! undo_steps; then
+    if redo_steps; then echo 'a step of the undo has failed, so none of it was kept' >&2
+    else echo "the undo is half done: compare the host with the files in $kept" >&2; fi
+    return 1
+  fi
+  note_history undone && cat "$kept/about"
 }

@@ -9,6 +9,7 @@ export const operatorScript: string = readScripts(
   'survey',
   'activity',
   '../edit/replace',
+  '../edit/reload',
   'revert',
   'install',
 );

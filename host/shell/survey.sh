@@ -11,6 +11,10 @@ print_logs() {
   journalctl -q -u "$UNIT.service" -n 200 -o short-unix --no-hostname | cut -c 1-2000 | tag log
   journalctl -q -t sudo -n 1500 -o short-unix --no-hostname | grep COMMAND= | grep -v runbook-changes | cut -c 1-400 | tag sudo
   tail -n 2000 /var/log/dpkg.log | grep -E '^[^ ]+ [^ ]+ (install|upgrade|remove) ' | tail -n 50 | tag installed
+  # dnf logs `2026-01-05T10:00:00+0000 SUBDEBUG Upgrade: openssl-libs-1:3.0.7-1.el9.x86_64`, which gets the form of dpkg's lines.
+  tail -n 2000 /var/log/dnf.rpm.log |
+    sed -nE 's/^([^T]+)T([0-9:]+)[^ ]* [A-Z]+ (Installed|Upgrade|Downgrade|Erase): (.+)-([^-]+-[^-]+)$/\1 \2 \3 \4 <none> \5/p' |
+    sed -E 's/ Installed / install /; s/ (Up|Down)grade / upgrade /; s/ Erase / remove /' | tail -n 50 | tag installed
   ps -eo unit:100=,pcpu=,pmem= | awk '{ use[$1] += $2 + $3 } END { for (unit in use) if (use[unit] > 25) print "busy\t" unit }'
   tag history <"$STORE/history"
   tag superseded <"$STORE/superseded"

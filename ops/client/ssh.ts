@@ -6,6 +6,8 @@ import { announceStart, startLine } from './greeting.ts';
 
 /** Path of the node's configuration, as a shell expression for its host. */
 export const configWord = `"\${ENGRAM_CONFIG:-/etc/engram/engram.toml}"`;
+/** The node's program, as a shell expression for after `sudo`, whose own PATH lacks /usr/local/bin on RHEL and its kin. */
+export const engramWord = '"$(command -v engram || echo /usr/local/bin/engram)"';
 /** Stopping and starting a service may take that long. */
 const hostMs = 5 * 60_000;
 

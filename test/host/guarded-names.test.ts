@@ -64,7 +64,6 @@ describe('names', () => {
 
   test.each([
     'http_bind',
-    'security.rate_limiting',
     'keyspace',
     'cache',
     'replica',

@@ -14,28 +14,75 @@ ${script}`;
 
 describe('on a host', needs('Linux', process.platform === 'linux'), () => {
   test('a revert can be undone, and the undo repeated', async () => {
-    const script = `(revert_change a b "$write" 'restore_file ./file'); cat file; (undo_change a); (undo_change a); cat file`;
+    const script = `(revert_change a r b "$write" 'restore_file ./file' ''); cat file; (undo_change a ''); (undo_change a ''); cat file`;
     expect(await runInFolder(script)).toBe('2 3 4 5 a\tb 1 2 3 4 5');
   });
 
   test('a lost file gets its mode back, in a folder that others can enter', async () => {
     const write = 'write_file ./new/file none $(id -u):$(id -g) 640 $(echo a | base64)';
-    const script = `(revert_change a b "${write}" true); stat -c %a new new/file; ls -A new`;
+    const script = `(revert_change a r b "${write}" true ''); stat -c %a new new/file; ls -A new`;
     expect(await runInFolder(script)).toBe('755 640 file');
   });
 
   test('a step that fails undoes those before it', async () => {
     expect(
       await runInFolder(
-        `(revert_change a b "$write" 'restore_file ./file' false true) || cat file`,
+        `(revert_change a r b "$write" 'restore_file ./file' '' false true '') || cat file`,
       ),
     ).toBe('1 2 3 4 5');
   });
 
   test('a file that has changed since it was read is left alone', async () => {
-    expect(await runInFolder(`echo new >file; (revert_change a b "$write" true) || cat file`)).toBe(
-      'new',
+    expect(
+      await runInFolder(`echo new >file; (revert_change a r b "$write" true '') || cat file`),
+    ).toBe('new');
+  });
+
+  // The file `live` stands for a route or a kernel parameter.
+  const revertBoth = `echo bad >live; (revert_change a r b "$write" 'restore_file ./file' '' 'echo good >live' 'echo bad >live' 'cat live')`;
+
+  test.each([
+    ['the live setting', 'echo newer >live', 'b has changed again since the revert 2 3 4 5 newer'],
+    ['the file', 'echo newer >file', './file was changed by somebody else just now newer good'],
+  ])('an undo changes nothing if somebody has changed %s since', async (_, edit, left) => {
+    expect(
+      await runInFolder(`${revertBoth}; ${edit}; (undo_change a '') 2>&1; cat file live`),
+    ).toBe(left);
+  });
+
+  test('an undo with a receipt leaves the revert of a colleague alone', async () => {
+    const script = `${revertBoth}; (undo_change a other) || cat live; (undo_change a r) >/dev/null; cat live`;
+    expect(await runInFolder(script)).toBe('good bad');
+  });
+
+  test('an undo whose last step fails repeats the steps that it has undone', async () => {
+    const revert = `(revert_change a r b true 'test -e ready' '' 'echo good >live' 'echo bad >live' 'cat live')`;
+    const script = `${revert}; (undo_change a '') || cat live; touch ready; (undo_change a '') >/dev/null; cat live`;
+    expect(await runInFolder(script)).toBe('good bad');
+  });
+
+  test.each([
+    ['a slice of another team', { 'billing.slice': 'loaded' }, '', 'billing.slice'],
+    ['a masked unit, which systemd calls outdated for ever', { 'a.service': 'masked' }, '', ''],
+    [
+      'every unit, as after `enable --no-reload`',
+      { 'init.scope': 'loaded', 'a.service': 'loaded' },
+      '',
+      '',
+    ],
+    [
+      'every unit, of which one was edited',
+      { 'init.scope': 'loaded', 'a.service': 'loaded', 'b@1.mount': 'loaded' },
+      'b@.mount',
+      'b@1.mount',
+    ],
+  ])('the pending edits are right if systemd marks %s', async (_, units, edited, pending) => {
+    const shown = Object.entries(units).map(
+      ([id, state]) => `Id=${id}\nLoadState=${state}\nNeedDaemonReload=yes\n`,
     );
+    const script = `systemctl() { printf '%s\\n' '${shown.join('\n')}'; }
+find_last_reload() { touch stamp; echo stamp; }; list_edited_units() { echo '${edited}'; }; list_pending_edits`;
+    expect(await runInFolder(script)).toBe(pending);
   });
 
   test('a restart loop replaces its own records', async () => {

@@ -1,25 +1,26 @@
 // The service listens on the port 5000 of 10.0.0.1, and reaches its peer 10.0.0.2 by eth0.
 import { describe, expect, test } from 'vitest';
 import { ties } from '../../host/model/change.ts';
-import { examine, examineFacts } from './hosts.ts';
+import { examineFacts } from './hosts.ts';
 
 describe('a link', () => {
+  const changeLink = (device: string, from: string, to: string) =>
+    examineFacts('link', [`${device} ${from}`], [`${device} ${to}`]);
+
   test('is set back only if it leads to the peers', () => {
-    const change = (device: string) =>
-      examineFacts('link', [`${device} mtu 1500 up`], [`${device} mtu 9000 up`]);
-    expect(change('eth0').steps).toEqual(['ip link set dev eth0 mtu 1500 up']);
-    expect(change('eth1')).toMatchObject({ offered: [], changes: [{ tie: ties.none }] });
+    const [from, to] = ['mtu 1500 up arp on', 'mtu 1500 up arp off'];
+    expect(changeLink('eth0', from, to).steps).toEqual(['ip link set dev eth0 mtu 1500 up arp on']);
+    expect(changeLink('eth1', from, to)).toMatchObject({
+      offered: [],
+      changes: [{ tie: ties.none }],
+    });
   });
 
-  test('is set back in the file that saves it too', () => {
-    const createState = (mtu: number) => ({
-      facts: [`link\teth0 mtu ${mtu} up`],
-      files: { '/etc/network/interfaces': `iface eth0\nmtu ${mtu}\n` },
+  test('keeps its MTU, which is shown with a command for its owner', () => {
+    expect(changeLink('eth0', 'mtu 1500 up', 'mtu 9000 up')).toMatchObject({
+      offered: [],
+      changes: [{ tie: ties.likely, remedy: { command: 'sudo ip link set dev eth0 mtu 1500 up' } }],
     });
-    expect(examine(createState(1500), createState(9000)).steps).toEqual([
-      'iface eth0\nmtu 1500\n',
-      'ip link set dev eth0 mtu 1500 up',
-    ]);
   });
 });
 

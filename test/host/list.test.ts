@@ -95,27 +95,25 @@ describe('a dry run', () => {
     (await revertChange(reachHost(...states), examine(...states).shown[0]?.id ?? '', true)).lines;
 
   test('shows the diff the other way round, and never the command that holds the file', async () => {
-    const states = ['0.0.0.0', '::1'].map((bind) => ({ files: { [config]: `bind = ${bind}\n` } }));
+    const states = ['900', '9'].map((rate) => ({ files: { [config]: `rate = ${rate}\n` } }));
     expect(await preview(...states)).toEqual([
       'db-a:',
-      '    - bind = ::1',
-      '    + bind = 0.0.0.0',
-      'the service will listen on all addresses again',
+      '    - rate = 9',
+      '    + rate = 900',
       `would revert ${config} (restart: yes) on db-a`,
       'restart needed',
     ]);
   });
 
-  test('of shaping shows the commands and the saved lines', async () => {
-    const line = 'tc qdisc add dev eth0 root netem delay 1s';
-    const now = {
-      facts: ['shaping\teth0 qdisc netem 1: root delay 1s'],
-      files: { '/etc/site.sh': `true\n${line}\n` },
-    };
-    expect((await preview({ files: { '/etc/site.sh': 'true\n' } }, now)).slice(1, -2)).toEqual([
-      `    - ${line} (in /etc/site.sh)`,
+  test('of shaping shows the command, and is refused if a file sets it', async () => {
+    const facts = ['shaping\teth0 qdisc netem 1: root delay 1s'];
+    expect((await preview({}, { facts })).slice(1, -2)).toEqual([
       '    $ tc qdisc del dev eth0 root handle 1:',
     ]);
+    const files = { '/etc/site.sh': 'true\ntc qdisc add dev eth0 root netem delay 1s\n' };
+    await expect(
+      preview({ files: { '/etc/site.sh': 'true\n' } }, { facts, files }),
+    ).rejects.toThrow('/etc/site.sh sets it on purpose');
   });
 
   test('is refused for a change that must stay', async () => {

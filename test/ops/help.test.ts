@@ -49,6 +49,7 @@ test('the documented commands exist', () => {
     'engram-ops node shutdown',
     'engram-ops node forget',
     'engram-ops node restart',
+    'engram-ops node reload',
     'engram-ops node config get',
     'engram-ops node config set',
     'engram-ops node config unset',

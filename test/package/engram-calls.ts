@@ -144,6 +144,7 @@ export const inCluster: readonly Call[] = [
   ['engram-ops certificate renew node-1 --secrets none', 'cannot sign', 1],
   ['engram-ops certificate revert node-1', 'not from the last renewal', 1],
   ['engram-ops node restart node-1', 'node-1 restarted'],
+  ['engram-ops node reload node-1 --dry-run', 'can be reloaded'],
   ['engram-ops node add node-4', 'node-4'],
   [`engram-ops backup archive --destination ${backups}`, 'copied'],
   [

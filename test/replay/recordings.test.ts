@@ -17,7 +17,7 @@ const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => 
 const equivalentCollectors: Record<string, readonly string[]> = {
   // The collectors have only gained facts since. Recordings with the second digest have no evidence, and so test only
   // the findings.
-  '3673d1688f68d922': ['4084edc6cef5d987', '58cd3e567f560741'],
+  '223dcdbb26174c5f': ['3673d1688f68d922', '4084edc6cef5d987', '58cd3e567f560741'],
 };
 
 test('every scenario with an alert says what its first screen must show', () => {

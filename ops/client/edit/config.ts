@@ -24,7 +24,7 @@ import {
   revertHostFile,
   runOnHost,
 } from '../host-file.ts';
-import { configWord } from '../ssh.ts';
+import { configWord, engramWord } from '../ssh.ts';
 
 /** A value, or elements of a list. With none of them, the key is removed. */
 export type KeyChange = {
@@ -63,7 +63,7 @@ export async function listConfigErrors(host: Host, text: string): Promise<readon
 trap 'sudo -n rm -f "$draft"' EXIT
 trap 'exit 3' HUP INT TERM PIPE
 sudo -n install -m 600 /dev/null "$draft" && sudo -n tee "$draft" > /dev/null || exit 3
-sudo -n engram config check --no-host --config "$draft"`;
+sudo -n ${engramWord} config check --no-host --config "$draft"`;
   const ran = await runOnHost(host, script, text);
   const said = ran.err.replace(/\/\S*\.engram-ops-check-\d+/g, configPath);
   if ((ran.code === 1 || ran.code === 2) && !/^sudo: (?!unable to resolve)/m.test(ran.err))

@@ -12,7 +12,7 @@ import {
 } from '../../client/host-data.ts';
 import { type Host, runOnHost } from '../../client/host-file.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
-import { parseHosts } from '../../client/ssh.ts';
+import { engramWord, parseHosts } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
 import { planEpoch } from './epoch.ts';
 import { type ExportRow, listOwnExports } from './exports.ts';
@@ -89,12 +89,12 @@ export async function chooseBackup(options: Options): Promise<void> {
   const reader = hosts[0]?.host;
   if (reader === undefined) throw new Failure('usage', 'Expected --without to leave a node');
   const run = (words: readonly string[]) =>
-    runOnHost(reader, `sudo -n engram backup ${words.map(quoteWord).join(' ')}`);
+    runOnHost(reader, `sudo -n ${engramWord} backup ${words.map(quoteWord).join(' ')}`);
   const { rows } = await listOwnExports(run, options.source, { clusterId, nodes });
   const row = rows.find(({ restorable, timestamp }) => restorable && timestamp <= target);
   if (row === undefined)
     throw new Refusal(`refused: ${options.source} has no suitable snapshot of this cluster`, {
-      hint: `see \`ssh ${reader.node} sudo engram backup list --source ${quoteWord(options.source)}\``,
+      hint: `see \`engram-ops ssh ${reader.node} sudo engram backup list --source ${quoteWord(options.source)}\``,
     });
   const absent = [...row.nodes, ...row.missing_nodes].filter(
     (node) => !nodes.includes(node) && !without.includes(node),

@@ -12,7 +12,7 @@ import {
   undoRevert,
   uninstallRecorder,
 } from '../../../host/index.ts';
-import { describeReason, Failure } from '../../cli/failure.ts';
+import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { throwAsFailure } from '../../client/host-error.ts';
@@ -28,6 +28,7 @@ import { getPath } from '../../client/node-api.ts';
 import { reachRecorders } from '../../client/recorder.ts';
 import { answering } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
+import { requirePermission } from '../node/restart/assess.ts';
 
 type Options = ConnectOptions &
   DuringOption & { readonly node?: string; readonly dryRun?: boolean };
@@ -77,7 +78,32 @@ async function prepareInquiry(connection: Connection, { node, during }: Options)
     node,
     dataSettings,
     findVeto,
+    requireSpare: (host) => requireSpare(connection, host, during),
   };
+}
+
+/** A change that acts at once may cut its host off, so it needs the permission that a restart needs. */
+async function requireSpare(
+  connection: Connection,
+  node: string,
+  during: string | undefined,
+): Promise<void> {
+  const { environment } = connection;
+  await requirePermission({
+    node,
+    connection,
+    environment,
+    ...(during !== undefined && { during }),
+  }).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error;
+    throw new Refusal(
+      `refused: this acts on ${node} at once, and the majority may need that node`,
+      {
+        details: [error.message.replace(/^refused: /, ''), ...error.details],
+        hint: 'bring the other nodes back first; `changes revert ID --dry-run` prints the commands, should you decide to run them yourself',
+      },
+    );
+  });
 }
 
 async function connectToHosts(options: Options): Promise<Connection> {
@@ -114,17 +140,16 @@ export async function revertNodeChange(id: string, options: Options): Promise<vo
 
 export async function undoNodeChange(
   id: string,
-  options: Options & { readonly node: string },
+  options: Options & { readonly node: string; readonly receipt?: string },
 ): Promise<void> {
   const { node, during } = options;
   const connection = await connectToHosts(options);
   refuseMarked(await readMarks(connection, [node]), during);
-  printReport(
-    await undoRevert(reachRecorders([node], connection.environment), id, node).catch(
-      throwAsFailure,
-    ),
-    options,
-  );
+  const fleet = {
+    ...reachRecorders([node], connection.environment),
+    requireSpare: () => requireSpare(connection, node, during),
+  };
+  printReport(await undoRevert(fleet, id, node, options.receipt).catch(throwAsFailure), options);
 }
 
 const recorderCalls = {

@@ -26,7 +26,7 @@ export function changesCommands(): OpsCommand {
   group
     .command('revert')
     .description(
-      'Take one change back on one host, and keep what it replaces. Restarts nothing. Exit code 1 if only its owner may.',
+      'Take one change back on one host, and keep what it replaces. Restarts nothing. Exit code 1 if only its owner may, or if it acts at once on a node that the majority needs.',
     )
     .argument('<id>', 'from `changes list`')
     .option('--node <node>', 'the host to change')
@@ -37,9 +37,12 @@ export function changesCommands(): OpsCommand {
     .action(async (id, options) => await (await actions()).revertNodeChange(id, options));
   group
     .command('undo')
-    .description('Undo a revert. Does nothing if there was none.')
+    .description(
+      'Undo a revert. Does nothing if there was none. Exit code 1 if somebody has changed the object since, or if the majority needs the node.',
+    )
     .argument('<id>', 'as for `changes revert`')
     .requiredOption('--node <node>', 'the host to change')
+    .option('--receipt <word>', 'only if it is the revert that printed this receipt')
     .addOption(during())
     .clusterOptions()
     .examples('changes undo hosts-3fa91c --node node-2')

@@ -3,6 +3,7 @@ import { parseDuration } from '../../cli/duration.ts';
 import { describeReason, exitCodes, Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import { adviseOnRestore, findHalfRestore } from '../../client/maintenance/half-restore.ts';
 import { describeMark, type Mark } from '../../client/maintenance/mark.ts';
 import {
   type DuringOption,
@@ -149,7 +150,12 @@ export async function checkMaintenance(
   requireAnswer({ connection, readings }, !options.all);
   const blocking = readings.filter((one) => isBlocking(one, options.during));
   const lines = [...blocking, ...readings.filter((one) => !isKnown(one))].map(describeReading);
-  if (blocking.length === 0) lines.push('no maintenance found in the way');
+  const reached = readings.filter(isKnown).map(({ node }) => node);
+  const isUnmarked = blocking.length === 0 && options.during === undefined;
+  const restore = isUnmarked ? await findHalfRestore(connection, reached) : undefined;
+  if (restore !== undefined) lines.push(`under maintenance: ${restore}; ${adviseOnRestore}`);
+  const isFree = blocking.length === 0 && restore === undefined;
+  if (isFree) lines.push('no maintenance found in the way');
   report(readings, lines, options);
-  return blocking.length === 0 ? 0 : exitCodes['check-failed'];
+  return isFree ? 0 : exitCodes['check-failed'];
 }

@@ -33,6 +33,16 @@ export function nodeCommands(exit: SetExitCode): OpsCommand {
   addNodeList(group, exit);
   addNodeLife(group, exit);
   addNodeRestart(group);
+  group
+    .command('reload')
+    .description(
+      "Make systemd on a node's host read its units again. Restarts nothing. Exit code 1 if that would also apply pending edits of other units.",
+    )
+    .argument('<node>', 'such as node-2')
+    .option('--dry-run', 'only say whether systemd can be reloaded now')
+    .option('--json', 'print JSON')
+    .examples('node reload node-2 --dry-run', 'node reload node-2')
+    .action(async (node, options) => (await import('./reload.ts')).reloadNode(node, options));
   addNodeConfig(group);
   addNodeEdit(group);
   addAllowPeers(group);

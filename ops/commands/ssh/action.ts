@@ -2,13 +2,25 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Failure } from '../../cli/failure.ts';
 import { announceStart, dropGreeting } from '../../client/greeting.ts';
-import { adviseOnLogin, loginFailed, loginTo, requireHost } from '../../client/ssh.ts';
+import { adviseOnLogin, engramWord, loginFailed, loginTo, requireHost } from '../../client/ssh.ts';
+
+/** The position of the program in `sudo -u engram env A=b engram …`; -1 for any other command. */
+function locateEngram(words: readonly string[]): number {
+  if (words[0] !== 'sudo') return -1;
+  const at = words.findIndex((word, index) => {
+    const isValue = /^-[ug]$/.test(words[index - 1] ?? '');
+    return index > 0 && !isValue && !/^(?:-|env$|\w+=)/.test(word);
+  });
+  return words[at] === 'engram' ? at : -1;
+}
 
 export async function runSsh(node: string, given: readonly string[]): Promise<number> {
   const words = given[0] === '--' ? given.slice(1) : given;
   if (words.length === 0) throw new Failure('usage', 'Expected a command after the node');
   // Plain words are quoted too: `A=b`, `time` and zsh's `=ls` mean something to a shell.
-  const command = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
+  const quoted = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+  const at = locateEngram(words);
+  const command = (at < 0 ? quoted : quoted.with(at, engramWord)).join(' ');
   const [program = '', ...args] = loginTo(requireHost(node));
   const child = spawn(program, [...args, announceStart(command)], {
     stdio: ['inherit', 'pipe', 'pipe'],

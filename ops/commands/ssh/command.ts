@@ -4,7 +4,7 @@ import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
 export function sshCommand(exit: SetExitCode): OpsCommand {
   return new OpsCommand('ssh')
     .description(
-      "Run a command on a node's host. Each argument stays one word, and the login's greeting is dropped. The exit code is the command's, or 255 if the login fails.",
+      "Run a command on a node's host. Each argument stays one word, the login's greeting is dropped, and `sudo engram` works even if sudo's own PATH lacks the program. The exit code is the command's, or 255 if the login fails.",
     )
     .argument('<node>', 'a host name, or a `Host` alias in ~/.ssh/config')
     .argument('<command...>', 'the program and its arguments')

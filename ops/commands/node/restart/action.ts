@@ -2,16 +2,22 @@
 import { parseDuration } from '../../../cli/duration.ts';
 import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
-import { waitUntil } from '../../../cli/wait.ts';
 import type { ConnectOptions } from '../../../client/connection.ts';
 import { listConfigErrors, selectTextErrors } from '../../../client/edit/config.ts';
 import { configPath, readHostFile } from '../../../client/host-file.ts';
+import { adviseOnRestore, findHalfRestore } from '../../../client/maintenance/half-restore.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
 import { connect } from '../../../connect/connect.ts';
-import { assessRestart, type Permission, type Subject } from './assess.ts';
+import { type Permission, requirePermission, type Subject } from './assess.ts';
 import { awaitComeback } from './comeback.ts';
 import { type OwnDrain, openDrain } from './drain.ts';
-import { explainAbsence, hasRestartedByItself, readService, restartService } from './service.ts';
+import {
+  explainAbsence,
+  hasRestartedByItself,
+  readService,
+  restartService,
+  type Service,
+} from './service.ts';
 import { findAlive, type Look, lookAtCluster } from './views.ts';
 
 type Options = ConnectOptions &
@@ -25,8 +31,6 @@ type Options = ConnectOptions &
 type Plan = Permission & { readonly look: Look; readonly servesAt?: string };
 type Restart = Subject & { readonly options: Options; readonly notes: string[] };
 
-/** Under load, a copy is behind or a node is suspect for a moment. */
-const calmMs = 4_000;
 /** With `--no-wait`, for the sake of a drain that an earlier call has left. */
 const briefMs = 20_000;
 
@@ -35,7 +39,7 @@ export async function restartNode(name: string, options: Options): Promise<void>
   const withinMs = parseDuration(options.within ?? (reboot ? '15m' : '2m'), '--within');
   const connection = await connect(options);
   const node = connection.requireNode(name);
-  if (connection.statefulSet)
+  if (connection.statefulSet && !dryRun)
     throw new Failure('usage', `${node} is a pod, which has no service to restart`, {
       hint: 'follow the runbook `restart-pods`',
     });
@@ -47,25 +51,33 @@ export async function restartNode(name: string, options: Options): Promise<void>
     options,
     notes: [],
   };
-  const [{ enabled, bootId }, marks] = await Promise.all([
-    readService(restart),
+  const [service, marks] = await Promise.all([
+    connection.statefulSet ? undefined : readService(restart),
     readMarks(connection, [node]),
   ]);
   refuseMarked(marks, during);
-  if (enabled.startsWith('masked') || (reboot && enabled === 'disabled'))
-    throw new Refusal(`refused: the service of ${node} is ${enabled}, so it would not come back`, {
-      hint: 'find out who did that, and why, before you change it',
-    });
+  if (service) await requireStartable(restart, service);
   const plan = await requirePermission(restart).catch((error: unknown) =>
     acceptAutomaticRestart(restart, error),
   );
-  if (options.wait && plan.look.views.some((view) => view.node === node))
+  if (service && options.wait && plan.look.views.some((view) => view.node === node))
     await requireValidConfig(restart);
-  if (!dryRun) await runRestart(restart, plan, withinMs, reboot ? bootId : null);
+  if (service && !dryRun) await runRestart(restart, plan, withinMs, reboot ? service.bootId : null);
   const { notes } = restart;
   if (options.json) printJson({ node, restarted: !dryRun, reboot, reason: plan.reason, notes });
   else print(dryRun ? `${node} can be restarted: ${plan.reason}` : `${node} restarted`);
   for (const note of new Set(notes)) process.stderr.write(`note: ${note}\n`);
+}
+
+async function requireStartable(restart: Restart, { enabled, isDown }: Service): Promise<void> {
+  const { node, connection, during, options } = restart;
+  if (enabled.startsWith('masked') || (options.reboot && enabled === 'disabled'))
+    throw new Refusal(`refused: the service of ${node} is ${enabled}, so it would not come back`, {
+      hint: 'find out who did that, and why, before you change it',
+    });
+  const restore =
+    isDown && during === undefined ? await findHalfRestore(connection, [node]) : undefined;
+  if (restore !== undefined) throw new Refusal(`refused: ${restore}`, { hint: adviseOnRestore });
 }
 
 /** A crashing node may come back between its fix and this command, and be needed for a majority at once. */
@@ -87,22 +99,6 @@ async function acceptAutomaticRestart(restart: Restart, refusal: unknown): Promi
     `systemd restarted ${node} at ${startedAt}, after the last edit of its settings; the cluster needs it, so it was not stopped again`,
   );
   return { reason: 'systemd has restarted it already', look, servesAt: own.url };
-}
-
-async function requirePermission(subject: Subject): Promise<Plan> {
-  const targets = await subject.connection.targets('named');
-  let plan: Plan | undefined;
-  let refusal: Refusal | undefined;
-  const isPermitted = async (): Promise<boolean> => {
-    const look = await lookAtCluster(targets);
-    const verdict = await assessRestart(subject, look);
-    if (verdict instanceof Refusal) refusal = verdict;
-    else plan = { ...verdict, look };
-    return plan !== undefined;
-  };
-  await waitUntil(isPermitted, { timeoutMs: calmMs, intervalMs: 1_000 });
-  if (plan === undefined) throw refusal;
-  return plan;
 }
 
 /** Other errors do not count, because the unit's variables may name other files. */

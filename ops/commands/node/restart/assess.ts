@@ -2,8 +2,10 @@
 
 import { readValues } from '../../../../host/index.ts';
 import { describeReason, Refusal } from '../../../cli/failure.ts';
+import { waitUntil } from '../../../cli/wait.ts';
 import type { Connection } from '../../../client/connection.ts';
 import type { Host } from '../../../client/host-file.ts';
+import type { StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
 import { listNodes, readValidConfig } from '../../../client/maintenance/nodes.ts';
 import { type DuringOption, isBlocking, readMarks } from '../../../client/maintenance/store.ts';
 import { isMajority, listLosses } from './majority.ts';
@@ -12,6 +14,7 @@ import {
   findAlive,
   hasExpiredCertificate,
   type Look,
+  lookAtCluster,
   readGroups,
   selectMajority,
   type View,
@@ -22,8 +25,37 @@ export type Subject = Host & DuringOption & { readonly connection: Connection };
 /** `witness`: a node of the majority, if the subject serves in it and so needs a drain. */
 export type Permission = { readonly reason: string; readonly witness?: View };
 
+/** Under load, a copy is behind or a node is suspect for a moment. */
+const calmMs = 4_000;
+
+/** The guard of every command that may take a node out of service. Throws a Refusal if a majority needs the node. */
+export async function requirePermission(
+  subject: Subject,
+): Promise<Permission & { readonly look: Look }> {
+  const targets = await subject.connection.targets('named');
+  let permission: (Permission & { readonly look: Look }) | undefined;
+  let refusal: Refusal | undefined;
+  const isPermitted = async (): Promise<boolean> => {
+    const look = await lookAtCluster(targets);
+    const verdict = await assessRestart(subject, look);
+    if (verdict instanceof Refusal) refusal = verdict;
+    else permission = { ...verdict, look };
+    return permission !== undefined;
+  };
+  await waitUntil(isPermitted, { timeoutMs: calmMs, intervalMs: 1_000 });
+  if (permission === undefined) throw refusal;
+  return permission;
+}
+
+async function inspectPod(statefulSet: StatefulSet, name: string): Promise<'down' | 'running'> {
+  const pod = (await statefulSet.pods()).find(({ metadata }) => metadata.name === name);
+  const isRunning = pod?.status.containerStatuses.some(({ state }) => state.running);
+  return isRunning ? 'running' : 'down';
+}
+
 /** What the host says about a node that does not answer. */
-async function inspectNode({ environment }: Subject, node: string, { silent }: Look) {
+async function inspectNode({ environment, connection }: Subject, node: string, { silent }: Look) {
+  if (connection.statefulSet) return await inspectPod(connection.statefulSet, node);
   const silences = silent.filter((one) => one.node === node);
   if (silences.some(hasExpiredCertificate)) return 'using an expired certificate';
   const service = await readService({ node, environment }, silences.at(-1)?.url).catch(
@@ -38,7 +70,7 @@ function mayServe(state: Awaited<ReturnType<typeof inspectNode>>): boolean {
   return state === 'running' || state === 'unreachable';
 }
 
-export async function assessRestart(subject: Subject, look: Look): Promise<Permission | Refusal> {
+async function assessRestart(subject: Subject, look: Look): Promise<Permission | Refusal> {
   const { node } = subject;
   const own = look.views.find((view) => view.node === node);
   if (own?.partition.total === 1) return { reason: 'it is the only node of its cluster' };
@@ -90,7 +122,7 @@ async function assessUnseen(subject: Subject, look: Look): Promise<Permission | 
   const { views, silent } = look;
   if (views.length === 0 && silent.every(hasExpiredCertificate))
     return { reason: 'the certificates have expired' };
-  const config = await readValidConfig(subject);
+  const config = subject.connection.statefulSet ? null : await readValidConfig(subject);
   const voters = await listNodes(subject.connection);
   if (config !== null && readValues(config).get('cluster.enabled') !== true && voters.length === 1)
     return { reason: 'it is the only node of its cluster' };

@@ -8,7 +8,7 @@ export function addNodeRestart(group: OpsCommand): void {
     )
     .argument('<node>', 'such as node-2')
     .option('--reboot', 'reboot the whole host')
-    .option('--dry-run', 'only say whether the node can be restarted now')
+    .option('--dry-run', 'only say whether the node, or the pod, can be stopped now')
     .option('--no-wait', 'for a node that may not come back: neither drain it nor wait for it')
     .option(
       '--within <duration>',

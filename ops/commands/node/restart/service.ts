@@ -1,9 +1,10 @@
 // The node's service, through ssh and systemd.
 import { visibleText } from '../../../../cluster/contract/functions.ts';
-import { Failure, Refusal } from '../../../cli/failure.ts';
+import { Failure } from '../../../cli/failure.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
 import { logCommand } from '../../../client/log-command.ts';
+import { reloadIfEdited } from '../../../client/reload.ts';
 import { loginFailed, remoteOn, runOverSsh } from '../../../client/ssh.ts';
 
 export type Service = {
@@ -56,33 +57,18 @@ switched=$(find /opt/engram/current -maxdepth 0 -newerct ${start}) &&
   return (await runOnHost(host, script)).code === 0;
 }
 
-const [notStarted, othersStaged] = [47, 48];
-
-/**
- * A reload puts everybody's edits of units into effect. After `enable --no-reload`, systemd calls all units outdated,
- * even its own, which says nothing about edits.
- */
-const reloadScript = `staged=$(systemctl show engram '*.service' '*.timer' '*.socket' --all -p Id,NeedDaemonReload 2> /dev/null |
-  grep -B1 '=yes$' | sed -n 's/^Id=//p' | sort -u | tr '\\n' ' ')
-case " $staged" in
-  ' ' | ' engram.service ' | *' systemd-journald.socket '*) sudo -n systemctl daemon-reload || exit ;;
-  *' engram.service '*) echo "$staged"; exit ${othersStaged} ;;
-  *) sudo -n true || exit ;;
-esac`;
+const notStarted = 47;
 
 /** False if systemd could not start the program. */
 export async function restartService(host: Host, isReboot: boolean): Promise<boolean> {
-  const script = `${reloadScript}
+  // A reboot loads all units anyway.
+  if (!isReboot) await reloadIfEdited(host);
+  const script = `sudo -n true || exit
 sudo -n systemctl thaw engram 2> /dev/null
 sudo -n systemctl reset-failed engram 2> /dev/null
 echo ordered
 sudo -n systemctl ${isReboot ? 'reboot' : `restart engram || exit ${notStarted}`}`;
   const ran = await remoteOn(host.node, host.environment).run(script);
-  if (ran.code === othersStaged)
-    throw new Refusal(`refused: a reload on ${host.node} would also apply edits of other units`, {
-      details: [visibleText(ran.out.trim())],
-      hint: 'ask their owners; after `sudo systemctl daemon-reload`, run the same command again',
-    });
   if (ran.code === notStarted) {
     process.stderr.write(ran.err);
     return false;
