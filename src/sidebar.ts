@@ -18,7 +18,7 @@ export const operationLabels: Readonly<Record<string, string>> = {
 
 /** Within a group, these come first. The other pages follow by file name. */
 const first =
-  `follow-a-runbook index-of-issues decision-trees fix-a-finding unknown-cause escalation
+  `follow-a-runbook index-of-issues decision-trees fix-a-finding unknown-cause take-back-a-change escalation
   unplanned-node-failure crash-loop majority-lost space-without-quorum replace-a-failed-node add-a-node remove-a-node
   disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
   point-in-time-recovery snapshot-and-export rolling-upgrade roll-back-before-finalize reboot-all-hosts
@@ -43,7 +43,7 @@ export function sidebar(root: string) {
     return taken;
   };
   const incident = take(
-    /\/(?:follow-a-runbook|index-of-issues|decision-trees|fix-a-finding|unknown-cause|escalation)$/,
+    /\/(?:follow-a-runbook|index-of-issues|decision-trees|fix-a-finding|unknown-cause|take-back-a-change|escalation)$/,
   );
   const operators = take(
     /\/(?:how-engram-works|step-through|read-the-evidence|what-changed|change-a-host|assistants|diagnose-alerts|training|secure-a-cluster|load-tests)$/,

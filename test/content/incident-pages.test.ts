@@ -92,7 +92,7 @@ test('a Stop links to text for the reader, or to the last steps for an unknown c
     .flatMap(({ rows }) => rows)
     .flatMap(({ action, link }) => (action === 'stop' && link ? [link.anchor] : []));
   expect([...new Set(anchors)].sort()).toEqual([
-    ...['6-work-around-the-node', '7-hand-over'],
+    ...['5-work-around-the-node', '6-hand-over'],
     ...['until-it-is-fixed', 'when-a-machine-is-lost', 'when-to-use'],
   ]);
 });
