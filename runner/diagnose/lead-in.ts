@@ -10,12 +10,16 @@ export function readLeadIn(source: string, page: Runbook, step: Step): string {
   const decisions = allSteps(page).flatMap(({ decision }) => decision?.span.line ?? []);
   const blocks = listBlocks(parseMarkdown(source)).filter(({ type, position }) => {
     const line = position?.start.line ?? 0;
-    const isProse =
-      type !== 'code' && type !== 'heading' && type !== 'yaml' && !decisions.includes(line);
-    return isProse && line > start && line < step.span.line;
+    const isSkipped = type === 'heading' || type === 'yaml' || decisions.includes(line);
+    return !isSkipped && line > start && line < step.span.line;
   });
+  // Without a mark in its place, "A replica shows:" would seem to introduce the sentence after the sample.
+  const markCode = (at: number): string => {
+    const above = blocks[at - 1];
+    return above?.type === 'paragraph' && textOf(above).endsWith(':') ? '(see the page)' : '';
+  };
   return blocks
-    .map(readText)
+    .map((block, at) => (block.type === 'code' ? markCode(at) : readText(block)))
     .join('\n')
     .replaceAll(/^:::\w*/gm, '')
     .replaceAll(/\s+/g, ' ')

@@ -6,7 +6,7 @@ export { secretMarker };
 
 /** How the name of a secret ends, as in `DB_PASSWORD` or `api-key`. */
 const names =
-  '(?:pass(?:word|wd|phrase)|[_-]pass|secret|token|credentials?|(?:api|access|private|secret|[_-])[_-]?key)';
+  '(?:pass(?:word|wd|phrase)|[_-]pass|[a-z]_pwd|secret|token|credentials?|(?:api|access|private|secret|[_-])[_-]?key)';
 
 /** A variable, a path or a marker, as in `$KEY`, `/etc/x` or `[masked]`. */
 const reference = String.raw`["']?(?:\$[({A-Z]|\.?/[a-z]+/|\[)`;
@@ -17,6 +17,26 @@ const value = String.raw`(?!${reference}|${remark})(?:"(?:[^"\\\n]|\\.)+"|'[^'\n
 /** Rules out a name that ends the path which a message is about, as in `/etc/x/cluster-secret: too short`. */
 const notAfterPath = String.raw`(?<!/[\w.-]{1,100}: {1,20})`;
 
+/** Programs that take a password after a short option, which means something else to others, as `-p` does to `ssh`. */
+const passwordOptions = [
+  // `mysqldump -phunter2`. With a space, the next word is a database.
+  { programs: String.raw`mysql\w*|mariadb[\w-]*|7za?`, option: '-p' },
+  { programs: String.raw`sshpass|mongo\w*|cqlsh|mydumper|login`, option: '-p ?' },
+  { programs: '(?:redis|valkey|keydb)-(?:cli|benchmark)', option: '(?:-a|--pass) ' },
+  { programs: String.raw`ldap\w+`, option: '-w ?' },
+  { programs: String.raw`sqlcmd|ipmitool|mosquitto_\w+|zip|unzip`, option: '-P ?' },
+  { programs: 'snmp(?:get|walk|bulkwalk|set)', option: '-c ?' },
+];
+
+/** The first such option in the program's command, which ends at a pipe or the next command. */
+const optionValues = passwordOptions.map(
+  ({ programs, option }) =>
+    new RegExp(
+      String.raw`(\b(?:${programs})(?= )(?:(?! ${option})[^\n|;&]){0,300} ${option})(?!-)${value}`,
+      'g',
+    ),
+);
+
 /** Secrets that are known by what stands before them. That is the first group, and it stays. */
 const introduced = [
   // `password=hunter2`, `"api_key": "hunter2"`
@@ -24,8 +44,26 @@ const introduced = [
     String.raw`(${names}["']?[ \t]{0,20}(?:=>|=(?!>)|:)[ \t]{0,20})${notAfterPath}${value}`,
     'gi',
   ),
-  // `--token hunter2`
-  new RegExp(`((?:--${names}|requirepass) )(?!-)${value}`, 'gi'),
+  // `{\"password\":\"hunter2\"}`, which is JSON inside a string
+  new RegExp(String.raw`(${names}\\{1,7}" ?: ?\\{1,7}")(?:[^"\\\n]|\\{1,7}[^"\\\n])+`, 'gi'),
+  // `name: DB_PASSWORD` above `value: hunter2`, as Kubernetes writes a variable in YAML or JSON
+  new RegExp(String.raw`(${names}["']?,?\s{0,80}"?value"?: {0,20})${value}`, 'gi'),
+  // `<password>hunter2</password>`
+  new RegExp(String.raw`(${names}>)[^<>\n$]{1,400}(?=</)`, 'gi'),
+  // `WITH PASSWORD 'hunter2'`, `IDENTIFIED BY 'hunter2'`
+  /(\b(?:PASSWORD|IDENTIFIED(?: WITH \w+)? BY)(?: E?|\())'(?!\$)(?:[^'\n]|'')+'/gi,
+  // `--token hunter2`, `--db-password hunter2`
+  new RegExp(
+    String.raw`((?:--${names}|--[\w-]{1,30}-(?:password|token)|requirepass) )(?!-)${value}`,
+    'gi',
+  ),
+  ...optionValues,
+  // `curl -u admin:hunter2`, but not the user and group in `docker run -u 1000:1000`
+  /(\b(?:curl|etcdctl) (?:[^\n|;&]{0,300}? )??(?:-[A-Za-z]{0,5}[uU] ?|--(?:proxy-)?user[ =])["']?[^\s:"']{0,64}:)(?!\$)[^\s"']+/g,
+  // `openssl rsa -passin pass:hunter2`
+  /(-pass(?:in|out)? pass:)(?!\$)\S+/g,
+  // `app:hunter2@tcp(db:3306)/shop`, as Go's driver for MySQL takes it
+  /(\w:)(?!\$)[^\s:]{1,200}(?=@(?:tcp|unix)\()/g,
   // `Authorization: Bearer hunter2`
   /(\bBearer |\bAuthorization: (?:Basic|token) |\bCookie: )(?!\$)[^\s"']+/gi,
   // `postgres://app:hunter2@db`. The user is masked too, because a token may stand in its place.
