@@ -1,6 +1,6 @@
 // Reads `each=NODE` and `each="NODE in OLD_NODES"`, on a step or in a comment below a heading.
 import type { Loop } from '../model/decision.ts';
-import { isReservedVariable } from './reserved-variables.ts';
+import { isReservedVariable } from '../model/reserved-variables.ts';
 
 export const expectedLoop =
   'a variable such as `each=NODE` for the list `NODES`, or `each="NODE in PEERS"`';

@@ -5,8 +5,8 @@ import type { ValueType } from '../model/expectation.ts';
 import { oneOf } from '../model/one-of.ts';
 import type { Parameter } from '../model/parameter.ts';
 import { wantedInstead } from '../model/parameter-value.ts';
+import { isReservedVariable } from '../model/reserved-variables.ts';
 import { valueTypes } from '../model/value-type.ts';
-import { isReservedVariable } from './reserved-variables.ts';
 
 /** All types except `any`, which would not describe the expected value. */
 const types = valueTypes.filter((type) => type !== 'any');

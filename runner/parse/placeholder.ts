@@ -1,10 +1,10 @@
 // Parses placeholders in text and JSON samples: `<[NAME] [type] [condition]>` and `<$NAME>`.
 import type { Placeholder, ValueType } from '../model/expectation.ts';
+import { isReservedVariable } from '../model/reserved-variables.ts';
 import { valueTypes } from '../model/value-type.ts';
 import { closestWord } from './closest-word.ts';
 import type { ParseCode } from './codes.ts';
 import { conditionWords, readCondition } from './condition.ts';
-import { isReservedVariable } from './reserved-variables.ts';
 
 /** A problem in a part of the text; `offset` in characters. */
 export interface PlaceholderProblem {

@@ -1,9 +1,9 @@
 // Finds the variables that a step needs and that nothing on its page sets, so that only the environment can supply them.
 import { allSteps, includeUndos } from '../../model/outline.ts';
+import { isReservedVariable } from '../../model/reserved-variables.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { listUnguardedNames } from '../../model/used-names.ts';
-import { isReservedVariable } from '../../parse/reserved-variables.ts';
 import { readCommands } from './commands.ts';
 import { readStateUse } from './state-use.ts';
 import type { Offsets } from './trace.ts';

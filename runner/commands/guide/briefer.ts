@@ -1,11 +1,11 @@
 // Looks at the shell and the journals before a step, and says what its approver has to know.
 import { describeCaveat } from '../../model/change.ts';
 import type { Plan } from '../../model/plan.ts';
+import { isReservedVariable } from '../../model/reserved-variables.ts';
 import type { Step } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
 import { assignedNames, namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
 import { usedNames } from '../../model/used-names.ts';
-import { isReservedVariable } from '../../parse/reserved-variables.ts';
 import type { RanStep, ShellView, StepTurn } from '../../run/step-controller.ts';
 import type { Bindings } from '../../walk/state.ts';
 import { type JournalWriter, otherRunsOf } from './journal-file.ts';

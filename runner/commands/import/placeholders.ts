@@ -1,5 +1,5 @@
 // Turns text such as `<pod-name>` in commands into parameters.
-import { isReservedVariable } from '../../parse/reserved-variables.ts';
+import { isReservedVariable } from '../../model/reserved-variables.ts';
 
 interface ImportedParameter {
   readonly description: string;

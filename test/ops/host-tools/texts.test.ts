@@ -7,8 +7,8 @@ import {
   setKey,
   unsetKey,
 } from '../../../host/edit/toml.ts';
+import { listLosses } from '../../../ops/checks/restart/majority.ts';
 import { parseMark } from '../../../ops/client/maintenance/mark.ts';
-import { listLosses } from '../../../ops/commands/node/restart/majority.ts';
 
 test.each([
   ['[a]\r\n  b  =  1 # why\r\n', '[a]\r\n  b  =  2 # why\r\n'],

@@ -1,4 +1,18 @@
 // `node restart`.
+
+import {
+  type Permission,
+  requirePermission,
+  type Subject,
+} from '../../../checks/restart/assess.ts';
+import {
+  explainAbsence,
+  hasRestartedByItself,
+  readService,
+  restartService,
+  type Service,
+} from '../../../checks/restart/service.ts';
+import { findAlive, type Look, lookAtCluster } from '../../../checks/restart/views.ts';
 import { parseDuration } from '../../../cli/duration.ts';
 import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
@@ -8,17 +22,8 @@ import { configPath, readHostFile } from '../../../client/host-file.ts';
 import { adviseOnRestore, findHalfRestore } from '../../../client/maintenance/half-restore.ts';
 import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
 import { connect } from '../../../connect/connect.ts';
-import { type Permission, requirePermission, type Subject } from './assess.ts';
 import { awaitComeback } from './comeback.ts';
 import { type OwnDrain, openDrain } from './drain.ts';
-import {
-  explainAbsence,
-  hasRestartedByItself,
-  readService,
-  restartService,
-  type Service,
-} from './service.ts';
-import { findAlive, type Look, lookAtCluster } from './views.ts';
 
 type Options = ConnectOptions &
   DuringOption & {

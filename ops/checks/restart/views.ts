@@ -1,9 +1,9 @@
 // How each node that answers sees the cluster.
-import type { ResponseOf } from '../../../../cluster/contract.ts';
-import { describeReason } from '../../../cli/failure.ts';
-import { isKnownAddress } from '../../../client/http.ts';
-import { get, getPath } from '../../../client/node-api.ts';
-import type { Member, Target } from '../../../client/targets.ts';
+import type { ResponseOf } from '../../../cluster/contract.ts';
+import { describeReason } from '../../cli/failure.ts';
+import { isKnownAddress } from '../../client/http.ts';
+import { get, getPath } from '../../client/node-api.ts';
+import type { Member, Target } from '../../client/targets.ts';
 import type { Group } from './majority.ts';
 
 export type View = Target & {

@@ -1,13 +1,13 @@
 // Decides whether a node may be stopped now. Unknown is not "down".
 
-import { readValues } from '../../../../host/index.ts';
-import { describeReason, Refusal } from '../../../cli/failure.ts';
-import { waitUntil } from '../../../cli/wait.ts';
-import type { Connection } from '../../../client/connection.ts';
-import type { Host } from '../../../client/host-file.ts';
-import type { StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
-import { listNodes, readValidConfig } from '../../../client/maintenance/nodes.ts';
-import { type DuringOption, isBlocking, readMarks } from '../../../client/maintenance/store.ts';
+import { readValues } from '../../../host/index.ts';
+import { describeReason, Refusal } from '../../cli/failure.ts';
+import { waitUntil } from '../../cli/wait.ts';
+import type { Connection } from '../../client/connection.ts';
+import type { Host } from '../../client/host-file.ts';
+import type { StatefulSet } from '../../client/kubernetes/stateful-set.ts';
+import { listNodes, readValidConfig } from '../../client/maintenance/nodes.ts';
+import { type DuringOption, isBlocking, readMarks } from '../../client/maintenance/store.ts';
 import { isMajority, listLosses } from './majority.ts';
 import { readService } from './service.ts';
 import {

@@ -1,11 +1,11 @@
 // The node's service, through ssh and systemd.
-import { visibleText } from '../../../../cluster/contract/functions.ts';
-import { Failure } from '../../../cli/failure.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
-import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
-import { logCommand } from '../../../client/log-command.ts';
-import { reloadIfEdited } from '../../../client/reload.ts';
-import { loginFailed, remoteOn, runOverSsh } from '../../../client/ssh.ts';
+import { visibleText } from '../../../cluster/contract/functions.ts';
+import { Failure } from '../../cli/failure.ts';
+import { quoteWord } from '../../cli/shell-quote.ts';
+import { type Host, requireSuccess, runOnHost } from '../../client/host-file.ts';
+import { logCommand } from '../../client/log-command.ts';
+import { reloadIfEdited } from '../../client/reload.ts';
+import { loginFailed, remoteOn, runOverSsh } from '../../client/ssh.ts';
 
 export type Service = {
   readonly isDown: boolean;
