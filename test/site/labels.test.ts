@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { labelsPage } from '../../scripts/generate/labels-page.ts';
 import { englishLabels } from '../../starlight/labels/catalog.ts';
 import { useLabels } from '../../starlight/labels/translate.ts';
-import { findLocale, readLocales } from '../../starlight/locales.ts';
+import { chooseLanguages, findLocale, readLocales } from '../../starlight/locales.ts';
 
 const labels = { undo: 'Undo {{id}}', steps_one: 'One step', steps_other: '{{count}} steps' };
 
@@ -31,6 +31,17 @@ test('a locale carries only the labels that the site has changed', () => {
   );
   expect(findLocale(locales, '/de/disk/').overrides).toEqual({ 'page.keywords': 'Auch:' });
   expect(findLocale(locales, 'deploy/disk.md')).toEqual({ folder: '', lang: 'en', overrides: {} });
+});
+
+test("the languages may come from Astro's i18n, and a folder's region is in capitals", () => {
+  const i18n = { defaultLocale: 'en', locales: ['en', 'de'], routing: 'manual' as const };
+  const list = (languages: Parameters<typeof readLocales>[0]) =>
+    readLocales(languages, () => englishLabels).map(({ folder, lang }) => [folder, lang]);
+  expect(list(chooseLanguages({}, i18n))).toEqual([
+    ['', 'en'],
+    ['de', 'de'],
+  ]);
+  expect(list({ locales: { 'pt-br': { label: 'Português' } } })).toEqual([['pt-br', 'pt-BR']]);
 });
 
 test('the reference lists all labels: run `npm run reference`', () => {

@@ -72,6 +72,19 @@ test('a run of one page replaces only its verdict, and cannot be recorded', asyn
   expect(existsSync(join(root, record))).toBe(false);
 });
 
+test('a run of one step cannot be recorded, even in a project of one page', async () => {
+  const page = disk + disk.slice(disk.indexOf('```bash')).replace('name=free', 'name=second');
+  const root = await scratchFolder({
+    'runbook.config.mjs': "export const config = { template: [], site: { folder: 'docs' } };",
+    'docs/disk.md': page.replace(', fixture: none', ''),
+  });
+  await runCli(root, ['run', 'docs/disk.md', '--step', 'free', '--report', report]);
+  expect(await runCli(root, ['record', report])).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('step `second` of `docs/disk.md` was not part of it'),
+  });
+});
+
 test.for(['"$PWD"', '"pass""word=hunter22"'])(
   'output with %s stays out of the record',
   async (word) => {

@@ -90,3 +90,13 @@ test('check reports a translated heading that would run the rollback as a step',
   });
   expect(stdout).toMatch(/`back` of the original.*plan\/translation-differs/);
 });
+
+test('a translated Verification says what its row must say', async () => {
+  const write = (heading: string) =>
+    `${queue.replace('`short` | Continue', `\`short\` | [${heading}](#${heading.toLowerCase()})`)}\n## ${heading}\n\n${disk.split('## Steps')[1]}`;
+  const { stdout } = await run(['check', docs], {
+    [original]: write('Verification'),
+    [translation]: write('Kontrolle'),
+  });
+  expect(stdout).toContain('write `Continue with` before the link');
+});
