@@ -10,7 +10,7 @@ import type { Offsets } from './trace.ts';
 
 /** The shell or the runner sets these. */
 const builtIn =
-  /^(?:_|USER|HOSTNAME|HOSTTYPE|OSTYPE|MACHTYPE|SHLVL|REPLY|MAPFILE|COPROC\w*|SRANDOM|EPOCH\w+|COLUMNS|LINES|RUNBOOK_\w+)$/;
+  /^(?:_|USER|HOSTNAME|HOSTTYPE|OSTYPE|MACHTYPE|SHLVL|REPLY|MAPFILE|COPROC\w*|SRANDOM|EPOCH\w+|COLUMNS|LINES|RUNBOOK_\w+|__rb_\w+)$/;
 /** These are meant to be empty most of the time, as in `$SUDO make $MAKE_FLAGS`. */
 const optional = /(?:^|_)(?:SUDO|\w*FLAGS|OPTS|OPTIONS|ARGS|VERBOSE|DEBUG|DRY_RUN)$/;
 /** Commands that set variables which the page does not show. */
