@@ -75,7 +75,10 @@ export class LiveAdditionActions implements AdditionActions {
   }
 
   async start(): Promise<void> {
-    await this.#host.runOrThrow('sudo systemctl enable --no-reload --now engram', 'did not start its service');
+    await this.#host.runOrThrow(
+      'sudo systemctl enable --no-reload --now engram',
+      'did not start its service',
+    );
   }
 
   async awaitMember(): Promise<void> {
