@@ -88,3 +88,4 @@ export { compareTranslation } from './site/translation.ts';
 /** All diagnostics with their descriptions. The reference pages are generated from them. */
 export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnosticKinds;
 export { describeChanges } from './model/describe-changes.ts';
+export { readFormerSteps } from './parse/outline.ts';

@@ -15,6 +15,12 @@ export interface TemplateSection {
 /** Empty: no section is required. */
 export type Template = readonly TemplateSection[];
 
+/** Returns the accepted titles in lower case. A procedure says when to use it, and the page of an alert explains that alert instead. */
+export function listTitles({ title }: TemplateSection): readonly string[] {
+  const own = title.toLowerCase();
+  return own === 'when to use' ? [own, 'what this means'] : [own];
+}
+
 export const defaultTemplate: Template = [
   { title: 'When to use' },
   { title: 'Prerequisites' },
@@ -24,7 +30,7 @@ export const defaultTemplate: Template = [
   { title: 'Success metrics' },
 ];
 
-/** A decision is the page's troubleshooting table, and says when it has succeeded. */
+/** A decision, or a tool that explains its refusals, takes the place of a troubleshooting table. */
 const decidingTemplate: Template = [
   { title: 'When to use' },
   { title: 'Steps', contains: 'steps' },
@@ -32,5 +38,7 @@ const decidingTemplate: Template = [
 ];
 
 export function templateFor(page: Runbook): Template {
-  return allSteps(page).some(({ decision }) => decision) ? decidingTemplate : defaultTemplate;
+  return allSteps(page).some(({ decision, refusals }) => decision ?? refusals)
+    ? decidingTemplate
+    : defaultTemplate;
 }

@@ -5,6 +5,7 @@ import { checkRoute } from '../plan/check-route.ts';
 import { type Library, linkKey, outgoingLinks, rowsOf } from '../plan/library.ts';
 import { resolveFixture } from '../plan/resolve-fixture.ts';
 import { listSiteCandidates } from '../plan/resolve-link.ts';
+import { withSharedRows } from '../plan/shared-rows.ts';
 import { locator, type PageFiles, type ReadFile, readPage } from './page-files.ts';
 
 export class Links {
@@ -50,6 +51,10 @@ export class Links {
       if (!this.#checked.has(file))
         file.diagnostics.push(...checkRoute(file.runbook, { pages, links }));
       this.#checked.add(file);
+    }
+    for (const file of reached) {
+      file.runbook = withSharedRows(file.runbook, { pages, links });
+      pages.set(file.runbook.file, file.runbook);
     }
     return { pages, links };
   }

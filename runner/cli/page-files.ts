@@ -31,7 +31,8 @@ export interface LoadOptions {
 
 export interface ReadFile {
   readonly absolute: string;
-  readonly runbook: Runbook;
+  /** It gains the rows of a shared table when its links are loaded. */
+  runbook: Runbook;
   readonly source: string;
   /** Checks that need other files add to them. */
   readonly diagnostics: Diagnostic[];

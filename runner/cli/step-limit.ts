@@ -1,9 +1,9 @@
 // `--step NAME`: runs a page up to this step, including everything before it and the teardown.
 import { UserError } from '../errors.ts';
-import { allSteps } from '../model/outline.ts';
+import { allSteps, stepsBelow } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import { type Route, stepKey, type Transition } from '../model/route.ts';
-import type { Step } from '../model/runbook.ts';
+import type { Heading, Runbook, Step } from '../model/runbook.ts';
 import { closestWord } from '../parse/closest-word.ts';
 
 /** Among the runs of one page, returns the first that contains the step, without the steps after it. */
@@ -82,6 +82,8 @@ function unknownStep(plans: readonly Plan[], name: string): UserError {
       `Unexpected \`--step ${name}\`, expected a step above Teardown, which always runs`,
     );
   }
+  const successor = plan?.runbook.headings?.find(({ formerSteps }) => formerSteps?.includes(name));
+  if (plan && successor) return describeRemovedStep(plan.runbook, name, successor);
   const known = plans.flatMap(({ phases }) =>
     phases.filter(({ kind }) => kind === 'steps').flatMap(({ steps }) => steps.map(({ id }) => id)),
   );
@@ -90,5 +92,15 @@ function unknownStep(plans: readonly Plan[], name: string): UserError {
   return new UserError(
     `Unexpected step \`${name}\`, expected ${expected}`,
     `\`runbook plan ${file}\` lists all steps`,
+  );
+}
+
+function describeRemovedStep(page: Runbook, name: string, successor: Heading): UserError {
+  const ids = stepsBelow(page, successor).map(({ id }) => `\`${id}\``);
+  return new UserError(
+    `The step \`${name}\` has been removed. The section “${successor.title}” replaces it`,
+    ids.length > 0
+      ? `that section has ${ids.join(', ')}`
+      : `read ${page.file}:${successor.line}, which says where to go`,
   );
 }

@@ -45,7 +45,7 @@ export async function answerWithOutput(
   const output = outputIn(pasted, command.text.split('\n'));
   const isJudged = steps.length === 1 && canJudgePasted(step);
   const { problems, row, ...verdict } = await judgePasted(
-    isJudged ? step : { expectations: [] },
+    isJudged ? step : { expectations: [], ...(step.refusals && { refusals: step.refusals }) },
     output,
     values,
   );

@@ -1,6 +1,6 @@
 // Hands a run over to a reader: the link opens the step at which it has stopped.
 import { maskLikelySecrets } from '../mask/secrets.ts';
-import type { RunbookReport } from '../model/report.ts';
+import type { RunbookReport, StepReport } from '../model/report.ts';
 import { encodeIncident } from './link.ts';
 import { type Entry, type SharedIncident, shortenOutput } from './record.ts';
 
@@ -22,7 +22,7 @@ export async function createIncidentLink(
       at: new Date(time).toISOString(),
       step: step.id,
       source: 'runner',
-      outcome: step.outcome === 'error' ? 'unjudged' : step.outcome,
+      outcome: findOutcome(step),
       row: step.row?.when,
       captured: step.captured,
       output: shortenOutput(maskLikelySecrets(output.join('\n'))),
@@ -30,4 +30,10 @@ export async function createIncidentLink(
   });
   const fragment = await encodeIncident({ format: 1, startedAt: run.startedAt, ...start, entries });
   return pageUrl.replace(/#.*/, '') + fragment;
+}
+
+/** After a refusal, the reader stands at the same step, and can repeat it once the reason is gone. */
+function findOutcome({ outcome, refusal }: StepReport): 'pass' | 'fail' | 'skip' | 'unjudged' {
+  if (refusal !== undefined) return 'fail';
+  return outcome === 'error' ? 'unjudged' : outcome;
 }

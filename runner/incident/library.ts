@@ -6,6 +6,7 @@ import type { Runbook, Step } from '../model/runbook.ts';
 import { type Library, linkKey } from '../plan/library.ts';
 import { ownCourse, planRoute } from '../plan/route.ts';
 import { secretNames } from '../plan/secrets.ts';
+import { withSharedRows } from '../plan/shared-rows.ts';
 import { Program } from '../walk/program.ts';
 import type { Destination } from '../walk/seek.ts';
 import { listDeclaredNames } from './needs.ts';
@@ -25,12 +26,13 @@ export class SiteLibrary implements Library {
   readonly #extended = new Map<Program, Map<string, Program>>();
 
   constructor(pages: readonly PublishedPage[]) {
-    this.pages = new Map(pages.map((page) => [page.file, page]));
     this.links = new Map(
       pages.flatMap(({ file, links }) =>
         Object.entries(links).map(([link, target]) => [linkKey(file, link), target] as const),
       ),
     );
+    const written = { pages: new Map(pages.map((page) => [page.file, page])), links: this.links };
+    this.pages = new Map(pages.map((page) => [page.file, withSharedRows(page, written)]));
     this.names = new Set(
       pages.flatMap((page) => {
         const secrets = secretNames(page, undefined, []);

@@ -8,8 +8,11 @@ import { matchOutput, type OutputExpectation } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { regexFlags } from './matchers/regex.ts';
 import { chooseRow, listComplaints } from './no-answer.ts';
+import { findRefusal } from './refusal.ts';
 
-export type PastedStep = Pick<Step, 'expectations'> & { readonly decision?: Conditions };
+export type PastedStep = Pick<Step, 'expectations' | 'refusals'> & {
+  readonly decision?: Conditions;
+};
 
 export interface PastedVerdict {
   /** Empty if the output is as expected. */
@@ -43,6 +46,12 @@ export async function judgePasted(
       ({ unjudged, mismatches }) => unjudged ?? mismatches?.map(({ message }) => message) ?? [],
     )
     .concat(conflicts, decided?.noAnswer ?? [], results.length === 0 ? listComplaints(text) : []);
+  const isAnswered =
+    problems.length === 0 &&
+    results.length > 0 &&
+    step.decision?.rows[decided?.row ?? -1]?.when.kind !== 'anything';
+  const refusal = isAnswered ? undefined : findRefusal(step.refusals, text);
+  if (refusal !== undefined) return { problems: [refusal], captured: {} };
   return problems.length > 0
     ? { problems, captured: {} }
     : { problems, captured: values, row: decided?.row };

@@ -15,6 +15,8 @@ import type { Variables } from './matchers/placeholder.ts';
 import { findNegatedMissing } from './negated-program.ts';
 import { chooseRow } from './no-answer.ts';
 import { findPassedOver } from './passed-over.ts';
+import { decode } from './printable.ts';
+import { findRefusal } from './refusal.ts';
 import { testInTime } from './timed-regex.ts';
 
 /** Reasons are checked in this order: deadline, interruption, no shell, output limit, and then the expectations. */
@@ -31,8 +33,18 @@ export function judgeStep(step: Step, observation: Observation, variables: Varia
       return withoutComparison('fail', `${ending.reason} (line ${ending.line})`);
     case 'completed':
     case 'shell-exited':
-      return compare(step, observation, ending, variables);
+      return allowRefusal(step, observation, compare(step, observation, ending, variables));
   }
+}
+
+/** A refusal counts unless the page has an answer of its own: an expectation that holds, or a row that names the output. */
+function allowRefusal(step: Step, { stdout, stderr }: Observation, verdict: Verdict): Verdict {
+  const isCatchAll = step.decision?.rows[verdict.row ?? -1]?.when.kind === 'anything';
+  if (step.refusals === undefined || (verdict.outcome !== 'fail' && !isCatchAll)) return verdict;
+  const refusal =
+    findRefusal(step.refusals, decode(stderr)) ?? findRefusal(step.refusals, decode(stdout));
+  if (refusal === undefined) return verdict;
+  return { outcome: 'pass', mismatches: [], assertions: 1, captured: {}, refusal };
 }
 
 function compare(

@@ -25,7 +25,7 @@ export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
 
 export function maskStepReport(report: StepReport, masker: Masker): StepReport {
   if (masker.isEmpty) return report;
-  const { title, code, stdout, stderr, each, row, example } = report;
+  const { title, code, stdout, stderr, each, row, refusal, example } = report;
   const inLines = masker.within(stdout ?? '', stderr ?? '');
   const mask: Mask = (text) => inLines.mask(text);
   return {
@@ -33,6 +33,7 @@ export function maskStepReport(report: StepReport, masker: Masker): StepReport {
     ...maskReason(report, mask),
     title: mask(title),
     ...(each && { each: maskValues(each, masker) }),
+    ...(refusal !== undefined && { refusal: mask(refusal) }),
     ...(row && { row: { ...row, when: mask(row.when), action: mask(row.action) } }),
     ...(report.changed && {
       changed: report.changed.map((change) => ({

@@ -15,10 +15,11 @@ export interface DecisionRow {
   /**
    * `lines`: one of them occurs in the output. `nothing`: there is no output. `anything`: any answer. `no-answer`: the
    * command could not connect, timed out or was not found. `same`: the remedy of the matching row has not helped.
+   * `shared`: a row of the linked page's first table matches.
    */
   readonly when:
     | { readonly kind: 'lines'; readonly lines: readonly Extract<TextLine, { kind: 'pieces' }>[] }
-    | { readonly kind: 'nothing' | 'anything' | 'no-answer' | 'same' };
+    | { readonly kind: 'nothing' | 'anything' | 'no-answer' | 'same' | 'shared' };
   /**
    * `remedy`: follow the link, then run the step again. `continue`: go on below the table, or at the link.
    * `return`: end this remedy, or this page. `stop`: follow the link, if there is one, and hand over to a person.
@@ -34,12 +35,18 @@ export interface DecisionRow {
   /** The last cell without its Markdown. */
   readonly title: string;
   readonly span: SourceSpan;
+  /** For a row that comes from a shared table, the index of the row that stands for it on this page. */
+  readonly via?: number;
+  /** The row of a shared table that this one comes from, or repeats. */
+  readonly origin?: { readonly file: string; readonly line: number };
 }
 
 export interface RowLink {
   /** The part before `#`, decoded. Empty: the same page. */
   readonly page: string;
   readonly anchor?: string;
+  /** The file that `page` means, if the link was written on another page than the one that follows it. */
+  readonly file?: string;
 }
 
 /** Repeats steps once for each element of a list. */
@@ -71,6 +78,7 @@ export function describeWhen({ when }: DecisionRow): string {
       anything: 'anything else',
       'no-answer': 'no answer',
       same: 'still the same',
+      shared: 'another known cause',
     }[when.kind];
   return when.lines.map(({ source }) => `\`${source}\``).join(' or ');
 }

@@ -20,4 +20,6 @@ export interface Parameter {
   readonly default?: string;
   /** Name of the alert label that contains the value. Default: none. */
   readonly label?: string;
+  /** The page still accepts a value, but no longer uses it or asks for it. Default: no. */
+  readonly obsolete?: boolean;
 }

@@ -29,6 +29,8 @@ export interface StepReport {
   readonly each?: Readonly<Record<string, string>>;
   /** The row of its decision that matched. With it comes the output. */
   readonly row?: RowReport;
+  /** The message with which its command declined to act. With it comes the output. */
+  readonly refusal?: string;
   /** What it captured, without secrets. Only in a run that keeps all output, such as the diagnosis of an alert. */
   readonly captured?: Readonly<Record<string, string>>;
   /** It was not executed: a person did it, or the stand-in of a scenario. */
@@ -63,6 +65,8 @@ export interface RowReport {
   /** Its condition and its action, for display. */
   readonly when: string;
   readonly action: string;
+  /** The row of a shared table that it comes from, or repeats. */
+  readonly origin?: { readonly file: string; readonly line: number };
 }
 
 /** The run has stopped because it needs a person. */

@@ -80,6 +80,10 @@ export interface Step {
   readonly remedy?: string;
   /** The table below it that says what comes next. */
   readonly decision?: Decision;
+  /** The text of the callout directly above it, which is shown wherever the step is. */
+  readonly warning?: string;
+  /** The starts of the lines with which its tools decline to act. Such a line hands the run over to a person. */
+  readonly refusals?: readonly string[];
   /** The block below it that reverses it. It is in no section's list of steps. */
   readonly undo?: Step;
   /** Why the change has no such block. */
@@ -115,6 +119,8 @@ export interface Heading {
   readonly anchor: string;
   /** Those of the `<a id>` tags directly above it. Absent: none. */
   readonly formerAnchors?: readonly string[];
+  /** The names of removed steps whose work this section does now. Absent: none. */
+  readonly formerSteps?: readonly string[];
   readonly title: string;
   readonly line: number;
   readonly lastLine: number;
@@ -140,6 +146,8 @@ export interface RunbookFacts {
   readonly run?: 'marked';
   /** How often a remedy that changes something runs for one finding. Absent: twice. */
   readonly tries?: 1 | 2;
+  /** The starts of the lines with which the page's tools decline to act. Absent: none. */
+  readonly refusals?: readonly string[];
   /** For `--tag`. Default: none. */
   readonly tags: readonly string[];
   /** Input values of the page, in the order of the front matter. */
@@ -194,6 +202,8 @@ export interface ScenarioFacts {
   readonly planted?: readonly string[];
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
+  /** The anchor of an aside, which runs in place of the page's main path. Absent: the main path runs. */
+  readonly section?: string;
   /** Phrases that a step by hand must contain for *By hand* to act. Absent: it acts at the first such step. */
   readonly asked?: readonly string[];
   /** Why the Outcome may pass without the page. Absent: its control run must fail. */

@@ -44,6 +44,8 @@ export interface Verdict {
   readonly row?: number;
   /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
   readonly noAnswer?: string | undefined;
+  /** The message with which the command has declined to act. The step passes, and a person takes over. */
+  readonly refusal?: string | undefined;
   /** The step may have set a secret whose value could not be read, so its output must not be shown. */
   readonly isWithheld?: true;
 }

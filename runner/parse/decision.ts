@@ -102,6 +102,7 @@ function readWhen(
   if (codes.length === 0 && /^(?:nothing|no output)$/i.test(words)) return { kind: 'nothing' };
   if (codes.length === 0 && /^no answer$/i.test(words)) return { kind: 'no-answer' };
   if (codes.length === 0 && /^still the same$/i.test(words)) return { kind: 'same' };
+  if (codes.length === 0 && /^another known cause$/i.test(words)) return { kind: 'shared' };
   // `not` and `and` would be read by a person and ignored by a run.
   const between = cell.replaceAll(/(`+).*?\1/g, ' ').replaceAll(/\bor\b|[,*_]/g, ' ');
   if (codes.length > 0 && !codes.includes('') && between.trim() === '')
@@ -109,7 +110,7 @@ function readWhen(
   report(
     'parse/decision-row',
     span,
-    `Unexpected condition \`${words}\`, expected output in backticks, \`nothing\`, \`no answer\`, \`still the same\` or \`anything else\``,
+    `Unexpected condition \`${words}\`, expected output in backticks, \`nothing\`, \`no answer\`, \`still the same\`, \`another known cause\` or \`anything else\``,
     'join alternatives with commas or `or`; explain in a column between the condition and `Then`',
   );
   return undefined;

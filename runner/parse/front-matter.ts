@@ -57,6 +57,11 @@ export const runbookFactsSchema = z
     run: z.enum(['all', 'marked'], { error: 'expected `all` or `marked`' }).optional(),
     /** How often a remedy that changes something runs for one finding. Default 2. */
     tries: z.literal([1, 2], { error: 'expected `1` or `2`' }).exactOptional(),
+    /** The starts of the lines with which the page's tools decline to act. Such a line ends a run as a hand-over. */
+    refusals: list(
+      sentence('expected the start of a line, such as `refused:`'),
+      "expected a list, such as `['refused:']`",
+    ).exactOptional(),
     /** Selects the page for `--tag`. Default: none. */
     tags: list(
       form(slug, 'expected lower-case letters, digits and hyphens'),
@@ -173,6 +178,7 @@ export const runbookKeys: readonly string[] = [
   'local',
   'run',
   'tries',
+  'refusals',
   'tags',
   'parameters',
   'timeout',

@@ -21,23 +21,39 @@ export function readHeadings(
     while ((found[after]?.depth ?? 0) > depth) after += 1;
     const next = found[after];
     const anchor = /\{#([^\s}]+)\}$/.exec(title)?.[1] ?? slugger.slug(title);
-    const formerAnchors = readAnchorsAbove(lines, line);
+    const above = readMarksAbove(lines, line);
+    const formerAnchors = [...above.matchAll(anchorTag)].map(([, id = '']) => id);
+    const formerSteps = readFormerSteps(above);
     const lastLine = next === undefined ? lines.length : next.span.line - 1;
-    return { anchor, ...(formerAnchors.length > 0 && { formerAnchors }), title, line, lastLine };
+    return {
+      anchor,
+      ...(formerAnchors.length > 0 && { formerAnchors }),
+      ...(formerSteps.length > 0 && { formerSteps }),
+      title,
+      line,
+      lastLine,
+    };
   });
 }
 
 const anchorTag = /<a (?:id|name)=["']([^"'<>]+)["']><\/a>/g;
 
-function readAnchorsAbove(lines: readonly string[], line: number): readonly string[] {
+const formerStepsComment = /<!--\s*replaces steps:([a-z0-9\s-]*?)-->/g;
+
+/** Returns the names in the comments `<!-- replaces steps: … -->` of a text. */
+export function readFormerSteps(text: string): readonly string[] {
+  return [...text.matchAll(formerStepsComment)].flatMap(
+    ([, names = '']) => names.match(/\S+/g) ?? [],
+  );
+}
+
+/** Returns the lines directly above a heading that only say what it used to be called, or what it replaces. */
+function readMarksAbove(lines: readonly string[], line: number): string {
+  const withoutMarks = (text: string | undefined) =>
+    text?.replaceAll(anchorTag, '').replaceAll(formerStepsComment, '');
   let first = line - 1;
-  while (lines[first - 1]?.replaceAll(anchorTag, '').trim() === '') first -= 1;
-  return [
-    ...lines
-      .slice(first, line - 1)
-      .join('')
-      .matchAll(anchorTag),
-  ].map(([, id = '']) => id);
+  while (withoutMarks(lines[first - 1])?.trim() === '') first -= 1;
+  return lines.slice(first, line - 1).join('');
 }
 
 function updateAnchors(step: Step, headings: readonly Heading[]): Step {
@@ -56,7 +72,9 @@ export function withOutline(
     headings,
     blocks,
     parameters,
+    lines,
   }: {
+    readonly lines: readonly string[];
     readonly headings: readonly Heading[];
     readonly blocks: readonly PageBlock[];
     readonly parameters: readonly Parameter[];
@@ -85,6 +103,7 @@ export function withOutline(
         (action === 'remedy' || action === 'stop') && link?.page === '' ? link.anchor : [],
       ),
   );
+  for (const heading of headings) if (isAside(heading, lines)) linked.add(heading.anchor);
   if (loops.length === 0 && linked.size === 0) return sections;
   const place = (step: Step): Step => {
     const remedy = headings.findLast((each) => linked.has(each.anchor) && isBelow(each, step));
@@ -96,6 +115,12 @@ export function withOutline(
     return { ...step, ...(remedy && { remedy: remedy.anchor }), ...(each.length > 0 && { each }) };
   };
   return sections.map((section) => ({ ...section, steps: section.steps.map(place) }));
+}
+
+/** A section with the comment `<!-- aside -->` is off the main path, although no row leads to it. */
+function isAside({ line }: Heading, lines: readonly string[]): boolean {
+  const first = lines.slice(line, line + 3).find((text) => text.trim() !== '');
+  return /^<!--\s*aside\s*-->\s*$/.test(first ?? '');
 }
 
 function readSectionLoops(

@@ -57,6 +57,8 @@ const parameterSchema = z.strictObject(
       .optional(),
     /** Other names under which a value is accepted, such as earlier ones. Default: none. */
     aliases: aliasList.optional(),
+    /** The page still accepts a value, but no longer uses it or asks for it. Default false. */
+    obsolete: z.boolean({ error: 'expected `true` or `false`' }).optional(),
   },
   {
     error: ({ code }) =>
@@ -120,7 +122,7 @@ function* valueProblems(
 }
 
 function toParameter([name, declared]: readonly [string, DeclaredParameter]): Parameter {
-  const { type, description, example, pattern, choices, label, aliases } = declared;
+  const { type, description, example, pattern, choices, label, aliases, obsolete } = declared;
   return {
     name,
     type,
@@ -131,6 +133,7 @@ function toParameter([name, declared]: readonly [string, DeclaredParameter]): Pa
     ...(declared.default !== undefined && { default: declared.default }),
     ...(label !== undefined && { label }),
     ...(aliases && { aliases }),
+    ...(obsolete && { obsolete }),
   };
 }
 

@@ -15,6 +15,7 @@ import { reportOverlooked } from './overlooked-blocks.ts';
 import { type FrontMatter, locateValue, readFrontMatter } from './read-front-matter.ts';
 import { readSections } from './sections.ts';
 import { readSource, type SourceText, spanInLine } from './source-text.ts';
+import { withNotes } from './step-notes.ts';
 
 export interface PageSource {
   /** As given by the caller; used in diagnostics and reports. */
@@ -64,8 +65,14 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   };
   const read = readSections(blocks, options, report);
   const headings = readHeadings(blocks, source.lines);
-  const outline = { headings, blocks, parameters: frontMatter.runbook?.parameters ?? [] };
-  const sections = frontMatter.runbook?.tries === 1 ? allowOneTry(read.sections) : read.sections;
+  const outline = {
+    headings,
+    blocks,
+    lines: source.lines,
+    parameters: frontMatter.runbook?.parameters ?? [],
+  };
+  const noted = withNotes(read.sections, source.lines, frontMatter.runbook?.refusals);
+  const sections = frontMatter.runbook?.tries === 1 ? allowOneTry(noted) : noted;
   return {
     runbook: {
       file: path,

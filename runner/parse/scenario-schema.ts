@@ -70,6 +70,8 @@ const shape = {
   firstScreen: firstScreen.exactOptional(),
   planted: plantedSchema.exactOptional(),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
+  /** The anchor of an aside, which runs in place of the page's main path. */
+  section: z.string({ error: 'expected an anchor, such as `how-it-works`' }).exactOptional(),
   asked: z
     .union(
       [

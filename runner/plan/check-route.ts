@@ -10,6 +10,7 @@ import { namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 import { type Library, type PlacedRow, rowsOf, targetOf } from './library.ts';
 import { type Lead, leadOf } from './route.ts';
+import { listSharedRows } from './shared-rows.ts';
 
 type Text = { readonly message: string; readonly hint?: string };
 
@@ -35,6 +36,12 @@ export function checkRoute(page: Runbook, library: Library): readonly Diagnostic
 
 function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Text | undefined {
   const { link, action } = row;
+  if (row.when.kind === 'shared' && !sharesRows(page, row, library))
+    return {
+      message:
+        'Unexpected action for `another known cause`, expected a link to a page with a table',
+      hint: 'write `Continue with` and a link to the page whose first table maps findings to fixes',
+    };
   if (action === 'return') return findUnfollowedLink(page, { step, row }, library);
   if (link === undefined || (action === 'stop' && isExternal(link))) return undefined;
   const target = targetOf(page, row, library);
@@ -65,6 +72,11 @@ function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Tex
     message: `Unexpected \`Continue\` into the remedy \`#${to.remedy}\`, expected a section of the main path`,
     hint: 'remove the word to follow the remedy and diagnose again',
   };
+}
+
+function sharesRows(page: Runbook, row: DecisionRow, library: Library): boolean {
+  const source = targetOf(page, row, library);
+  return source !== undefined && source.file !== page.file && listSharedRows(source).length > 0;
 }
 
 /** The link of a `Return` says where the reader came from. One to changes further on would be followed by readers only. */

@@ -60,6 +60,7 @@ export function checkHandOver(
           `Unexpected \`$${name}\`, expected a variable that the Cause sets or the fixture captures`,
         ),
       ),
+    ...checkSection(page, frontMatter.section).map((message) => refuse('section', message)),
     ...checkAsked(scenario, set).map((message) => refuse('asked', message)),
     ...declared
       .filter((each) => (each.default ?? findValue(each, frontMatter.parameters)) === undefined)
@@ -72,6 +73,12 @@ export function checkHandOver(
         );
       }),
   ];
+}
+
+/** With a wrong anchor, no step of the page would run, and the scenario could still pass. */
+function checkSection(page: Runbook, anchor: string | undefined): readonly string[] {
+  if (anchor === undefined || allSteps(page).some(({ remedy }) => remedy === anchor)) return [];
+  return [`Unexpected section \`${anchor}\`, expected the anchor of an aside of \`${page.file}\``];
 }
 
 /** `set`: the variables of the scenario's shell. */

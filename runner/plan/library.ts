@@ -28,7 +28,7 @@ export function rowsOf(page: Runbook): readonly PlacedRow[] {
 /** The links to other files, each once. */
 export function outgoingLinks(page: Runbook): readonly string[] {
   const links = rowsOf(page).flatMap(({ row: { link } }) =>
-    link === undefined || link.page === '' || isExternal(link) ? [] : [link.page],
+    link === undefined || link.page === '' || link.file || isExternal(link) ? [] : [link.page],
   );
   return [...new Set(links)];
 }
@@ -40,5 +40,5 @@ export function targetOf(
   library: Library | undefined,
 ): Runbook | undefined {
   if (link === undefined || link.page === '') return link && page;
-  return library?.pages.get(library.links.get(linkKey(page.file, link.page)) ?? '');
+  return library?.pages.get(link.file ?? library.links.get(linkKey(page.file, link.page)) ?? '');
 }

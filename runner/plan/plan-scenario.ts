@@ -21,7 +21,11 @@ export function planScenario(
     isLive: _,
     leftOut: __,
     ...own
-  } = planRun(page, fixture, { ...options, drill: false, endsWithRollback: facts.rollback });
+  } = planRun(focusOn(page, facts.section), fixture, {
+    ...options,
+    drill: false,
+    endsWithRollback: facts.rollback,
+  });
   const ofKind = (kind: PlannedPhase['kind']) => own.phases.filter((phase) => phase.kind === kind);
   const { file, title, sha256 } = scenario;
   const part = (kind: PlannedPhase['kind'], section: Parameters<typeof scenarioSteps>[1]) => ({
@@ -78,4 +82,18 @@ function planReboot(
       steps: scenarioSteps(fixture, 'Reboot'),
     },
   ];
+}
+
+/** Returns the page with one of its asides as the main path. */
+function focusOn(page: Runbook, anchor: string | undefined): Runbook {
+  if (anchor === undefined) return page;
+  const sections = page.sections.map((section) => {
+    if (section.role !== 'body') return section;
+    const steps = section.steps.flatMap(({ remedy, ...step }) => {
+      if (remedy === anchor) return step;
+      return remedy === undefined ? [] : { ...step, remedy };
+    });
+    return { ...section, steps };
+  });
+  return { ...page, sections };
 }

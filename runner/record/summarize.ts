@@ -37,7 +37,9 @@ export function summarizeRuns(
     const digest = digests.get(sha256) ?? readDigest(resolve(cwd, file), sha256);
     digests.set(sha256, digest);
     const mayShow = (step: StepReport): boolean =>
-      (run.outcome === 'pass' || run.outcome === 'skip') && !listTexts(step).some(isPrivate);
+      (run.outcome === 'pass' || run.outcome === 'skip') &&
+      step.refusal === undefined &&
+      !listTexts(step).some(isPrivate);
     const steps = run.steps
       .filter((step) => step.file === file && !(run.scenario && step.outcome === 'skip'))
       .map((step) => summarizeStep(step, mayShow(step)));

@@ -71,8 +71,21 @@ const step = z.object({
     .describe('Present in a loop: the elements, by variable.')
     .exactOptional(),
   row: z
-    .object({ index: counter, line: place, when: z.string(), action: z.string() })
+    .object({
+      index: counter,
+      line: place,
+      when: z.string(),
+      action: z.string(),
+      origin: z
+        .object({ file: z.string(), line: place })
+        .describe('The row of a shared table that it comes from, or repeats.')
+        .exactOptional(),
+    })
     .describe('The row of its decision that matched. With it come code, stdout and stderr.')
+    .exactOptional(),
+  refusal: z
+    .string()
+    .describe('The message with which its command declined to act, so that a person took over.')
     .exactOptional(),
   captured: z
     .record(z.string(), z.string())

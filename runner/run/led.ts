@@ -64,6 +64,7 @@ export async function runControlled(
       row: chosen && (chosen.row ?? ran?.row),
       captured: { ...ran?.captured, ...chosen?.captured },
       noAnswer: ran?.noAnswer,
+      refusal: ran?.refusal,
       undoValues: after,
       lostNames: failedTry ? listLostNames(visited.step, failedTry) : [],
     };

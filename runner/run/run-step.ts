@@ -108,6 +108,7 @@ export async function runInShell(
     captured,
     row: verdict.row,
     noAnswer: verdict.noAnswer,
+    refusal: report.refusal,
     isShellLost: session.isLost,
     goesOn,
     hasHeld: tried.verdict.outcome === 'pass',

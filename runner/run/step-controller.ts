@@ -21,6 +21,8 @@ export interface RanStep {
   readonly row?: number | undefined;
   /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
   readonly noAnswer?: string | undefined;
+  /** The message with which the command has declined to act. */
+  readonly refusal?: string | undefined;
   /** The next step gets a new shell, with the state that this one had before the step. */
   readonly isShellLost: boolean;
   /** What the step changed in its shell, besides its captures. A variable without a value was unset. */

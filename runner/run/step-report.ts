@@ -27,7 +27,7 @@ export function reportExecution(
 ): StepReport {
   const { verdict, observation, attempts, durationMs } = execution;
   const outcome = outcomeIn(phase, verdict.outcome);
-  const { mismatches, assertions, reason, warnings } = verdict;
+  const { mismatches, assertions, reason, warnings, refusal } = verdict;
   const base = {
     ...describeStep(phase, step),
     outcome,
@@ -36,11 +36,13 @@ export function reportExecution(
     mismatches,
     attempts,
     ...(warnings && { warnings }),
+    ...(refusal !== undefined && { refusal }),
     ...reportRow(step, verdict.row),
   };
   // The output of a decision is the diagnosis.
   const isBrief = outcome === 'pass' && !keepsOutput && step.decision === undefined;
-  if (isBrief && warnings === undefined) return maskStepReport(base, masker);
+  if (isBrief && warnings === undefined && refusal === undefined)
+    return maskStepReport(base, masker);
   const isWithheld = mayHoldUnknownSecret(step, verdict);
   const show = (bytes: Uint8Array): string =>
     isWithheld && bytes.length > 0 ? withheldOutput : showOutput(bytes, masker);
@@ -79,7 +81,9 @@ export function reportExample(
 export function reportRow({ decision }: Step, index: number | undefined): Pick<StepReport, 'row'> {
   const row = index === undefined ? undefined : decision?.rows[index];
   if (row === undefined || index === undefined) return {};
-  return { row: { index, line: row.span.line, when: describeWhen(row), action: row.title } };
+  const { via, origin, span, title } = row;
+  const [when, line] = [describeWhen(row), span.line];
+  return { row: { index: via ?? index, line, when, action: title, ...(origin && { origin }) } };
 }
 
 /** Masks before truncating, which could otherwise cut through a secret. */

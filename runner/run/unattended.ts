@@ -59,7 +59,8 @@ export async function runUnattended(
       run.finish(run.notRun(visited.phase, step, 'skip', reason), visited);
       return { kind: 'result', outcome: 'skip', request: 'stop' };
     }
-    const { row, captured, noAnswer, ...end } = await take(run, visited, { session, read, limit });
+    const taken = await take(run, visited, { session, read, limit });
+    const { row, captured, noAnswer, refusal, ...end } = taken;
     rule.note(step, end);
     if (!end.hasHeld && phase.kind !== 'mitigation') run.doubted ??= step;
     isStopped ||= !end.goesOn;
@@ -72,6 +73,7 @@ export async function runUnattended(
       row,
       captured,
       noAnswer,
+      refusal,
       undoValues: await read(visited.undoNames),
     };
   };
@@ -94,7 +96,7 @@ async function take(
   run: RunState,
   visit: Visit,
   shell: PhaseShell,
-): Promise<StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer'>> {
+): Promise<StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer' | 'refusal'>> {
   const { phase, step } = visit;
   const { session, read, limit } = shell;
   if (step.skipReason !== undefined) {

@@ -30,12 +30,15 @@ export function toProve(
   }
   return [...steps].flatMap(([{ id, span, decision }, { file, masker }]) => [
     { file, step: id, line: span.line },
-    ...(decision?.rows ?? []).map((row) => ({
-      file,
-      step: id,
-      line: row.span.line,
-      row: masker.mask(describeWhen(row)),
-    })),
+    // A row of a shared table is listed there, however many pages use or repeat it.
+    ...(decision?.rows ?? [])
+      .filter(({ origin }) => origin === undefined)
+      .map((row) => ({
+        file,
+        step: id,
+        line: row.span.line,
+        row: masker.mask(describeWhen(row)),
+      })),
   ]);
 }
 
@@ -47,8 +50,12 @@ export function unproved(
   const reached = new Set(
     runbooks
       .filter(({ outcome }) => outcome === 'pass' || outcome === 'skip')
-      .flatMap(({ steps }) => steps.filter(({ outcome }) => outcome === 'pass'))
-      .flatMap(({ file, line, row }) => [line, row?.line ?? line].map((at) => `${file}:${at}`)),
+      .flatMap(({ steps }) => steps)
+      .filter(({ outcome, refusal }) => outcome === 'pass' && refusal === undefined)
+      .flatMap(({ file, line, row }) =>
+        [{ file, line }, { file, line: row?.line ?? line }, row?.origin ?? []].flat(),
+      )
+      .map(({ file, line }) => `${file}:${line}`),
   );
   const open = new Map(candidates.map((each) => [`${each.file}:${each.line}`, each]));
   return [...open]

@@ -22,6 +22,7 @@ const forReaders = new Set([
   'reason',
   'recognised',
   'outerNames',
+  'warning',
 ]);
 
 /** One text for each step, in page order. */

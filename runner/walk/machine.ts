@@ -39,6 +39,8 @@ export interface StepResult {
   readonly captured?: Values | undefined;
   /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
   readonly noAnswer?: string | undefined;
+  /** The message with which the command has declined to act. */
+  readonly refusal?: string | undefined;
   /** The values of `Position.undoNames` after the step. */
   readonly undoValues?: Bindings | undefined;
   /** Those of them that a failed step has left in doubt. */
@@ -105,6 +107,7 @@ function takeResult(draft: Draft, result: StepResult): void {
   else if (state.isStopped) draft.goToNext();
   else if (result.request === 'undo') beginUndo(draft, 'request', listLatestChanges(state));
   else if (result.request === 'retry') beginUndo(draft, 'retry', listLastTry(state));
+  else if (result.refusal !== undefined) stopAndPass(draft, 'escalation', result.refusal);
   else decide(draft, result);
   state.suspended = undefined;
 }

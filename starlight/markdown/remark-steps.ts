@@ -2,10 +2,10 @@
 // fences by line number.
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Code, Nodes, Parent, Root } from 'mdast';
+import type { Code, Html, Nodes, Parent, Root } from 'mdast';
 import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
-import { parseRunbook, type Runbook, type Step } from '../../runner/index.ts';
+import { parseRunbook, type Runbook, readFormerSteps, type Step } from '../../runner/index.ts';
 import { publishedSteps } from '../data/published-steps.ts';
 import { stepLabels } from '../labels/steps.ts';
 import { useLabels } from '../labels/translate.ts';
@@ -32,6 +32,7 @@ export function remarkSteps({ escalation }: { readonly escalation?: string | und
     const t = useLabels(stepLabels, wording);
     markRemedyEnds(tree, page.runbook, findLine, t);
     wrapLoops(tree, page.runbook, findLine, t);
+    visit(tree, 'html', keepStepAnchors);
     visit(tree, 'table', (table) => {
       const step = deciding.get(findLine(table));
       if (step?.decision) markDecision(table, step, { page: page.runbook, t, wording, escalation });
@@ -62,14 +63,25 @@ export function remarkSteps({ escalation }: { readonly escalation?: string | und
         ),
       );
       const expectations = expectationsBelow(parent, index, first, page.linesBefore);
-      const group = toGroup({ steps, node, expectations, captures, page: page.runbook }, t);
-      parent.children.splice(index, 1 + expectations.length, group);
-      return [SKIP, index + 1];
+      const warning = first.warning === undefined ? undefined : parent.children[index - 1];
+      const start = warning === undefined ? index : index - 1;
+      const group = toGroup(
+        { steps, node, expectations, captures, warning, page: page.runbook },
+        t,
+      );
+      parent.children.splice(start, index - start + 1 + expectations.length, group);
+      return [SKIP, start + 1];
     });
     const lost = [...left].map(([line, { id }]) => `\`${id}\` of line ${line}`);
     if (lost.length > 0)
       throw new Error(`Unexpected fences, expected those of ${lost.join(' and ')}`);
   };
+}
+
+/** A link to a removed step leads to the section that replaces it. */
+function keepStepAnchors(node: Html): void {
+  const anchors = readFormerSteps(node.value).map((name) => `<a id="step-${name}"></a>`);
+  if (anchors.length > 0) node.value = `<div>${anchors.join('')}</div>`;
 }
 
 interface Page {

@@ -20,12 +20,14 @@ export interface StepBlock {
   readonly expectations: readonly { readonly node: Code; readonly of: BlockExpectation }[];
   /** Values in the expected output that readers need later. */
   readonly captures: readonly string[];
+  /** The callout directly above the step. */
+  readonly warning?: RootContent | undefined;
   readonly page: Runbook;
 }
 
 /** The anchor of a step is `step-<id>`. For a transcript, the header contains the anchors of the other steps. */
 export function toGroup(
-  { steps, node, expectations, captures, page }: StepBlock,
+  { steps, node, expectations, captures, warning, page }: StepBlock,
   t: StepText,
 ): RootContent {
   const [first] = steps;
@@ -53,6 +55,7 @@ export function toGroup(
   };
   return container('runbookStep', properties, [
     html(stepHeader(steps, t)),
+    ...(warning === undefined ? [] : [warning]),
     { ...node, meta: toFenceMeta(command) },
     ...(isTranscript ? [] : [html(outputSlot(stepId))]),
     ...(captures.length === 0 ? [] : [html(keepNote(captures, t))]),

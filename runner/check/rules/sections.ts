@@ -1,6 +1,6 @@
 import type { Section } from '../../model/runbook.ts';
 import { type CheckedPage, type Finding, lineSpan } from '../rule.ts';
-import type { TemplateSection } from '../template.ts';
+import { listTitles, type TemplateSection } from '../template.ts';
 
 /** All runbooks have the template's sections in the same order, so that readers find them quickly in an incident. */
 export function* sections({ runbook, lines, template }: CheckedPage): Iterable<Finding> {
@@ -36,11 +36,9 @@ export function* sections({ runbook, lines, template }: CheckedPage): Iterable<F
   }
 }
 
-function findSection(
-  all: readonly Section[],
-  { title, contains }: TemplateSection,
-): Section | undefined {
-  const named = all.find((section) => section.title.toLowerCase() === title.toLowerCase());
-  if (contains !== 'steps' || (named?.steps.length ?? 0) > 0) return named;
+function findSection(all: readonly Section[], wanted: TemplateSection): Section | undefined {
+  const titles = listTitles(wanted);
+  const named = all.find((section) => titles.includes(section.title.toLowerCase()));
+  if (wanted.contains !== 'steps' || (named?.steps.length ?? 0) > 0) return named;
   return all.find((section) => section.role === 'body' && section.steps.length > 0);
 }

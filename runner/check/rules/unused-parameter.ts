@@ -15,7 +15,8 @@ export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Find
     ...(decision?.rows ?? []).flatMap(({ cells }) => cells[0] ?? []),
     ...expectations.map((expectation) => ('source' in expectation ? expectation.source : '')),
   ]);
-  for (const { name } of frontMatter.parameters) {
+  for (const { name, obsolete } of frontMatter.parameters) {
+    if (obsolete) continue;
     const used = new RegExp(`\\b${name}\\b`);
     if (texts.some((text) => used.test(text))) continue;
     const line = lines.findIndex((text) => new RegExp(`^\\s+["']?${name}["']?:`).test(text)) + 1;

@@ -14,10 +14,12 @@ export function decisionLines(
   const between = (rows[0]?.cells ?? []).slice(2).map(() => '');
   const table = {
     head: ['', 'If it reports', ...between, 'Then'],
-    rows: rows.map(({ cells }, index) => [
-      index === matched ? `**${index + 1}→**` : `${index + 1}`,
-      ...cells,
-    ]),
+    rows: rows
+      .filter(({ via }) => via === undefined)
+      .map(({ cells }, index) => [
+        index === (rows[matched ?? -1]?.via ?? matched) ? `**${index + 1}→**` : `${index + 1}`,
+        ...cells,
+      ]),
   };
   const cell = (markdown: string) => inlineRuns(parseInline(markdown), colors);
   return renderTable(

@@ -60,9 +60,9 @@ function page(alerts: readonly string[], labels: readonly string[]): string {
   };
   const values = labels.map((label) => ` ${label}=$${nameOf(label)}`).join('');
   return `${frontMatter({ title: `${alerts[0]} (draft)`, description: 'This runbook has no remedy yet.', runbook: { ...runbook, parameters } })}
-## When to use
+## What this means
 
-This page is a draft. Say here what is wrong, what users notice, and whether it can wait.
+This page is a draft. Say here what is wrong, what users notice, how long it can wait, and what not to do.
 
 ## Steps
 

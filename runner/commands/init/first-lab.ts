@@ -85,21 +85,28 @@ runbook:
     HOST: { description: The host in the alert., pattern: '[\\w.-]+', example: app-1, label: host }
 ---
 
-## When to use
+## What this means
 
-The service on one host does not answer. The other hosts still serve.
+Prometheus cannot reach the service on one host. The other hosts still serve, so users notice nothing, and this can wait until the morning.
+
+> [!WARNING]
+> Do not restart the service on the other hosts. They are all that is left.
 
 ## Steps
 
+This asks systemd whether the service runs, and changes nothing.
+
 ${fence('bash name=diagnose risk=read-only', isActive)}
 
-| If it reports | Then |
-| --- | --- |
-| \`active\` | [Verification](#verification) |
-| \`inactive\` or \`failed\` | [Start the service](#start-the-service) |
-| anything else | [Escalate](#escalate) |
+| If it reports | It means | Then |
+| --- | --- | --- |
+| \`active\` | The service runs again | [Verification](#verification) |
+| \`inactive\` or \`failed\` | It was stopped, or it has crashed | [Start the service](#start-the-service) |
+| anything else | The host is in another state | [Escalate](#escalate) |
 
 ### Start the service
+
+The service keeps no data, so starting it is safe.
 
 ${fence('bash name=start risk=mutating undo="unneeded: the service is meant to run"', `ssh "$HOST" sudo systemctl start ${unit}`)}
 

@@ -24,7 +24,7 @@ runbook:
 
 ## When to use
 
-The log folder of a service contains too many rotated logs.
+The log folder of a service contains too many rotated logs. You will move them into an archive folder, which takes a minute. The service keeps running, and nothing is deleted.
 
 ## Prerequisites
 

@@ -15,6 +15,7 @@ export function describeStep(step: Step, gate: StepGate) {
     risk: step.risk,
     class: classOf(step),
     when_named: gate.decisionFor(step),
+    ...(step.warning && { warning: step.warning }),
     commands: step.code,
     ...(step.isByHand && { by_hand: true }),
     ...(step.undo && { undo: step.undo.code }),

@@ -10,7 +10,8 @@ import { replaceSeparators } from './written-numbers.ts';
 
 /** The part of a decision that says which row fits. */
 export interface Conditions extends Pick<Decision, 'span'> {
-  readonly rows: readonly (Pick<DecisionRow, 'when'> & Partial<Pick<DecisionRow, 'action'>>)[];
+  readonly rows: readonly (Pick<DecisionRow, 'when'> &
+    Partial<Pick<DecisionRow, 'action' | 'via'>>)[];
 }
 
 /** Looks at both streams, as the reader of a terminal does. `row` is the index of the one that matches. */
@@ -26,7 +27,11 @@ export function matchDecision(
     const message = `The page has no answer to this: ${why}`;
     return { mismatches: [{ expectation: 'decision', span, message, diff: [] }] };
   };
-  for (const [index, row] of rows.entries()) {
+  // The rows of a shared table are tried at the place of the row that stands for them.
+  const ordered = rows
+    .map((row, index) => ({ row, index, place: row.via ?? index }))
+    .sort((a, b) => a.place - b.place);
+  for (const { row, index } of ordered) {
     const result = matchRow(row, lines, variables);
     if (result === undefined) continue;
     const passed =
@@ -75,7 +80,7 @@ function matchRow(
   lines: readonly string[],
   variables: Variables,
 ): MatchResult | undefined {
-  if (when.kind === 'no-answer' || when.kind === 'same') return undefined;
+  if (when.kind === 'no-answer' || when.kind === 'same' || when.kind === 'shared') return undefined;
   if (when.kind !== 'lines')
     return when.kind === 'anything' || lines.length === 0 ? { captured: [] } : undefined;
   for (const line of lines) {

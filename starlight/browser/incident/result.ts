@@ -25,8 +25,9 @@ export function showResult(view: StepView): void {
     ...(leadsOn ? describeLast(last, visit) : []),
   ];
   group.ariaCurrent = view.isNext ? 'step' : null;
+  const current = visit?.step.decision?.rows[visit.row ?? -1]?.via ?? visit?.row;
   for (const [index, row] of view.rows.entries())
-    row.ariaCurrent = index === visit?.row ? 'true' : null;
+    row.ariaCurrent = index === current ? 'true' : null;
   result.dataset['verdict'] = isHalted ? 'could not judge' : findVerdict(visit);
   setChildren(
     result,

@@ -75,3 +75,13 @@ test('a record that is too large, cut off or of another kind is refused with the
   await expect(decodeIncident(fragment.slice(0, 50))).rejects.toThrow('incomplete');
   expect(() => parseIncident('{"schema":1}')).toThrow('not an incident in format 1');
 });
+
+test('the log of an incident keeps the entries of steps that the page no longer has', async () => {
+  const earlier = createReader([removal], { labels });
+  await earlier.paste('echo', 'big /tmp/x');
+  const { entries } = earlier.replay().incident;
+  const replay = createReader([look('ls /srv')], { labels, entries }).replay();
+  expect(writeLog(replay, '')).toMatch(/\(`echo`\): done, output pasted[\s\S]*big \/tmp\/x/);
+  // This is how the site knows that the page has changed.
+  expect(entries.filter((entry) => !replay.byEntry.has(entry))).not.toEqual([]);
+});
