@@ -38,6 +38,7 @@ const parts = ['swim', 'placement', 'replication', 'wal', 'store', 'gossip', 'ba
 /** The folders of `ops/`, from the top. Each may import those that follow it. */
 const opsLayers = [
   'commands',
+  'procedures',
   'connect',
   'testbed',
   'validation',
@@ -110,7 +111,7 @@ export default {
     {
       name: 'ops-commands-stand-alone',
       comment:
-        'A command does not import another. Move the shared code to ops/checks/, ops/client/ or ops/cli/.',
+        'A command does not import another. Move the shared code to ops/procedures/, ops/checks/, ops/client/ or ops/cli/.',
       severity: 'error',
       from: { path: '^ops/commands/([^/]+)/' },
       to: { path: '^ops/commands/[^/]+/', pathNot: '^ops/commands/$1/' },

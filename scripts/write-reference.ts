@@ -12,6 +12,7 @@ import { labelsPage } from './generate/labels-page.ts';
 import { metricsPage } from './generate/metrics-page.ts';
 import { needsFile } from './generate/needs/file.ts';
 import { nodeConfigPage } from './generate/node-config-page.ts';
+import { opsCliPage } from './generate/ops-cli-page.ts';
 import { prometheusRule } from './generate/prometheus-rule.ts';
 import { schemaFiles } from './generate/schemas.ts';
 import { monitoringFiles } from './monitoring/files.ts';
@@ -29,6 +30,7 @@ for (const file of [
   ...monitoringFiles(),
   nodeConfigPage(),
   openApiFile(),
+  opsCliPage(),
   prometheusRule(),
   ...schemaFiles(),
 ])

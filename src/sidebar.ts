@@ -17,16 +17,18 @@ export const operationLabels: Readonly<Record<string, string>> = {
 };
 
 /** Within a group, these come first. The other pages follow by file name. */
-const first =
-  `follow-a-runbook index-of-issues decision-trees fix-a-finding unknown-cause take-back-a-change escalation
-  unplanned-node-failure crash-loop majority-lost space-without-quorum replace-a-failed-node add-a-node remove-a-node
+const first = `follow-a-runbook decision-trees unknown-cause take-back-a-change escalation
+  unplanned-node-failure crash-loop majority-lost space-without-quorum fix-a-pod rebuild-a-node replace-a-failed-node add-a-node remove-a-node
   disk-full replication-lag detect-a-partition error-rate-high high-latency shed-an-overload
   point-in-time-recovery snapshot-and-export rolling-upgrade roll-back-before-finalize reboot-all-hosts
   operator-host install-on-a-host fresh-three-node-cluster
-  how-engram-works step-through read-the-evidence what-changed change-a-host
+  how-engram-works when-things-fail snapshots-and-restores releases a-healthy-host what-cannot-be-undone
+  step-through read-the-evidence what-changed change-a-host
   write-a-runbook runbook-format expectations parameters decisions undo scenarios fixtures audit
   set-up-ci use-it-anywhere existing-runbooks your-own-system labs real-machines drills
-  glossary runbook-cli runbook-config test-cluster`.split(/\s+/);
+  glossary engram-ops index-of-issues fix-a-finding runbook-cli runbook-config test-cluster`.split(
+  /\s+/,
+);
 
 export function sidebar(root: string) {
   const rank = (id: string): number =>
@@ -43,10 +45,14 @@ export function sidebar(root: string) {
     return taken;
   };
   const incident = take(
-    /\/(?:follow-a-runbook|index-of-issues|decision-trees|fix-a-finding|unknown-cause|take-back-a-change|escalation)$/,
+    /\/(?:follow-a-runbook|decision-trees|unknown-cause|take-back-a-change|escalation)$/,
+  );
+  const lookups = take(/\/(?:glossary|engram-ops|index-of-issues|fix-a-finding)$/);
+  const concepts = take(
+    /\/(?:how-engram-works|when-things-fail|snapshots-and-restores|releases|a-healthy-host|what-cannot-be-undone)$/,
   );
   const operators = take(
-    /\/(?:how-engram-works|step-through|read-the-evidence|what-changed|change-a-host|assistants|diagnose-alerts|training|secure-a-cluster|load-tests)$/,
+    /\/(?:step-through|read-the-evidence|what-changed|change-a-host|assistants|diagnose-alerts|training|secure-a-cluster|load-tests)$/,
   );
   const setup = take(
     /^guides\/(?:set-up-ci|use-it-anywhere|existing-runbooks|your-own-system|labs|real-machines|drills|reports|starlight-plugin|publish-the-site)$/,
@@ -61,6 +67,7 @@ export function sidebar(root: string) {
         ...operationGroups(take(/^operations\//)),
       ],
     },
+    folded('How Engram works', concepts),
     folded('For operators', operators),
     folded('For writers', take(/^(?!reference\/)/)),
     folded('CI and your own system', [
@@ -68,7 +75,11 @@ export function sidebar(root: string) {
       { label: 'Status of the runbooks', link: '/status/' },
     ]),
     folded('For Engram developers', developers),
-    folded('Reference', [...take(/^(?!reference\/http-api)/), folded('HTTP API', left)]),
+    folded('Reference', [
+      ...lookups,
+      ...take(/^(?!reference\/http-api)/),
+      folded('HTTP API', left),
+    ]),
   ];
 }
 

@@ -1,5 +1,6 @@
 /** Backups in a folder: a second disk, or a mounted share. */
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { constants, existsSync } from 'node:fs';
+import { access, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { StartError, sentenceOf } from '../errors.ts';
@@ -44,7 +45,7 @@ export function openFolderPlace(root: string): BackupPlace {
     async write(path, content) {
       const target = join(root, path);
       const beside = `${target}${unfinished}`;
-      await explained(mkdir(dirname(target), { recursive: true, mode: 0o700 }));
+      await explained(makeFolder(dirname(target)));
       const file = await explained(open(beside, 'w', 0o600));
       try {
         try {
@@ -95,4 +96,12 @@ async function syncUpTo(root: string, folder: string): Promise<void> {
 function ifMissing(thrown: unknown): never[] {
   if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return [];
   throw thrown;
+}
+
+/** A recursive `mkdir` reports a read-only file system as a missing folder, so the nearest parent is asked first. */
+async function makeFolder(path: string): Promise<void> {
+  let parent = path;
+  while (!existsSync(parent)) parent = dirname(parent);
+  await access(parent, constants.W_OK);
+  await mkdir(path, { recursive: true, mode: 0o700 });
 }

@@ -49,11 +49,30 @@ export function phasesOf(
 /** Parses a time option in Unix seconds; undefined if it was not given. */
 export function readMoment(text: string | undefined, option: string): number | undefined {
   if (text === undefined) return undefined;
-  // Milliseconds or dates would give a time far from the partition, and the check would silently cover nothing.
+  // Milliseconds would give a time far from the event, and a check would silently cover nothing.
   if (/^\d{9,10}(\.\d+)?$/.test(text)) return Number(text);
-  throw new Failure('usage', `Unexpected ${option} \`${text}\`, expected Unix seconds`, {
-    hint: 'as `date +%s` prints them',
-  });
+  const seconds = parseWrittenTime(text.trim());
+  if (seconds !== undefined) return seconds;
+  throw new Failure(
+    'usage',
+    `Unexpected ${option} \`${text}\`, expected Unix seconds, or a date and a time with its zone`,
+    {
+      hint: 'such as `2026-01-05 09:59 UTC`, `2026-01-05T10:59:00+01:00`, or what `date +%s` prints',
+    },
+  );
+}
+
+/** A time without a date or a zone is refused, because it would mean another moment tomorrow, or on another host. */
+function parseWrittenTime(text: string): number | undefined {
+  const isComplete = /\b\d{4}\b/.test(text) && /\d:\d\d/.test(text);
+  const hasZone = /\b(?:UTC|GMT)\b|\d ?Z$|:\d\d(?:\.\d+)? ?[+-]\d\d:?\d\d$/i.test(text);
+  // 05/01/2026 is in May for some readers, and in January for others.
+  const isAmbiguous = /\d[/.]\d+[/.]\d/.test(text);
+  const ms = Date.parse(text);
+  if (!isComplete || !hasZone || isAmbiguous || Number.isNaN(ms)) return undefined;
+  const [, day] = /^(\d{4}-\d\d-\d\d)/.exec(text) ?? [];
+  // The parser would turn 30 February into a day in March.
+  return day === undefined || new Date(day).toISOString().startsWith(day) ? ms / 1_000 : undefined;
 }
 
 /** All copies are equal, and every node answered. */

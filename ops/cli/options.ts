@@ -44,3 +44,7 @@ export class OpsCommand extends Command {
     return this.addHelpText('after', examples(lines));
   }
 }
+
+/** The option of every procedure that shows its plan. */
+export const plan = () =>
+  new Option('--dry-run', 'check every precondition, print the plan, and change nothing');

@@ -18,6 +18,7 @@ import { changesCommands } from './changes/command.ts';
 import { clusterCommands } from './cluster/command.ts';
 import { configCommands } from './config/command.ts';
 import { conformanceCommand } from './conformance/command.ts';
+import { deployCommand } from './deploy/command.ts';
 import { consistencyCommands, diagnosticsCommand } from './diagnostics/command.ts';
 import { doctorCommand } from './doctor/command.ts';
 import { faultCommands } from './fault/command.ts';
@@ -31,6 +32,7 @@ import { partitionCommands } from './partition/command.ts';
 import { preflightCommand } from './preflight/command.ts';
 import { balanceCommands, rebalanceCommands } from './rebalance/command.ts';
 import { replicationCommands } from './replication/command.ts';
+import { secretCommands } from './secret/command.ts';
 import { spacesCommands } from './spaces/command.ts';
 import { sshCommand } from './ssh/command.ts';
 import { swimCommands } from './swim/command.ts';
@@ -41,6 +43,7 @@ import { validateCommands } from './validate/command.ts';
 /** By the first argument, in the order of the help. */
 const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   cluster: clusterCommands,
+  deploy: deployCommand,
   node: nodeCommands,
   maintenance: maintenanceCommands,
   changes: changesCommands,
@@ -54,6 +57,7 @@ const groups: Readonly<Record<string, (exit: SetExitCode) => OpsCommand>> = {
   backup: backupCommands,
   key: keyCommands,
   certificate: certificateCommands,
+  secret: secretCommands,
   preflight: preflightCommand,
   health: healthCommand,
   doctor: doctorCommand,

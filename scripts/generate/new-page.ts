@@ -33,6 +33,7 @@ runbook:
   duration: 5m
   prerequisites:
     - An operator host with \`jq\` and \`engram-ops\`
+  refusals: ['refused:']
   rollback: Drain the node again.${alert ? `\n  alerts: [${alert}]` : ''}
   parameters:
     NODE:
@@ -42,25 +43,30 @@ runbook:
       label: node
 ---
 
-## When to use
+## ${alert ? 'What this means' : 'When to use'}
 
-A node is drained. Clients notice nothing, because the other nodes do its work. This can wait until the morning.
+This node is *drained*: it keeps its copies, but leads no space. Clients notice nothing, because the other nodes do its work. Respond within 30 minutes.
 
-## Steps
+:::caution
+Do not end the drain while a colleague is still working on the host.
+:::
 
-### Find the cause
+## Find the cause
+
+This asks the cluster about the node, and changes nothing.
 
 ${fence}bash name=diagnose risk=read-only
 engram-ops api GET "/cluster/nodes/$NODE" | jq -r '"draining: \\(.draining)"'
 ${fence}
 
-| If it reports | Then |
-| --- | --- |
-| \`draining: true\` | [End the drain](#end-the-drain) |
-| \`draining: false\` | [Verification](#verification) |
-| still the same | Stop: the node stays drained |
+| If it reports | It means | Then |
+| --- | --- | --- |
+| \`draining: true\` | Somebody has drained the node | [End the drain](#end-the-drain) |
+| \`draining: false\` | The node is in service | [Verification](#verification) |
 
 ### End the drain
+
+The node may lead spaces again. No data moves, and nothing restarts.
 
 ${fence}bash name=fix risk=mutating
 engram-ops node undrain "$NODE"

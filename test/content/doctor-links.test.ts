@@ -57,8 +57,10 @@ test.for<Given>([
   const { text, link } = printFinding(given);
   const verdict = await judgePasted(diagnose ?? { expectations: [] }, text, {});
   const row = diagnose?.decision?.rows[verdict.row ?? -1];
+  // A finding without a fix leads to its explanation. Without a known cause, there is only the method.
+  const hasNoCause = ['cause-unknown', 'service-crashing'].includes(given.code);
   const wanted =
-    row?.action === 'stop' || row?.when.kind === 'anything'
+    row?.action === 'stop' || (row?.when.kind === 'anything' && !hasNoCause)
       ? ['/reference/doctor/', given.code]
       : [row?.link?.page || table?.url, row?.link?.anchor ?? ''];
   expect([resolvePage(link), link.hash.slice(1)]).toEqual(wanted);
@@ -72,6 +74,7 @@ test('the link for an unknown cause names the alerts that are firing', () => {
   expect(link.searchParams.get('ALERT')).toBe('EngramClockSkew,EngramSnapshotStale');
 });
 
-test('the link for a pod opens the Kubernetes tab', () => {
-  expect(printFinding({ code: 'pod-silent' }).link.search).toBe('?NODE=db-b&PLATFORM=kubernetes');
+test('the link for a pod opens its fix, on the page for pods', () => {
+  const { link } = printFinding({ code: 'pod-silent' });
+  expect(link.href).toMatch(/\/fix-a-pod\/\?NODE=db-b#replace-the-pod$/);
 });

@@ -11,10 +11,13 @@ import { createOps, root } from '../ops/support/ops.ts';
 import { publishedRunbooks } from '../site/support/project.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
-/** The other one runs on a monitoring host, and has the scenario `monitoring/false-alarm`. */
+/** The other two run on a monitoring host, as in the scenario `monitoring/false-alarm`. */
 const pages = publishedRunbooks()
   .map(({ runbook }) => runbook)
-  .filter(({ file, runbook }) => runbook?.alerts.length && !file.endsWith('/monitoring-fails.md'))
+  .filter(
+    ({ file, runbook }) =>
+      runbook?.alerts.length && !/\/(monitoring-fails|alerts-undelivered)\.md$/.test(file),
+  )
   .map(({ file }) => file);
 
 type Up = { operator_shell: string; record: string; drawn_order: string[] };

@@ -20,7 +20,7 @@ const pages = publishedRunbooks()
 const needParameters = [
   ...['remove-a-node', 'forget-a-node', 'replace-a-failed-node', 'declare-a-cluster-ready'],
   ...['point-in-time-recovery', 'restore-drill', 'roll-back-before-finalize', 'split-brain'],
-  ...['add-a-node', 'scale-to-n-nodes', 'replace-an-api-key'],
+  ...['add-a-node', 'scale-to-n-nodes', 'replace-an-api-key', 'rebuild-a-node', 'restore-pods'],
   ...[
     'fresh-three-node-cluster',
     'single-node-to-distributed',

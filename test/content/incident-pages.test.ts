@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingCodes } from '../../ops/commands/doctor/codes.ts';
-import { isDrill } from '../../runner/index.ts';
+import { config } from '../../runbook.config.ts';
+import { isDrill, readAlertRules } from '../../runner/index.ts';
 import { project, publishedRunbooks } from '../site/support/project.ts';
 
 const pages = publishedRunbooks()
@@ -21,23 +22,26 @@ test('no page has a drill or a fixture of its own, or names a node or a space of
   expect(wrong.map(({ runbook }) => runbook.file)).toEqual([]);
 });
 
-test('the page of an alert begins with a step that changes nothing, and its table', () => {
+test('the page of an alert begins with a step that changes nothing, and says what it prints', () => {
   const firsts = pages
     .filter(({ runbook }) => (runbook.runbook?.alerts ?? []).length > 0)
     .map(
       ({ runbook }) => [runbook.file, runbook.sections.flatMap(({ steps }) => steps)[0]] as const,
     );
   expect(firsts.length).toBeGreaterThan(15);
-  const wrong = firsts.filter(([, step]) => step?.risk !== 'read-only' || !step.decision);
+  const wrong = firsts.filter(
+    ([, step]) => step?.risk !== 'read-only' || !(step.decision || step.expectations.length > 0),
+  );
   expect(wrong.map(([file]) => file)).toEqual([]);
 });
 
-test('every finding of doctor has a row, but for effects that follow their cause', () => {
+test('every finding of doctor has a row, but for effects that follow their cause, and for no cause', () => {
   const { text = '' } =
     pages.find(({ runbook }) => runbook.file.endsWith('fix-a-finding.md')) ?? {};
   expect(findingCodes.filter((code) => !text.includes(`\`${code}`))).toEqual([
     'majority-lost',
     'space-without-quorum',
+    'cause-unknown',
   ]);
 });
 
@@ -59,31 +63,35 @@ test('the Verification of every page with an alert measures that alert', () => {
   expect(wrong.map(({ runbook }) => runbook.file)).toEqual([]);
 });
 
+// A Rollback checks its own result.
 test('no page ends in a section of another, where no Verification would follow', () => {
   expect(
     pages.flatMap(
-      ({ text }) => text.match(/\| [^|]*continue with \[[^\]]*\]\(\/[^)]*#.* \|$/gim) ?? [],
+      ({ text }) =>
+        text.match(/\| [^|]*continue with \[[^\]]*\]\(\/[^)]*#(?!rollback\)).* \|$/gim) ?? [],
     ),
   ).toEqual([]);
 });
 
 const tables = pages.flatMap(({ runbook: { file, sections } }) =>
   sections.flatMap(({ steps }) =>
-    steps.map(({ id, decision }) => ({
+    steps.map(({ id, code, decision }) => ({
+      code,
       name: `${basename(file)} ${id}`,
       rows: decision?.rows ?? [],
     })),
   ),
 );
 
-test('a table with a remedy says what to do if it does not help', () => {
+test('a table of findings says what to do if a fix does not help', () => {
   const open = tables.filter(
-    ({ rows }) =>
+    ({ code, rows }) =>
+      code.includes('engram-ops doctor') &&
       rows.some(({ action }) => action === 'remedy') &&
-      rows.every(({ when }) => when.kind !== 'same'),
+      // The shared table has such a row.
+      rows.every(({ when }) => when.kind !== 'same' && when.kind !== 'shared'),
   );
-  // Its remedy always hands over.
-  expect(open.map(({ name }) => name)).toEqual(['unknown-cause.md find-node']);
+  expect(open.map(({ name }) => name)).toEqual([]);
 });
 
 // A run executes the steps that a Stop links to.
@@ -92,16 +100,39 @@ test('a Stop links to text for the reader, or to the last steps for an unknown c
     .flatMap(({ rows }) => rows)
     .flatMap(({ action, link }) => (action === 'stop' && link ? [link.anchor] : []));
   expect([...new Set(anchors)].sort()).toEqual([
-    ...['5-work-around-the-node', '6-hand-over'],
-    ...['until-it-is-fixed', 'when-a-machine-is-lost', 'when-to-use'],
+    ...['6-hand-over', 'what-this-means', 'when-a-machine-is-lost', 'when-to-use'],
   ]);
 });
 
-test('at most three lines of a phone stand before the first command of an incident', () => {
-  const long = pages.filter(({ runbook: { file, runbook }, text }) => {
-    const intro = text.slice(text.indexOf('## When to use'), text.indexOf('```bash'));
-    const isIncident = runbook?.alerts.length || /unknown-cause|fix-a-finding/.test(file);
-    return isIncident && intro.replaceAll(/^(?:#|<!--).*|[*`\n]/gm, '').length > 140;
-  });
-  expect(long.map(({ runbook }) => runbook.file)).toEqual([]);
+const deadlines: Record<string, string> = {
+  critical: '5 minutes',
+  warning: '30 minutes',
+  info: 'next working day',
+};
+
+// The watchdog always fires. It is its silence that cannot wait.
+const rules = readAlertRules(config.alerts, project).filter(
+  ({ name }) => name !== 'EngramWatchdog',
+);
+
+test.for(rules)('the page of $name explains it before the first command', ({ name, severity }) => {
+  const { text = '' } = pages.find(({ runbook }) => runbook.runbook?.alerts.includes(name)) ?? {};
+  const opening = text.slice(text.indexOf('\n## '), text.indexOf('```bash'));
+  expect(opening).toMatch(/^\n## What this means\n/);
+  expect(opening).toMatch(/clients|writes/i);
+  expect(opening).toContain(deadlines[severity ?? '']);
+  expect(opening).toMatch(/:::caution\n(Do not|Never) /);
+});
+
+// Such as `for NODE in`, `if [`, `awk`, `sh -ec`, or a definition in jq.
+const script = /(^|[\s(;])(for \w+ in|while|if|case|awk|def)\s|\bsh -\w*c\b/;
+
+test('no step is a script, except on the page that fixes pods', () => {
+  const scripts = pages.flatMap(({ runbook: { file, sections } }) =>
+    sections
+      .flatMap(({ steps }) => steps)
+      .filter(({ code, isByHand }) => !isByHand && script.test(code))
+      .map(({ id }) => `${basename(file)} ${id}`),
+  );
+  expect(scripts.filter((name) => !name.startsWith('fix-a-pod.md'))).toEqual([]);
 });

@@ -16,8 +16,13 @@ const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => 
  */
 const equivalentCollectors: Record<string, readonly string[]> = {
   // The collectors have only gained facts since. Recordings with the second digest have no evidence, and so test only
-  // the findings.
-  '223dcdbb26174c5f': ['3673d1688f68d922', '4084edc6cef5d987', '58cd3e567f560741'],
+  // the findings. Before the last digest, an alert that only Prometheus still found was measured once, without waiting.
+  d50b4f9a87ae7809: [
+    '3673d1688f68d922',
+    '4084edc6cef5d987',
+    '58cd3e567f560741',
+    '223dcdbb26174c5f',
+  ],
 };
 
 test('every scenario with an alert says what its first screen must show', () => {
@@ -55,8 +60,13 @@ test('each recording is of its page’s first command, and has the variables tha
       .find(({ kind }) => kind === 'steps')
       ?.steps.find((step) => !step.skipReason);
     const variables = listExpectedTexts(plan.scenario?.facts.firstScreen).flatMap(listVariables);
+    const alert = plan.scenario?.facts.alert;
+    // The runner tells `doctor` which alert has fired, so naming that alert changes nothing.
+    const normalize = (command = '') =>
+      alert ? command.replace(RegExp(`--alert (${alert}|"\\$ALERT")`), '--first') : command;
     return (
-      first?.code !== recording.command || !variables.every((name) => name in recording.values)
+      normalize(first?.code) !== normalize(recording.command) ||
+      !variables.every((name) => name in recording.values)
     );
   });
   expect(listFiles(outdated), recordAgain).toEqual([]);

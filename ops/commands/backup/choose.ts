@@ -3,7 +3,7 @@ import { readMoment } from '../../checks/recovery.ts';
 import { Failure, Refusal } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import { quoteWord } from '../../cli/shell-quote.ts';
-import type { ConnectOptions } from '../../client/connection.ts';
+import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import {
   parseFields,
   readHostSettings,
@@ -76,10 +76,24 @@ function planRestore(hosts: readonly HostState[], row: ExportRow, target: number
   return plan;
 }
 
-export async function chooseBackup(options: Options): Promise<void> {
-  const target = readMoment(options.targetTime, '--target-time') ?? Number.POSITIVE_INFINITY;
-  const without = parseHosts(options.without, '--without');
-  const connection = await connect(options);
+export type Choice = {
+  readonly row: ExportRow;
+  readonly nodes: readonly string[];
+  readonly epoch: number;
+  /** Every host has been restored to this moment already. */
+  readonly isDone: boolean;
+};
+
+/** `target`: in Unix seconds. `without`: nodes that will not be restored. */
+export async function chooseSnapshot(
+  connection: Connection,
+  options: {
+    readonly source: string;
+    readonly target: number;
+    readonly without: readonly string[];
+  },
+): Promise<Choice> {
+  const { target, without } = options;
   if (connection.statefulSet)
     throw new Failure('usage', 'Pods have no ssh', { hint: 'run `engram backup list` in a pod' });
   const { environment } = connection;
@@ -106,7 +120,14 @@ export async function chooseBackup(options: Options): Promise<void> {
         hint: 'if they are gone for good, name them in --without; on hosts with new names, use `engram restore --rename`',
       },
     );
-  const { epoch, isDone } = planRestore(hosts, row, target);
+  return { row, nodes, ...planRestore(hosts, row, target) };
+}
+
+export async function chooseBackup(options: Options): Promise<void> {
+  const target = readMoment(options.targetTime, '--target-time') ?? Number.POSITIVE_INFINITY;
+  const without = parseHosts(options.without, '--without');
+  const wanted = { source: options.source, target, without };
+  const { row, nodes, epoch, isDone } = await chooseSnapshot(await connect(options), wanted);
   const { snapshot_id, timestamp, cluster_id = null } = row;
   if (options.json)
     return printJson({ snapshot_id, timestamp, cluster_id, nodes, epoch, restored: isDone });
@@ -116,4 +137,14 @@ export async function chooseBackup(options: Options): Promise<void> {
   print(
     `${isDone ? 'already restored' : 'restore'} from ${snapshot_id} with epoch ${epoch}: ${nodes.join(' ')}`,
   );
+}
+
+/** Returns the epoch of the restore to this moment, if any host has its data. */
+export async function findRestoredEpoch(
+  { environment }: Connection,
+  nodes: readonly string[],
+  target: number,
+): Promise<number | undefined> {
+  const hosts = await Promise.all(nodes.map((node) => readHostState({ node, environment })));
+  return hosts.find(({ restored }) => restored['until_ms'] === target * 1_000)?.epoch;
 }

@@ -1,5 +1,5 @@
 // `backup …`: snapshots of the whole cluster.
-import { examples, OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { during, examples, OpsCommand, plan, type SetExitCode } from '../../cli/options.ts';
 
 const commands = () => import('./snapshots.ts');
 
@@ -42,12 +42,14 @@ export function backupCommands(exit: SetExitCode): OpsCommand {
     .examples('backup list', 'backup list --json')
     .action(async (options) => exit(await (await commands()).backupList(options)));
   addBackupRun(group, exit);
+  addBackupCheck(group, exit);
   group
     .command('archive')
     .description(
       'Copy the log of every node to `wal` below the destination, and prune what no export there needs. Exit code 1 if a node failed.',
     )
     .requiredOption('--destination <url>', 'location of all exports, as for `backup run`')
+    .option('--no-prune', 'also keep the logs that no snapshot needs any more')
     .clusterOptions()
     .examples('backup archive --destination s3://backups/engram')
     .action(async (options) => exit(await (await scheduled()).backupArchive(options)));
@@ -63,13 +65,34 @@ function addBackupChoose(group: OpsCommand): void {
     )
     .requiredOption('--source <url>', 'location of all exports')
     .option(
-      '--target-time <seconds>',
-      'the time to restore to, Unix seconds; default: the newest snapshot',
+      '--target-time <time>',
+      'the time to restore to, as a date with its zone or in Unix seconds; default: the newest snapshot',
     )
     .option('--without <nodes>', 'nodes that are switched off or gone, and will not be restored')
     .clusterOptions()
     .examples('backup choose --source file:///mnt/backups --target-time 1767607200')
     .action(async (options) => (await import('./choose.ts')).chooseBackup(options));
+  group
+    .command('restore')
+    .description(
+      'Take the whole cluster back to one moment. All nodes stop meanwhile, and keep their present data in another folder. Run the command again to continue.',
+    )
+    .requiredOption(
+      '--source <url>',
+      'location of all exports; the archived logs are in `wal` below it',
+    )
+    .requiredOption(
+      '--to <time>',
+      'the last good moment, such as "2026-01-05 09:59 UTC", or Unix seconds',
+    )
+    .option('--without <nodes>', 'nodes that are switched off or gone, and will not be restored')
+    .option('--revert', 'return to the data from before the restore to this moment')
+    .option('--within <duration>', 'maximum time for each part', '6h')
+    .addOption(plan())
+    .addOption(during())
+    .clusterOptions()
+    .examples('backup restore --source file:///mnt/backups --to "2026-01-05 09:59 UTC" --dry-run')
+    .action(async (options) => (await import('./restore.ts')).restoreCluster(options));
 }
 
 function addBackupRun(group: OpsCommand, exit: SetExitCode): void {
@@ -87,7 +110,10 @@ function addBackupRun(group: OpsCommand, exit: SetExitCode): void {
     .description(
       'Check a recovery: all nodes were restored together, all copies are equal, and the cluster has exactly the writes that were acknowledged before the target time. Exit code 1 if not.',
     )
-    .requiredOption('--target-time <seconds>', 'target time of the recovery, Unix seconds')
+    .requiredOption(
+      '--target-time <time>',
+      'target time of the recovery, as a date with its zone or in Unix seconds',
+    )
     .option(
       '--history <files...>',
       'histories that `engram-ops load write` recorded, to compare with',
@@ -126,4 +152,28 @@ ${examples([
 ])}`,
     )
     .action(async (options) => exit(await (await scheduled()).backupRun(options)));
+}
+
+function addBackupCheck(group: OpsCommand, exit: SetExitCode): void {
+  group
+    .command('prune')
+    .description("Delete old snapshots from the nodes' own disks. Their exports stay.")
+    .requiredOption('--keep-last <count>', 'how many of the newest complete snapshots to keep')
+    .addOption(plan())
+    .addOption(during())
+    .clusterOptions()
+    .examples('backup prune --keep-last 2 --dry-run', 'backup prune --keep-last 2')
+    .action(async (options) => (await import('./prune.ts')).pruneSnapshots(options));
+  group
+    .command('check')
+    .description(
+      'Check that a recent backup of this cluster can be restored. Exit code 1 if there is none.',
+    )
+    .requiredOption('--source <url>', 'location of all exports')
+    .option('--max-age <duration>', 'the oldest that it may be', '26h')
+    .clusterOptions()
+    .examples('backup check --source file:///mnt/backups')
+    .action(async (options) =>
+      exit(await (await import('./check-age.ts')).checkBackupAge(options)),
+    );
 }

@@ -9,6 +9,7 @@ import { quoteWord } from '../../cli/shell-quote.ts';
 import { waitFor } from '../../client/cluster-client.ts';
 import { findClusterId } from '../../client/cluster-id.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
+import { listNodes } from '../../client/maintenance/nodes.ts';
 import { getPath, send } from '../../client/node-api.ts';
 import { runOverSsh } from '../../client/ssh.ts';
 import { answering, type Target } from '../../client/targets.ts';
@@ -65,12 +66,13 @@ export async function backupRun(options: BackupRunOptions): Promise<number> {
 
 /** Tries every node, because the logs of a majority are enough for a restore. */
 export async function backupArchive(
-  options: ConnectOptions & { readonly destination: string },
+  options: ConnectOptions & { readonly destination: string; readonly prune: boolean },
 ): Promise<number> {
   const connection = await connect(options);
   const destination = options.destination.replace(/\/$/, '');
-  const command = `engram wal-backup --to ${quoteWord(`${destination}/wal`)} --prune-for ${quoteWord(destination)}`;
-  const checks = (await connection.all()).map(async ({ id }) => {
+  const pruning = options.prune ? ` --prune-for ${quoteWord(destination)}` : '';
+  const command = `engram wal-backup --to ${quoteWord(`${destination}/wal`)}${pruning}`;
+  const checks = (await listNodes(connection)).map(async (id) => {
     const { code, out, err } = await runOn(id, command, connection);
     const said = `${out}${err}`.trim().split('\n');
     return verdictOf(id, code === 0 ? [] : said, said.join('; '));

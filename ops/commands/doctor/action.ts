@@ -69,7 +69,7 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     look,
     measure: (facts) => measureService(facts, terms),
     inspect: (facts) => inspectCluster(facts, connection),
-    measureAlert: (name) => measureAlert(name, terms),
+    measureAlert: (name, isLastSymptom) => measureAlert(name, terms, isLastSymptom),
     clock: realClock,
   };
   const { tapped, collected } = tapSource(source, request);

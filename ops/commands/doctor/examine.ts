@@ -20,7 +20,7 @@ export type Source = {
   readonly look: (order: LookOrder) => Promise<Facts>;
   readonly measure: (facts: Facts) => Promise<Measurement>;
   readonly inspect: (facts: Facts) => Promise<Surroundings>;
-  readonly measureAlert: (name: string) => Promise<AlertState>;
+  readonly measureAlert: (name: string, isLastSymptom: boolean) => Promise<AlertState>;
   readonly clock: Clock;
 };
 
@@ -62,7 +62,9 @@ export async function examineCluster(
   };
   const glance = completeGlance(facts, surroundings.glance);
   const alert =
-    request.alert === undefined ? undefined : await judgeAlert(request.alert, glance, source);
+    request.alert === undefined
+      ? undefined
+      : await judgeAlert(request.alert, glance, source, isClear(measured));
   const weighed = weighFindings(
     measured.findings,
     gatherClusterEvidence(facts, surroundings),
@@ -89,10 +91,15 @@ function addRecurring(findings: readonly Finding[], recurring: readonly Finding[
   return [...recurring, ...findings.filter((one) => !isOpen(one))];
 }
 
-async function judgeAlert(name: string, glance: Look, source: Source): Promise<AlertState> {
+async function judgeAlert(
+  name: string,
+  glance: Look,
+  source: Source,
+  isLastSymptom: boolean,
+): Promise<AlertState> {
   const symptoms = findAlertSymptoms(name, glance);
   if (symptoms.length > 0) return { name, state: 'wrong', symptoms, gaps: [] };
-  return await source.measureAlert(name);
+  return await source.measureAlert(name, isLastSymptom);
 }
 
 /** A test host without a systemd of its own has no history that could be missed. */

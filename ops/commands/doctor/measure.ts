@@ -1,4 +1,5 @@
 // Measures the service itself before `doctor` gives an all-clear. `unexplained.ts` interprets the result.
+import { setTimeout } from 'node:timers/promises';
 import { compareNodes } from '../../checks/comparison/compare.ts';
 import { mayBeLoad } from '../../checks/comparison/suspect.ts';
 import { conditions } from '../../checks/condition/alerts.ts';
@@ -43,16 +44,25 @@ export async function measureService(facts: Facts, terms: Terms): Promise<Measur
   return { ...measurement, outliers };
 }
 
+/** `isLastSymptom`: nothing else is wrong. A rule that looks back then gets the time to forget a fault that is over. */
 export async function measureAlert(
   name: string,
   { connection, prometheus }: Terms,
+  isLastSymptom: boolean,
 ): Promise<AlertState> {
-  const measured = await measureConditions(connection, {
-    names: [name],
-    prometheus,
-    proof: 'normal',
-  });
-  return { name, state: judgeState(measured), symptoms: measured.symptoms, gaps: measured.gaps };
+  const end = performance.now() + (isLastSymptom && conditions[name]?.now ? lookBackMs : 0);
+  for (;;) {
+    const measured = await measureConditions(connection, {
+      names: [name],
+      prometheus,
+      proof: 'normal',
+    });
+    const { symptoms, gaps } = measured;
+    const isFading = symptoms.length > 0 && symptoms.every(({ alert }) => alert !== undefined);
+    if (!isFading || performance.now() >= end)
+      return { name, state: judgeState(measured), symptoms, gaps };
+    await setTimeout(2_000);
+  }
 }
 
 async function watchService(

@@ -15,7 +15,8 @@ type Case = Code | `${Code} ${string}`;
  */
 const pages: Readonly<Record<string, Readonly<Record<string, readonly Case[]>>>> = {
   'cluster-management/unplanned-node-failure': {
-    'start-the-service': ['service-stopped', 'service-disabled'],
+    'start-the-service': ['service-stopped'],
+    'start-it-at-every-boot': ['service-disabled'],
     'bring-the-host-back': ['host-unreachable'],
     'restart-the-node': [
       'node-not-answering',
@@ -25,13 +26,7 @@ const pages: Readonly<Record<string, Readonly<Record<string, readonly Case[]>>>>
     ],
     'let-it-start': ['node-starting'],
     'fix-file-permissions': ['data-directory-owner', 'data-directory-mode'],
-    'mount-the-volume': ['data-volume-not-mounted', 'data-directory-read-only'],
-    'put-the-unit-back': ['service-masked', 'service-missing'],
-    'find-the-pod-a-host': ['pod-unschedulable'],
-    'recover-from-a-lost-host': ['pod-host-lost'],
-    'undo-the-template': ['pod-image-unavailable', 'pod-volume-unavailable'],
-    'scale-back-up': ['pod-absent'],
-    'replace-the-pod': ['pod-silent'],
+    'mount-the-volume': ['data-volume-not-mounted'],
   },
   'cluster-management/crash-loop': {
     'correct-the-directive': ['out-of-memory', 'service-limited', 'service-crashing directive'],
@@ -45,23 +40,24 @@ const pages: Readonly<Record<string, Readonly<Record<string, readonly Case[]>>>>
     'see-who-restarts-it': ['service-crashing signal'],
     'reset-the-count': ['service-crashing warning'],
     'free-the-port': ['port-taken'],
-    'copy-the-release': ['release-damaged', 'release-incompatible', 'program-not-executable'],
+    'return-to-the-clusters-release': [
+      'release-damaged',
+      'release-incompatible',
+      'program-not-executable',
+    ],
     'when-the-log-is-damaged': ['log-damaged', 'data-of-another-cluster'],
-    'raise-the-memory-limit': ['pod-oom-killed'],
-    'read-the-log-of-the-pod': ['pod-crashing'],
   },
   'runbooks/late-consolidation': {
     'correct-the-interval': ['config-differs consolidation.interval', 'consolidation-stale'],
   },
   'distributed-troubleshooting/fix-a-finding': {
     'find-out-whose-data-it-is': ['data-of-another-node'],
-    'give-all-nodes-the-same-keys': ['api-keys-differ'],
+    'make-the-data-writable': ['data-directory-read-only'],
+    'put-the-unit-back': ['service-masked', 'service-missing'],
     'wait-for-the-next-probe': ['probe-failing', 'scrape-failing'],
   },
   'runbooks/free-disk-space': {
-    'free-up-space': ['disk-full', 'disk-filling-up'],
-    'free-up-inodes': ['inodes-exhausted'],
-    'grow-the-claim': ['pod-volume-full'],
+    'free-up-space': ['disk-full', 'disk-filling-up', 'inodes-exhausted'],
   },
   'monitoring/high-latency': {
     'relieve-the-slow-node': ['disk-slow'],
@@ -86,14 +82,11 @@ const pages: Readonly<Record<string, Readonly<Record<string, readonly Case[]>>>>
     'call-the-network-team': ['udp-blocked', 'tcp-blocked', 'node-missing'],
     'remove-the-wrong-route': ['route-missing'],
     'reset-the-interface': ['traffic-shaped', 'mtu-differs'],
-    'allow-the-ports': ['pod-policy-blocks'],
-    'open-the-pod-network': ['pod-gossip-dropped'],
   },
   'distributed-troubleshooting/clock-skew': {
     'set-the-clock': ['clock-skew'],
   },
   'runbooks/late-copies': {
-    'create-the-missing-copies': ['copies-missing'],
     'move-the-lagging-copies': ['replication-lag'],
   },
   'distributed-troubleshooting/copies-do-not-converge': {
@@ -105,13 +98,31 @@ const pages: Readonly<Record<string, Readonly<Record<string, readonly Case[]>>>>
   'cluster-management/end-a-drain': {
     'end-the-drain': ['drain-forgotten'],
   },
-  'rolling-upgrades/rolling-upgrade': {
-    '': ['upgrade-unfinished'],
+  'rolling-upgrades/mixed-releases': {
+    'finish-the-upgrade': ['upgrade-unfinished'],
   },
   'monitoring/monitoring-fails': {
     'give-the-probes-a-key': ['probe-key-refused'],
     'create-the-probes-memory': ['probe-failing 404'],
     'correct-the-probe': ['probe-failing refused'],
+  },
+  'cluster-management/fix-a-pod': {
+    'fix-a-pod-that-stays-pending': ['pod-unschedulable'],
+    'recover-from-a-lost-host': ['pod-host-lost'],
+    'undo-the-template': ['pod-image-unavailable', 'pod-volume-unavailable'],
+    'scale-back-up': ['pod-absent'],
+    'replace-the-pod': ['pod-silent'],
+    'raise-the-memory-limit': ['pod-oom-killed'],
+    'read-the-log-of-the-pod': ['pod-crashing'],
+    'grow-the-claim': ['pod-volume-full'],
+    'allow-the-ports': ['pod-policy-blocks'],
+    'open-the-pod-network': ['pod-gossip-dropped'],
+  },
+  'monitoring/node-not-serving': {
+    'give-all-nodes-the-same-keys': ['api-keys-differ'],
+  },
+  'runbooks/too-few-copies': {
+    'create-the-missing-copies': ['copies-missing'],
   },
   [unknownCausePage]: {
     '': ['cause-unknown', 'service-crashing'],
@@ -138,14 +149,13 @@ export function hasTestedFix(found: Finding): boolean {
 
 /** Undefined for a notice, and where only a person can decide. */
 export function linkRemedy(found: Finding): string | undefined {
-  const { code, node, severity } = found;
+  const { node, severity } = found;
   const remedy = findRemedy(found);
   if (remedy === undefined || severity === 'notice') return undefined;
   const url = new URL(`${docsUrl}/operations/${remedy.page}/`);
   url.hash = remedy.anchor;
   // A whole page finds its nodes by itself.
   if (node !== null && remedy.anchor !== '') url.searchParams.set('NODE', node);
-  if (code.startsWith('pod-')) url.searchParams.set('PLATFORM', 'kubernetes');
   const { alerts = [] } = readDetails(found);
   if (alerts.length > 0) url.searchParams.set('ALERT', alerts.join());
   return url.href;

@@ -40,8 +40,8 @@ export function tapSource(source: Source, request: Request) {
       surroundings = await source.inspect(facts);
       return surroundings;
     },
-    async measureAlert(name) {
-      alert = await source.measureAlert(name);
+    async measureAlert(name, isLastSymptom) {
+      alert = await source.measureAlert(name, isLastSymptom);
       return alert;
     },
   };

@@ -103,12 +103,13 @@ export function explainAlert(
     return node === undefined || !isInMaintenance(node, facts);
   });
   if (state === 'over' || (state === 'wrong' && open.length === 0)) return [];
+  // A crash loop is over only when the nodes have stayed up for a while.
+  const headline = open.every(({ kind }) => kind === 'restarted')
+    ? 'All nodes run now, but it is too early to tell whether they stay up:'
+    : 'Something is wrong, and doctor does not know why:';
   const evidence =
     state === 'wrong'
-      ? [
-          'Something is wrong, and doctor does not know why:',
-          ...dropRepeats(open).map(({ text }) => text),
-        ]
+      ? [headline, ...dropRepeats(open).map(({ text }) => text)]
       : gaps.map((gap) => `The alert could not be measured: ${gap}`);
   return [
     finding('cause-unknown', 'warning', null, {

@@ -1,4 +1,3 @@
-import { hostname } from 'node:os';
 import { parseDuration } from '../../cli/duration.ts';
 import { describeReason, exitCodes, Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../client/maintenance/store.ts';
 import { adviseOnLogin, isHostName } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
+import { nameOperator } from '../../procedures/work.ts';
 
 type Options = ConnectOptions & DuringOption & { readonly all?: boolean };
 type Survey = { readonly connection: Connection; readonly readings: readonly MarkReading[] };
@@ -98,10 +98,9 @@ export async function beginMaintenance(
   const { connection, readings } = await surveyNodes(nodes, options);
   requireAnswer({ connection, readings }, false);
   refuseMarked(readings, why);
-  const { SUDO_USER, USER, LOGNAME } = process.env;
   const reached = readings.filter(isKnown);
   const mark: Mark = {
-    who: `${SUDO_USER || USER || LOGNAME || `uid-${process.getuid?.()}`}@${hostname()}`,
+    who: nameOperator(),
     why,
     until: end.toISOString().replace(/\.\d+Z$/, 'Z'),
     nodes: reached.map(({ node }) => node),

@@ -3,6 +3,7 @@ import { cluster, json, OpsCommand, type SetExitCode } from '../../cli/options.t
 import { addAllowPeers } from './allow-peers/command.ts';
 import { addNodeConfig, addNodeEdit } from './edit-command.ts';
 import { addNodeLife, addNodeList } from './membership-command.ts';
+import { addNodeProcedures } from './procedure-command.ts';
 import { addNodeRestart } from './restart/command.ts';
 
 const nodeVerbs = {
@@ -32,6 +33,7 @@ export function nodeCommands(exit: SetExitCode): OpsCommand {
   }
   addNodeList(group, exit);
   addNodeLife(group, exit);
+  addNodeProcedures(group);
   addNodeRestart(group);
   group
     .command('reload')

@@ -35,7 +35,7 @@ export function addNodeConfig(parent: OpsCommand): void {
     'set',
     'Set a key, if `engram config check` on the host accepts it. It takes effect at the next start.',
   )
-    .argument('[value]', 'a TOML value; anything else is taken as a string')
+    .argument('[value]', 'a TOML value; anything else is taken as a string. KEY=VALUE works too')
     .option('--add <element>', 'add this string to the list')
     .option('--remove <element>', 'remove this string from the list')
     .addOption(again())
@@ -44,9 +44,10 @@ export function addNodeConfig(parent: OpsCommand): void {
       'node config set node-2 log.level debug --dry-run',
       'node config set node-2 cluster.discovery.seed_nodes --remove node-5:7946',
     )
-    .action(async (node, key, value, options) =>
-      (await actions()).setConfig(node, key, { ...options, value }),
-    );
+    .action(async (node, given, separate, options) => {
+      const [, key = given, value = separate] = /^([^=]+)=(.*)$/s.exec(given) ?? [];
+      await (await actions()).setConfig(node, key, { ...options, value });
+    });
   change('unset', 'Remove a key, so that its default applies from the next start.')
     .addOption(again())
     .addOption(revert())

@@ -1,5 +1,5 @@
 // `node list|add|show|drain|undrain|decommission|shutdown|forget`: membership of nodes in the cluster.
-import { during, type OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { during, type OpsCommand, plan, type SetExitCode } from '../../cli/options.ts';
 
 const commands = () => import('./membership.ts');
 
@@ -42,6 +42,7 @@ export function addNodeLife(group: OpsCommand, exit: SetExitCode): void {
   )
     .option('--within <duration>', 'maximum time for each wait', '10m')
     .option('--replaces <node>', 'allow this one node to be down, and start no rebalance')
+    .addOption(plan())
     .addOption(during())
     .examples(
       'node add node-4',

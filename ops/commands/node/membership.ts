@@ -99,7 +99,7 @@ export async function nodeDecommission(
   );
 }
 
-async function awaitDecommission(
+export async function awaitDecommission(
   client: ClusterClient,
   wanted: {
     readonly id: string;

@@ -81,9 +81,16 @@ function describeLag(replicas: Lag, slow: number, limit: string): string {
     slow === 0
       ? green(`${replicas.length} replicas, each at most ${limit} behind`)
       : red(`${slow} of ${replicas.length} replicas are more than ${limit} behind`);
-  return [table(['SPACE', 'REPLICA', 'PRIMARY', 'LAG', 'WRITES', 'LAST ACK'], rows), verdict].join(
-    '\n',
-  );
+  const seconds = (row: Lag[number]): number =>
+    row.unanswered ? Number.MAX_VALUE : row.lag_seconds;
+  const worst = replicas
+    .toSorted((left, right) => seconds(right) - seconds(left))
+    .slice(0, slow === 0 ? 0 : 1);
+  return [
+    table(['SPACE', 'REPLICA', 'PRIMARY', 'LAG', 'WRITES', 'LAST ACK'], rows),
+    ...worst.map((row) => `Furthest behind: ${row.replica_node} in ${row.space_id}`),
+    verdict,
+  ].join('\n');
 }
 
 /** Exit code 0 if the repair has started or is not needed, 1 if every missing copy waits for a node. */

@@ -29,7 +29,7 @@ export function spacesCommands(exit: SetExitCode): OpsCommand {
     .command('promote')
     .description('Give a node a copy of a space in place of its slowest replica.')
     .argument('<space>', 'the space')
-    .requiredOption('--to <node>', 'the node that gets the copy')
+    .option('--to <node>', 'the node that gets the copy; default: one in service that has none')
     .option('--primary', 'also make this node the primary')
     .clusterOptions()
     .examples('spaces promote notes --to node-4', 'spaces promote notes --to node-2 --primary')

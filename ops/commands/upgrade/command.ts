@@ -1,6 +1,6 @@
 // `upgrade …` and `version …`: rolling upgrades.
 import { Option } from 'commander';
-import { during, json, OpsCommand, type SetExitCode } from '../../cli/options.ts';
+import { during, json, OpsCommand, plan, type SetExitCode } from '../../cli/options.ts';
 
 export function upgradeCommands(exit: SetExitCode): OpsCommand {
   const group = new OpsCommand('upgrade')
@@ -50,21 +50,34 @@ function addRun(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('run')
     .description(
-      'Upgrade all nodes, one after the other: drain, replace over ssh or delete the pod, wait, undrain. Stops at the first error; run the command again to continue.',
+      'Upgrade all nodes, one after the other, under a maintenance mark and after a snapshot. Stops at the first error; run the command again to continue.',
     )
     .requiredOption(
       '--to <version>',
-      'the new release; it must be in releases/VERSION on each host, or the image of the StatefulSet',
+      'the new release; it must be in releases/VERSION on each host, or the image of the StatefulSet. `newest` finishes an upgrade that has begun',
     )
     .option('--within <duration>', 'maximum time for each wait', '2m')
     .option(
       '--finalize',
       'finalize the upgrade when all nodes have the release; this cannot be undone',
     )
+    .addOption(plan())
     .addOption(during())
     .clusterOptions()
-    .examples('upgrade run --to 0.2.0', 'upgrade run --to 0.2.0 --within 10m --finalize')
+    .examples('upgrade run --to 0.2.0 --dry-run', 'upgrade run --to 0.2.0 --within 10m --finalize')
     .action(async (options) => exit(await (await import('./run.ts')).upgradeRun(options)));
+  group
+    .command('rollback')
+    .description(
+      'Put the old release back on every node, one after the other. Refused once the upgrade is finalized. Run the command again to continue.',
+    )
+    .option('--to <version>', 'refuse unless this is the release to which the cluster can go back')
+    .option('--within <duration>', 'maximum time for each wait', '5m')
+    .addOption(plan())
+    .addOption(during())
+    .clusterOptions()
+    .examples('upgrade rollback --dry-run', 'upgrade rollback --to 0.1.0')
+    .action(async (options) => (await import('./rollback.ts')).rollBackUpgrade(options));
 }
 
 export function versionCommands(exit: SetExitCode): OpsCommand {

@@ -1,47 +1,101 @@
 // `upgrade run`: a complete rolling upgrade, node by node, up to the decision to finalize it.
-import { findRelease, whyIncompatible } from '../../../cluster/contract/functions.ts';
+import { findRelease } from '../../../cluster/contract/functions.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure, Refusal } from '../../cli/failure.ts';
 import { dim, print, printJson } from '../../cli/output.ts';
-import type { ConnectOptions } from '../../client/connection.ts';
-import { type DuringOption, respectMarks } from '../../client/maintenance/store.ts';
+import { clusterClient, waitFor } from '../../client/cluster-client.ts';
+import type { Connection } from '../../client/connection.ts';
+import { respectMarks } from '../../client/maintenance/store.ts';
 import { get, post } from '../../client/node-api.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
+import type { Within } from '../../procedures/cluster-state.ts';
+import {
+  doWork,
+  printPlan,
+  requireUnmarked,
+  tell,
+  type WorkOptions,
+} from '../../procedures/work.ts';
+import {
+  describeTasks,
+  findBegunTarget,
+  requireAllInService,
+  requireCompatible,
+  type Versions,
+} from './plan.ts';
 import { PodUpgradeActions } from './pods.ts';
+import { readLink, requireIntact } from './releases.ts';
 import { runUpgrade, type UpgradeEvent } from './roll.ts';
 import { LiveUpgradeActions } from './steps.ts';
 
-export type UpgradeRunOptions = ConnectOptions &
-  DuringOption & {
-    readonly to: string;
-    readonly within: string;
-    readonly finalize?: boolean;
-  };
+export type UpgradeRunOptions = WorkOptions & {
+  readonly to: string;
+  readonly within: string;
+  readonly finalize?: boolean;
+};
+
+type Survey = Versions & {
+  readonly nodes: readonly { readonly id: string; readonly version: string | null }[];
+};
 
 /** Minutes that an operator should plan per node, including the pause after it. */
 const minutesPerNode = 6;
 
 export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
-  const target = options.to.replace(/^v/, '');
+  const named = options.to.replace(/^v/, '');
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
-  if (findRelease(target) === null)
+  if (named !== 'newest' && findRelease(named) === null)
     throw new Failure('usage', `Unexpected --to \`${options.to}\`, expected a known release`);
-  const onEvent = (event: UpgradeEvent): void => {
-    if (!options.json) print(sentenceOf(event, target));
-  };
   const connection = await connect(options);
   const targets = await connection.targets();
   const { environment, statefulSet } = connection;
   // Pods come back at other addresses.
   const current = async () => (await statefulSet?.targets()) ?? targets;
-  await requireCompatible(targets, target);
-  const requireUnmarked = (nodes: readonly string[]) => respectMarks(connection, nodes, options);
-  const needs = { requireUnmarked, targets: current, environment, target, within };
+  const survey = await surveyVersions(targets);
+  const hosts = statefulSet
+    ? []
+    : survey.nodes.map(({ id, version }) => ({ node: id, version, environment }));
+  const target =
+    named === 'newest' ? findBegunTarget(survey, await Promise.all(hosts.map(readLink))) : named;
+  requireCompatible(survey, target);
+  const work = {
+    why: `upgrade to ${target}`,
+    nodes: survey.nodes.map(({ id }) => id),
+    replaces: /^upgrade by /,
+  };
+  const isMarked = await requireUnmarked(connection, work, options);
+  const isNew = !survey.running.includes(target);
+  const during = options.during ?? work.why;
+  // A plan must also pass under the mark of an older page, which only the run replaces.
+  const respect = (nodes: readonly string[]) =>
+    options.dryRun ? Promise.resolve() : respectMarks(connection, nodes, { during });
+  const needs = { requireUnmarked: respect, targets: current, environment, target, within };
   const steps = statefulSet
     ? new PodUpgradeActions(needs, statefulSet)
     : new LiveUpgradeActions(needs);
-  const { replaced, started } = await runUpgrade(steps, target, onEvent).catch((error: unknown) => {
+  if (options.dryRun) {
+    const nodes = await steps.look();
+    if (isNew && !isMarked) requireAllInService(nodes);
+    await requireIntact(
+      hosts.filter(({ version }) => version !== target),
+      target,
+    );
+    const tasks = describeTasks(nodes, target);
+    const plan = isNew ? ['Take a snapshot', ...tasks] : tasks;
+    const note =
+      tasks.length === 0
+        ? `All nodes run ${target} already`
+        : 'Every node can go back until you finalize';
+    printPlan(options, `upgrade from ${survey.current} to ${target}`, plan, [note]);
+    return 0;
+  }
+  const { replaced, started } = await doWork(connection, work, options, async () => {
+    if (isNew)
+      tell(options, `Snapshot before the upgrade: ${await takeSnapshot(connection, within)}`);
+    const onEvent = (event: UpgradeEvent): void => tell(options, sentenceOf(event, target));
+    return await runUpgrade(steps, target, onEvent);
+  }).catch((error: unknown) => {
     throw error instanceof Failure && !(error instanceof Refusal) ? withWayOn(error) : error;
   });
   const finalized = options.finalize === true && (await finalize(await current()));
@@ -50,14 +104,30 @@ export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
   return 0;
 }
 
-async function requireCompatible(targets: readonly Target[], target: string): Promise<void> {
+export async function surveyVersions(targets: readonly Target[]): Promise<Survey> {
   const { url } = await answering(targets);
   const { cluster_version: current, nodes } = await get(url, '/api/v1/cluster/upgrade/status');
   if (current === null) throw new Failure('check-failed', 'The cluster is not initialized');
-  for (const version of new Set([current, ...nodes.map((node) => node.version ?? current)])) {
-    const reason = whyIncompatible(version, target);
-    if (reason !== null) throw new Failure('check-failed', `INCOMPATIBLE: ${reason}`);
-  }
+  return { current, nodes, running: nodes.map(({ version }) => version ?? current) };
+}
+
+/** After finalizing, this snapshot is the only way back. Returns its id. */
+async function takeSnapshot(connection: Connection, within: Within): Promise<string> {
+  const client = clusterClient(connection);
+  const body = { description: 'before the upgrade' };
+  const { snapshot_id: id } = await client.send<'createSnapshot'>('POST', '/backup/snapshot', body);
+  let state = 'in_progress';
+  const isOver = async (): Promise<boolean> => {
+    state = (await client.get<'getSnapshotStatus'>(`/backup/snapshot/${id}/status`)).status;
+    return state !== 'in_progress';
+  };
+  await waitFor(
+    isOver,
+    within.ms,
+    () => `The snapshot ${id} was not complete within ${within.words}`,
+  );
+  if (state !== 'complete') throw new Failure('check-failed', `The snapshot ${id} has failed`);
+  return id;
 }
 
 async function finalize(targets: readonly Target[]): Promise<true> {

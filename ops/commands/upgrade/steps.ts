@@ -10,14 +10,13 @@ import { retryConflicts } from '../../client/retry-conflicts.ts';
 import { type Remote, remoteOn } from '../../client/ssh.ts';
 import { answering, type Target } from '../../client/targets.ts';
 import { type AwayHost, hasEnded, type UpgradingNode } from './next-task.ts';
+import { home } from './releases.ts';
 import type { UpgradeActions } from './roll.ts';
 
 const clusterPath = '/api/v1/cluster';
 /** Time that a member has to become alive before it counts as a problem. */
 const calmMs = 15_000;
 const calmIntervalMs = 500;
-/** Folder of the releases, as a shell expression for the host. */
-const home = `"\${ENGRAM_HOME:-/opt/engram}"`;
 
 type Voter = ResponseOf<'getUpgradeStatus'>['nodes'][number];
 type Members = ResponseOf<'getMembers'>['members'];

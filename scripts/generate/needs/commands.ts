@@ -8,7 +8,9 @@ import { Sources } from './sources.ts';
 /** By the words of the command. Only commands that take the address of a node. */
 export function commandNeeds(root: string): ReadonlyMap<string, readonly string[]> {
   const sources = new Sources();
-  const files = globSync(join(root, 'ops/commands/*/**/*.ts'));
+  const files = globSync(
+    ['ops/commands/*/**/*.ts', 'ops/procedures/**/*.ts'].map((pattern) => join(root, pattern)),
+  );
   const own = new Map(
     [...actionsOfCommands()].map(([name, action]) => {
       const called = [...action.matchAll(/\.(\w+)\b/g)].map(([, word = '']) => word);
@@ -17,7 +19,7 @@ export function commandNeeds(root: string): ReadonlyMap<string, readonly string[
       );
       if (entries.length === 0)
         throw new Error(
-          `The action of \`${name}\` names no function of ops/commands/: call one by its name`,
+          `The action of \`${name}\` names no function of ops/commands/ or ops/procedures/: call one by its name`,
         );
       return [name, sources.reachedFrom(entries)] as const;
     }),

@@ -24,7 +24,7 @@ function leavesOf(command: Command, path: readonly string[]): (readonly [string,
 
 /** They work over ssh, also while no server answers. */
 const onHosts =
-  /^(key|certificate|backup choose|node disk|maintenance|changes|node (address|restart|config|edit|allow-peers))\b/;
+  /^(key|certificate|deploy|backup (choose|check$|restore)|node disk|maintenance|changes|node (address|restart|config|edit|allow-peers|repair-permissions))\b/;
 
 /** All commands that take the address of a server. `conformance` has tests of its own. */
 const commands = leavesOf(
@@ -42,12 +42,15 @@ const load = '--keys 2 --spaces 1 --warm-up 100ms --connections 1';
 /** What a command requires besides the address. */
 const argumentsOf: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
-    ['show', 'drain', 'undrain', 'decommission', 'shutdown', 'forget'].map((verb) => [
-      `node ${verb}`,
-      'node-1',
-    ]),
+    ['show', 'drain', 'undrain', 'decommission', 'shutdown', 'forget', 'remove', 'rebuild'].map(
+      (verb) => [`node ${verb}`, 'node-1'],
+    ),
   ),
   'node add': 'node-2',
+  'node replace': 'node-1 node-2',
+  'secret copy': 'node-1',
+  'secret rotate': '--secrets .',
+  'backup prune': '--keep-last 7',
   'partition check-recovery': '--history old.jsonl',
   'spaces create': 'notes',
   'spaces check-promotion': '--node node-1',

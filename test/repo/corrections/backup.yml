@@ -51,5 +51,5 @@
   how: The newest snapshot before the target that has a copy of every space is taken, and its id is captured.
 - id: 4p
   where: content/operations/distributed-backup-restore/point-in-time-recovery.md
-  step: name-moment
-  how: The moment is shown by jq, which is the same on every system.
+  step: dry-run
+  how: The command reads the written time itself, and its plan shows the moment, so no `date` of any system is needed.

@@ -14,11 +14,11 @@
   how: The configuration is written to its file and read back before any service starts.
 - id: 1b
   where: content/operations/distributed-deployment/fresh-three-node-cluster.md
-  step: read-configuration
+  step: check-configuration
   how: All nodes have the same whole list of seeds.
 - id: 1f
   where: content/operations/distributed-deployment/fresh-three-node-cluster.md
-  step: read-configuration
+  step: check-configuration
   how: The id of a node is the name of its host.
 - id: 1g
   where: cluster/config/schema.ts
@@ -37,22 +37,22 @@
   how: Waiting has an end and a verdict, where a watch has neither.
 - id: 1p
   where: content/operations/distributed-deployment/fresh-three-node-cluster.md
-  step: initialize-again
-  how: Initializing names the number of nodes that it expects, and a second time says that it was done.
+  step: initialize
+  how: Initializing names the number of nodes that it expects, and the page says that it can be repeated.
 - id: 2e
   where: content/operations/cluster-management/unplanned-node-failure.md
   step: await-host
   how: A dead node is fenced by the epochs of its spaces; a node whose data is gone is replaced under a new name, never restarted empty.
 - id: 2f
   where: content/operations/cluster-management/unplanned-node-failure.md
-  step: verify-health
-  how: No filter is needed; `engram-ops health` fails while a space has no live primary.
+  step: verify-alert
+  how: No filter is needed; `doctor` and `alert check` measure the cluster themselves.
 - id: 2h
   where: content/operations/monitoring/high-latency.md
   step: find-slow
   how: The metric is a histogram; means come from its sum and count, quantiles from Prometheus.
 - id: 2m
-  where: content/operations/cluster-management/unplanned-node-failure.md
+  where: content/operations/cluster-management/replace-a-failed-node.md
   step: verify-health
   how: What is expected at the end is that every space has all its copies.
 - id: R4
@@ -93,12 +93,11 @@
   where: content/operations/cluster-management/remove-a-node.md
   how: In Kubernetes the highest ordinal is decommissioned and the number of replicas lowered; deleting the pod is said to be useless.
 - id: 2d
-  where: content/operations/cluster-management/remove-a-node.md
-  step: verify-disabled
-  how: The unit is disabled and stopped, and the page checks both.
+  where: ops/commands/node/retire/leave.ts
+  how: Removing a node also disables and stops its unit, so that it cannot come back.
 - id: 2k
   where: content/operations/cluster-management/remove-a-node.md
-  step: verify-seeds
+  step: update-seeds
   how: Seed lists name all nodes, so it does not matter whether a seed goes; it is taken out of the lists afterwards.
 - id: 2l
   where: cluster/contract/node-life.ts

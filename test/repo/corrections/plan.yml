@@ -3,7 +3,6 @@
   how: Disk use has the target of 70 % like the others; I/O wait is a trigger at 30 % and no part of the formula, so the example needs six nodes.
 - id: R11
   where: content/operations/capacity-planning/plan-capacity.md
-  step: moving-time
   how: The time is the bytes that move through 30 % of the network's bandwidth, and the network is named.
 - id: 1m
   where: ops/commands/capacity/triggers.ts

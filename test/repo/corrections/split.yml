@@ -62,7 +62,7 @@
   how: The next node waits until this one is alive and no space is under-replicated.
 - id: 5c
   where: content/operations/rolling-upgrades/roll-back-before-finalize.md
-  step: swap
+  step: roll-back
   how: Releases lie side by side, are checked by sha256 and switched by renaming a link; the way back is a page of its own and is executed.
 - id: 5d
   where: content/operations/rolling-upgrades/rolling-upgrade.md
@@ -78,8 +78,8 @@
   how: Versions are set in one step that compares them with what every node runs; the order comes from the API.
 - id: 5g
   where: content/operations/rolling-upgrades/rolling-upgrade.md
-  step: check-compatible
-  how: engram-ops version check, also as scripts/check_version_compatibility.sh, says COMPATIBLE or fails.
+  step: plan-upgrade
+  how: The plan refuses incompatible releases, as engram-ops version check and scripts/check_version_compatibility.sh do.
 - id: 5h
   where: content/operations/rolling-upgrades/rolling-upgrade.md
   step: swap

@@ -90,7 +90,9 @@ test('on a phone, a step far down has its fields when the reader gets there', as
   await expect(step.locator('textarea')).toHaveCount(0);
   await step.scrollIntoViewIfNeeded();
   await step.getByLabel(/\bNODE\b/).fill('db-9');
-  await expect(await paste(page, 'add-node', 'db-9 is in')).toContainText('Next:');
+  await expect(await paste(page, 'add-node', 'db-9 has 6 copies, primary of 2')).toContainText(
+    'Next:',
+  );
 });
 
 test('a clicked row asks for its node, and a second incident has nothing of the first', async ({
@@ -125,11 +127,13 @@ test('a link in a new tab continues the incident, and both tabs write one log', 
   await other.open((await one.bar.getByRole('link').getAttribute('href')) ?? '');
   await expect(other.page.locator('.alerts .alert:visible')).toHaveCount(0);
   await expect(other.page.locator('[data-after="start-service"]')).toContainText(
-    'Fix what doctor finds',
+    'All findings and their fixes',
   );
-  await other.paste('started');
+  await other.paste('kv7 restarted');
   await expect(one.bar).toContainText('Find the cause, again');
-  expect(await one.readLog()).toMatch(/service-stopped kv7[\s\S]*NODE=kv7\n[\s\S]*\n {2}started\n/);
+  expect(await one.readLog()).toMatch(
+    /service-stopped kv7[\s\S]*NODE=kv7\n[\s\S]*\n {2}kv7 restarted\n/,
+  );
 });
 
 test('a page that is opened by itself takes no value from an open incident, and offers to continue it', async ({
@@ -153,18 +157,17 @@ test('a link with a node and a remedy begins there', async ({ page: reader }) =>
   expect((await operator.copyNext()).id).toBe('diagnose');
 });
 
-test('in the upgrade, the next node does not look drained', async ({ page: reader }) => {
+test('in a repeated section, the next pod does not look checked', async ({ page: reader }) => {
   const operator = new Operator(reader);
-  await operator.open('/operations/rolling-upgrades/rolling-upgrade/');
-  await reader.getByLabel('TARGET_VERSION').first().fill('0.2.0');
-  await (await paste(reader, 'choose-order', 'to do: db-b db-c db-a.')).getByRole('link').waitFor();
-  await expect(await paste(reader, 'drain', 'db-b is drained and safe to stop')).toContainText(
+  await operator.open('/operations/cluster-management/restart-pods/');
+  await (await paste(reader, 'list-pods', 'restart db-b db-c db-a')).getByRole('link').waitFor();
+  await expect(await paste(reader, 'check-spare', 'All checks passed')).toContainText(
     'as expected',
   );
   await reader.getByRole('button', { name: 'Done: undrain' }).dblclick();
-  await expect(reader.locator('.loop-status')).toHaveText('node 2 of 3 db-b done db-c now db-a');
-  await expect(reader.locator('#step-drain .value-line')).toHaveText('NODE=db-c');
-  await expect(reader.locator('#step-drain .pasted-result')).toBeEmpty();
+  await expect(reader.locator('.loop-status')).toHaveText('pod 2 of 3 db-b done db-c now db-a');
+  await expect(reader.locator('#step-undrain .value-line')).toHaveText('POD=db-c');
+  await expect(reader.locator('#step-check-spare .pasted-result')).toBeEmpty();
   await expectNoViolation(reader);
 });
 

@@ -31,6 +31,9 @@ const incidents = [
   'backups/timer-disabled',
   'clock/no-time-service',
   'rebalance/proxy-drops-transfers',
+  'availability/key-on-one-node',
+  'replication/copy-falls-behind',
+  'monitoring/webhook-deleted',
 ];
 const procedures = [
   'planned/cluster-deployed',
@@ -76,7 +79,7 @@ test.describe('an operator with a browser and a terminal', () => {
     const first = await expectSuccess(operator, 'node-down/loopback', 'pasting', firstSeed);
     const second = await expectSuccess(operator, 'node-down/loopback', 'clicking', firstSeed + 1);
     const log = await operator.readLog();
-    expect(log).toContain('/fix-a-finding/');
+    expect(log).toContain('/crash-loop/');
     expect(log).toContain(`NODE=${second}`);
     expect(log).not.toContain(`NODE=${first}\n`);
   });

@@ -15,12 +15,16 @@ async function search(page: Page, words: string): Promise<void> {
   await page.locator('.pagefind-ui__search-input').fill(words);
 }
 
-for (const words of ['EngramNodeDown', 'engramnodedown', 'under_replicated']) {
-  test(`a search for ${words} finds the runbook for a failed node first`, async ({ page }) => {
+for (const [words, first] of [
+  ['EngramNodeDown', title],
+  ['engramnodedown', title],
+  ['under_replicated', 'Create the missing copies'],
+] as const) {
+  test(`a search for ${words} finds “${first}” first`, async ({ page }) => {
     await page.goto('/');
     await search(page, words);
     const results = page.locator('.pagefind-ui__result-title:not(.pagefind-ui__result-nested *)');
-    await expect(results.first()).toHaveText(title);
+    await expect(results.first()).toHaveText(first);
   });
 }
 

@@ -4,32 +4,64 @@ import { installRecorder } from '../../../../host/index.ts';
 import { parseDuration } from '../../../cli/duration.ts';
 import { Failure } from '../../../cli/failure.ts';
 import { print, printJson } from '../../../cli/output.ts';
-import type { ConnectOptions } from '../../../client/connection.ts';
+import type { Connection } from '../../../client/connection.ts';
 import { listedAddress } from '../../../client/hosts-file.ts';
-import { type DuringOption, respectMarks } from '../../../client/maintenance/store.ts';
 import { reachRecorders } from '../../../client/recorder.ts';
 import { connect } from '../../../connect/connect.ts';
+import {
+  doWork,
+  printPlan,
+  requireUnmarked,
+  tell,
+  type WorkOptions,
+} from '../../../procedures/work.ts';
 import { PodAdditionActions } from './pods.ts';
-import { type Addition, type AdditionEvent, runAddition } from './run.ts';
+import {
+  type Addition,
+  type AdditionActions,
+  type AdditionEvent,
+  planAddition,
+  runAddition,
+} from './run.ts';
 import { LiveAdditionActions } from './steps.ts';
 
-export type NodeAddOptions = ConnectOptions &
-  DuringOption & { readonly within: string; readonly replaces?: string };
+export type NodeAddOptions = WorkOptions & { readonly within: string; readonly replaces?: string };
 
 export async function nodeAdd(node: string, options: NodeAddOptions): Promise<number> {
-  // The name is used as a word in remote shell commands and as a node id.
+  requireNodeName(node);
+  const connection = await connect(options);
+  // The seed list of every member changes too.
+  const others = (await connection.serving()).map(({ id }) => id);
+  const work = { why: `add ${node}`, nodes: [node], others };
+  await requireUnmarked(connection, work, options);
+  const steps = await prepareAddition(connection, node, options);
+  if (options.dryRun) {
+    printPlan(options, `add ${node}`, await planAddition(steps, node));
+    return 0;
+  }
+  const added = await doWork(connection, work, options, () =>
+    addHost(connection, steps, node, options),
+  );
+  const next = connection.statefulSet && 'Set the new number of replicas in your manifests';
+  if (options.json) printJson({ node, ...added });
+  else print(conclusion(node, added, next));
+  return 0;
+}
+
+/** The name is used as a word in remote shell commands and as a node id. */
+export function requireNodeName(node: string): void {
   if (!/^[A-Za-z0-9][\w.-]*$/.test(node))
     throw new Failure('usage', `Unexpected node \`${node}\`, expected the name of a host`);
+}
+
+export async function prepareAddition(
+  connection: Connection,
+  node: string,
+  options: NodeAddOptions,
+): Promise<AdditionActions> {
   const { replaces } = options;
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
-  const onEvent = (event: AdditionEvent): void => {
-    if (!options.json) print(sentenceOf(event, node, replaces));
-  };
-  const connection = await connect(options);
   const targets = (await connection.targets()).filter((target) => target.node !== replaces);
-  // The seed list of every member changes too.
-  const alive = (await connection.serving()).map(({ id }) => id);
-  await respectMarks(connection, [...new Set([node, ...alive])], options);
   const { environment, statefulSet } = connection;
   // On a test host that shares its network with others, only sockets bound to its own address count as in use.
   const hosts = connection.testCluster?.hosts;
@@ -37,23 +69,25 @@ export async function nodeAdd(node: string, options: NodeAddOptions): Promise<nu
   // A small volume must not keep a cluster from getting its missing copies back.
   const limits = { minFree: replaces === undefined ? 2 ** 30 : 0, maxSkew: 500 };
   const needs = { node, replaces, address, targets, environment, within, limits };
-  const steps = statefulSet
-    ? new PodAdditionActions(needs, statefulSet)
-    : new LiveAdditionActions(needs);
-  const added = await runAddition(steps, onEvent);
-  if (!statefulSet) {
-    const { failure } = await installRecorder(reachRecorders([node], environment));
-    if (failure)
-      process.stderr.write(
-        `warning: no recorder on ${failure.message}; run \`engram-ops changes install\`\n`,
-      );
-  }
-  if (options.json) printJson({ node, ...added });
-  else
-    print(
-      conclusion(node, added, statefulSet && 'Set the new number of replicas in your manifests'),
+  return statefulSet ? new PodAdditionActions(needs, statefulSet) : new LiveAdditionActions(needs);
+}
+
+export async function addHost(
+  connection: Connection,
+  steps: AdditionActions,
+  node: string,
+  options: NodeAddOptions,
+): Promise<Addition> {
+  const added = await runAddition(steps, (event) =>
+    tell(options, sentenceOf(event, node, options.replaces)),
+  );
+  if (connection.statefulSet) return added;
+  const { failure } = await installRecorder(reachRecorders([node], connection.environment));
+  if (failure)
+    process.stderr.write(
+      `warning: no recorder on ${failure.message}; run \`engram-ops changes install\`\n`,
     );
-  return 0;
+  return added;
 }
 
 function sentenceOf(event: AdditionEvent, node: string, replaces?: string): string {

@@ -1,5 +1,5 @@
 // Control flow for adding a node, from the first check to the seed lists. Access to hosts and cluster is injected.
-import { Failure } from '../../../cli/failure.ts';
+import { Refusal } from '../../../cli/failure.ts';
 
 export type AdditionActions = {
   /** `absent`: the cluster does not know the node. */
@@ -38,16 +38,7 @@ export async function runAddition(
   steps: AdditionActions,
   onEvent: (event: AdditionEvent) => void,
 ): Promise<Addition> {
-  const state = await steps.memberState();
-  if (state === 'dead' || state === 'left') {
-    throw new Failure(
-      'check-failed',
-      `The node is already a member of the cluster, and it is \`${state}\``,
-      {
-        hint: 'to bring it back, start it; to replace it with a new host, forget it first: `engram-ops node forget NODE`',
-      },
-    );
-  }
+  const state = await readMemberState(steps);
   const joined = state === 'absent';
   if (joined && !(await steps.isRunning())) {
     await steps.check();
@@ -61,6 +52,31 @@ export async function runAddition(
   onEvent('member');
   const share = await steps.awaitShare();
   return { joined, share, seedsChanged: await steps.spreadSeed() };
+}
+
+/** Makes the checks of a run, and returns what it has left to do. */
+export async function planAddition(
+  steps: AdditionActions,
+  node: string,
+): Promise<readonly string[]> {
+  const isNew = (await readMemberState(steps)) === 'absent' && !(await steps.isRunning());
+  if (isNew) await steps.check();
+  return [
+    ...(isNew ? [`Give ${node} the configuration of the other nodes, and start it`] : []),
+    `Wait until every node sees ${node}, and it has its share of the copies`,
+    `Add ${node} to the seed lists of the other nodes`,
+  ];
+}
+
+async function readMemberState(steps: AdditionActions): Promise<'alive' | 'suspect' | 'absent'> {
+  const state = await steps.memberState();
+  if (state !== 'dead' && state !== 'left') return state;
+  throw new Refusal(
+    `refused: the node is already a member of the cluster, and it is \`${state}\``,
+    {
+      hint: 'to bring it back, start it; to replace it with a new host, forget it first: `engram-ops node forget NODE`',
+    },
+  );
 }
 
 type Partition = {

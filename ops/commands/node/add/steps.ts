@@ -6,7 +6,7 @@ import { checkCluster } from '../../../checks/health/checks.ts';
 import { askHost, askOperator } from '../../../checks/preflight/ask.ts';
 import { checkBeforehand } from '../../../checks/preflight/checks.ts';
 import type { CheckResult } from '../../../cli/check-list.ts';
-import { Failure } from '../../../cli/failure.ts';
+import { Failure, Refusal } from '../../../cli/failure.ts';
 import { waitUntil } from '../../../cli/wait.ts';
 import { waitFor } from '../../../client/cluster-client.ts';
 import { editConfig } from '../../../client/edit/config.ts';
@@ -16,6 +16,7 @@ import { getPath, send } from '../../../client/node-api.ts';
 import { ports } from '../../../client/ports.ts';
 import { type Remote, remoteOn } from '../../../client/ssh.ts';
 import { answering, type Target } from '../../../client/targets.ts';
+import { listStaleKeys } from '../../../procedures/stale-keys.ts';
 import { renamed, withNode } from './configuration.ts';
 import { type AdditionActions, checkReplacement, type Share } from './run.ts';
 
@@ -63,7 +64,7 @@ export class LiveAdditionActions implements AdditionActions {
     const { node } = this.#needs;
     const wrong = [...(await this.#sicknesses()), ...(await this.unfitness())];
     if (wrong.length === 0) return;
-    throw new Failure('check-failed', `${node} cannot be added now`, { details: wrong });
+    throw new Refusal(`refused: ${node} cannot be added now`, { details: wrong });
   }
 
   async configure(): Promise<void> {
@@ -163,8 +164,10 @@ export class LiveAdditionActions implements AdditionActions {
     const { version } = report.facts;
     const isKnown = version === null || versions.has(version);
     const { out } = await this.#host.run(lookForData);
+    const [member] = await this.#others();
     return [
       ...wrong,
+      ...(await listStaleKeys({ node, environment }, { node: member, environment })),
       ...(isKnown
         ? []
         : [

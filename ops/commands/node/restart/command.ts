@@ -17,5 +17,7 @@ export function addNodeRestart(group: OpsCommand): void {
     .addOption(during())
     .clusterOptions()
     .examples('node restart node-2 --dry-run', "node restart node-2 --reboot --during 'new kernel'")
-    .action(async (node, options) => (await import('./action.ts')).restartNode(node, options));
+    .action(async (node, options) =>
+      (await import('../../../procedures/restart/restart.ts')).restartNode(node, options),
+    );
 }

@@ -1,10 +1,10 @@
 // The drain of a restart. Its id is kept on the host, so that a later call ends this drain and nobody else's.
-import type { ResponseOf } from '../../../../cluster/contract.ts';
-import { describeReason } from '../../../cli/failure.ts';
-import { waitFor } from '../../../client/cluster-client.ts';
-import { type Host, keptFolder, readHostFile, replaceHostFile } from '../../../client/host-file.ts';
-import { getPath, send } from '../../../client/node-api.ts';
-import { retryConflicts } from '../../../client/retry-conflicts.ts';
+import type { ResponseOf } from '../../../cluster/contract.ts';
+import { describeReason } from '../../cli/failure.ts';
+import { waitFor } from '../../client/cluster-client.ts';
+import { type Host, keptFolder, readHostFile, replaceHostFile } from '../../client/host-file.ts';
+import { getPath, send } from '../../client/node-api.ts';
+import { retryConflicts } from '../../client/retry-conflicts.ts';
 
 const path = `${keptFolder}/restart-drain`;
 /** Stands for the id from just before the order until its answer. */

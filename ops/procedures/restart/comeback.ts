@@ -1,7 +1,7 @@
 // Waits for a restarted node.
 
-import { isMajority } from '../../../checks/restart/majority.ts';
-import { explainAbsence, readService } from '../../../checks/restart/service.ts';
+import { isMajority } from '../../checks/restart/majority.ts';
+import { explainAbsence, readService } from '../../checks/restart/service.ts';
 import {
   findAlive,
   hasExpiredCertificate,
@@ -9,11 +9,11 @@ import {
   lookAtCluster,
   readGroups,
   selectMajority,
-} from '../../../checks/restart/views.ts';
-import { formatDuration } from '../../../cli/duration.ts';
-import { describeReason } from '../../../cli/failure.ts';
-import { waitUntil } from '../../../cli/wait.ts';
-import type { Host } from '../../../client/host-file.ts';
+} from '../../checks/restart/views.ts';
+import { formatDuration } from '../../cli/duration.ts';
+import { describeReason } from '../../cli/failure.ts';
+import { waitUntil } from '../../cli/wait.ts';
+import type { Host } from '../../client/host-file.ts';
 
 /** `lacks`: what is still missing. `isBest`: the node itself can do no more about it. `url`: of a node that answers. */
 type Progress = { readonly lacks?: string; readonly isBest?: boolean; readonly url?: string };

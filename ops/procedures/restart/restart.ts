@@ -1,27 +1,23 @@
-// `node restart`.
+// Restarts a node if the cluster can spare it: `node restart`, and a step of several procedures.
 
-import {
-  type Permission,
-  requirePermission,
-  type Subject,
-} from '../../../checks/restart/assess.ts';
+import { type Permission, requirePermission, type Subject } from '../../checks/restart/assess.ts';
 import {
   explainAbsence,
   hasRestartedByItself,
   readService,
   restartService,
   type Service,
-} from '../../../checks/restart/service.ts';
-import { findAlive, type Look, lookAtCluster } from '../../../checks/restart/views.ts';
-import { parseDuration } from '../../../cli/duration.ts';
-import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
-import { print, printJson } from '../../../cli/output.ts';
-import type { ConnectOptions } from '../../../client/connection.ts';
-import { listConfigErrors, selectTextErrors } from '../../../client/edit/config.ts';
-import { configPath, readHostFile } from '../../../client/host-file.ts';
-import { adviseOnRestore, findHalfRestore } from '../../../client/maintenance/half-restore.ts';
-import { type DuringOption, readMarks, refuseMarked } from '../../../client/maintenance/store.ts';
-import { connect } from '../../../connect/connect.ts';
+} from '../../checks/restart/service.ts';
+import { findAlive, type Look, lookAtCluster } from '../../checks/restart/views.ts';
+import { parseDuration } from '../../cli/duration.ts';
+import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
+import { print, printJson } from '../../cli/output.ts';
+import type { ConnectOptions } from '../../client/connection.ts';
+import { listConfigErrors, selectTextErrors } from '../../client/edit/config.ts';
+import { configPath, readHostFile } from '../../client/host-file.ts';
+import { adviseOnRestore, findHalfRestore } from '../../client/maintenance/half-restore.ts';
+import { type DuringOption, readMarks, refuseMarked } from '../../client/maintenance/store.ts';
+import { connect } from '../../connect/connect.ts';
 import { awaitComeback } from './comeback.ts';
 import { type OwnDrain, openDrain } from './drain.ts';
 
@@ -40,6 +36,18 @@ type Restart = Subject & { readonly options: Options; readonly notes: string[] }
 const briefMs = 20_000;
 
 export async function restartNode(name: string, options: Options): Promise<void> {
+  const { reboot = false, dryRun = false } = options;
+  const { node, reason, notes } = await restartSilently(name, options);
+  if (options.json) printJson({ node, restarted: !dryRun, reboot, reason, notes });
+  else print(dryRun ? `${node} can be restarted: ${reason}` : `${node} restarted`);
+  for (const note of new Set(notes)) process.stderr.write(`note: ${note}\n`);
+}
+
+/** Prints nothing. `reason` says why the cluster can spare the node. */
+export async function restartSilently(
+  name: string,
+  options: Options,
+): Promise<{ readonly node: string; readonly reason: string; readonly notes: readonly string[] }> {
   const { reboot = false, dryRun = false, during } = options;
   const withinMs = parseDuration(options.within ?? (reboot ? '15m' : '2m'), '--within');
   const connection = await connect(options);
@@ -68,10 +76,7 @@ export async function restartNode(name: string, options: Options): Promise<void>
   if (service && options.wait && plan.look.views.some((view) => view.node === node))
     await requireValidConfig(restart);
   if (service && !dryRun) await runRestart(restart, plan, withinMs, reboot ? service.bootId : null);
-  const { notes } = restart;
-  if (options.json) printJson({ node, restarted: !dryRun, reboot, reason: plan.reason, notes });
-  else print(dryRun ? `${node} can be restarted: ${plan.reason}` : `${node} restarted`);
-  for (const note of new Set(notes)) process.stderr.write(`note: ${note}\n`);
+  return { node, reason: plan.reason, notes: restart.notes };
 }
 
 async function requireStartable(restart: Restart, { enabled, isDown }: Service): Promise<void> {

@@ -1,0 +1,221 @@
+// `backup restore`: takes the whole cluster back to one moment, or returns it to the data from before that restore.
+import { readMoment } from '../../checks/recovery.ts';
+import { parseDuration } from '../../cli/duration.ts';
+import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
+import { print, printJson } from '../../cli/output.ts';
+import { quoteWord } from '../../cli/shell-quote.ts';
+import type { Connection } from '../../client/connection.ts';
+import { listNodes } from '../../client/maintenance/nodes.ts';
+import { engramWord, parseHosts, remoteOn, runOverSsh } from '../../client/ssh.ts';
+import { connect } from '../../connect/connect.ts';
+import { awaitAllCopies, type Within } from '../../procedures/cluster-state.ts';
+import {
+  doWork,
+  printPlan,
+  requireUnmarked,
+  runTasks,
+  type Task,
+  type WorkOptions,
+} from '../../procedures/work.ts';
+import { type Choice, chooseSnapshot, findRestoredEpoch } from './choose.ts';
+import { describeLostWrites } from './lost-writes.ts';
+
+type Options = WorkOptions & {
+  readonly source: string;
+  readonly to: string;
+  readonly without?: string;
+  readonly revert?: boolean;
+  readonly within: string;
+};
+
+type Restore = {
+  readonly connection: Connection;
+  readonly nodes: readonly string[];
+  readonly source: string;
+  /** In Unix seconds. */
+  readonly target: number;
+  readonly within: Within;
+  /** Some nodes are left out, so the cluster cannot become whole. */
+  readonly isPartial: boolean;
+};
+
+type RestorePlan = {
+  readonly title: string;
+  readonly tasks: readonly Task[];
+  readonly notes: readonly string[];
+};
+
+export async function restoreCluster(options: Options): Promise<void> {
+  const target = readMoment(options.to, '--to') ?? 0;
+  const moment = new Date(target * 1_000).toISOString();
+  if (target * 1_000 > Date.now())
+    throw new Refusal(`refused: ${moment} is in the future, beyond all archived logs`, {
+      hint: 'check its time zone',
+    });
+  const within = { ms: parseDuration(options.within, '--within'), words: options.within };
+  const without = parseHosts(options.without, '--without');
+  const connection = await connect(options);
+  const all = await listNodes(connection);
+  const nodes = all.filter((node) => !without.includes(node));
+  const work = {
+    why: `restore to ${target}`,
+    nodes,
+    replaces: /^restore to /,
+    keepsMarkOnFailure: true,
+  };
+  await requireUnmarked(connection, work, options);
+  const restore = {
+    connection,
+    nodes,
+    source: options.source,
+    target,
+    within,
+    isPartial: nodes.length < all.length,
+  };
+  const { title, tasks, notes } = options.revert
+    ? await planRevert(restore)
+    : await planRestore(restore, await chooseSnapshot(connection, { ...restore, without }));
+  if (options.dryRun)
+    return printPlan(
+      options,
+      `${title} ${moment}`,
+      tasks.map(({ what }) => what),
+      notes,
+    );
+  await doWork(connection, work, options, () => runTasks(tasks, options));
+  if (options.json) printJson({ target, nodes, reverted: options.revert === true });
+  else
+    print(
+      options.revert
+        ? 'The cluster has its data from before the restore'
+        : `The cluster is restored to ${moment}`,
+    );
+}
+
+async function planRestore(restore: Restore, { row, epoch, isDone }: Choice): Promise<RestorePlan> {
+  const { nodes, source, target } = restore;
+  const title = 'restore the cluster to';
+  if (isDone)
+    return { title, tasks: [startNodes(restore)], notes: ['Every node has been restored already'] };
+  const words = [
+    'restore',
+    '--source',
+    source,
+    '--snapshot',
+    row.snapshot_id,
+    '--archive',
+    `${source}/wal`,
+    '--until',
+    `${target}`,
+    '--cluster-epoch',
+    `${epoch}`,
+  ];
+  await requireDryRun(restore, words);
+  const survey = [
+    'wal-replay',
+    '--archive',
+    `${source}/wal`,
+    '--from',
+    `${target}`,
+    '--to',
+    `${Math.ceil(Date.now() / 1_000) + 1}`,
+    '--dry-run',
+    '--json',
+  ];
+  const lost = describeLostWrites(await runEngram(restore, nodes[0] ?? '', survey));
+  const archive = {
+    what: 'Archive the end of the logs, so that you can still choose a later moment',
+    // The dry run has shown that the archive is enough for this restore, so a node whose log is damaged does not stop it.
+    run: () =>
+      onEach(restore, (node) =>
+        runEngram(restore, node, ['wal-backup', '--to', `${source}/wal`]).catch(warn),
+      ),
+  };
+  const replace = {
+    what: `Restore each node from ${row.snapshot_id} and the logs, as epoch ${epoch}; its present data is kept`,
+    run: () => onEach(restore, (node) => runEngram(restore, node, words)),
+  };
+  return { title, tasks: [stopNodes(restore), archive, replace, startNodes(restore)], notes: lost };
+}
+
+async function planRevert(restore: Restore): Promise<RestorePlan> {
+  const epoch = await findRestoredEpoch(restore.connection, restore.nodes, restore.target);
+  const title = 'take back the restore to';
+  // The restore was interrupted before it had changed any data, or has been taken back already.
+  if (epoch === undefined)
+    return { title, tasks: [startNodes(restore)], notes: ['No node has the data of that restore'] };
+  const words = ['restore', '--revert', `${epoch}`];
+  await requireDryRun(restore, words);
+  const swap = {
+    what: 'Put the earlier data directory of each node back; the restored one is kept',
+    run: () => onEach(restore, (node) => runEngram(restore, node, words)),
+  };
+  return {
+    title,
+    tasks: [stopNodes(restore), swap, startNodes(restore)],
+    notes: ['Writes since the restore will be lost'],
+  };
+}
+
+/** No node is stopped for a restore that would fail on any of them. */
+async function requireDryRun(restore: Restore, words: readonly string[]): Promise<void> {
+  await onEach(restore, async (node) => {
+    await runEngram(restore, node, [...words, '--dry-run']).catch((error: unknown) => {
+      if (!(error instanceof Failure)) throw error;
+      throw new Refusal(`refused: the restore would fail on ${node}`, {
+        details: error.details,
+        hint: 'a node that is lost, or has joined after the moment, must be switched off and named in --without',
+      });
+    });
+  });
+}
+
+function stopNodes(restore: Restore): Task {
+  return {
+    what: 'Stop all nodes. The outage begins here',
+    run: () => controlService(restore, 'stop'),
+  };
+}
+
+function startNodes(restore: Restore): Task {
+  return {
+    what: 'Start all nodes, and wait until they serve. The outage ends here',
+    run: async () => {
+      await controlService(restore, 'start');
+      if (!restore.isPartial) await awaitAllCopies(restore.connection, restore.within);
+    },
+  };
+}
+
+function controlService(restore: Restore, verb: 'stop' | 'start'): Promise<void> {
+  const { environment } = restore.connection;
+  return onEach(restore, (node) =>
+    remoteOn(node, environment).runOrThrow(`sudo systemctl ${verb} engram`, `did not ${verb}`),
+  );
+}
+
+/** Works on all nodes at once, and waits for every one of them before it reports a failure. */
+async function onEach({ nodes }: Restore, act: (node: string) => Promise<unknown>): Promise<void> {
+  const failed = (await Promise.allSettled(nodes.map(act))).find(
+    (result) => result.status === 'rejected',
+  );
+  if (failed) throw failed.reason;
+}
+
+async function runEngram(
+  { connection, within }: Restore,
+  node: string,
+  words: readonly string[],
+): Promise<string> {
+  const script = `sudo -n ${engramWord} ${words.map(quoteWord).join(' ')}`;
+  const { code, out, err } = await runOverSsh(node, script, connection.environment, within.ms);
+  if (code === 0) return out;
+  throw new Failure('check-failed', `\`engram ${words[0]}\` has failed on ${node}`, {
+    details: err.split('\n').filter((line) => line.trim() !== ''),
+    hint: 'fix the cause and run the same command again; with --revert, it starts the nodes on their earlier data',
+  });
+}
+
+function warn(error: unknown): void {
+  process.stderr.write(`warning: ${describeReason(error)}\n`);
+}

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { readMoment } from '../../../ops/checks/recovery.ts';
+import { describeLostWrites } from '../../../ops/commands/backup/lost-writes.ts';
+
+const copy = (group: string, entries: number) => ({ group, entries, first_at: 'A', last_at: 'B' });
+
+test('each space counts once, with its longest copy, and the largest loss comes first', () => {
+  const survey = [copy('shop', 7), copy('_catalog', 1), copy('shop', 9), copy('idle', 0)];
+  expect(describeLostWrites(JSON.stringify(survey)).slice(1)).toEqual([
+    '  9 writes to shop, from A to B',
+    '  1 changes of spaces, nodes or settings, from A to B',
+  ]);
+});
+
+test('an answer that cannot be read is never taken for no loss', () => {
+  expect(() => describeLostWrites('Permission denied')).toThrow('Unexpected answer');
+});
+
+test.for([
+  '1767607140',
+  '2026-01-05 09:59 UTC',
+  '2026-01-05T09:59:00Z',
+  '2026-01-05T10:59:00+01:00',
+  'Mon Jan  5 09:59:00 UTC 2026',
+])('the moment can be written as %s', (text) => {
+  expect(readMoment(text, '--to')).toBe(1_767_607_140);
+});
+
+test.for([
+  '09:59 UTC',
+  '2026-01-05 09:59',
+  '05/01/2026 09:59 UTC',
+  '2026-02-30 09:59 UTC',
+  '1767607140000',
+])('%s is refused, because it is not one certain moment', (text) => {
+  expect(() => readMoment(text, '--to')).toThrow('with its zone');
+});
