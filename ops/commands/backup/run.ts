@@ -72,7 +72,11 @@ export async function backupArchive(
   const destination = options.destination.replace(/\/$/, '');
   const pruning = options.prune ? ` --prune-for ${quoteWord(destination)}` : '';
   const command = `engram wal-backup --to ${quoteWord(`${destination}/wal`)}${pruning}`;
-  const checks = (await listNodes(connection)).map(async (id) => {
+  // Hosts are known while their nodes are stopped. Pods are asked from the cluster, because the CronJob's role cannot list them.
+  const nodes = connection.statefulSet
+    ? (await connection.all()).map(({ id }) => id)
+    : await listNodes(connection);
+  const checks = nodes.map(async (id) => {
     const { code, out, err } = await runOn(id, command, connection);
     const said = `${out}${err}`.trim().split('\n');
     return verdictOf(id, code === 0 ? [] : said, said.join('; '));

@@ -115,14 +115,15 @@ function listGaps({ hosts, pods }: Surroundings): readonly Unchecked[] {
   ];
 }
 
-/** Takes a node's id, its host, or the `instance` of an alert. */
+/** Takes a node's id, its host's name or address, or the `instance` of an alert. */
 function idOf(word: string, { nodes }: Facts): string {
   const name = word.replace(/:\d+$/, '');
   const node =
     nodes.find(({ id, url }) => id === word || new URL(url).host === word) ??
     nodes.find(
       ({ id, url }) => id === name || new URL(url).hostname === name || name.startsWith(`${id}.`),
-    );
+    ) ??
+    nodes.find(({ id }) => nodes.some(({ host }) => host?.network?.names[id]?.includes(name)));
   if (node !== undefined) return node.id;
   throw new Failure(
     'usage',
