@@ -14,6 +14,7 @@ import { needsFile } from './generate/needs/file.ts';
 import { nodeConfigPage } from './generate/node-config-page.ts';
 import { opsCliPage } from './generate/ops-cli-page.ts';
 import { prometheusRule } from './generate/prometheus-rule.ts';
+import { remediesFile } from './generate/remedies-file.ts';
 import { schemaFiles } from './generate/schemas.ts';
 import { monitoringFiles } from './monitoring/files.ts';
 
@@ -32,6 +33,7 @@ for (const file of [
   openApiFile(),
   opsCliPage(),
   prometheusRule(),
+  await remediesFile(),
   ...schemaFiles(),
 ])
   write(file);

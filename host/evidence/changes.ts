@@ -67,7 +67,7 @@ function listAdmissions({ subject }: TracedChange, { now, ports }: Scene): reado
   const rules = listFacts(now, 'firewall')
     .filter((rule) => /accept/i.test(rule) && isForService(rule))
     .map((rule) => rule.replace(/ (?:-m comment --)?comment ".*?"/, ''));
-  return rules.length === 0 ? [] : [quoteBytes(`Admitted by: ${rules.join('; ')}`)];
+  return rules.length === 0 ? [] : [quoteBytes(`Accept rules: ${rules.join('; ')}`)];
 }
 
 function describeEntry(entry: Entry, scene: Scene): Lead {

@@ -50,8 +50,9 @@ export function findHostPremise(found: Finding<string>): Premise | undefined {
   // A mount that forbids the program to run is a known cause. One that hides the program is not.
   if (code === 'program-not-executable' && deniedError.test(readDetails(found).error ?? ''))
     return { mends: ['release', 'access', 'mount'], needsChange: true };
-  // A mere warning says that the service runs again.
-  if (code === 'service-crashing' && severity === 'warning') return { onlyStarts: true };
+  // A mere warning says that the service runs again. One that names a directive or a signal has a fix of its own.
+  if (code === 'service-crashing' && severity === 'warning' && object === undefined)
+    return { onlyStarts: true };
   // A finding that names a static neighbour entry has found its cause on the host.
   return object?.kind === 'neighbour' ? undefined : hostPremises[code];
 }
@@ -80,7 +81,9 @@ export function weighFindings<Code extends string>(
     first.severity,
     first.node === null ? null : { id: first.node },
     {
-      evidence: ['The symptom has a usual cause, but the evidence points to another'],
+      evidence: [
+        `This looks like "${first.code.replaceAll('-', ' ')}", but the usual fix would leave the cause in place`,
+      ],
       command: first.command,
       affects: [...hosts].filter((host) => host !== first.node),
     },

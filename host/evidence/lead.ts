@@ -59,9 +59,17 @@ export function rankLeads(leads: readonly Lead[]): readonly Lead[] {
     const index = ranked.findIndex((stronger) => isSame(lead, stronger));
     const same = ranked[index];
     if (same === undefined) ranked.push(lead);
-    else ranked[index] = { ...same, hosts: [...new Set([...same.hosts, ...lead.hosts])] };
+    else ranked[index] = joinLeads(same, lead);
   }
   return ranked;
+}
+
+/** The stronger lead speaks for both, but a job that runs on its hosts may not run on the others. */
+function joinLeads(stronger: Lead, lead: Lead): Lead {
+  const isRunning = ({ text }: Lead): boolean => text.endsWith('; it is running');
+  const place = isRunning(stronger) && !isRunning(lead) ? ` on ${stronger.hosts.join(', ')}` : '';
+  const hosts = [...new Set([...stronger.hosts, ...lead.hosts])];
+  return { ...stronger, text: `${stronger.text}${place}`, hosts };
 }
 
 /** Figures and times differ between hosts that have the same trouble. The ranking of changes has joined its own. */

@@ -21,15 +21,26 @@ export type ClusterClient = {
 
 /** Prefers nodes other than `avoid`, because that one is about to stop. */
 export function clusterClient({ serving, requireNode }: Connection, avoid?: string): ClusterClient {
-  const pick = async (): Promise<string> => {
+  const askAny = async <Body>(ask: (url: string) => Promise<Body>): Promise<Body> => {
     const nodes = await serving();
-    return (nodes.find(({ id }) => id !== avoid) ?? nodes[0]).url;
+    const ordered = nodes.toSorted((a, b) => Number(a.id === avoid) - Number(b.id === avoid));
+    let refusal: unknown;
+    for (const { url } of ordered) {
+      try {
+        return await ask(url);
+      } catch (error) {
+        // A node that comes and goes may have served a moment ago. It never got the request, so another one can.
+        if (!(error instanceof Failure && error.message.endsWith('connection refused')))
+          throw error;
+        refusal ??= error;
+      }
+    }
+    throw refusal;
   };
   return {
     requireNode,
-    get: async (path) => await getPath(await pick(), `${clusterPath}${path}`),
-    send: async (method, path, body) =>
-      await send(await pick(), method, `${clusterPath}${path}`, body),
+    get: (path) => askAny((url) => getPath(url, `${clusterPath}${path}`)),
+    send: (method, path, body) => askAny((url) => send(url, method, `${clusterPath}${path}`, body)),
   };
 }
 

@@ -35,6 +35,8 @@ async function delegateToPod(command: Command, args: readonly string[]): Promise
   const pod = process.env['ENGRAM_OPS_POD'];
   if (!pod || command.getOptionValue('cluster')) return;
   if (!command.options.some(({ envVar }) => envVar === 'CLUSTER_NODES')) return;
+  // A restore replaces the volumes, which takes the rights of the operator's own kubectl.
+  if (command.parent?.name() === 'backup' && command.name() === 'restore') return;
   throw new Delegated(await (await import('../connect/operator-pod.ts')).runInPod(pod, args));
 }
 

@@ -15,7 +15,7 @@ export function markRemedyEnds(
   const remedies = Map.groupBy(publishedSteps(page), ({ remedy }) => remedy);
   for (const [anchor, steps] of remedies) {
     const last = steps.at(-1);
-    if (anchor === undefined || last === undefined) continue;
+    if (anchor === undefined || last === undefined || isAside(page, anchor)) continue;
     const next = tree.children.findIndex(
       (node) => node.type === 'heading' && findLine(node) > last.span.line,
     );
@@ -25,6 +25,13 @@ export function markRemedyEnds(
     const value = `<p class="remedy-end" data-after="${last.id}" data-pagefind-ignore>${words}</p>`;
     tree.children.splice(at, 0, { type: 'html', value });
   }
+}
+
+/** No row leads to an aside, so it is neither a fix nor a hand-over. */
+function isAside(page: Runbook, anchor: string): boolean {
+  return publishedSteps(page)
+    .flatMap(({ decision }) => decision?.rows ?? [])
+    .every(({ link }) => link?.page !== '' || link.anchor !== anchor);
 }
 
 /** Such a tag belongs to the heading below it. */

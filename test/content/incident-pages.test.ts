@@ -95,13 +95,11 @@ test('a table of findings says what to do if a fix does not help', () => {
 });
 
 // A run executes the steps that a Stop links to.
-test('a Stop links to text for the reader, or to the last steps for an unknown cause', () => {
+test('a Stop links to text for the reader', () => {
   const anchors = tables
     .flatMap(({ rows }) => rows)
     .flatMap(({ action, link }) => (action === 'stop' && link ? [link.anchor] : []));
-  expect([...new Set(anchors)].sort()).toEqual([
-    ...['6-hand-over', 'what-this-means', 'when-a-machine-is-lost', 'when-to-use'],
-  ]);
+  expect([...new Set(anchors)].sort()).toEqual(['what-this-means', 'when-to-use']);
 });
 
 const deadlines: Record<string, string> = {
@@ -127,12 +125,12 @@ test.for(rules)('the page of $name explains it before the first command', ({ nam
 // Such as `for NODE in`, `if [`, `awk`, `sh -ec`, or a definition in jq.
 const script = /(^|[\s(;])(for \w+ in|while|if|case|awk|def)\s|\bsh -\w*c\b/;
 
-test('no step is a script, except on the page that fixes pods', () => {
+test('no step is a script', () => {
   const scripts = pages.flatMap(({ runbook: { file, sections } }) =>
     sections
       .flatMap(({ steps }) => steps)
       .filter(({ code, isByHand }) => !isByHand && script.test(code))
       .map(({ id }) => `${basename(file)} ${id}`),
   );
-  expect(scripts.filter((name) => !name.startsWith('fix-a-pod.md'))).toEqual([]);
+  expect(scripts).toEqual([]);
 });

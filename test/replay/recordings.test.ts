@@ -15,9 +15,10 @@ const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => 
  * the digests that the recordings have. Otherwise, record the incidents again.
  */
 const equivalentCollectors: Record<string, readonly string[]> = {
-  // The collectors have only gained facts since. Recordings with the second digest have no evidence, and so test only
-  // the findings. Before the last digest, an alert that only Prometheus still found was measured once, without waiting.
-  d50b4f9a87ae7809: [
+  // The collectors have only gained facts since. Recordings with the third digest have no evidence, and so test only
+  // the findings. Before the first digest, an alert that only Prometheus still found was measured once, without waiting.
+  '779e0990d3d7a8fa': [
+    'd50b4f9a87ae7809',
     '3673d1688f68d922',
     '4084edc6cef5d987',
     '58cd3e567f560741',

@@ -9,6 +9,9 @@ export function explainDiskFailure(thrown: unknown): string {
   if (code === 'ENOSPC' || code === 'EDQUOT') {
     return `The disk is full; free some space and start the node again. ${reason}`;
   }
+  if (code === 'EFBIG') {
+    return `A file may not grow any further; raise the limit on file sizes (LimitFSIZE) and start the node again. ${reason}`;
+  }
   return `The disk failed; repair or replace it before you start the node again. ${reason}`;
 }
 

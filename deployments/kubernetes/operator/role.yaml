@@ -12,6 +12,7 @@ rules:
   - { apiGroups: [""], resources: [pods], verbs: [list] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [get, create] }
   # doctor
+  - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list] }
   - { apiGroups: [""], resources: [pods/log], verbs: [get] }
   - { apiGroups: [""], resources: [events], verbs: [list] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list] }
@@ -20,9 +21,8 @@ rules:
   - { apiGroups: [apps], resources: [controllerrevisions], verbs: [list] }
   - { apiGroups: [""], resources: [configmaps], resourceNames: [engram], verbs: [get] }
   # node add
-  - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [engram], verbs: [patch] }
-  # upgrade run
+  # upgrade run, node restart
   - { apiGroups: [""], resources: [pods], verbs: [delete] }
   # maintenance
   - {

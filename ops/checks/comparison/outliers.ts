@@ -39,7 +39,7 @@ const causes: readonly Measure[] = [
       count === null || share === null ? null : count * (share < 2 ? 0 : share),
     least: 60,
     describe: (_, node) =>
-      `it retransmitted ${node.retransmitted} TCP segments, ${node.retransmitted_pct}% of all`,
+      `it loses packets: it retransmitted ${node.retransmitted} TCP segments, ${node.retransmitted_pct}% of all`,
   },
   measureWait('throttled_pct', 'is throttled'),
   measureWait('memory_wait_pct', 'waits for memory'),

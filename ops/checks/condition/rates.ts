@@ -23,6 +23,8 @@ const eventsMin = 3;
 const lateMin = 40;
 const farMin = 4;
 const farFactor = 4;
+/** So many late operations are no accident if they are also most of all. */
+const burstMin = 200;
 /** So many operations have a P99 of their own: three standard deviations above the allowed count are enough. */
 const sampleMin = 1_000;
 
@@ -96,6 +98,12 @@ function findFailures(looks: readonly Look[], node: string): readonly Rated[] {
   });
 }
 
+/** A client that sends in bursts is late only during them, so a calm moment between two bursts proves nothing. */
+export function isMostlyLate(looks: readonly Look[], kind: keyof typeof objectives): boolean {
+  const late = sumGrowth(looks, countOperations(kind, objectives[kind].seconds));
+  return late >= burstMin && late > sumGrowth(looks, countOperations(kind)) / 2;
+}
+
 function findLatency(
   looks: readonly Look[],
   kind: keyof typeof objectives,
@@ -115,6 +123,7 @@ function findLatency(
   const fewest = sumUp(late) > all / 3 ? lateMin / 2 : lateMin;
   const least = all >= sampleMin ? allowed + 3 * Math.sqrt(allowed) : fewest;
   const isWrong =
+    isMostlyLate(looks, kind) ||
     (sumUp(late) >= least && goesOn(late)) ||
     (sumUp(far) >= farMin && goesOn(far)) ||
     mostly.some(({ steps }) => goesOn(steps));

@@ -1,7 +1,7 @@
 // The rule for how long to watch: from the looks so far to the symptoms, or to one more look. Pure functions.
 import { findGauges, listMissingGauges } from './gauges.ts';
 import type { Look } from './look.ts';
-import { countOperations, findRates, sumGrowth, wasTroubled } from './rates.ts';
+import { countOperations, findRates, isMostlyLate, sumGrowth, wasTroubled } from './rates.ts';
 import { findStates, isDrained, listMajority, listUnasked } from './states.ts';
 import type { Kind, Symptom } from './symptom.ts';
 
@@ -61,7 +61,11 @@ export function judgeLooks(
   const start = looks.findLastIndex(({ at }) => last.at - at >= seconds);
   const period = start < 0 ? [] : looks.slice(start);
   const isEnough = !wasTroubled(first) || sumGrowth(period, countOperations('writes')) >= writesMin;
-  if (isSteady && start >= 0 && isEnough && select(findRates(period)).length === 0) return current;
+  const hadBurst = (['writes', 'reads'] as const).some(
+    (kind) => question.kinds.includes(kind) && isMostlyLate(looks, kind),
+  );
+  const isCalm = start >= 0 && isEnough && !hadBurst && select(findRates(period)).length === 0;
+  if (isSteady && isCalm) return current;
   if (last.at - first.at < longestSeconds || looks.length <= looksMin) return undefined;
   // A state that has only just begun gets the looks that confirm it.
   const isNew = current.some((one) => countIn(states, one) < looksMin);

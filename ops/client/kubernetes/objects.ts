@@ -53,7 +53,7 @@ export const annotated = z.object({
   metadata: z.object({ resourceVersion: z.string(), annotations: labels }),
 });
 
-export const claim = z.object({ metadata });
+export const claim = z.object({ metadata, status: z.object({ capacity: labels }).prefault({}) });
 
 export const event = z.object({
   ...why,

@@ -5,6 +5,9 @@ import type { Target } from '../targets.ts';
 import { execIn, read, request } from './api.ts';
 import * as objects from './objects.ts';
 
+/** What engram-ops notes about a pod: its maintenance mark, or the drain of its restart. */
+type NoteKind = 'maintenance' | 'drain';
+
 export class StatefulSet {
   readonly name: string;
   readonly exec = execIn;
@@ -30,6 +33,14 @@ export class StatefulSet {
   async claims(): Promise<readonly string[]> {
     const { items } = await read('api/v1', 'persistentvolumeclaims', objects.listOf(objects.claim));
     return items.map(({ metadata }) => metadata.name);
+  }
+
+  /** By the name of the claim, such as `100Gi`. A claim without a volume has no size. */
+  async claimSizes(): Promise<ReadonlyMap<string, string | undefined>> {
+    const { items } = await read('api/v1', 'persistentvolumeclaims', objects.listOf(objects.claim));
+    return new Map(
+      items.map(({ metadata, status }) => [metadata.name, status.capacity['storage']]),
+    );
   }
 
   async warnings(): Promise<readonly objects.KubernetesEvent[]> {
@@ -58,8 +69,9 @@ export class StatefulSet {
     });
   }
 
-  /** Marks are on a ConfigMap of their own: it outlives the pods, and the right to patch it allows nothing else. */
-  async readMark(
+  /** Notes are on a ConfigMap of their own: it outlives the pods, and the right to patch it allows nothing else. */
+  async readNote(
+    kind: NoteKind,
     pod: string,
   ): Promise<{ readonly text: string | undefined; readonly resourceVersion: string }> {
     const { metadata } = await read(
@@ -68,17 +80,22 @@ export class StatefulSet {
       objects.annotated,
     );
     return {
-      text: metadata.annotations[`maintenance.engram/${pod}`],
+      text: metadata.annotations[`${kind}.engram/${pod}`],
       resourceVersion: metadata.resourceVersion,
     };
   }
 
-  async replaceMark(pod: string, from: string | undefined, to: string | null): Promise<void> {
-    const { text, resourceVersion } = await this.readMark(pod);
+  async replaceNote(
+    kind: NoteKind,
+    pod: string,
+    from: string | undefined,
+    to: string | null,
+  ): Promise<void> {
+    const { text, resourceVersion } = await this.readNote(kind, pod);
     if (text !== from)
       throw new Refusal(`refused: the mark of ${pod} was changed by somebody else just now`);
     await request('PATCH', 'api/v1', `configmaps/${this.name}-maintenance`, {
-      metadata: { resourceVersion, annotations: { [`maintenance.engram/${pod}`]: to } },
+      metadata: { resourceVersion, annotations: { [`${kind}.engram/${pod}`]: to } },
     });
   }
 

@@ -38,7 +38,7 @@ async function readMark(
   node: string,
 ): Promise<MarkReading> {
   if (statefulSet)
-    return await statefulSet.readMark(node).then(
+    return await statefulSet.readNote('maintenance', node).then(
       ({ text }) => interpretText(node, text),
       (error: unknown) => ({ node, state: 'unknown', reason: describeReason(error) }),
     );
@@ -67,7 +67,7 @@ export async function writeMark(
   mark: Mark | null,
 ): Promise<void> {
   const next = mark && `${JSON.stringify(mark)}\n`;
-  if (statefulSet) return await statefulSet.replaceMark(node, text, next);
+  if (statefulSet) return await statefulSet.replaceNote('maintenance', node, text, next);
   await replaceHostFile(
     { node, environment },
     markPath,

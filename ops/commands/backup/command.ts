@@ -75,7 +75,7 @@ function addBackupChoose(group: OpsCommand): void {
   group
     .command('restore')
     .description(
-      'Take the whole cluster back to one moment. All nodes stop meanwhile, and keep their present data in another folder. Run the command again to continue.',
+      'Take the whole cluster back to one moment. All nodes stop meanwhile, and keep their present data in another folder or volume. Run the command again to continue.',
     )
     .requiredOption(
       '--source <url>',

@@ -18,7 +18,9 @@ import {
   type WorkOptions,
 } from '../../procedures/work.ts';
 import { type Choice, chooseSnapshot, findRestoredEpoch } from './choose.ts';
+import { listRestoreWords, listSurveyWords } from './engram-words.ts';
 import { describeLostWrites } from './lost-writes.ts';
+import { type PodRestore, planPodRestore, planPodRevert } from './pods/restore.ts';
 
 type Options = WorkOptions & {
   readonly source: string;
@@ -40,7 +42,6 @@ type Restore = {
 };
 
 type RestorePlan = {
-  readonly title: string;
   readonly tasks: readonly Task[];
   readonly notes: readonly string[];
 };
@@ -54,75 +55,58 @@ export async function restoreCluster(options: Options): Promise<void> {
     });
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
   const without = parseHosts(options.without, '--without');
+  const operator = options.cluster ? undefined : process.env['ENGRAM_OPS_POD'];
+  const wanted = { source: options.source, target, within, why: `restore to ${target}` };
+  const { nodes, tasks, notes, run } = operator
+    ? await planForPods({ ...wanted, operator }, without, options)
+    : await planForHosts(wanted, without, options);
+  if (options.dryRun) {
+    const title = options.revert ? 'take back the restore to' : 'restore the cluster to';
+    const steps = tasks.map(({ what }) => what);
+    return printPlan(options, `${title} ${moment}`, steps, notes);
+  }
+  await run();
+  if (options.json) printJson({ target, nodes, reverted: options.revert === true });
+  else if (options.revert) print('The cluster has its data from before the restore');
+  else print(`The cluster is restored to ${moment}`);
+}
+
+async function planForPods(restore: PodRestore, without: readonly string[], options: Options) {
+  if (without.length > 0)
+    throw new Failure('usage', 'Every pod gets a new volume, so none has to be left out', {
+      hint: 'leave out --without',
+    });
+  const own = { ...restore, why: options.during ?? restore.why };
+  const plan = options.revert ? await planPodRevert(own) : await planPodRestore(own);
+  return { ...plan, run: () => runTasks(plan.tasks, options) };
+}
+
+async function planForHosts(
+  wanted: Omit<PodRestore, 'operator'>,
+  without: readonly string[],
+  options: Options,
+) {
   const connection = await connect(options);
   const all = await listNodes(connection);
   const nodes = all.filter((node) => !without.includes(node));
-  const work = {
-    why: `restore to ${target}`,
-    nodes,
-    replaces: /^restore to /,
-    keepsMarkOnFailure: true,
-  };
+  const work = { why: wanted.why, nodes, replaces: /^restore to /, keepsMarkOnFailure: true };
   await requireUnmarked(connection, work, options);
-  const restore = {
-    connection,
-    nodes,
-    source: options.source,
-    target,
-    within,
-    isPartial: nodes.length < all.length,
-  };
-  const { title, tasks, notes } = options.revert
+  const restore = { ...wanted, connection, nodes, isPartial: nodes.length < all.length };
+  const plan = options.revert
     ? await planRevert(restore)
     : await planRestore(restore, await chooseSnapshot(connection, { ...restore, without }));
-  if (options.dryRun)
-    return printPlan(
-      options,
-      `${title} ${moment}`,
-      tasks.map(({ what }) => what),
-      notes,
-    );
-  await doWork(connection, work, options, () => runTasks(tasks, options));
-  if (options.json) printJson({ target, nodes, reverted: options.revert === true });
-  else
-    print(
-      options.revert
-        ? 'The cluster has its data from before the restore'
-        : `The cluster is restored to ${moment}`,
-    );
+  const run = () => doWork(connection, work, options, () => runTasks(plan.tasks, options));
+  return { ...plan, nodes, run };
 }
 
 async function planRestore(restore: Restore, { row, epoch, isDone }: Choice): Promise<RestorePlan> {
-  const { nodes, source, target } = restore;
-  const title = 'restore the cluster to';
+  const { nodes, source } = restore;
   if (isDone)
-    return { title, tasks: [startNodes(restore)], notes: ['Every node has been restored already'] };
-  const words = [
-    'restore',
-    '--source',
-    source,
-    '--snapshot',
-    row.snapshot_id,
-    '--archive',
-    `${source}/wal`,
-    '--until',
-    `${target}`,
-    '--cluster-epoch',
-    `${epoch}`,
-  ];
+    return { tasks: [startNodes(restore)], notes: ['Every node has been restored already'] };
+  const words = listRestoreWords(restore, row.snapshot_id, epoch);
   await requireDryRun(restore, words);
-  const survey = [
-    'wal-replay',
-    '--archive',
-    `${source}/wal`,
-    '--from',
-    `${target}`,
-    '--to',
-    `${Math.ceil(Date.now() / 1_000) + 1}`,
-    '--dry-run',
-    '--json',
-  ];
-  const lost = describeLostWrites(await runEngram(restore, nodes[0] ?? '', survey));
+  const survey = await runEngram(restore, nodes[0] ?? '', listSurveyWords(restore));
+  const lost = describeLostWrites(survey);
   const archive = {
     what: 'Archive the end of the logs, so that you can still choose a later moment',
     // The dry run has shown that the archive is enough for this restore, so a node whose log is damaged does not stop it.
@@ -135,15 +119,14 @@ async function planRestore(restore: Restore, { row, epoch, isDone }: Choice): Pr
     what: `Restore each node from ${row.snapshot_id} and the logs, as epoch ${epoch}; its present data is kept`,
     run: () => onEach(restore, (node) => runEngram(restore, node, words)),
   };
-  return { title, tasks: [stopNodes(restore), archive, replace, startNodes(restore)], notes: lost };
+  return { tasks: [stopNodes(restore), archive, replace, startNodes(restore)], notes: lost };
 }
 
 async function planRevert(restore: Restore): Promise<RestorePlan> {
   const epoch = await findRestoredEpoch(restore.connection, restore.nodes, restore.target);
-  const title = 'take back the restore to';
   // The restore was interrupted before it had changed any data, or has been taken back already.
   if (epoch === undefined)
-    return { title, tasks: [startNodes(restore)], notes: ['No node has the data of that restore'] };
+    return { tasks: [startNodes(restore)], notes: ['No node has the data of that restore'] };
   const words = ['restore', '--revert', `${epoch}`];
   await requireDryRun(restore, words);
   const swap = {
@@ -151,7 +134,6 @@ async function planRevert(restore: Restore): Promise<RestorePlan> {
     run: () => onEach(restore, (node) => runEngram(restore, node, words)),
   };
   return {
-    title,
     tasks: [stopNodes(restore), swap, startNodes(restore)],
     notes: ['Writes since the restore will be lost'],
   };

@@ -2,6 +2,8 @@
 // either a cluster or the facts that were saved from one.
 import { type Evidence, weighFindings } from '../../../host/index.ts';
 import type { Look } from '../../checks/condition/look.ts';
+import { listKinds } from '../../checks/condition/measure.ts';
+import type { Symptom } from '../../checks/condition/symptom.ts';
 import { Failure } from '../../cli/failure.ts';
 import { findBursts } from './evidence/bursts.ts';
 import { gatherClusterEvidence } from './evidence/leads.ts';
@@ -14,7 +16,7 @@ import type { Surroundings } from './inspect.ts';
 import { type Clock, lookUntilSure } from './look.ts';
 import type { Diagnosis, LookOrder, Question } from './next-look.ts';
 import { type DoctorReport, reportOf } from './report.ts';
-import { addUnexplained, explainAlert, type Measurement } from './unexplained.ts';
+import { addUnexplained, explainAlert, listSymptoms, type Measurement } from './unexplained.ts';
 
 export type Source = {
   readonly look: (order: LookOrder) => Promise<Facts>;
@@ -61,10 +63,11 @@ export async function examineCluster(
     unchecked: [...measured.facts.unchecked, ...listGaps(surroundings)],
   };
   const glance = completeGlance(facts, surroundings.glance);
+  const seen = measurement === undefined ? [] : listSymptoms(looked.facts, measurement).unexplained;
   const alert =
     request.alert === undefined
       ? undefined
-      : await judgeAlert(request.alert, glance, source, isClear(measured));
+      : await judgeAlert(request.alert, { glance, seen }, source, isClear(measured));
   const weighed = weighFindings(
     measured.findings,
     gatherClusterEvidence(facts, surroundings),
@@ -91,15 +94,21 @@ function addRecurring(findings: readonly Finding[], recurring: readonly Finding[
   return [...recurring, ...findings.filter((one) => !isOpen(one))];
 }
 
+/** `seen`: what the measurement of the service has found. A second measurement could miss a symptom that comes and goes. */
 async function judgeAlert(
   name: string,
-  glance: Look,
+  { glance, seen }: { readonly glance: Look; readonly seen: readonly Symptom[] },
   source: Source,
   isLastSymptom: boolean,
 ): Promise<AlertState> {
   const symptoms = findAlertSymptoms(name, glance);
   if (symptoms.length > 0) return { name, state: 'wrong', symptoms, gaps: [] };
-  return await source.measureAlert(name, isLastSymptom);
+  const state = await source.measureAlert(name, isLastSymptom);
+  const kinds = listKinds([name]);
+  const own = seen.filter(({ kind }) => kinds.includes(kind));
+  return state.state === 'over' && own.length > 0
+    ? { ...state, state: 'wrong', symptoms: own }
+    : state;
 }
 
 /** A test host without a systemd of its own has no history that could be missed. */

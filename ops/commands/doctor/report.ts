@@ -2,7 +2,7 @@
 import { visibleText } from '../../../cluster/contract/functions.ts';
 import { formatFinding, groupShared } from '../../../host/index.ts';
 import { dim, green, red, yellow } from '../../cli/output.ts';
-import { linkOf } from './codes.ts';
+import { linkOf, meanings } from './codes.ts';
 import type { Facts, Unchecked } from './facts.ts';
 import { type Finding, isDifference, list } from './findings/finding.ts';
 import { linkRemedy } from './remedies.ts';
@@ -24,8 +24,9 @@ export type DoctorReport = {
 
 /** With `only`, what concerns that node or the whole cluster. */
 export function reportOf(facts: Facts, all: readonly Finding[], only?: string): DoctorReport {
+  const isAboutAll = only === undefined || isCausedElsewhere(all, only);
   const concerns = ({ node, affects = [] }: { node: string | null; affects?: readonly string[] }) =>
-    only === undefined || node === null || node === only || affects.includes(only);
+    isAboutAll || node === null || node === only || affects.includes(only);
   const shown = putMarkFirst(all, only)
     .filter(concerns)
     .map((one) => ({ ...one, link: linkOf(one.code), remedy: linkRemedy(one) }));
@@ -33,12 +34,27 @@ export function reportOf(facts: Facts, all: readonly Finding[], only?: string): 
   const hidden = all.filter((one) => !concerns(one) && one.severity !== 'notice');
   return {
     ok: findings.length === 0,
-    nodes: only === undefined ? facts.nodes.map(({ id }) => id) : [only],
+    nodes: isAboutAll ? facts.nodes.map(({ id }) => id) : [only],
     findings,
     notices: shown.filter(({ severity }) => severity === 'notice'),
     not_checked: facts.unchecked.filter(concerns),
     elsewhere: [...new Set(hidden.flatMap(({ node }) => node ?? []))],
   };
+}
+
+/**
+ * The node has no problem of its own, the cluster has one that does not pass by itself, and another node is in a critical state. The cluster's
+ * finding is then probably a consequence, and its fix cannot work until that other node is back.
+ */
+function isCausedElsewhere(all: readonly Finding[], only: string): boolean {
+  const problems = all.filter(({ severity }) => severity !== 'notice');
+  if (all.some(({ code, node }) => code === 'under-maintenance' && node === only)) return false;
+  if (problems.some(({ node, affects }) => node !== null && [node, ...affects].includes(only)))
+    return false;
+  return (
+    problems.some(({ code, node }) => node === null && meanings[code].passesAfter === undefined) &&
+    problems.some(({ node, severity }) => node !== null && severity === 'critical')
+  );
 }
 
 /** Who asks about one node is about to work on it, so its mark is a finding even if it is healthy. */

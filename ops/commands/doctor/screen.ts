@@ -40,7 +40,7 @@ function listOpening({ alert, facts, glance, report }: Examination): readonly st
   const lines =
     alert === undefined
       ? [[...describeAbsent(glance, facts), describeClients(glance)].join(' ')]
-      : [describeAlert(alert, facts), describeClients(glance)];
+      : [describeAlert(alert, facts, report.ok), describeClients(glance)];
   return lines.map(visibleText);
 }
 

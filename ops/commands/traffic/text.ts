@@ -14,7 +14,7 @@ type TrafficReport = {
 const meanings: Readonly<Record<TrafficVerdict['code'], string>> = {
   overloaded: 'nodes get more requests than they can serve',
   'rate-limited': 'nodes refuse requests above their rate limit',
-  'slow-disk': 'its disk is much slower than the others',
+  'slow-disk': 'the disk of NODE is much slower than the others',
   failing: 'operations through it fail',
   'slow-node': 'operations are slow, and it stands out from the others',
   'all-slow': 'operations are slow, and no node stands out',
@@ -43,7 +43,7 @@ export function describeTraffic({
       : []),
     ...comparison.outliers.map(describeOutlier),
     verdict
-      ? `${verdict.code}  ${verdict.node ?? 'cluster'}  ${meanings[verdict.code]}`
+      ? `${verdict.code}  ${verdict.node ?? 'cluster'}  ${meanings[verdict.code].replace('NODE', () => verdict.node ?? '')}`
       : 'Nothing is slow or fails',
   ].join('\n');
 }

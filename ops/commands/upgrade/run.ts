@@ -39,9 +39,6 @@ type Survey = Versions & {
   readonly nodes: readonly { readonly id: string; readonly version: string | null }[];
 };
 
-/** Minutes that an operator should plan per node, including the pause after it. */
-const minutesPerNode = 6;
-
 export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
   const named = options.to.replace(/^v/, '');
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
@@ -153,7 +150,7 @@ function sentenceOf(event: UpgradeEvent, target: string): string {
     case 'returned':
       return `${event.node} is back`;
     case 'begins':
-      return `${event.node}  ${dim(`${event.left} left, about ${event.left * minutesPerNode} min`)}`;
+      return `${event.node}  ${dim(`${event.left} left`)}`;
     case 'drained':
       return `${event.node} is drained and safe to stop`;
     case 'replaced':

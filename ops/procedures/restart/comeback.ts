@@ -14,15 +14,25 @@ import { formatDuration } from '../../cli/duration.ts';
 import { describeReason } from '../../cli/failure.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import type { Host } from '../../client/host-file.ts';
+import type { Target } from '../../client/targets.ts';
 
 /** `lacks`: what is still missing. `isBest`: the node itself can do no more about it. `url`: of a node that answers. */
-type Progress = { readonly lacks?: string; readonly isBest?: boolean; readonly url?: string };
+export type Progress = {
+  readonly lacks?: string;
+  readonly isBest?: boolean;
+  readonly url?: string;
+};
 
 /** Time for a node that has just started to find the others. */
 const joinMs = 4_000;
 
-async function readProgress(node: string, before: Look): Promise<Progress> {
-  const look = await lookAtCluster([...before.views, ...before.silent]);
+/** `targets`: where the nodes are now. By default, that is where they were before the restart. */
+export async function readProgress(
+  node: string,
+  before: Look,
+  targets: readonly Target[] = [...before.views, ...before.silent],
+): Promise<Progress> {
+  const look = await lookAtCluster(targets);
   const own = look.views.find((view) => view.node === node);
   const [witness] = selectMajority(look, node);
   if (own && (!witness || look.silent.some(hasExpiredCertificate))) {

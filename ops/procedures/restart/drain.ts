@@ -1,8 +1,9 @@
-// The drain of a restart. Its id is kept on the host, so that a later call ends this drain and nobody else's.
+// The drain of a restart. Its id is kept on the host or in Kubernetes, so that a later call ends this drain and nobody else's.
 import type { ResponseOf } from '../../../cluster/contract.ts';
+import type { Subject } from '../../checks/restart/assess.ts';
 import { describeReason } from '../../cli/failure.ts';
 import { waitFor } from '../../client/cluster-client.ts';
-import { type Host, keptFolder, readHostFile, replaceHostFile } from '../../client/host-file.ts';
+import { keptFolder, readHostFile, replaceHostFile } from '../../client/host-file.ts';
 import { getPath, send } from '../../client/node-api.ts';
 import { retryConflicts } from '../../client/retry-conflicts.ts';
 
@@ -19,18 +20,38 @@ export type OwnDrain = {
   end(url: string): Promise<void>;
 };
 
+/** The place where the id of the drain is kept. `replace` fails if somebody else has changed it. */
+type Keeper = {
+  read(): Promise<string | null>;
+  replace(from: string | null, to: string | null): Promise<void>;
+};
+
+function chooseKeeper(subject: Subject): Keeper {
+  const { node, connection } = subject;
+  const set = connection.statefulSet;
+  if (set)
+    return {
+      read: async () => (await set.readNote('drain', node)).text ?? null,
+      replace: (from, to) => set.replaceNote('drain', node, from ?? undefined, to),
+    };
+  const encode = (id: string | null) => (id === null ? null : Buffer.from(id));
+  return {
+    read: async () => (await readHostFile(subject, path)).bytes?.toString() ?? null,
+    replace: (from, to) => replaceHostFile(subject, path, encode(from), encode(to)),
+  };
+}
+
 /** Adds what the operator should know to `notes`. */
-export async function openDrain(host: Host, notes: string[]): Promise<OwnDrain> {
-  const { node } = host;
-  const base = `/api/v1/cluster/nodes/${node}`;
-  let { bytes } = await readHostFile(host, path);
-  let id = bytes?.toString() ?? null;
+export async function openDrain(subject: Subject, notes: string[]): Promise<OwnDrain> {
+  const base = `/api/v1/cluster/nodes/${subject.node}`;
+  const keeper = chooseKeeper(subject);
+  let kept = await keeper.read();
+  let id = kept;
   const remember = async (next: string | null): Promise<void> => {
     id = next;
-    const wanted = next === null ? null : Buffer.from(next);
     // A full disk must not prevent a restart.
-    const problem = await replaceHostFile(host, path, bytes, wanted).catch(describeReason);
-    if (problem === undefined) bytes = wanted;
+    const problem = await keeper.replace(kept, next).catch(describeReason);
+    if (problem === undefined) kept = next;
     else notes.push(problem);
   };
   const readStatus = (url: string) =>

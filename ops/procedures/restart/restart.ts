@@ -20,6 +20,7 @@ import { type DuringOption, readMarks, refuseMarked } from '../../client/mainten
 import { connect } from '../../connect/connect.ts';
 import { awaitComeback } from './comeback.ts';
 import { type OwnDrain, openDrain } from './drain.ts';
+import { awaitPod, replacePod } from './pod.ts';
 
 type Options = ConnectOptions &
   DuringOption & {
@@ -49,12 +50,13 @@ export async function restartSilently(
   options: Options,
 ): Promise<{ readonly node: string; readonly reason: string; readonly notes: readonly string[] }> {
   const { reboot = false, dryRun = false, during } = options;
-  const withinMs = parseDuration(options.within ?? (reboot ? '15m' : '2m'), '--within');
   const connection = await connect(options);
+  const isSlow = reboot || connection.statefulSet !== undefined;
+  const withinMs = parseDuration(options.within ?? (isSlow ? '15m' : '2m'), '--within');
   const node = connection.requireNode(name);
-  if (connection.statefulSet && !dryRun)
-    throw new Failure('usage', `${node} is a pod, which has no service to restart`, {
-      hint: 'follow the runbook `restart-pods`',
+  if (connection.statefulSet && reboot)
+    throw new Failure('usage', `${node} is a pod, which has no host of its own to reboot`, {
+      hint: 'leave out --reboot',
     });
   const restart: Restart = {
     node,
@@ -75,7 +77,8 @@ export async function restartSilently(
   );
   if (service && options.wait && plan.look.views.some((view) => view.node === node))
     await requireValidConfig(restart);
-  if (service && !dryRun) await runRestart(restart, plan, withinMs, reboot ? service.bootId : null);
+  const oldBoot = reboot && service ? service.bootId : null;
+  if (!dryRun) await runRestart(restart, plan, withinMs, oldBoot);
   return { node, reason: plan.reason, notes: restart.notes };
 }
 
@@ -94,6 +97,7 @@ async function requireStartable(restart: Restart, { enabled, isDown }: Service):
 async function acceptAutomaticRestart(restart: Restart, refusal: unknown): Promise<Plan> {
   const { node, connection, options, notes } = restart;
   if (!(refusal instanceof Refusal) || options.reboot || options.dryRun) throw refusal;
+  if (connection.statefulSet) throw refusal;
   const look = await lookAtCluster(await connection.targets('named'));
   const own = look.views.find((view) => view.node === node);
   const startedAt = own && findAlive(own, node)?.started_at;
@@ -133,7 +137,7 @@ async function drainAndRestart(
   { witness }: Plan,
   drain: OwnDrain,
 ): Promise<boolean> {
-  const { node, options, notes } = restart;
+  const { node, connection, options, notes } = restart;
   try {
     if (witness && findAlive(witness, node)?.draining && !drain.isOpen())
       notes.push(`${node} was drained before, and stays drained`);
@@ -146,7 +150,9 @@ async function drainAndRestart(
       // Meanwhile another node may have failed, or a colleague may have begun to restart one.
       await requirePermission(restart);
     }
-    return await restartService(restart, options.reboot === true);
+    if (!connection.statefulSet) return await restartService(restart, options.reboot === true);
+    await replacePod(connection.statefulSet, node);
+    return true;
   } catch (error) {
     if (witness) await drain.end(witness.url).catch(describeReason);
     throw error;
@@ -159,13 +165,15 @@ async function runRestart(
   withinMs: number,
   oldBoot: string | null,
 ): Promise<void> {
-  const { node, options, notes } = restart;
+  const { node, connection, options, notes } = restart;
   const drain = await openDrain(restart, notes);
   if (plan.servesAt) return await drain.end(plan.servesAt);
   const hasStarted = await drainAndRestart(restart, plan, drain);
   const finish = async (timeoutMs: number): Promise<void> => {
     if (!hasStarted) throw await explainAbsence(restart, 'its service did not start');
-    const { url, lacks } = await awaitComeback(restart, plan.look, timeoutMs, oldBoot);
+    const { url, lacks } = connection.statefulSet
+      ? await awaitPod(connection.statefulSet, node, plan.look, timeoutMs)
+      : await awaitComeback(restart, plan.look, timeoutMs, oldBoot);
     if (lacks !== undefined) notes.push(`${node}: ${lacks}`);
     if (url !== undefined) await drain.end(url);
   };

@@ -92,6 +92,10 @@ test.each<[string, Story]>([
 test.each<[string, Story]>([
   ['2 % of many writes are late', (at) => ({ writes: 50 * at, late: at })],
   ['half of a few writes are late', (at) => ({ writes: at, late: at >> 1 })],
+  [
+    'one burst has most of the writes',
+    (at) => ({ writes: 2 * at + (at > 3 ? 200 : 0), late: at > 3 ? 190 : 0 }),
+  ],
   ['the few writes of probes are all late', (at) => ({ writes: at >> 2, late: at >> 2 })],
 ])('latency is a symptom if %s', (_, story) => {
   expect(watch(story)).toMatchObject({ kinds: ['writes'], suspect: null });

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
 import type { Link, NodeFacts } from '../../../ops/commands/doctor/facts.ts';
+import { type Finding, finding } from '../../../ops/commands/doctor/findings/finding.ts';
 import { reportOf, reportText } from '../../../ops/commands/doctor/report.ts';
 import { type Host, healthy, now, type Writable } from './facts.ts';
 import { nft, traceRules } from './rules.ts';
@@ -196,6 +197,18 @@ test('`--node` keeps a cause on another host that cuts this node off, and names 
   expect(reportText(reportOf(facts, diagnose(facts), 'db-c'))).toBe(
     'Run without --node to see the findings on db-b, db-e\nNo problem found on db-c',
   );
+});
+
+test('a finding about the cluster does not hide the other node that causes it', () => {
+  const { facts } = cluster();
+  const content = { evidence: [], command: 'true' };
+  const stuck = finding('rebalance-stuck', 'warning', null, content);
+  const cause = finding('certificate-wrong-name', 'critical', { id: 'db-b' }, content);
+  const own = finding('service-disabled', 'warning', { id: 'db-a' }, content);
+  const listCodes = (all: Finding[]) =>
+    reportOf(facts, all, 'db-a').findings.map(({ code }) => code);
+  expect(listCodes([cause, stuck])).toEqual(['certificate-wrong-name', 'rebalance-stuck']);
+  expect(listCodes([cause, own, stuck])).toEqual(['service-disabled', 'rebalance-stuck']);
 });
 
 test('a path stays one word through both shells of a command, and text on the terminal', () => {

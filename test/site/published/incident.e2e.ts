@@ -157,17 +157,19 @@ test('a link with a node and a remedy begins there', async ({ page: reader }) =>
   expect((await operator.copyNext()).id).toBe('diagnose');
 });
 
-test('in a repeated section, the next pod does not look checked', async ({ page: reader }) => {
+test('in a repeated section, the next node does not look checked', async ({ page: reader }) => {
   const operator = new Operator(reader);
-  await operator.open('/operations/cluster-management/restart-pods/');
-  await (await paste(reader, 'list-pods', 'restart db-b db-c db-a')).getByRole('link').waitFor();
-  await expect(await paste(reader, 'check-spare', 'All checks passed')).toContainText(
-    'as expected',
+  await operator.open(
+    '/operations/distributed-deployment/scale-to-n-nodes/?NEW_HOSTS=db-d+db-e+db-f',
   );
-  await reader.getByRole('button', { name: 'Done: undrain' }).dblclick();
-  await expect(reader.locator('.loop-status')).toHaveText('pod 2 of 3 db-b done db-c now db-a');
-  await expect(reader.locator('#step-undrain .value-line')).toHaveText('POD=db-c');
-  await expect(reader.locator('#step-check-spare .pasted-result')).toBeEmpty();
+  const added = 'db-d is a member, and every node sees it alive';
+  await expect(await paste(reader, 'add-node', added)).toContainText('as expected');
+  await reader.getByRole('button', { name: 'Done: gate-health' }).dblclick();
+  await expect(reader.locator('.loop-status').last()).toHaveText(
+    'new 2 of 3 db-d done db-e now db-f',
+  );
+  await expect(reader.locator('#step-add-node .value-line')).toHaveText('NEW=db-e');
+  await expect(reader.locator('#step-add-node .pasted-result')).toBeEmpty();
   await expectNoViolation(reader);
 });
 

@@ -53,6 +53,8 @@ export type PodChange = {
   readonly who: string | null;
   readonly diff: readonly string[];
   readonly tie: (typeof ties)[number];
+  /** The revision of the template that it is compared with. */
+  readonly earlierRevision?: number;
   /** A failing pod whose template is newer than that of every ready one. */
   readonly goBackFrom?: string | undefined;
 };

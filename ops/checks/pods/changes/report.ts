@@ -37,6 +37,7 @@ export function reportChanges(facts: Facts, node: string | undefined) {
       ? [`and ${changes.length - mostChanges} more; --json lists all`]
       : []),
     ...unchecked.map((text) => `Not checked: ${shieldQuote(text)}`),
+    ...suggestRevision(changes[0]),
     advice,
   ];
   return {
@@ -75,6 +76,11 @@ function describeChange(change: PodChange, index: number): readonly string[] {
     `${index + 1}. ${nameChange(change)}: ${shieldQuote(what)}`,
     ...details.map((line) => `   ${line}`),
   ];
+}
+
+function suggestRevision(first: PodChange | undefined): readonly string[] {
+  if (first?.goBackFrom === undefined || first.tie === 'none') return [];
+  return [`Suggestion for ${first.goBackFrom}: go back to revision ${first.earlierRevision}`];
 }
 
 function giveAdvice(first: PodChange | undefined): string {

@@ -82,6 +82,7 @@ function compareRevisions(
         : isOnTrial && (hit.length > 0 || listFailing(facts.members).length === 0)
           ? 'coincides'
           : 'none',
+    earlierRevision: before.revision,
     goBackFrom:
       isProven && before.revision < after.revision
         ? hit.find(({ state }) => state !== 'absent')?.name

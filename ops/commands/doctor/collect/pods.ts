@@ -18,11 +18,12 @@ export async function collectPods(
   set: StatefulSet,
   { prometheus, order: { timeoutMs } }: Pick<CollectOptions, 'prometheus' | 'order'>,
 ): Promise<Facts> {
-  const [{ spec }, pods, events, policies] = await Promise.all([
+  const [{ spec }, pods, events, policies, claimSizes] = await Promise.all([
     set.definition(),
     set.pods(),
     set.warnings(),
     set.policies(),
+    set.claimSizes(),
   ]);
   const end = performance.now() + timeoutMs;
   const left = () => Math.max(1, Math.round(end - performance.now()));
@@ -36,13 +37,7 @@ export async function collectPods(
     const asking = { ...podTarget(node, pod), left, miss: missOn(node) };
     return { ...asking, pod, api: await askNode(asking) };
   };
-  const wanted = Array.from({ length: Math.max(spec.replicas, 1) }, (_, at) => `${set.name}-${at}`);
-  const visits = await Promise.all(wanted.map(visit));
-  // The cluster may count on pods that the StatefulSet no longer wants.
-  const voters = new Set(
-    visits.flatMap(({ api }) => api.partition?.voters ?? []).map(({ id }) => id),
-  );
-  visits.push(...(await Promise.all([...voters].filter((id) => !wanted.includes(id)).map(visit))));
+  const visits = await visitPods(set.name, spec.replicas, visit);
   const answering = visits.filter(({ api }) => api.health !== null);
   const finish = async (own: (typeof visits)[number]): Promise<NodeFacts> => {
     const { node, url, pod, api, miss } = own;
@@ -70,6 +65,8 @@ export async function collectPods(
       pod: {
         ...facts,
         log,
+        claimSize: claimSizes.get(`data-${node}`) ?? null,
+        replicas: spec.replicas,
         unreached: typeof unreached === 'string' ? [] : unreached,
         closed: pod === undefined ? [] : closedPorts(policies, pod.metadata.labels),
         serverName: process.env['ENGRAM_TLS_SERVER_NAME'] || null,
@@ -84,6 +81,21 @@ export async function collectPods(
     Promise.all(visits.map(finish)),
   ]);
   return { at: Date.now(), nodes, cluster, monitoring: await monitoring, unchecked };
+}
+
+/** The cluster may count on pods that the StatefulSet no longer wants, so those are visited too. */
+async function visitPods<Visit extends { readonly api: Pick<NodeFacts['api'], 'partition'> }>(
+  name: string,
+  replicas: number,
+  visit: (node: string) => Promise<Visit>,
+): Promise<readonly Visit[]> {
+  const wanted = Array.from({ length: Math.max(replicas, 1) }, (_, at) => `${name}-${at}`);
+  const visits = await Promise.all(wanted.map(visit));
+  const voters = new Set(
+    visits.flatMap(({ api }) => api.partition?.voters ?? []).map(({ id }) => id),
+  );
+  const others = [...voters].filter((id) => !wanted.includes(id));
+  return [...visits, ...(await Promise.all(others.map(visit)))];
 }
 
 /** Leaves out the lines of the configuration that a syntax error quotes. */
@@ -107,7 +119,7 @@ async function readMark(
   miss: (gap: Gap) => void,
 ): Promise<NodeFacts['mark']> {
   try {
-    const { text } = await set.readMark(node);
+    const { text } = await set.readNote('maintenance', node);
     return text === undefined ? undefined : (parseMark(text) ?? 'damaged');
   } catch (error) {
     miss({ what: 'the mark of maintenance', why: describeReason(error) });

@@ -33,8 +33,16 @@ export function findAlertSymptoms(name: string, look: Look): readonly Symptom[] 
 
 const symptomsMax = 3;
 
-export function describeAlert({ name, state, symptoms, gaps }: AlertState, facts: Facts): string {
-  if (state === 'over') return `${name} is no longer true.`;
+/** `isClear`: there is no finding. Otherwise, the first line must not read as an all-clear. */
+export function describeAlert(
+  { name, state, symptoms, gaps }: AlertState,
+  facts: Facts,
+  isClear: boolean,
+): string {
+  if (state === 'over')
+    return isClear
+      ? `${name} is no longer true.`
+      : `${name} is not true at this moment, but there is a problem.`;
   if (state === 'unknown') return `${name} could not be measured: ${gaps.join('; ')}.`;
   const down = symptoms.flatMap(({ kind, node }) =>
     kind === 'down' && node !== null ? [node] : [],
@@ -96,5 +104,8 @@ function describeLastMinute({ readings }: Look): string {
   const failed = sumUp(counts.map((one) => one.failed));
   const late = sumUp(counts.map((one) => one.late));
   const served = sumUp(counts.flatMap(({ clients }) => clients.map(({ requests }) => requests)));
-  return `In the last minute, clients made ${Math.max(served, failed)} requests: ${failed} failed, and ${late} were slow.`;
+  // Under overload, the counts of the clients can add up to less than these. No total is better than a wrong one.
+  if (served < Math.max(failed, late))
+    return `In the last minute, ${failed} requests failed, and ${late} were slow.`;
+  return `In the last minute, clients made ${served} requests: ${failed} failed, and ${late} were slow.`;
 }

@@ -49,7 +49,7 @@ function speed(node: NodeFacts, facts: Facts): readonly Finding[] {
   return [
     finding('disk-slow', 'warning', node, {
       evidence: [
-        `A write to its log takes ${Math.round(own)} ms, and ${Math.round(best)} ms on the fastest node`,
+        `The disk of ${node.id} takes ${Math.round(own)} ms for a write to the log, and the fastest disk ${Math.round(best)} ms`,
       ],
       command: on(node, 'vmstat', 1, 5),
     }),

@@ -2,6 +2,7 @@
 
 import { shortShare } from '../../../../host/index.ts';
 import { findLastError } from '../../../checks/pods/read-pod.ts';
+import { doubleSize, leastMemoryMi } from '../../../checks/pods/sizes.ts';
 import type { Code } from '../codes.ts';
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
@@ -26,16 +27,22 @@ export function podFindings(facts: Facts): readonly Finding[] {
   const closed = [...new Set(facts.nodes.flatMap(({ pod }) => pod?.closed ?? []))];
   const dropped = gossip(facts);
   const policy = finding('pod-policy-blocks', dropped.length > 0 ? 'critical' : 'warning', null, {
-    evidence: closed,
+    evidence: [...closed, `Closed directions: ${listDirections(closed).join(' ')}`],
     command: 'kubectl describe networkpolicy',
   });
   return [
     ...facts.nodes.flatMap((node) =>
-      node.pod ? [...ofPod(node, node.pod, facts), ...room(node)] : [],
+      node.pod ? [...ofPod(node, node.pod, facts), ...room(node, node.pod)] : [],
     ),
     ...(closed.length > 0 ? [policy] : []),
     ...dropped,
   ];
+}
+
+function listDirections(closed: readonly string[]): readonly string[] {
+  return ['ingress', 'egress'].filter((direction) =>
+    closed.some((sentence) => sentence.startsWith(`No ${direction} `)),
+  );
 }
 
 function ofPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[] {
@@ -44,7 +51,7 @@ function ofPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[]
   ];
   const { failure, certificate } = node.api;
   const code = codes[pod.state];
-  if (code === 'pod-absent') return report(code, pod.why, 'kubectl describe statefulset');
+  if (code === 'pod-absent') return [absence(node, pod, facts)];
   if (code !== undefined && failure !== null) return report(code, pod.why);
   if (pod.eviction !== null)
     return report(
@@ -63,6 +70,26 @@ function ofPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[]
   return report('node-starting', pod.why || 'The process has started, but is not serving yet');
 }
 
+function absence(node: NodeFacts, { why, replicas }: PodFacts, { nodes }: Facts): Finding {
+  // A StatefulSet numbers its pods from 0, and cannot leave one out.
+  const needed = Math.max(...nodes.map(({ id }) => Number(id.split('-').at(-1)) + 1));
+  return finding('pod-absent', untilRestart(node), node, {
+    evidence: [why],
+    command: 'kubectl describe statefulset',
+    suggestion: needed > replicas ? `scale from ${replicas} to ${needed} pods` : undefined,
+  });
+}
+
+function suggestMemory({ memoryLimit }: PodFacts): string | undefined {
+  const limit = doubleSize(memoryLimit, leastMemoryMi);
+  return limit && `raise the memory limit from ${memoryLimit} to ${limit}`;
+}
+
+function suggestRoom({ claimSize }: PodFacts): string | undefined {
+  const larger = doubleSize(claimSize);
+  return larger && `grow the claim from ${claimSize} to ${larger}`;
+}
+
 function isCrashing({ api }: NodeFacts, { state, exit, restarts, upMs }: PodFacts): boolean {
   if (state === 'ended') return api.health === null;
   if (state !== 'running' || exit === null || (upMs ?? 0) >= recoveredMs) return false;
@@ -70,9 +97,10 @@ function isCrashing({ api }: NodeFacts, { state, exit, restarts, upMs }: PodFact
   return restarts >= 2 && exit.code > 1;
 }
 
-function crash(node: NodeFacts, { exit, restarts, log, why, memoryLimit }: PodFacts): Finding {
+function crash(node: NodeFacts, pod: PodFacts): Finding {
+  const { exit, restarts, log, why, memoryLimit } = pod;
   const error = findLastError(log) ?? why;
-  const report = (code: Code, more?: string) =>
+  const report = (code: Code, suggestion?: string, more?: string) =>
     finding(code, untilRestart(node), node, {
       evidence: [
         exit === null
@@ -82,13 +110,15 @@ function crash(node: NodeFacts, { exit, restarts, log, why, memoryLimit }: PodFa
         more,
       ],
       command: showLog(node),
+      suggestion,
     });
   if (exit?.outOfMemory || /out of memory|OOM-killed/.test(error))
-    return report('pod-oom-killed', `Memory limit: ${memoryLimit ?? 'none'}`);
-  return report(matchesError('pod-volume-full', error) ? 'pod-volume-full' : 'pod-crashing');
+    return report('pod-oom-killed', suggestMemory(pod), `Memory limit: ${memoryLimit ?? 'none'}`);
+  if (matchesError('pod-volume-full', error)) return report('pod-volume-full', suggestRoom(pod));
+  return report('pod-crashing');
 }
 
-function room(node: NodeFacts): readonly Finding[] {
+function room(node: NodeFacts, pod: PodFacts): readonly Finding[] {
   const { engram_disk_free_bytes: free = 0, engram_disk_size_bytes: all = 0 } = node.api.metrics;
   if (free >= all * shortShare) return [];
   const evidence = [`${size(free)} of ${size(all)} are free`];
@@ -96,6 +126,7 @@ function room(node: NodeFacts): readonly Finding[] {
     finding('pod-volume-full', 'warning', node, {
       evidence,
       command: on(node, 'du', '-hd', 2, '/var/lib/engram'),
+      suggestion: suggestRoom(pod),
     }),
   ];
 }

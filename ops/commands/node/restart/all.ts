@@ -24,9 +24,9 @@ export async function restartAll(options: Options): Promise<void> {
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
   const since = readMoment(options.rebootSince, '--reboot-since');
   const connection = await connect(options);
-  if (connection.statefulSet)
-    throw new Failure('usage', 'Pods have no service to restart', {
-      hint: 'follow the runbook `restart-pods`',
+  if (connection.statefulSet && since !== undefined)
+    throw new Failure('usage', 'Pods have no hosts of their own to reboot', {
+      hint: 'leave out --reboot-since',
     });
   const { members } = await clusterClient(connection).get<'getMembers'>('/members');
   // A node that an interrupted call has left drained comes first, because no other may stop until it is back.

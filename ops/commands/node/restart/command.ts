@@ -4,15 +4,15 @@ export function addNodeRestart(group: OpsCommand): void {
   group
     .command('restart')
     .description(
-      'Restart a node over ssh: drain it, restart its service, wait until it has caught up, and undrain it. Exit code 1 if that would cost a majority, if the node is under maintenance, or if it does not come back.',
+      'Restart a node: drain it, restart its service or replace its pod, wait until it has caught up, and undrain it. Exit code 1 if that would cost a majority, if the node is under maintenance, or if it does not come back.',
     )
     .argument('<node>', 'such as node-2')
     .option('--reboot', 'reboot the whole host')
-    .option('--dry-run', 'only say whether the node, or the pod, can be stopped now')
+    .option('--dry-run', 'only say whether the node can be stopped now')
     .option('--no-wait', 'for a node that may not come back: neither drain it nor wait for it')
     .option(
       '--within <duration>',
-      'give up waiting after this time; default: 2m, or 15m with --reboot',
+      'give up waiting after this time; default: 2m, or 15m for a reboot or a pod',
     )
     .addOption(during())
     .clusterOptions()

@@ -103,7 +103,7 @@ export async function planRemoval(
     ? [{ what: `Disable the service on ${node}`, run: () => disableService(connection, node) }]
     : [];
   const unlist = {
-    what: `Take ${node} out of the seed lists, and out of your settings`,
+    what: `Take ${node} out of the seed lists, and out of CLUSTER_NODES in your settings`,
     run: async () => {
       await removeSeed(connection, node);
       const advice = await updateClusterNodes(connection, node);

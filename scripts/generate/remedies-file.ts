@@ -1,0 +1,71 @@
+// Generates the links that `doctor` prints, from the table that all runbooks share. The package has no pages, so the
+// links are part of the program.
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { type createFinding, formatFinding } from '../../host/index.ts';
+import { type Code, codes, findingCodes } from '../../ops/commands/doctor/codes.ts';
+import { parseRunbook, type Runbook, runbookUrlPath } from '../../runner/index.ts';
+import { judgePasted } from '../../runner/judge/judge-pasted.ts';
+import type { GeneratedFile } from './generated-file.ts';
+
+type Sample = Partial<ReturnType<typeof createFinding<Code>>> & { readonly code: Code };
+
+const root = resolve(import.meta.dirname, '../..');
+const tablePage = '/operations/distributed-troubleshooting/fix-a-finding/';
+
+/** Findings whose fix depends on more than their code, by the name that `chooseCase` of `doctor` gives them. */
+const specialCases: Readonly<Record<string, Sample>> = {
+  'service-crashing directive': {
+    code: 'service-crashing',
+    object: { kind: 'directive', name: 'Type' },
+  },
+  'service-crashing signal': { code: 'service-crashing', object: { kind: 'signal', name: 'KILL' } },
+  'service-crashing warning': { code: 'service-crashing', severity: 'warning' },
+  'config-differs consolidation.interval': {
+    code: 'config-differs',
+    object: { kind: 'key', name: 'consolidation.interval' },
+  },
+  'probe-failing 404': { code: 'probe-failing', evidence: ['A probe gets status 404'] },
+  'probe-failing refused': { code: 'probe-failing', evidence: ['A probe gets status 400'] },
+};
+
+export async function remediesFile(): Promise<GeneratedFile> {
+  const table = readPage(tablePage).sections.flatMap(({ steps }) => steps)[0];
+  if (table?.decision === undefined) throw new Error(`${tablePage} does not begin with a table`);
+  const plainCases = findingCodes.map((code): [string, Sample] => [code, { code }]);
+  const remedies: Record<string, string> = {};
+  for (const [name, sample] of [...plainCases, ...Object.entries(specialCases)]) {
+    const verdict = await judgePasted(table, printSample(sample), {});
+    const row = table.decision.rows[verdict.row ?? -1];
+    if (row?.action === 'remedy' && row.link)
+      remedies[name] = `${choosePath(row.link.page || tablePage)}#${row.link.anchor}`;
+  }
+  return {
+    path: join(root, 'ops/commands/doctor/remedies.json'),
+    text: `${JSON.stringify(remedies, null, 2)}\n`,
+  };
+}
+
+function printSample(sample: Sample): string {
+  const plain = {
+    severity: 'critical',
+    node: 'db-b',
+    affects: [],
+    evidence: [],
+    command: 'true',
+  } as const;
+  return formatFinding({ ...plain, ...sample }).join('\n');
+}
+
+function readPage(url: string): Runbook {
+  const path = `content${url.replace(/\/$/, '')}.md`;
+  return parseRunbook({ path, text: readFileSync(join(root, path), 'utf8') }).runbook;
+}
+
+/** Scripts search the output for codes, so a page that is named after a code is linked by an alias, if it has one. */
+function choosePath(url: string): string {
+  const hasCode = (text: string): boolean => codes.some((code) => text.includes(code));
+  if (!hasCode(url)) return url;
+  const alias = readPage(url).runbook?.aliases.find((name) => !hasCode(name));
+  return alias === undefined ? url : runbookUrlPath(alias);
+}
