@@ -19,6 +19,7 @@ export { limitToStep } from './cli/step-limit.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { findPrelude, listNeeds } from './incident/needs.ts';
 export { publishPage } from './incident/publish.ts';
+export { judgePasted } from './judge/judge-pasted.ts';
 export { matchLine } from './judge/matchers/match-line.ts';
 export { findRowInLine } from './judge/matchers/row-line.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';

@@ -4,8 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type createFinding, formatFinding } from '../../host/index.ts';
 import { type Code, codes, findingCodes } from '../../ops/commands/doctor/codes.ts';
-import { parseRunbook, type Runbook, runbookUrlPath } from '../../runner/index.ts';
-import { judgePasted } from '../../runner/judge/judge-pasted.ts';
+import { judgePasted, parseRunbook, type Runbook, runbookUrlPath } from '../../runner/index.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
 type Sample = Partial<ReturnType<typeof createFinding<Code>>> & { readonly code: Code };
