@@ -82,7 +82,7 @@ export function weighFindings<Code extends string>(
     first.node === null ? null : { id: first.node },
     {
       evidence: [
-        `This looks like "${first.code.replaceAll('-', ' ')}", but the usual fix would leave the cause in place`,
+        `This looks like "${first.code.replaceAll('-', ' ')}", but the usual fix may leave the cause in place`,
       ],
       command: first.command,
       affects: [...hosts].filter((host) => host !== first.node),

@@ -2,7 +2,7 @@
 
 const mebibytesByUnit: Readonly<Record<string, number>> = { M: 1, G: 1024, T: 1024 * 1024 };
 
-/** A node needs about this much to start, whatever its data. */
+/** Doubling a limit that was cut very far would still leave too little, so no lower one is suggested. */
 export const leastMemoryMi = 512;
 
 /** Twice a quantity such as `2Gi`, but no less than `leastMi`. Undefined if it has another form. */

@@ -43,8 +43,8 @@ export function reportOf(facts: Facts, all: readonly Finding[], only?: string): 
 }
 
 /**
- * The node has no problem of its own, the cluster has one that does not pass by itself, and another node is in a critical state. The cluster's
- * finding is then probably a consequence, and its fix cannot work until that other node is back.
+ * The node has no problem of its own, the cluster has one that does not pass by itself, and another node is in a
+ * critical state. The cluster's finding is then probably a consequence, whose fix has to wait for that other node.
  */
 function isCausedElsewhere(all: readonly Finding[], only: string): boolean {
   const problems = all.filter(({ severity }) => severity !== 'notice');
