@@ -49,7 +49,7 @@ export function gatherEvidence(subject: Subject, inspections: readonly Inspectio
     unit: `${subject.unit}.service`,
     states,
     leads: rankLeads(leads),
-    relapses: scenes.flatMap(findRelapse),
+    relapses: scenes.flatMap((scene) => findRelapse(scene, entries)),
     recorded: scenes.filter(({ records }) => records.length > 0).map(({ host }) => host),
   };
 }

@@ -149,6 +149,30 @@ describe('trouble that comes and goes', () => {
   ])('it is over if the job %s', (_, activity) => {
     expect(listRelapses(activity)).toEqual([]);
   });
+
+  const hook = { '/etc/logrotate.d/db': 'postrotate\nsystemctl kill -s HUP db\nendscript' };
+  const stopping = logged(61, 'systemd', 'db.service', 'Stopping db.service...');
+  const endedOnce = [
+    logged(60, 'systemd', 'db.service', 'db.service: Deactivated successfully.'),
+    logged(10, 'systemd', 'db.service', 'Started db.service.'),
+  ];
+
+  test('one end by a signal is no all-clear while a new job sends signals', () => {
+    const activity = [...job(hook, now - 100), ...endedOnce];
+    expect(gather({ 'db-a': { activity, changed: hook } }).relapses).toMatchObject([
+      { job: '/etc/logrotate.d/db', isSuspected: true },
+    ]);
+  });
+
+  test.each([
+    ['the job is old', { activity: [...job(hook, now - 100), ...endedOnce] }],
+    [
+      'somebody has stopped the service',
+      { activity: [...job(hook, now - 100), stopping, ...endedOnce], changed: hook },
+    ],
+  ])('one end is over if %s', (_, host) => {
+    expect(gather({ 'db-a': host }).relapses).toEqual([]);
+  });
 });
 
 describe('a finding gets a fix only if it explains the evidence', () => {

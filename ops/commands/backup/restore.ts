@@ -71,18 +71,23 @@ export async function restoreCluster(options: Options): Promise<void> {
   else print(`The cluster is restored to ${moment}`);
 }
 
-async function planForPods(restore: PodRestore, without: readonly string[], options: Options) {
+async function planForPods(
+  restore: Omit<PodRestore, 'isMarked'>,
+  without: readonly string[],
+  options: Options,
+) {
   if (without.length > 0)
     throw new Failure('usage', 'Every pod gets a new volume, so none has to be left out', {
       hint: 'leave out --without',
     });
-  const own = { ...restore, why: options.during ?? restore.why };
+  const why = options.during ?? restore.why;
+  const own = { ...restore, why, isMarked: why !== restore.why };
   const plan = options.revert ? await planPodRevert(own) : await planPodRestore(own);
   return { ...plan, run: () => runTasks(plan.tasks, options) };
 }
 
 async function planForHosts(
-  wanted: Omit<PodRestore, 'operator'>,
+  wanted: Omit<PodRestore, 'operator' | 'isMarked'>,
   without: readonly string[],
   options: Options,
 ) {

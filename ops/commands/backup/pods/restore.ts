@@ -23,6 +23,8 @@ export type PodRestore = Moment & {
   readonly within: Within;
   /** The reason in the maintenance marks. */
   readonly why: string;
+  /** The operator has set the marks, and also ends them. */
+  readonly isMarked: boolean;
 };
 
 type PodPlan = {
@@ -38,11 +40,11 @@ export async function planPodRestore(restore: PodRestore): Promise<PodPlan> {
     : await prepareRecord(restore);
   await requireUnmarked(restore, record);
   const tasks = [
-    ...(begun ? [] : [keepOldVolumes(restore, record)]),
+    ...(begun ? [] : [archiveLogs(restore), keepOldVolumes(restore, record)]),
     ...(record.stage === 'begun' ? [stopPods(record), fillNewVolumes(restore, record)] : []),
     startPods(restore, record, countPods(record)),
   ];
-  return { nodes: record.pods, tasks: [markPods(restore, record), ...tasks], notes: lost };
+  return { nodes: record.pods, tasks: [...markPods(restore, record), ...tasks], notes: lost };
 }
 
 export async function planPodRevert(restore: PodRestore): Promise<PodPlan> {
@@ -69,7 +71,7 @@ export async function planPodRevert(restore: PodRestore): Promise<PodPlan> {
   return {
     nodes: listOldPods(record),
     tasks: [
-      markPods(restore, record),
+      ...markPods(restore, record),
       swap,
       startPods(restore, record, record.claims.length),
       forget,
@@ -129,11 +131,21 @@ function requireUnmarked(restore: PodRestore, record: RestoreRecord): Promise<vo
   return runMaintenance(restore, record, ['check', '--during', restore.why]);
 }
 
-function markPods(restore: PodRestore, record: RestoreRecord): Task {
-  return {
-    what: 'Mark the pods as under maintenance',
-    run: () => runMaintenance(restore, record, ['begin', '--why', restore.why, '--for', '12h']),
+function markPods(restore: PodRestore, record: RestoreRecord): readonly Task[] {
+  const run = () =>
+    runMaintenance(restore, record, ['begin', '--why', restore.why, '--for', '12h']);
+  return restore.isMarked ? [] : [{ what: 'Mark the pods as under maintenance', run }];
+}
+
+/** The pods have taken writes since the plan was made. As on hosts, a failure does not stop the restore. */
+function archiveLogs({ operator, source }: PodRestore): Task {
+  const run = async (): Promise<void> => {
+    const words = ['backup', 'archive', '--destination', source, '--no-prune'];
+    const { code } = await tryInOperatorPod(operator, words);
+    if (code !== 0)
+      process.stderr.write('warning: not all logs were archived. The old volumes keep them\n');
   };
+  return { what: 'Archive the end of the logs, so that you can still choose a later moment', run };
 }
 
 function keepOldVolumes({ target }: PodRestore, record: RestoreRecord): Task {
@@ -192,7 +204,7 @@ function startPods(restore: PodRestore, record: RestoreRecord, count: number): T
           hint: 'see `kubectl get pods`, and run the same command again',
         },
       );
-    await runMaintenance(restore, record, ['end', '--why', why]);
+    if (!restore.isMarked) await runMaintenance(restore, record, ['end', '--why', why]);
   };
   return { what: `Start ${count} pods, and wait until they serve. The outage ends here`, run };
 }
