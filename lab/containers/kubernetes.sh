@@ -3,6 +3,7 @@
 #   kubernetes.sh up COUNT                    with the archives in /images on every host
 #   kubernetes.sh add-host [TAINT]            prints its name
 #   kubernetes.sh destroy-host HOST           without warning, and with its volumes
+#   kubernetes.sh set-link HOST up|down       connects or disconnects its network
 #   kubernetes.sh add-volume HOST NAMESPACE CLAIM SIZE
 set -euo pipefail
 shopt -s inherit_errexit
@@ -99,6 +100,7 @@ add-host() {
 }
 
 destroy-host() { kill -KILL "$(<"/lab/hosts/$1/pid")"; }
+set-link() { ip link set "$1" "$2"; }
 
 # A local volume in memory, reserved for one claim. A fifth argument is the claim's uid.
 add-volume() {

@@ -202,7 +202,7 @@ export interface ScenarioFacts {
   readonly planted?: readonly string[];
   /** Whether the page's Rollback runs after its steps. */
   readonly rollback: boolean;
-  /** The anchor of an aside, which runs in place of the page's main path. Absent: the main path runs. */
+  /** The anchor of the section at which the run begins. Absent: the main path runs. */
   readonly section?: string;
   /** Phrases that a step by hand must contain for *By hand* to act. Absent: it acts at the first such step. */
   readonly asked?: readonly string[];

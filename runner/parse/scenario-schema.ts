@@ -70,7 +70,7 @@ const shape = {
   firstScreen: firstScreen.exactOptional(),
   planted: plantedSchema.exactOptional(),
   rollback: z.boolean({ error: 'expected `true` or `false`' }).default(false),
-  /** The anchor of an aside, which runs in place of the page's main path. */
+  /** The anchor of the section at which the run begins. */
   section: z.string({ error: 'expected an anchor, such as `how-it-works`' }).exactOptional(),
   asked: z
     .union(

@@ -3,7 +3,7 @@
 import { findValue, listNames } from '../model/aliases.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { listVariables } from '../model/instruction.ts';
-import { allSteps, includeUndos } from '../model/outline.ts';
+import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import {
@@ -77,8 +77,12 @@ export function checkHandOver(
 
 /** With a wrong anchor, no step of the page would run, and the scenario could still pass. */
 function checkSection(page: Runbook, anchor: string | undefined): readonly string[] {
-  if (anchor === undefined || allSteps(page).some(({ remedy }) => remedy === anchor)) return [];
-  return [`Unexpected section \`${anchor}\`, expected the anchor of an aside of \`${page.file}\``];
+  if (anchor === undefined) return [];
+  const heading = findHeading(page, anchor);
+  if (heading !== undefined && stepsBelow(page, heading).length > 0) return [];
+  return [
+    `Unexpected section \`${anchor}\`, expected the anchor of a section of \`${page.file}\` that has steps`,
+  ];
 }
 
 /** `set`: the variables of the scenario's shell. */

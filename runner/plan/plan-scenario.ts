@@ -1,7 +1,7 @@
 // Creates the plan of a scenario: its Cause, then the page as an operator follows it, then its Outcome.
 
 import { renameAliases } from '../model/aliases.ts';
-import { allSteps } from '../model/outline.ts';
+import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { afterCause, beforeEach, scenarioSteps } from '../model/scenario.ts';
@@ -84,14 +84,18 @@ function planReboot(
   ];
 }
 
-/** Returns the page with one of its asides as the main path. */
+/** Returns the page as a reader gets it who follows a link to one of its sections. */
 function focusOn(page: Runbook, anchor: string | undefined): Runbook {
-  if (anchor === undefined) return page;
+  const heading = anchor === undefined ? undefined : findHeading(page, anchor);
+  if (heading === undefined) return page;
+  // The main path goes on after its section, while an aside or a remedy replaces that path.
+  const isOnMainPath = stepsBelow(page, heading)[0]?.remedy === undefined;
   const sections = page.sections.map((section) => {
     if (section.role !== 'body') return section;
     const steps = section.steps.flatMap(({ remedy, ...step }) => {
       if (remedy === anchor) return step;
-      return remedy === undefined ? [] : { ...step, remedy };
+      if (remedy !== undefined) return { ...step, remedy };
+      return isOnMainPath && step.span.line > heading.line ? step : [];
     });
     return { ...section, steps };
   });

@@ -106,7 +106,16 @@ test.for<[string, Record<string, string>, string[]]>([
   expect(steps.map(({ id }: { id: string }) => id)).toEqual(ids);
 });
 
-test('a scenario that names no aside of its page is refused', async () => {
+test('a scenario can begin at a section of the main path, and goes on from there', async () => {
+  const sections = ['One', 'Two', 'Three'].map(
+    (title) => `## ${title}\n\n${step(title.toLowerCase(), 'echo a')}${expects('a')}`,
+  );
+  const files = { 'a.md': page(sections.join('')), '_scenarios/s.md': scenarioOf('two') };
+  const [{ steps }] = JSON.parse((await run(files, ['run', '.', '--json'])).output).runbooks;
+  expect(steps.map(({ id }: { id: string }) => id)).toEqual(['two', 'three', 'outcome']);
+});
+
+test('a scenario that names no section of its page is refused', async () => {
   const files = { 'a.md': withAside, '_scenarios/s.md': scenarioOf('how-it-work') };
   const { exitCode, output } = await run(files, ['run', '.']);
   expect(output).toContain('Unexpected section `how-it-work`');
