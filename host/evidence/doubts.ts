@@ -26,6 +26,8 @@ export type Premise = {
   readonly needsChange?: boolean;
   /** The fix only starts the service or clears its count. It cannot help while a change keeps ending the service. */
   readonly onlyStarts?: boolean;
+  /** The fix only moves files away. It cannot help while a job keeps writing new ones. */
+  readonly onlyMakesRoom?: boolean;
 };
 
 /** A lost connection is put down to the network only while nothing on the hosts could have lost it. */
@@ -37,6 +39,8 @@ const hostPremises: Readonly<Record<string, Premise>> = {
   'data-directory-read-only': { mends: ['mount', 'unit'] },
   'data-directory-owner': { mends: ['access', 'mount'] },
   'data-directory-mode': { mends: ['access', 'mount'] },
+  // A disk that is full already needs room first, whatever fills it.
+  'disk-filling-up': { onlyMakesRoom: true },
   'service-stopped': { rivals: ['job'], onlyStarts: true },
   'route-missing': { mends: ['route', 'interface'] },
   'packet-filter': { mends: ['firewall'] },
@@ -120,6 +124,7 @@ function isContradicted(
 
 /** `support` is the strongest change that the fix would mend. */
 function pointsElsewhere(lead: Lead, premise: Premise, support: Lead | undefined): boolean {
+  if (premise.onlyMakesRoom) return lead.isRefilled === true;
   if (premise.rivals?.includes(lead.subject) && !lead.isOver) {
     // A mount explains the changes of the files below it, and so does a job that was seen to make them.
     const explainsSupport = lead.subject === 'mount' || lead.strength >= strengths.direct;

@@ -44,6 +44,8 @@ export type Lead = {
   readonly isChange?: boolean;
   /** It is a job that has done its work and ended, so it would not undo a fix at once. */
   readonly isOver?: boolean;
+  /** It is a folder that a scheduled job keeps filling. */
+  readonly isRefilled?: boolean;
   readonly isNamedInError?: boolean;
   /** The service has ended since this change, with an error that points at it. */
   readonly hasEndedService?: boolean;

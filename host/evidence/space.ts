@@ -9,7 +9,7 @@ import { mentions } from '../model/change.ts';
 import { largestOf, shortShare } from '../model/disk-usage.ts';
 import { maskLine, quoteBytes, quoteText } from '../model/mask.ts';
 import { describeRuns } from './actors.ts';
-import { describeJob, describeRunner } from './jobs.ts';
+import { describeJob, describeRunner, type Job } from './jobs.ts';
 import { type Lead, strengths } from './lead.ts';
 import { isOtherUnit, type Scene } from './scene.ts';
 import { formatClock } from './words.ts';
@@ -44,7 +44,7 @@ export function listSpaceLeads(scene: Scene, scenes: readonly Scene[]): readonly
   });
 }
 
-type Filler = Pick<Lead, 'label' | 'object' | 'text' | 'details'>;
+type Filler = Pick<Lead, 'label' | 'object' | 'text' | 'details' | 'isRefilled'>;
 
 function findVolume({ activity }: Scene, path: string): VolumeUse | undefined {
   return activity.volumes
@@ -100,15 +100,20 @@ function describeFolder(
     ? `it is still growing: ${formatSize(recentBytes)} were written in the last 5 min`
     : `it was last written at ${formatClock(newestAt, scene.now.at)}`;
   const holders = describeHolders(scene, (open) => isBelow(open, path));
+  const producers = listProducers(folder, scene, scenes);
   return {
     label: 'Disk',
+    isRefilled: isGrowing && producers.some(({ job }) => job.schedule && job.runs.length > 0),
     object: quoteText(path),
     text: quoteText(
       `${volume.mountPoint} is ${percent}% full. ${path} has ${formatSize(bytes)} in ${files === 1 ? 'one file' : `${files} files`}; ${growth}`,
     ),
     details: [
       ...holders.map((holder) => `Open in ${holder}`),
-      ...listProducers(folder, scene, scenes),
+      ...producers.map(
+        ({ job, place }) =>
+          `Named by ${describeJob(job)}${place === scene ? '' : ` on ${place.host}`}${describeRuns(job, place)}`,
+      ),
       ...listSettings(folder, scene),
       quoteText(
         `The largest is ${largest.path} (${formatSize(largest.bytes)}, owner ${largest.user})`,
@@ -139,7 +144,7 @@ function listProducers(
   { path, largest }: Folder,
   scene: Scene,
   scenes: readonly Scene[],
-): readonly string[] {
+): readonly { readonly job: Job; readonly place: Scene }[] {
   const word = posix.basename(path).replace(/s$/, '');
   const namesFolder = (line: string) =>
     findPaths(line).some((named) => isBelow(named, path) || named === largest.path);
@@ -152,9 +157,6 @@ function listProducers(
             (other === scene && namesFolder(line)) || (isDataFolder && mentions(line, word)),
         ),
       )
-      .map(
-        (job) =>
-          `Named by ${describeJob(job)}${other === scene ? '' : ` on ${other.host}`}${describeRuns(job, other)}`,
-      ),
+      .map((job) => ({ job, place: other })),
   );
 }

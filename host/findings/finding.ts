@@ -17,6 +17,7 @@ type FindingObject = {
     | 'directive'
     | 'signal'
     | 'key'
+    | 'name'
     | 'file';
   readonly name: string;
 };

@@ -46,12 +46,13 @@ function checkAdvertised(host: HostView, hosts: readonly HostView[]): readonly F
   if (name === null || hosts.length < 2) return [];
   const command = formatCommand(host, 'getent', 'ahosts', name);
   const [resolved] = isIP(name) ? [name] : (host.network?.names[name] ?? [null]);
+  const object = { kind: 'name', name } as const;
   if (resolved === undefined) {
     const evidence = [
       `Its host cannot resolve ${name}, the name that the node advertises`,
       adviseAddress(name, host, hosts, !host.responds),
     ];
-    return [createFinding('name-unresolved', rateUntilRestart(host), host, { evidence, command })];
+    return [createFinding('name-unresolved', rateUntilRestart(host), host, { evidence, command, object })];
   }
   const own = listOwnAddresses(host);
   const address = (host.responds ? host.address : undefined) ?? resolved;
@@ -64,7 +65,7 @@ function checkAdvertised(host: HostView, hosts: readonly HostView[]): readonly F
       adviseAddress(name, host, hosts, isAlien(address)),
     ];
     const severity = isAlien(address) ? 'critical' : 'warning';
-    return [createFinding('name-wrong-address', severity, host, { evidence, command })];
+    return [createFinding('name-wrong-address', severity, host, { evidence, command, object })];
   }
   if (!isAlien(address) || !isLost) return [];
   return [
@@ -98,7 +99,10 @@ function leadsElsewhere({ addresses, peer }: PeerName): boolean {
 function checkPeerNames(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
   const { peerTerm = 'peer' } = host.traits;
   const report = (code: HostCode, entries: readonly PeerName[], lines: readonly string[]) => {
-    if (entries.length === 0) return [];
+    const [first] = entries;
+    if (first === undefined) return [];
+    // The names are corrected one at a time, and the next one must not look like the same finding.
+    const object = { kind: 'name', name: first.name } as const;
     // A service needs the names only to find the others. Until it has, they are the cause of its trouble.
     const isCause = host.isCutOff && entries.some(({ peer }) => peer.responds);
     const evidence = [
@@ -106,7 +110,7 @@ function checkPeerNames(host: HostView, hosts: readonly HostView[]): readonly Fi
       ...entries.map(({ name, peer }) => adviseAddress(name, peer, hosts)),
     ];
     const command = formatCommand(host, 'getent', 'ahosts', ...entries.map(({ name }) => name));
-    return [createFinding(code, isCause ? 'critical' : 'warning', host, { evidence, command })];
+    return [createFinding(code, isCause ? 'critical' : 'warning', host, { evidence, command, object })];
   };
   const known = listPeerNames(host, hosts);
   const unresolved = known.filter(

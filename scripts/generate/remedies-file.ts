@@ -24,7 +24,8 @@ const specialCases: Readonly<Record<string, Sample>> = {
     code: 'config-differs',
     object: { kind: 'key', name: 'consolidation.interval' },
   },
-  'probe-failing 404': { code: 'probe-failing', evidence: ['A probe gets status 404'] },
+  'name-unresolved name': { code: 'name-unresolved', object: { kind: 'name', name: 'db-a' } },
+  'name-wrong-address name': { code: 'name-wrong-address', object: { kind: 'name', name: 'db-a' } },
   'probe-failing refused': { code: 'probe-failing', evidence: ['A probe gets status 400'] },
 };
 

@@ -38,6 +38,5 @@ function chooseCase(found: Finding): string {
   const { object, severity } = found;
   if (object) return object.kind === 'key' ? object.name : object.kind;
   const { status } = readDetails(found);
-  if (status === 404) return '404';
   return status && status < 500 ? 'refused' : severity;
 }
