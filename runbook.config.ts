@@ -24,7 +24,11 @@ export const config: RunbookConfig = {
   docs: packageFile.homepage,
   site: {
     folder: 'content',
-    routes: ['/operations/capacity-planning/calculator/', '/validation-report.html'],
+    routes: [
+      '/operations/capacity-planning/calculator/',
+      '/try-an-incident/',
+      '/validation-report.html',
+    ],
     examples: true,
   },
   drill: {

@@ -20,8 +20,7 @@ export { NothingToDo, UserError } from './errors.ts';
 export { findPrelude, listNeeds } from './incident/needs.ts';
 export { publishPage } from './incident/publish.ts';
 export { judgePasted } from './judge/judge-pasted.ts';
-export { matchLine } from './judge/matchers/match-line.ts';
-export { findRowInLine } from './judge/matchers/row-line.ts';
+export { findJudgedLines } from './judge/judged-lines.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
 export type {

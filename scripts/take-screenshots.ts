@@ -1,7 +1,9 @@
 // Takes the pictures of the README and the guides from a running site.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { chromium, type Page } from 'playwright';
+import { parseRecord } from '../runner/index.ts';
 import { chromiumPath } from './processes/chromium-path.ts';
 
 const command = new Command('npm run screenshots --')
@@ -13,6 +15,7 @@ const command = new Command('npm run screenshots --')
   .parse();
 const site = String(command.processedArgs[0]).replace(/\/$/, '');
 const root = join(import.meta.dirname, '..');
+const demoFile = 'src/assets/demo.json';
 
 const browser = await chromium.launch({ executablePath: chromiumPath });
 try {
@@ -22,12 +25,22 @@ try {
 }
 
 async function takeIncident(): Promise<void> {
-  const alert = await openPage('/operations/runbooks/engram-node-down/?node=db-b', 1280, 900);
-  await savePicture(alert, 'public/screenshot.png');
-
-  const page = await openPage('/operations/runbooks/engram-node-down/?node=db-b', 760, 760);
-  await scrollToHeading(page, 'Find the cause');
-  await savePicture(page, 'src/assets/screenshots/incident.png');
+  // The output is that of the recorded incident, so that the pictures show nothing that the product does not print.
+  const [run] = parseRecord(demoFile, readFileSync(join(root, demoFile), 'utf8'));
+  const example = run?.pages[run.file]?.steps[0]?.example;
+  if (example === undefined) throw new Error(`${demoFile} has no output of a first step`);
+  const link = `/operations/runbooks/engram-node-down/?node=${example.values['NODE']}`;
+  for (const [file, width] of [
+    ['public/screenshot.png', 1280],
+    ['src/assets/screenshots/incident.png', 760],
+  ] as const) {
+    const page = await openPage(link, width, 900);
+    await page.getByLabel('Your output').first().fill(example.output);
+    await page.getByRole('button', { name: 'Check' }).click();
+    await page.locator('.pasted-result .next').waitFor();
+    await scrollToHeading(page, 'Find the cause');
+    await savePicture(page, file);
+  }
 }
 
 async function takeFirstRunbook(): Promise<void> {

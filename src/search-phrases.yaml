@@ -404,6 +404,31 @@
   path; rolling update; one node is still on the old version; forgot to finalize; major version; minor update; update
   the binaries; live upgrade; how to upgrade; complete the rollout; go to v2; release compatibility; newer software; get
   all nodes onto the new version; update with no outage; versions don't match across nodes; install the next release
+/guides/write-a-runbook/: >-
+  link an alert to my page; add a new runbook; create a page; my first runbook; start a new page; runbook template; document a procedure
+/guides/runbook-format/: >-
+  front matter of a page; mark a command as destructive; attributes of a code block; add a warning to a step; syntax of
+  a runbook; name a step; skip a step
+/guides/expectations/: >-
+  check the output of a command; output changes every time; ignore a timestamp; match JSON; wildcard in expected output;
+  capture a value from output
+/guides/decisions/: >-
+  branch on the output; if else in a page; write a table of causes; manual step; loop over hosts; repeat a step for
+  every node
+/guides/parameters/: >-
+  pass a variable to a page; use the alert's labels; default value; input field
+/guides/scenarios/: >-
+  test my page; break the cluster in a test; write a test for a runbook
+/guides/undo/: >-
+  add a rollback to a step; write an undo; reverse a step
+/guides/waiting-and-background/: >-
+  make a step retry; retry a step until it passes; wait in a runbook; poll; timeout of a step
+/guides/tabs-and-shared-sections/: >-
+  reuse text on several pages; one page for two platforms; include a snippet
+/guides/updating-samples/: >-
+  expected output is out of date; refresh the expected output; my page fails after an output change
+/guides/publish-the-site/: >-
+  preview my page; build the docs; deploy the documentation
 /guides/secure-a-cluster/: >-
   401 Unauthorized; invalid API key; 403 Forbidden; authentication failed; lost my key; TLS handshake failed; security
   hardening; require authentication; turn on HTTPS; encrypt traffic in transit; anyone can access the API; lock it down;

@@ -7,6 +7,13 @@ import { operationLabels } from './sidebar.ts';
 
 export const siteOptions = {
   escalation: '/operations/distributed-troubleshooting/escalation/',
+  deadlines: {
+    critical: 'Respond within 5 minutes',
+    warning: 'Respond within 30 minutes',
+    info: 'Respond on the next working day',
+  },
+  testSystem: 'a stand-in for Engram',
+  demo: 'src/assets/demo.json',
   groups: operationLabels,
   everyPage: true,
   record: 'src/assets/record/*.json',

@@ -46,6 +46,8 @@ export function runbooksIntegration(options: Options, site: Site): AstroIntegrat
           const pattern = `/${file.replace(/(\/index)?\.(astro|ts)$/, '')}`;
           injectRoute({ pattern, entrypoint: ownFile(`routes/${file}`) });
         }
+        if (options.demo !== undefined)
+          injectRoute({ pattern: '/try-an-incident', entrypoint: ownFile('routes/demo.astro') });
         // jq is one large file, which a reader loads only to check a step that needs it.
         updateConfig({
           vite: {

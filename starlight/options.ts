@@ -13,6 +13,12 @@ const optionsSchema = z
   .strictObject({
     /** The page that says whom to call: a path on the site, or a URL. Every alert's page links to it. */
     escalation: z.string().optional(),
+    /** By the severity of an alert, the sentence that says how soon to respond. */
+    deadlines: z.record(z.string(), z.string()).default({}),
+    /** What the tests run against. It completes the sentence “This page passed its tests against …”. */
+    testSystem: z.string().min(1).optional(),
+    /** A record of one scenario. Visitors can click through it at /try-an-incident/. */
+    demo: z.string().min(1).optional(),
     /** Labels for the folders of runbooks, in the order of the list at /operations/. Other folders follow. */
     groups: z.record(z.string(), z.string()).default({}),
     /** An Astro component to show below each alert of a page. It gets the alert as its `name` property. */

@@ -9,8 +9,9 @@ import { classOf } from '../model/step-class.ts';
 import { secretNames } from '../plan/secrets.ts';
 import type { Values } from '../walk/state.ts';
 import { listPlaceholders } from './captures.ts';
+import { findDoubt } from './doubt.ts';
 import { offerStep } from './offer.ts';
-import { outputIn } from './pasted-output.ts';
+import { isOnlyCommand, outputIn } from './pasted-output.ts';
 import { type EntryOf, shortenOutput } from './record.ts';
 import { Replay } from './replay.ts';
 
@@ -28,6 +29,8 @@ export interface Answer {
   readonly problems: readonly string[];
   /** Captures that the reader must set in their shell. */
   readonly secrets: readonly string[];
+  /** The reader has pasted the command instead of its output. There are no entries then. */
+  readonly isCommand?: true;
 }
 
 /** More would block the page. */
@@ -41,8 +44,11 @@ export async function answerWithOutput(
   if (pasted.length > charactersMax) throw new Error('It is longer than a million characters.');
   const { file, steps } = block;
   const [step] = steps;
-  const { command, values, needs } = offerStep(replay, file, steps);
-  const output = outputIn(pasted, command.text.split('\n'));
+  const { command, values, needs, standing } = offerStep(replay, file, steps);
+  const lines = command.text.split('\n');
+  if (isOnlyCommand(pasted, lines))
+    return { entries: [], problems: [], secrets: [], isCommand: true };
+  const output = outputIn(pasted, lines);
   const isJudged = steps.length === 1 && canJudgePasted(step);
   const { problems, row, ...verdict } = await judgePasted(
     isJudged ? step : { expectations: [], ...(step.refusals && { refusals: step.refusals }) },
@@ -52,7 +58,8 @@ export async function answerWithOutput(
   const cleaned =
     isJudged && problems.length > 0 ? await judgeWithoutNotes(step, output, values) : undefined;
   const { captured } = cleaned ?? verdict;
-  const outcome = problems.length > 0 ? 'fail' : isJudged ? 'pass' : 'unjudged';
+  const doubt = findDoubt(replay, { file, step, row, captured, variables: standing.variables });
+  const outcome = problems.length > 0 ? 'fail' : isJudged && !doubt ? 'pass' : 'unjudged';
   const secrets = secretNames(replay.library.getPage(file), undefined, []);
   const isSecret =
     steps.flatMap(listPlaceholders).some(({ type }) => type === 'secret') ||
@@ -70,22 +77,47 @@ export async function answerWithOutput(
         output: isSecret ? withheldOutput : shortenOutput(maskLikelySecrets(output)),
       }),
     );
+  return {
+    entries: [...entries, ...(await reuseOutput(replay, entries, pasted))],
+    problems: problems.map((problem) => fillPlaceholders(problem, isSecret ? {} : values)),
+    secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
+  };
+}
+
+/** The reader has confirmed pasted output that was in doubt. `pasted` is the entry that has logged it. */
+export async function confirmOutput(
+  replay: Replay,
+  block: Block,
+  pasted: Result,
+): Promise<readonly Result[]> {
+  const rows = block.steps[0].decision?.rows;
+  const row = rows?.findIndex((each) => describeWhen(each) === pasted.row);
+  const entries = answerWithClick(replay, block, row, pasted.captured ?? {});
+  return [...entries, ...(await reuseOutput(replay, entries, pasted.output ?? ''))];
+}
+
+/** Answers the following steps too, as long as they would only print the same again. */
+async function reuseOutput(
+  replay: Replay,
+  entries: readonly Result[],
+  pasted: string,
+): Promise<readonly Result[]> {
   const after = new Replay(replay.library, {
     ...replay.incident,
     entries: [...replay.incident.entries, ...entries],
   });
   const next = findRepetition(after);
   const reused = next ? (await answerWithOutput(after, next, pasted)).entries : [];
-  return {
-    entries: [
-      ...entries,
-      ...reused
-        .filter((each) => each.outcome === 'pass')
-        .map(({ output: _, ...entry }): Result => ({ ...entry, source: 'reuse' })),
-    ],
-    problems,
-    secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
-  };
+  return reused
+    .filter((each) => each.outcome === 'pass')
+    .map(({ output: _, ...entry }): Result => ({ ...entry, source: 'reuse' }));
+}
+
+/** A reader expects `db-c restarted`, where the page has `<$NODE> restarted`. */
+function fillPlaceholders(message: string, values: Values): string {
+  return message.replaceAll(/<\$(\w+)>/g, (whole, name: string) =>
+    Object.hasOwn(values, name) ? String(values[name]).replaceAll('`', "'") : whole,
+  );
 }
 
 /** A terminal also shows standard error, such as a login banner. Only the reader can tell that from wrong output. */

@@ -1,5 +1,7 @@
 // The entry point for following an incident in a browser. It is large, so a page loads it after it has been shown.
 
+export { findJudgedLines } from '../judge/judged-lines.ts';
+export { describeWhen } from '../model/decision.ts';
 export { fillVariables } from '../model/instruction.ts';
 export { findHeading, stepsBelow } from '../model/outline.ts';
 export type { PlacedStep } from '../walk/position.ts';
@@ -7,10 +9,12 @@ export {
   answerWithClick,
   answerWithOutput,
   type Block,
+  confirmOutput,
   findRepetition,
   listQuestions,
 } from './answer.ts';
 export { refuseCapture } from './captures.ts';
+export { findDoubt, listUnmentioned } from './doubt.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
 export { writeLog } from './log.ts';

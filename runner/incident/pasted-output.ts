@@ -33,3 +33,10 @@ export function outputIn(pasted: string, command: readonly string[]): string {
     .slice(lines.findLastIndex((line) => long.some((each) => line.trimEnd().endsWith(each))) + 1)
     .join('\n');
 }
+
+/** Whether the text is only the command, which is what the clipboard holds after Copy. A command that prints nothing is followed by a prompt. */
+export function isOnlyCommand(pasted: string, command: readonly string[]): boolean {
+  const squeeze = (text: string) => text.replaceAll(/\s/g, '');
+  const last = squeeze(command.at(-1) ?? '');
+  return last !== '' && squeeze(pasted).endsWith(last) && outputIn(pasted, command).trim() === '';
+}

@@ -21,10 +21,10 @@ export function publishPage(
   return { ...page, sections, url, links: Object.fromEntries(links) };
 }
 
-/** The browser shows no positions, and equal ones compress well. */
+/** The browser shows no positions, and equal ones compress well. A row's last cell is also its title. */
 function trimStep(step: Step): Step {
   const { span, decision, undo } = step;
-  const rows = decision?.rows.map((row) => ({ ...row, span, cells: row.cells.slice(0, 1) }));
+  const rows = decision?.rows.map((row) => ({ ...row, span, cells: row.cells.slice(0, -1) }));
   return {
     ...step,
     expectations: step.expectations.map((expectation) => ({ ...expectation, span })),

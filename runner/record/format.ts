@@ -11,7 +11,7 @@ const step = z.object({
   ms: z.number().min(0),
   /** Index of the row that matched. */
   row: z.int().min(0).optional(),
-  /** Only one run has it for each step. */
+  /** Of several runs, only one has it for each step. */
   example: z.object({ output: z.string(), values: z.record(z.string(), z.string()) }).optional(),
   changed: z
     .array(
@@ -71,18 +71,20 @@ export function parseRecord(path: string, text: string): readonly RecordedRun[] 
   }
 }
 
-/** One line for each run, in a stable order, and one example for each step. */
+/** One line for each run, in a stable order, and one example for each step. A single run keeps all, so that it can be shown. */
 export function formatRecord(runs: readonly RecordedRun[]): string {
   const name = ({ file, scenario, branch }: RecordedRun) =>
     `${file} ${scenario?.file ?? branch ?? ''}`;
   const sorted = structuredClone(runs).toSorted((a, b) => (name(a) < name(b) ? -1 : 1));
   // A page's own runs first, and among them that of the first row: tables begin with the most frequent cause.
-  // Hand-overs come last, or the example of a check would be the output that stops the page.
+  // Hand-overs come last, or the example of a check would be the output that stops the page. Of two runs that are
+  // otherwise equal, the one that prints less has usually found part of its work done.
   const visits = sorted
     .flatMap((each) =>
       Object.entries(each.pages).map(([file, page]) => ({
         ...page,
         file,
+        length: page.steps.reduce((sum, { example }) => sum + (example?.output.length ?? 0), 0),
         hasStopped: each.end === 'handed-over',
         rank:
           file === each.file
@@ -90,12 +92,16 @@ export function formatRecord(runs: readonly RecordedRun[]): string {
             : Number.MAX_SAFE_INTEGER,
       })),
     )
-    .toSorted((a, b) => Number(a.hasStopped) - Number(b.hasStopped) || a.rank - b.rank);
+    .toSorted(
+      (a, b) =>
+        Number(a.hasStopped) - Number(b.hasStopped) || a.rank - b.rank || b.length - a.length,
+    );
   const shown = new Set<string>();
   for (const { file, digest, steps } of visits)
     for (const each of steps.filter(({ example }) => example)) {
       const key = `${file} ${digest} ${each.id}`;
-      if (shown.has(key)) Object.assign(each, { example: undefined, changed: undefined });
+      if (shown.has(key) && runs.length > 1)
+        Object.assign(each, { example: undefined, changed: undefined });
       shown.add(key);
     }
   return `{"schema":1,"runs":[\n${sorted.map((each) => JSON.stringify(each)).join(',\n')}\n]}\n`;

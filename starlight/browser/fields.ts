@@ -10,6 +10,12 @@ export function parametersOf(root: ParentNode): readonly Parameter[] {
 
 export function startFields(page: RunbookPage): void {
   for (const field of all(page.root, '.value:has([data-parameter])')) bindField(field, page);
+  for (const field of all(page.root, '.value[data-for-tab]')) {
+    const [name = '', choice] = field.dataset['forTab']?.split('=') ?? [];
+    page.watch(() => {
+      field.hidden = (page.source.read()[name] ?? page.tabs[name]) !== choice;
+    });
+  }
 }
 
 export function createField(name: string): HTMLElement {

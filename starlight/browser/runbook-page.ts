@@ -1,13 +1,15 @@
 // The script that a runbook loads first: it fills in the values of the link, so that the first command is ready at once.
 // Without scripts the page says the same, and its commands use shell variables that the reader sets.
 import type { Need } from '../../runner/browser.ts';
+import { fillInAlert, showOnlyAlert } from './alert.ts';
 import { startCommand } from './command.ts';
 import { all, element } from './dom.ts';
 import { parametersOf, startFields } from './fields.ts';
+import { startFolds } from './folds.ts';
 import { type RunbookPage, t, type ValueSource } from './page.ts';
 import { takeFiredAlert } from './storage.ts';
 import { chooseTabs, startTabs } from './tabs.ts';
-import { readLink, type Values, withDefaults } from './values.ts';
+import { addAlertName, readLink, type Values, withDefaults } from './values.ts';
 
 /** `root` holds one page. */
 export function startRunbookPage(root: HTMLElement): RunbookPage {
@@ -17,7 +19,11 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
     .filter(
       ({ name, isSetInShell }) => !isSetInShell && !parameters.some((each) => each.name === name),
     );
-  const link = readLink(location.search, [...parameters, ...captures]);
+  const alert = takeFiredAlert();
+  const link = readLink(addAlertName(location.search, alert, parameters), [
+    ...parameters,
+    ...captures,
+  ]);
   const tabs = chooseTabs(root, withDefaults({}, parameters));
   const typed: Record<string, string> = {};
   const watchers: (() => void)[] = [];
@@ -43,13 +49,12 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
   startFields(page);
   for (const step of all(root, '[data-needs]')) startCommand(step, page);
   startTabs(page);
-  fillInValues(page);
-  const alert = takeFiredAlert();
+  startFolds();
+  fillInAlert(root, link);
+  startDashboardLinks(page);
   if (alert) showOnlyAlert(root, alert);
-  // Planned work begins with its values and prerequisites, also on a page that an alert leads to.
   else if (!isContinued && !location.search && !location.hash && root.querySelector('.is-asked'))
-    for (const fold of all<HTMLDetailsElement>(root, '.facts-settings, .facts-more'))
-      fold.open = true;
+    showAsProcedure(root);
   return page;
 }
 
@@ -102,11 +107,7 @@ function createSource(
   };
 }
 
-/** An alert's summary keeps the values of its link. */
-function fillInValues(page: RunbookPage): void {
-  for (const mark of all(page.root, '.alert [data-value-of]'))
-    mark.textContent =
-      page.link.values[mark.getAttribute('data-value-of') ?? ''] ?? mark.textContent;
+function startDashboardLinks(page: RunbookPage): void {
   for (const link of all<HTMLAnchorElement>(page.root, 'a[data-fill]')) {
     const { href } = link;
     page.watch(() => {
@@ -118,7 +119,9 @@ function fillInValues(page: RunbookPage): void {
   }
 }
 
-function showOnlyAlert(root: ParentNode, name: string): void {
-  for (const alert of all(root, '.alerts [data-alert]'))
-    if (alert.dataset['alert'] !== name) alert.remove();
+/** Planned work begins with its values and prerequisites, also on a page that an alert can lead to. */
+function showAsProcedure(root: ParentNode): void {
+  for (const fold of all<HTMLDetailsElement>(root, '.facts-settings, .facts-more'))
+    fold.open = true;
+  root.querySelector('.alerts')?.remove();
 }

@@ -40,6 +40,19 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
   return { values, refusals, labels: Object.fromEntries(labels) };
 }
 
+/** An alert's address names it, so its link does not need the label `alertname` for a page that has such a parameter. */
+export function addAlertName(
+  query: string,
+  alert: string | undefined,
+  parameters: readonly Parameter[],
+): string {
+  const given = new URLSearchParams(query);
+  const parameter = parameters.find(({ label }) => label === 'alertname');
+  if (alert && parameter && !listNames(parameter).some((name) => given.has(name)))
+    given.set('alertname', alert);
+  return given.toString();
+}
+
 /** Host names ignore case, so `DB-7` is `db-7` where the parameter takes no capitals. A path keeps its case. */
 export function normalized(value: string, parameter: Parameter): string {
   const isName = /^[a-z\d .-]{1,253}$/i.test(value) && parameter.type !== 'secret';

@@ -1,7 +1,7 @@
 // The scenarios of the last report: how the pages have dealt with each cause. Pure functions.
 
 import { normalize } from 'node:path/posix';
-import type { RunbookReport, RunEnd, ScreenVerdict, Step } from '../../runner/index.ts';
+import type { RunbookReport, RunEnd, ScreenVerdict } from '../../runner/index.ts';
 import { testLabels } from '../labels/tests.ts';
 import { english, useLabels, type Wording } from '../labels/translate.ts';
 import type { Results } from './verdict.ts';
@@ -76,22 +76,9 @@ export function countPassed(causes: readonly Cause[], wording: Wording = english
   return useLabels(testLabels, wording)('tests.share', { part, total: causes.length });
 }
 
-/** By step, the numbers of its rows, from 1, that no passed run has followed. */
-export function listUnreachedRows(
-  { runbooks }: Results,
-  { file, steps }: { readonly file: string; readonly steps: readonly Step[] },
-): readonly { readonly id: string; readonly numbers: readonly number[] }[] {
-  const reached = new Set(
-    runbooks
-      .flatMap((run) => (run.outcome === 'pass' || run.outcome === 'skip' ? run.steps : []))
-      .flatMap((step) => (normalize(step.file) === file ? `${step.id} ${step.row?.index}` : [])),
+/** The causes of a page's own alerts. No two pages share one, so the figures of the pages add up to those of the site. */
+export function listAlertCauses(report: Results, file: string): readonly Cause[] {
+  return causesOf(report).filter(
+    (cause) => cause.alert !== undefined && normalize(cause.file) === normalize(file),
   );
-  return steps
-    .map(({ id, decision }) => ({
-      id,
-      numbers: (decision?.rows ?? []).flatMap((_, at) =>
-        reached.has(`${id} ${at}`) ? [] : at + 1,
-      ),
-    }))
-    .filter(({ numbers }) => numbers.length > 0);
 }

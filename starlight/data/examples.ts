@@ -24,16 +24,13 @@ export function stepExamples(
     ...own.sort((a, b) => firstRow(a) - firstRow(b)),
     ...passed.filter(({ linked }) => linked?.[file] === sha256),
   ].sort((a, b) => Number(a.isRecorded ?? false) - Number(b.isRecorded ?? false));
-  const steps = runs.flatMap((run) =>
-    run.steps.map((step) => ({ ...step, recordedAt: run.isRecorded ? run.startedAt : undefined })),
-  );
+  const steps = runs.flatMap((run) => run.steps);
   const examples = new Map<string, Example>();
   for (const { id, example, each, row, ...step } of steps) {
     if (example === undefined || normalize(step.file) !== file || examples.has(id)) continue;
     examples.set(id, {
       ...example,
       values: { ...example.values, ...each },
-      recordedAt: step.recordedAt,
       row: row?.index,
       changes: step.changed && describeChanges(step.changed),
     });

@@ -1,5 +1,5 @@
 // Describes the values that a parameter takes.
-import type { RunbookFacts } from '../../runner/index.ts';
+import type { RunbookFacts, Step } from '../../runner/index.ts';
 import { siteLabels } from '../labels/site.ts';
 import { useLabels } from '../labels/translate.ts';
 
@@ -9,6 +9,16 @@ type Parameter = RunbookFacts['parameters'][number];
 export function parameterForm({ type, choices }: Parameter, t = useLabels(siteLabels)): string {
   if (choices) return t('form.choices', { choices: choices.map(quote).join(', ') });
   return type === 'any' || type === 'string' || type === 'list' ? '' : t(`form.${type}`);
+}
+
+/** Returns `PLATFORM=kubernetes`, for example, if only the steps of that tab use the parameter. */
+export function findOwnTab({ name }: Parameter, steps: readonly Step[]): string | undefined {
+  const use = new RegExp(`\\$\\{?${name}\\b`);
+  const tabs = steps
+    .filter(({ code, undo }) => use.test(code) || use.test(undo?.code ?? ''))
+    .map(({ each = [] }) => each.find(({ only }) => only !== undefined))
+    .map((tab) => tab && `${tab.list}=${tab.only}`);
+  return new Set(tabs).size === 1 ? tabs[0] : undefined;
 }
 
 function quote(text: string): string {

@@ -1,7 +1,6 @@
 // What the tests say about one page, from the runs for this build and from the record. Pure functions.
 import { normalize } from 'node:path/posix';
 import { hasFinished } from '../../runner/index.ts';
-import { english } from '../labels/translate.ts';
 import {
   listCurrentRuns,
   type PageVerdict,
@@ -19,10 +18,7 @@ export interface TestedPage {
 }
 
 export interface PageTests {
-  /** For lists and badges. */
   readonly verdict: PageVerdict;
-  /** That verdict, and the one from the other source if it adds something. */
-  readonly verdicts: readonly PageVerdict[];
   /** The last run of each scenario that reached the page as it is now. */
   readonly current: Results;
 }
@@ -31,7 +27,6 @@ export function combineTests(
   local: Results | undefined,
   record: readonly ShownRun[],
   page: TestedPage,
-  wording = english,
 ): PageTests {
   const { file, sha256, digest } = page;
   const valid = listCurrentRuns({ runbooks: record }, { file, sha256: digest }).map((run) =>
@@ -39,8 +34,8 @@ export function combineTests(
   );
   const ranHere = listCurrentRuns(local, page);
   const runbooks = addUnrepeated(ranHere, valid);
-  const here = pageVerdict(local, page, wording);
-  const recorded = pageVerdict({ runbooks: valid.length > 0 ? valid : record }, page, wording);
+  const here = pageVerdict(local, page);
+  const recorded = pageVerdict({ runbooks: valid.length > 0 ? valid : record }, page);
   const hasOwnRun =
     here.kind === 'ran' && ranHere.some((run) => normalize(run.file) === file && hasFinished(run));
   const keepsFailure = runbooks.some(
@@ -49,15 +44,7 @@ export function combineTests(
   // A pass here must not hide the recorded failure of a scenario that has not run again.
   const replaces = here.kind === 'ran' && (here.word === 'failed' || (hasOwnRun && !keepsFailure));
   const prefersRecord = recorded.kind === 'ran' ? !replaces : here.kind === 'never-run';
-  const [verdict, other] = prefersRecord ? [recorded, here] : [here, recorded];
-  const addsSomething =
-    other.kind === 'ran' ||
-    (other.kind === 'changed' && !other.isRecorded && other.word !== 'passed');
-  return {
-    verdict,
-    verdicts: addsSomething ? [verdict, other] : [verdict],
-    current: { ...local, runbooks },
-  };
+  return { verdict: prefersRecord ? recorded : here, current: { ...local, runbooks } };
 }
 
 /** The runs for this build, and the recorded ones that they have not repeated. */

@@ -24,11 +24,11 @@ export function readRecord(
 
 /** Its hashes are the digests of steps, not those of whole texts. */
 function expandRun(run: RecordedRun, locate: (file: string) => string): ShownRun {
-  const { file, scenario, branch, outcome, end, startedAt, commit, ms, hosts, pages } = run;
+  const { file, scenario, branch, outcome, end, startedAt, ms, hosts, pages } = run;
   const visited = Object.entries(pages);
   return {
     ...{ file: locate(file), title: '', sha256: pages[file]?.digest ?? '' },
-    ...{ outcome, startedAt, durationMs: ms, isRecorded: true, commit },
+    ...{ outcome, startedAt, durationMs: ms, isRecorded: true },
     ...(scenario && {
       scenario: {
         file: locate(scenario.file),

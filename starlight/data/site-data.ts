@@ -11,7 +11,6 @@ import {
   type Runbook,
   readAlertRules,
 } from '../../runner/index.ts';
-import { english } from '../labels/translate.ts';
 import { readLastDrills } from './drills.ts';
 import { readGitHistory } from './git-history.ts';
 import { readLastReport, readLocalRuns } from './last-report.ts';
@@ -46,7 +45,7 @@ export function readPage(file: string) {
 }
 
 /** A translation has the tests of its original, unless its steps differ. `page` is the one that was tested. */
-export function findTests(file: string, wording = english) {
+export function findTests(file: string) {
   const found = findOriginal(settings.layout, join(root, file));
   const original = found && relative(root, found);
   const differs =
@@ -57,7 +56,7 @@ export function findTests(file: string, wording = english) {
     page,
     original,
     differs,
-    ...combineTests(siteData.report, siteData.record, page, wording),
+    ...combineTests(siteData.report, siteData.record, page),
   };
 }
 

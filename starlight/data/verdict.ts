@@ -3,14 +3,12 @@
 import { normalize } from 'node:path/posix';
 import type { Outcome, RunbookReport, RunReport, StepReport } from '../../runner/index.ts';
 import { testLabels } from '../labels/tests.ts';
-import { english, useLabels, type Wording } from '../labels/translate.ts';
+import { useLabels, type Wording } from '../labels/translate.ts';
 import { inList } from '../text/list.ts';
-import { stepCount } from '../text/step-count.ts';
 
 export interface ShownRun extends RunbookReport {
   /** It is from the committed record, and did not run for this build. */
   readonly isRecorded?: boolean;
-  readonly commit?: string | undefined;
 }
 
 export interface Results extends Partial<Pick<RunReport, 'environment'>> {
@@ -28,9 +26,6 @@ export type PageVerdict =
       readonly word: VerdictWord;
       readonly reason?: string;
       readonly isRecorded?: true;
-      readonly commit?: string | undefined;
-      /** It has no run of its own, but those of other pages have executed its steps. */
-      readonly isIndirect?: true;
       /** RFC 3339: of its oldest run. */
       readonly startedAt: string;
       /** Whether some or all of its runs were not executed again, because they had not changed. Absent: none. */
@@ -38,15 +33,10 @@ export type PageVerdict =
       /** Number of published steps that no run reached, such as those of a branch that was left out. Absent: none. */
       readonly notRun?: number;
       readonly durationMs: number;
-      /** Kind of the test hosts; undefined if the report does not contain it. */
-      readonly hosts?: string;
-      /** Steps of the page itself in all its runs, without those of its fixture and its drill. */
-      readonly steps: { readonly total: number; readonly passed: number; readonly skipped: number };
     };
 
 /** The verdict of one step, if the page has not changed. */
 export interface StepVerdict {
-  readonly isRecorded?: true;
   readonly word: VerdictWord;
   readonly reason?: string;
   readonly durationMs: number;
@@ -70,7 +60,6 @@ export function pageVerdict(
     /** Ids of the steps that the site shows, which alone are counted. Default: all. */
     readonly stepIds?: ReadonlySet<string>;
   },
-  wording = english,
 ): PageVerdict {
   const direct = findRuns(report, page.file);
   const runs = direct.length > 0 ? direct : listCurrentRuns(report, page);
@@ -85,17 +74,10 @@ export function pageVerdict(
     word: words[worst.outcome],
     ...(worst.reason === undefined ? {} : { reason: worst.reason }),
     startedAt: first.startedAt,
-    ...(first.isRecorded && { isRecorded: true, commit: first.commit }),
-    ...(direct.length === 0 && { isIndirect: true }),
+    ...(first.isRecorded && { isRecorded: true }),
     ...(reused > 0 && { reused: reused === runs.length ? 'all' : 'some' }),
     ...(notRun.length > 0 && { notRun: notRun.length }),
-    ...hostsOf(runs, report, wording),
     durationMs: runs.reduce((sum, run) => sum + run.durationMs, 0),
-    steps: {
-      total: own.length,
-      passed: own.filter((step) => step.outcome === 'pass').length,
-      skipped: own.filter((step) => step.outcome === 'skip').length,
-    },
   };
 }
 
@@ -115,46 +97,17 @@ export function listCurrentRuns(
 const hostKinds = ['machine', 'kubernetes', 'namespace', 'loopback'] as const;
 
 /** The kind of hosts that the page's fixture captured, which shows how realistic the test was. */
-function hostsOf(
-  runs: readonly RunbookReport[],
-  report: Results | undefined,
-  wording: Wording,
-): { readonly hosts?: string } {
+export function describeHosts(report: Results, wording: Wording): string {
   // Older reports name one kind for all pages.
-  const isOlder = report?.runbooks.every(({ facts }) => facts === undefined);
-  const kinds = runs.map((run) =>
-    isOlder ? report?.environment?.['fixture.ISOLATION'] : run.facts?.['ISOLATION'],
+  const isOlder = report.runbooks.every(({ facts }) => facts === undefined);
+  const kinds = report.runbooks.map((run) =>
+    isOlder ? report.environment?.['fixture.ISOLATION'] : run.facts?.['ISOLATION'],
   );
   const t = useLabels(testLabels, wording);
-  const hosts = inList(
+  return inList(
     hostKinds.filter((kind) => kinds.includes(kind)).map((kind) => t(`tests.hosts.${kind}`)),
     wording,
   );
-  return hosts === '' ? {} : { hosts };
-}
-
-/** One sentence on where these steps of the page have passed. Only runs that passed with this very text count. */
-export function tabProof(
-  report: Results | undefined,
-  page: { readonly file: string; readonly sha256: string },
-  ids: readonly string[],
-  wording = english,
-): string {
-  const t = useLabels(testLabels, wording);
-  const file = normalize(page.file);
-  const passedIn = ({ steps }: RunbookReport) =>
-    steps.filter(
-      (step) => step.outcome === 'pass' && normalize(step.file) === file && ids.includes(step.id),
-    );
-  const runs = listCurrentRuns(report, page).filter(
-    (run) => run.outcome === 'pass' && passedIn(run).length > 0,
-  );
-  if (runs.length === 0) return t('tests.tabUntested');
-  const passed = new Set(runs.flatMap(passedIn).map(({ id }) => id)).size;
-  return t('tests.tab', {
-    steps: stepCount({ passed, total: ids.length, skipped: 0 }, wording),
-    hosts: hostsOf(runs, report, wording).hosts ?? t('tests.hosts.unknown'),
-  });
 }
 
 /** The worst verdict of each of the page's own steps, by id. Empty without a run, or if the page has changed. */
@@ -165,13 +118,11 @@ export function stepVerdicts(
   const runs = findRuns(report, page.file);
   if (runs.some((run) => run.sha256 !== page.sha256)) return new Map();
   const byId = Map.groupBy(stepsOf(report, page), ({ id }) => id);
-  const recorded = new Set(report?.runbooks.flatMap((run) => (run.isRecorded ? run.steps : [])));
-  return new Map([...byId].map(([id, steps]) => [id, stepVerdict(worstOf(steps), recorded)]));
+  return new Map([...byId].map(([id, steps]) => [id, stepVerdict(worstOf(steps))]));
 }
 
-function stepVerdict(step: StepReport, recorded: ReadonlySet<StepReport>): StepVerdict {
+function stepVerdict(step: StepReport): StepVerdict {
   return {
-    ...(recorded.has(step) && { isRecorded: true }),
     word: words[step.outcome],
     ...(step.reason === undefined ? {} : { reason: step.reason }),
     durationMs: step.durationMs,

@@ -1,14 +1,12 @@
 // Labels of what a step shows below its command.
 export const outputLabels = {
   'output.expected': 'Expected output',
-  'output.example': 'Example from a test system, not your output',
-  'output.recordedExample': 'Example from a test system on {{day}}, not your output',
+  'output.example': 'Example',
   'output.moreLines': '… {{count}} more lines',
   'output.changed': 'In its test, this changed {{objects}}',
   'output.changedMore': 'more',
   'output.changedNothing': 'In its test, this changed no file or setting that the audit compares.',
   'condition.continue': 'Continue if your output {{clauses}}.',
-  'condition.rows': 'Your output may differ: follow the first row below that fits it.',
   'condition.stderr': '{{clause}} on standard error',
   'condition.empty': 'is empty',
   'condition.anything': 'shows anything',

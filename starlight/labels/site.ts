@@ -1,6 +1,6 @@
 // Labels of the pages that the plugin adds, and of the parts that all pages share.
 export const siteLabels = {
-  'page.keywords': 'Also known as:',
+  'page.keywords': 'Also known as',
   'page.markdown': 'This page as Markdown',
   'page.guide': 'Copy the command for a guided run in a terminal',
   'facts.dashboard': 'Dashboard',
@@ -19,7 +19,7 @@ export const siteLabels = {
   'form.choices': 'One of {{choices}}.',
   'facts.values': 'Set first',
   'facts.defaults': 'Change the defaults',
-  'facts.risk': 'Risk:',
+  'facts.risk': 'Risk of the steps:',
   'facts.escalate': 'Escalate',
   'facts.more': 'Prerequisites and rollback',
   'facts.rollback': 'Rollback',
@@ -29,6 +29,10 @@ export const siteLabels = {
   'facts.alerts_other': 'Alerts',
   'facts.fires_one': 'When the alert fires',
   'facts.fires_other': 'When the alerts fire',
+  'facts.silence': 'Silence',
+  'facts.silenceHelp':
+    'This silences the alert for an hour. If it could also fire for another system, add a label that tells them apart, such as `cluster=NAME`.',
+  'facts.withoutScripts': 'Set these variables in your shell first, as in `NAME=value`.',
   'page.differs':
     'The steps of this translation differ from the original, and have not been tested.',
   'page.original': 'Use the original page',
@@ -57,15 +61,10 @@ export const siteLabels = {
   'status.description':
     'Which runbooks worked when they last ran, how long they took, and what changed since.',
   'status.none': 'No test has run for this build of the site.',
-  'status.summary_one':
-    'Of {{count}} runbook, {{passed}} passed its last run and has not changed since.',
-  'status.summary_other':
-    'Of {{count}} runbooks, {{passed}} passed their last run and have not changed since.',
   'status.lastRun': 'Last run for this build: {{time}}.',
-  'status.recorded_one':
-    'One result is from the recorded run of {{run}}, and was not repeated here.',
+  'status.recorded_one': 'One result is from the record, and was not repeated for this build.',
   'status.recorded_other':
-    '{{count}} results are from the recorded run of {{run}}, and were not repeated here.',
+    '{{count}} results are from the record, and were not repeated for this build.',
   'status.howToRun':
     'To test all pages, run `runbook run` on their folder with `--report .runbook/report.json`, then build the site again.',
   'status.json':
@@ -95,8 +94,21 @@ export const siteLabels = {
   'status.drills': 'Alerts and their drills',
   'status.drillsHelp':
     'A drill causes the fault in a test cluster, waits for the alert at a receiver, and runs the page that the alert links to.',
-  'status.causes':
-    'In their last runs, {{share}} scenarios passed, with nothing but the alert to go by: {{ends}}.',
   'status.handled': 'Causes handled',
   'status.lastDrill': 'Last drill',
+  'demo.title': 'Try an incident',
+  'demo.description':
+    'Click through a recorded incident, from the alert to the fix. It takes about a minute.',
+  'demo.recording':
+    'This is a recording. The commands ran on {{day}} against {{system}}, and all output is from that run. Nothing runs when you click.',
+  'demo.outdated':
+    'The runbook has changed since then, so a command may differ from the one that ran.',
+  'demo.alert': 'An alert arrives',
+  'demo.link': 'Its link opens the runbook {{page}}, which gives you one command at a time.',
+  'demo.run': 'Run it',
+  'demo.expected': 'The output is as expected.',
+  'demo.end': 'The incident is over',
+  'demo.cause': 'The page was not told the cause. The test that made it is called “{{cause}}”.',
+  'demo.own':
+    'In a real incident, you run each command in your own terminal, and paste its output into the page.',
 } as const;

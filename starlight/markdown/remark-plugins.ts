@@ -10,6 +10,7 @@ import type { Project } from '../project.ts';
 import { drawings } from './drawings.ts';
 import { dropDrill } from './drop-drill.ts';
 import { markWording } from './file-wording.ts';
+import { folds } from './folds.ts';
 import { isRunbookFile } from './is-runbook.ts';
 import { remarkSteps } from './remark-steps.ts';
 import { siteLinks } from './site-links.ts';
@@ -57,6 +58,7 @@ export async function addRemarkPlugins(
     everyPage ? [remarkSteps, steps] : limitToRunbooks(remarkSteps(steps)),
     [drawings, drawingsFolder],
     tabs,
+    folds,
   );
   markdown.processor = processor;
 }

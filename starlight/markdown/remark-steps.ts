@@ -11,6 +11,7 @@ import { stepLabels } from '../labels/steps.ts';
 import { useLabels } from '../labels/translate.ts';
 import { markDecision } from './decision-table.ts';
 import { readFileWording } from './file-wording.ts';
+import { markFolds } from './folds.ts';
 import { wrapLoops } from './loop-block.ts';
 import { markRemedyEnds } from './remedy-end.ts';
 import { type StepBlock, toGroup } from './step-group.ts';
@@ -30,9 +31,10 @@ export function remarkSteps({ escalation }: { readonly escalation?: string | und
       (position?.start.line ?? 0) + page.linesBefore;
     const wording = readFileWording(file);
     const t = useLabels(stepLabels, wording);
+    visit(tree, 'html', keepStepAnchors);
+    markFolds(tree, page.runbook, findLine, t);
     markRemedyEnds(tree, page.runbook, findLine, t);
     wrapLoops(tree, page.runbook, findLine, t);
-    visit(tree, 'html', keepStepAnchors);
     visit(tree, 'table', (table) => {
       const step = deciding.get(findLine(table));
       if (step?.decision) markDecision(table, step, { page: page.runbook, t, wording, escalation });

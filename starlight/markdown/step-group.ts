@@ -2,14 +2,14 @@
 import type { Code, RootContent } from 'mdast';
 import { findPrelude, listNeeds, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
-import { outputSlot } from '../output/step-output.ts';
+import { changesSlot, outputSlot } from '../output/step-output.ts';
 import { escapeHtml } from '../text/html.ts';
 import { inList } from '../text/list.ts';
 import { container } from './container.ts';
 import { expectationCaption } from './expectation-caption.ts';
 import { type StepFence, toFenceMeta } from './fence-meta.ts';
 import { fillMarkup } from './markup.ts';
-import { stepHeader } from './step-header.ts';
+import { stepDetails, stepHeader } from './step-header.ts';
 
 type BlockExpectation = Extract<Step['expectations'][number], { source: string; stream: string }>;
 
@@ -25,7 +25,7 @@ export interface StepBlock {
   readonly page: Runbook;
 }
 
-/** The anchor of a step is `step-<id>`. For a transcript, the header contains the anchors of the other steps. */
+/** The anchor of a step is `step-<id>`. For a transcript, the details contain the anchors of the other steps. */
 export function toGroup(
   { steps, node, expectations, captures, warning, page }: StepBlock,
   t: StepText,
@@ -59,15 +59,12 @@ export function toGroup(
     { ...node, meta: toFenceMeta(command) },
     ...(isTranscript ? [] : [html(outputSlot(stepId))]),
     ...(captures.length === 0 ? [] : [html(keepNote(captures, t))]),
-    ...(matchers.length === 0
-      ? []
-      : [
-          html(
-            `<details class="matcher not-content"><summary data-pagefind-ignore>${escapeHtml(t('step.condition'))}</summary>`,
-          ),
-          ...matchers,
-          html('</details>'),
-        ]),
+    html(
+      `<details class="step-details not-content"><summary data-pagefind-ignore>${escapeHtml(t('step.details'))}</summary>` +
+        `<div data-pagefind-ignore>${stepDetails(steps, t)}${changesSlot(stepId)}</div>`,
+    ),
+    ...matchers,
+    html('</details>'),
   ]);
 }
 

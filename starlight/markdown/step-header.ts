@@ -1,26 +1,29 @@
-// The line above a step's commands: linked name, effect on the target, and repetition.
+// The line above a step's commands, with its effect and its repetition, and the details that are folded below them.
 import type { Step } from '../../runner/index.ts';
 import { inEnglish, type StepText } from '../labels/steps.ts';
 import { durationFromMs, durationInWords } from '../text/duration.ts';
 import { escapeHtml } from '../text/html.ts';
-import { verdictSlot } from '../text/verdict-badge.ts';
+import { doubtSlot, verdictSlot } from '../text/verdict-badge.ts';
 
-/**
- * HTML of the header. The verdict is a placeholder that is filled at render time, because verdicts change without the
- * text. Steps of a transcript share their attributes, but each has its own line with name and verdict.
- */
-export function stepHeader([first, ...others]: readonly [Step, ...Step[]], t = inEnglish): string {
-  const own = `${link(first)}${facts(first, t).map(fact).join('')}${verdictSlot(first.id)}`;
-  const rest = others.map(
-    (step) =>
-      `<span class="step-more" id="step-${escapeHtml(step.id)}">${link(step)}${verdictSlot(step.id)}</span>`,
-  );
-  return `<div class="step-head not-content">${own}${rest.join('')}</div>`;
+type Steps = readonly [Step, ...Step[]];
+
+/** Returns HTML. The steps of a transcript share their attributes. An ordinary step that has passed its test has an empty header. */
+export function stepHeader(steps: Steps, t = inEnglish): string {
+  const own = facts(steps[0], t).map(fact).join('');
+  return `<div class="step-head not-content">${own}${doubtSlot(steps.map(({ id }) => id))}</div>`;
 }
 
-function link(step: Step): string {
-  const id = escapeHtml(step.id);
-  return `<a class="step-link" href="#step-${id}">${id}</a>`;
+/** Returns HTML with the name and the test result of each step. The anchor of the first one is its whole group. */
+export function stepDetails(steps: Steps, t = inEnglish): string {
+  const names = steps.map((step, at) => {
+    const id = escapeHtml(step.id);
+    const link = `<a class="step-link" href="#step-${id}">${id}</a>`;
+    const anchor = at === 0 ? '' : ` id="step-${id}"`;
+    return `<p${anchor}>${escapeHtml(t('step.id'))} ${link} ${verdictSlot(step.id)}</p>`;
+  });
+  const { noUndo } = steps[0];
+  const reason = noUndo?.kind === 'unneeded' ? t('step.unneeded', noUndo) : undefined;
+  return names.join('') + (reason === undefined ? '' : `<p>${escapeHtml(reason)}</p>`);
 }
 
 interface Fact {
@@ -51,7 +54,8 @@ function facts(step: Step, t: StepText): readonly Fact[] {
   }
   if (step.isByHand) list.push({ name: 'hand', text: t('step.byHand') });
   if (risk !== 'read-only') list.push({ name: 'risk', value: risk, text: t(`step.${risk}`) });
-  if (step.noUndo) list.push({ name: 'undo', text: t(`step.${step.noUndo.kind}`, step.noUndo) });
+  if (step.noUndo?.kind === 'impossible')
+    list.push({ name: 'undo', text: t('step.impossible', step.noUndo) });
   if (background !== undefined) {
     const time = durationFromMs(background.readyWithinMs);
     list.push({ name: 'background', text: t('step.background', { time }) });

@@ -1,8 +1,6 @@
 // Wraps each section that is a tab. A script adds the buttons; without it, the sections follow each other.
 import type { Root, RootContent } from 'mdast';
-import { visit } from 'unist-util-visit';
 import { tabComment } from '../../runner/index.ts';
-import { slotIds } from '../text/verdict-badge.ts';
 import { container } from './container.ts';
 
 export function tabs() {
@@ -23,18 +21,8 @@ function wrapTabs(nodes: readonly RootContent[]): RootContent[] {
     const panel = container('runbookTab', { dataTab: tab.name, dataChoice: tab.value }, [
       heading,
       ...wrapTabs(own),
-      ...proofSlot(own),
     ]);
     return [...nodes.slice(0, start), panel, ...wrapTabs(below)];
   }
   return [...nodes];
-}
-
-/** `fillProofSlots` completes it when the report is known. */
-function proofSlot(children: RootContent[]): RootContent[] {
-  const ids: string[] = [];
-  visit({ type: 'root', children } as Root, 'html', ({ value }) => {
-    ids.push(...slotIds(value));
-  });
-  return ids.length === 0 ? [] : [container('runbookTabProof', { dataProofOf: ids.join(' ') }, [])];
 }

@@ -12,15 +12,14 @@ import { sampleJson, sampleLine } from './sample.ts';
 const listedMax = 3;
 
 /** Empty if the step expects nothing of its output. */
-export function conditionOf({ expectations, decision }: Step, wording: Wording = english): string {
+export function conditionOf({ expectations }: Step, wording: Wording = english): string {
   const t = useHtmlLabels(outputLabels, wording);
   const clauses = expectations.flatMap((each) => {
     if (!('stream' in each)) return [];
     const clause = clauseOf(each, wording);
     return each.stream === 'stderr' ? t('condition.stderr', { clause }) : clause;
   });
-  if (clauses.length > 0) return t('condition.continue', { clauses: inList(clauses, wording) });
-  return decision === undefined ? '' : t('condition.rows');
+  return clauses.length > 0 ? t('condition.continue', { clauses: inList(clauses, wording) }) : '';
 }
 
 function clauseOf(

@@ -1,7 +1,7 @@
 // Draws the output that a step really had: shortened, with marks on what it was judged by. Returns HTML.
 // It keeps the names of the test system: with the reader's own, it would read as their result.
 
-import { findRowInLine, type JsonPattern, matchLine, type Step } from '../../runner/index.ts';
+import { findJudgedLines, type JsonPattern, type Step } from '../../runner/index.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { outputLabels } from '../labels/output.ts';
 import type { Wording } from '../labels/translate.ts';
@@ -12,8 +12,6 @@ export interface Example {
   readonly output: string;
   /** The variables of that run. */
   readonly values: Readonly<Record<string, string>>;
-  /** RFC 3339. Present if it is from the record. */
-  readonly recordedAt?: string | undefined;
   /** Index of the row of the decision that fitted. */
   readonly row?: number | undefined;
   /** What the audit saw the step change, as a diff. Undefined: there was no audit. */
@@ -28,7 +26,7 @@ const charactersMax = 200;
 
 export function exampleOf(step: Step, example: Example, wording: Wording): string {
   const lines = example.output.split('\n');
-  const judged = judgedLines(step, lines, example);
+  const judged = findJudgedLines(step, lines, example.values, example.row);
   const keys = step.expectations.flatMap((each) =>
     each.kind === 'json' ? keysOf(each.pattern) : [],
   );
@@ -43,32 +41,6 @@ export function exampleOf(step: Step, example: Example, wording: Wording): strin
       .join('');
   });
   return shortened(drawn, wording).join('\n');
-}
-
-/** The first line that fits each line of the sample in turn, and the one that chose the row. */
-function judgedLines(
-  { expectations, decision }: Step,
-  lines: readonly string[],
-  { values, row = -1 }: Example,
-): ReadonlySet<number> {
-  const found = new Set<number>();
-  for (const expectation of expectations) {
-    let from = 0;
-    for (const wanted of expectation.kind === 'text' ? expectation.lines : []) {
-      if (wanted.kind !== 'pieces' || wanted.source.trim() === '') continue;
-      const at = lines.findIndex(
-        (line, index) =>
-          index >= from && matchLine(wanted, line.trimEnd(), values).kind === 'match',
-      );
-      found.add(at);
-      from = Math.max(from, at + 1);
-    }
-  }
-  const when = decision?.rows[row]?.when;
-  const fits = (line: string): boolean =>
-    when?.kind === 'lines' &&
-    when.lines.some((wanted) => findRowInLine(wanted, line, values).kind === 'found');
-  return found.add(lines.findIndex(fits));
 }
 
 function keysOf(pattern: JsonPattern | { readonly kind: 'rest' }): readonly string[] {

@@ -154,7 +154,7 @@ function matchPhrases(
   );
 }
 
-/** Whatever the scores are, the title as it is written comes first, then in any spelling, then the name of an alert. */
+/** Whatever the scores are, the title as it is written comes first, then in any spelling, then the name of an alert, also within a pasted notification. */
 function rateExactness(
   { title, alerts, score }: StoredPage & Pick<RankedPage, 'score'>,
   query: string,
@@ -166,6 +166,9 @@ function rateExactness(
   if (nameForm(title) === nameForm(query)) return 2;
   // A field of some output may be spelled like an alert of a page that does not mention it.
   if (score === 0 && /^[a-z]+_[a-z_]+$/.test(query)) return 0;
+  const written: readonly string[] = query.match(/\w+/g) ?? [];
+  if (alerts.split(' ').some((name) => /[a-z][A-Z]|_/.test(name) && written.includes(name)))
+    return 1;
   return Number([query, words.join('')].some((name) => isNamed(nameForm(name), alerts, settings)));
 }
 

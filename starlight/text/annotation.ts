@@ -5,15 +5,21 @@ import { escapeHtml } from './html.ts';
 
 type Parameters = RunbookFacts['parameters'];
 
-/** HTML. A label that the alert's link passes to a parameter gets that parameter's value in the browser. */
-export function summaryHtml(rule: AlertRule, parameters: Parameters = []): string {
+/** HTML. A label that the alert's link passes to a parameter gets that parameter's value, from `values` or in the browser. */
+export function summaryHtml(
+  rule: AlertRule,
+  parameters: Parameters = [],
+  values: Readonly<Record<string, string>> = {},
+): string {
   return withoutConditions(rule.summary ?? '')
     .split(/(\{\{.*?\}\})/s)
     .map((part) => {
       if (!part.startsWith('{{')) return escapeHtml(part);
       const text = labelIn(part) ?? (/\$value|\.Value/.test(part) ? 'N' : '…');
       const name = parameterFor(text, rule, parameters);
-      return name === undefined ? `<var>${text}</var>` : valueMark(name, text);
+      if (name === undefined) return `<var>${text}</var>`;
+      const value = values[name];
+      return value === undefined ? valueMark(name, text) : escapeHtml(value);
     })
     .join('');
 }
@@ -28,6 +34,19 @@ export function dashboardLink(rule: AlertRule, parameters: Parameters) {
     return name === undefined ? [] : [[key, name]];
   });
   return { href: fixed.length === 0 ? address : `${address}?${fixed.join('&')}`, fill };
+}
+
+/**
+ * Returns the keys in the query of an alert's link, each with the label that has its value. Where a template computes
+ * the value, the key is taken for the name of the label, as it is for a page's parameters.
+ */
+export function listLinkedLabels({ runbookUrl = '' }: AlertRule): readonly (readonly string[])[] {
+  // Such as `{{ $labels.instance }}` or `{{ .Labels.instance | urlquery }}`.
+  const unchanged = /^\{\{-?\s*(?:\$labels|\.Labels)\.(\w+)\s*(?:\|\s*urlquery\s*)?-?\}\}$/;
+  return [...runbookUrl.matchAll(/[?&](\w+)=(\{\{.*?\}\})/g)].map(([, key = '', action = '']) => [
+    key,
+    unchanged.exec(action)?.[1] ?? key,
+  ]);
 }
 
 /** Keeps the `else` parts, which are the general case. */

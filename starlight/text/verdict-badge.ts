@@ -1,4 +1,4 @@
-// The badge next to a step with the result of its last test. It has no tick, which readers would take for their own.
+// The result of a step's last test. It has no tick, which readers would take for their own.
 
 import type { StepVerdict, VerdictWord } from '../data/verdict.ts';
 import { useHtmlLabels } from '../labels/html.ts';
@@ -14,43 +14,42 @@ export function verdictSlot(stepId: string): string {
   return `<span data-verdict-of="${escapeHtml(stepId)}"></span>`;
 }
 
-const slots = /<span data-verdict-of="([^"]+)"><\/span>/g;
+/** Placeholder in the header of a step or a transcript. It stays empty if their tests have passed. */
+export function doubtSlot(stepIds: readonly string[]): string {
+  return `<span data-doubt-of="${escapeHtml(stepIds.join(' '))}"></span>`;
+}
 
-/** Replaces all placeholders. A step without a verdict gets no badge; the page's header shows whether it ever ran. */
+/** Replaces all placeholders. If no step has a verdict, the page says once that it is untested, and its steps say nothing. */
 export function fillVerdictSlots(
   html: string,
   verdicts: ReadonlyMap<string, StepVerdict>,
   wording = english,
 ): string {
-  return html.replaceAll(slots, (_, id: string) => {
-    const verdict = verdicts.get(id);
-    return verdict === undefined ? '' : verdictBadge(verdict, wording);
-  });
-}
-
-/** The steps that have a placeholder in this HTML. */
-export function slotIds(html: string): readonly string[] {
-  return [...html.matchAll(slots)].map(([, id = '']) => id);
-}
-
-/** Writes the sentence below each tab, unless it is empty. */
-export function fillProofSlots(html: string, proofOf: (ids: readonly string[]) => string): string {
-  return html.replaceAll(/<div data-proof-of="([^"]+)"><\/div>/g, (_, ids: string) => {
-    const proof = escapeHtml(proofOf(ids.split(' ')));
-    return proof && `<p class="tab-proof" data-pagefind-ignore>${proof}</p>`;
-  });
+  return html
+    .replaceAll(/<span data-verdict-of="([^"]+)"><\/span>/g, (_, id: string) => {
+      const verdict = verdicts.get(id);
+      return verdict?.word === 'passed' ? verdictBadge(verdict, wording) : '';
+    })
+    .replaceAll(/<span data-doubt-of="([^"]+)"><\/span>/g, (_, ids: string) => {
+      const doubtful = ids.split(' ').find((id) => verdicts.get(id)?.word !== 'passed');
+      if (doubtful === undefined || verdicts.size === 0) return '';
+      const verdict = verdicts.get(doubtful);
+      if (verdict !== undefined && verdict.word !== 'skipped')
+        return verdictBadge(verdict, wording);
+      const text = useHtmlLabels(testLabels, wording)('tests.untested');
+      return `<span class="badge" data-pagefind-ignore>${text}</span>`;
+    });
 }
 
 function verdictBadge(verdict: StepVerdict, wording: Wording): string {
   const t = useHtmlLabels(testLabels, wording);
   const { word, reason, durationMs, attempts } = verdict;
-  const time =
-    word === 'skipped' ? '' : ` <span class="badge-time">${durationFromMs(durationMs)}</span>`;
+  const time = ` <span class="badge-time">${durationFromMs(durationMs)}</span>`;
   const tries =
     attempts > 1
       ? ` <span class="badge-time">${t('tests.attempts', { count: attempts })}</span>`
       : '';
-  const name = t(verdict.isRecorded ? 'tests.stepRecorded' : 'tests.step', {
+  const name = t('tests.step', {
     verdict: escapeHtml(nameVerdict(word, wording)),
   });
   const badge = `<span class="badge" data-verdict="${word}" data-pagefind-ignore>${name}${time}${tries}</span>`;

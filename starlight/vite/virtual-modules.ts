@@ -12,7 +12,8 @@ export interface Site extends Project {
 }
 
 export type Settings = Site &
-  Pick<Options, 'shippedDrills' | 'llms' | 'escalation' | 'groups' | 'record' | 'everyPage'> & {
+  Pick<Options, 'shippedDrills' | 'llms' | 'escalation' | 'groups' | 'record' | 'everyPage'> &
+  Pick<Options, 'deadlines' | 'testSystem' | 'demo'> & {
     readonly hasSearch: boolean;
     readonly hasOfflineCopy: boolean;
   };
@@ -32,6 +33,9 @@ export function virtualModules(options: Options, site: Site) {
         : escalation,
     groups,
     record: options.record,
+    deadlines: options.deadlines,
+    testSystem: options.testSystem,
+    demo: options.demo,
     everyPage: options.everyPage,
     hasSearch: options.search !== undefined,
     hasOfflineCopy: offline !== undefined,

@@ -38,9 +38,9 @@ export const collections = {
   docs: defineCollection({ loader: docsLoader(), schema: docsSchema({ extend: runbookSchema }) }),
 };`,
   'src/content/i18n/de.json': JSON.stringify({
-    'runbooks.verdict.passed': 'bestanden',
+    'runbooks.tests.ran.passed': 'Die Seite hat bestanden.',
     'runbooks.alerts.title': 'Alle Alarme',
-    'runbooks.output.recordedExample': '<Beispiel>',
+    'runbooks.output.example': '<Beispiel>',
   }),
   'public/favicon.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
   [`${docs}/plans.md`]: '---\ntitle: Plans\ndraft: true\n---\n',
@@ -112,20 +112,16 @@ test('lists, alerts and links stay in the language of the reader', () => {
 });
 
 test('a translation has the verdict and the examples of its original, unless its steps differ', () => {
-  expect(read('de/ops/queue')).toMatch(/&lt;Beispiel&gt;.*Recorded test of this page: bestanden/s);
+  expect(read('de/ops/queue')).toMatch(/&lt;Beispiel&gt;.*Die Seite hat bestanden/s);
   expect(read('de/ops/volume')).toMatch(
     /differ from the original.*href="\/handbook\/ops\/volume\/"/s,
   );
   expect(read('de/ops/volume')).not.toContain('bestanden');
 });
 
-test('the record has its date and commit, and stands apart from what ran here', () => {
-  expect(read('ops/disk')).toMatch(
-    /id="step-free".*Last test of this page: passed.*Recorded test/s,
-  );
-  expect(read('runbook-status')).toMatch(
-    /2 results are from the recorded run of \d+ \w+ \d{4}, commit \w{8}/,
-  );
+test('a page reports its tests once, and the status page says what is from the record', () => {
+  expect(read('ops/disk').match(/This page passed its tests on \d+ \w+ \d{4}/g)).toHaveLength(1);
+  expect(read('runbook-status')).toMatch(/2 results are from the record,/);
 });
 
 test('a clash stops the build with advice, and without a stack', async () => {

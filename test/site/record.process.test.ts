@@ -72,6 +72,13 @@ test('a run of one page replaces only its verdict, and cannot be recorded', asyn
   expect(existsSync(join(root, record))).toBe(false);
 });
 
+test('one scenario can be recorded by itself, for the demo', async () => {
+  const root = await runAll();
+  const scenario = Object.keys(guestProject).find((file) => file.includes('_scenarios/')) ?? '';
+  await runCli(root, ['record', report, '--scenario', scenario, '--out', 'demo.json']);
+  expect(readRecord('demo.json', root).map((run) => run.scenario?.file)).toEqual([scenario]);
+});
+
 test('a run of one step cannot be recorded, even in a project of one page', async () => {
   const page = disk + disk.slice(disk.indexOf('```bash')).replace('name=free', 'name=second');
   const root = await scratchFolder({

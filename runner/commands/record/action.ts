@@ -18,6 +18,7 @@ import { count } from '../../report/format-time.ts';
 
 export interface RecordOptions {
   readonly out: string;
+  readonly scenario?: string;
   readonly json?: boolean;
   readonly config?: string;
 }
@@ -26,7 +27,7 @@ const runAgain = 'run all pages again; with `--reuse`, what has passed is not re
 
 export async function recordCommand(
   file: string,
-  { out, json, ...options }: RecordOptions,
+  { out, scenario, json, ...options }: RecordOptions,
   io: Io,
 ): Promise<number> {
   const report = await readReportFile(file, io.cwd);
@@ -40,12 +41,15 @@ export async function recordCommand(
     );
   const pages = relative(io.cwd, resolve(root, config.site.folder)) || '.';
   const prepared = await prepareRuns(
-    [pages],
+    [scenario ?? pages],
     { ...options, target: localTarget, keepsOthers: true },
     io,
   );
   if (typeof prepared === 'number') return prepared;
-  const runbooks = report.runbooks.filter(hasFinished);
+  const planned = new Set(prepared.plans.map((plan) => planKey(plan, io.cwd)));
+  const runbooks = report.runbooks.filter(
+    (run) => hasFinished(run) && (scenario === undefined || planned.has(runKey(run, io.cwd))),
+  );
   const finished = new Set(runbooks.map((run) => runKey(run, io.cwd)));
   const missing = prepared.plans.filter((plan) => !finished.has(planKey(plan, io.cwd)));
   if (missing[0] !== undefined)

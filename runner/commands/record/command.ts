@@ -10,6 +10,10 @@ export function addRecord(program: Command, io: Io, onExit: OnExit): void {
     .description('save the verdicts of a whole test run in a small file to commit, for the site')
     .argument('<report>', 'JSON report of a run of all pages in `site.folder`')
     .option('--out <file>', 'where to write the record', 'runbook-record.json')
+    .option(
+      '--scenario <file>',
+      'record only this scenario, with all its output, for the demo of the site',
+    )
     .option('--json', 'print the result as JSON')
     .option(...configOption)
     .addHelpText(
@@ -17,6 +21,10 @@ export function addRecord(program: Command, io: Io, onExit: OnExit): void {
       examples([
         ['runbook record .runbook/report.json', 'after `runbook run` or `runbook merge`'],
         ['runbook record all.json --out src/record.json', 'to another file'],
+        [
+          'runbook record all.json --scenario _scenarios/full.md --out demo.json',
+          'for visitors to click through',
+        ],
       ]),
     )
     .action(async (file: string, options: RecordOptions) => {

@@ -1,7 +1,6 @@
 // The ways to answer a step: paste its output, click its row, or say that it is done.
 import {
   answerWithClick,
-  answerWithOutput,
   findRepetition,
   findResult,
   isDone,
@@ -9,8 +8,10 @@ import {
   refuseCapture,
 } from '../../../runner/incident/index.ts';
 import { all, element } from '../dom.ts';
+import { openFolds } from '../folds.ts';
 import type { Values } from '../values.ts';
 import { goToNext, opensTab } from './navigation.ts';
+import { createPaste, demandList } from './paste.ts';
 import { createQuestions } from './question.ts';
 import type { StepView } from './step-view.ts';
 import { t } from './text.ts';
@@ -30,7 +31,7 @@ export function startAnswers(view: StepView): void {
     language === 'text' ? '' : createPaste(view),
     rows.length > 0 ? hint : done,
   );
-  group.append(controls, view.result);
+  group.querySelector('.step-details')?.before(view.ownOutput, view.result, controls);
   // In a loop, the second click of a double click would be about the next element.
   done.addEventListener(
     'click',
@@ -44,70 +45,13 @@ export function startAnswers(view: StepView): void {
     if (missing.length === 0)
       setTimeout(() => session.append(file, { kind: 'copy', file, step: id, command: text }));
   });
+  let wasNext = false;
   view.page.watch(() => {
+    if (view.isNext && !wasNext) openFolds(group);
+    wasNext = view.isNext;
     const isRepeated = view.has(view.replay.standing.position) && findRepetition(view.replay);
     hint.textContent = t(isRepeated ? 'answer.again' : 'answer.hint');
   });
-}
-
-function createPaste(view: StepView): HTMLElement {
-  const box = element('textarea', {
-    rows: 2,
-    spellcheck: false,
-    autocomplete: 'off',
-    ariaLabel: t('answer.output'),
-    placeholder: t('answer.private'),
-  });
-  const button = element('button', { type: 'button' }, t('answer.check'));
-  const fold = element(
-    'details',
-    { className: 'paste' },
-    element('summary', {}, t('answer.paste')),
-  );
-  let isBusy = false;
-  const judge = async (): Promise<void> => {
-    if (isBusy || demandList(view)) return;
-    isBusy = true;
-    try {
-      const { entries, problems, secrets } = await answerWithOutput(view.replay, view, box.value);
-      view.remarks = [
-        ...problems.map((text) => `${text}.`),
-        ...secrets.map((name) => t('result.secret', { name })),
-      ];
-      // The next paste must not be added to this one. The log has the text.
-      box.value = '';
-      fold.open = problems.length > 0;
-      view.session.append(view.file, ...entries);
-    } catch (error) {
-      view.result.dataset['verdict'] = 'could not judge';
-      view.result.replaceChildren(`${t('result.error')} ${(error as Error).message}`);
-    }
-    isBusy = false;
-    view.focusResult();
-  };
-  button.addEventListener('click', judge);
-  // Half-typed output would fill in half a name.
-  box.addEventListener(
-    'input',
-    (event) => (event as InputEvent).inputType === 'insertFromPaste' && judge(),
-  );
-  // A phone lays out every text field, also that of a distant step.
-  const fill = () => box.isConnected || fold.append(box, button);
-  fold.addEventListener('toggle', fill);
-  let wasNext = false;
-  view.page.watch(() => {
-    const { isNext } = view;
-    if (isNext) fill();
-    if (isNext !== wasNext) fold.open = isNext;
-    wasNext = isNext;
-  });
-  return fold;
-}
-
-/** A step of a loop cannot be answered before its list is known. */
-function demandList({ offer, group }: StepView): boolean {
-  if (offer.standing.halt) group.querySelector<HTMLElement>('.is-missing input')?.focus();
-  return offer.standing.halt !== undefined;
 }
 
 function takeRow(view: StepView, index: number, event: MouseEvent): void {
@@ -133,6 +77,7 @@ function takeClick(view: StepView, place: Element, row: number | undefined): voi
   for (const old of all(document, ':is(td, .answer) > .question')) old.remove();
   const record = (captured: Values): void => {
     view.remarks = [];
+    view.objection = '';
     session.append(file, ...answerWithClick(view.replay, view, row, captured));
     if (row !== undefined && view.replay.standing.position) void goToNext(session);
     else view.focusResult();
@@ -143,7 +88,8 @@ function takeClick(view: StepView, place: Element, row: number | undefined): voi
     check: (value: string) => steps.flatMap((step) => refuseCapture(step, name, value) ?? [])[0],
   }));
   const { entry } = findResult(view.replay, file, steps[0], view.offer) ?? {};
-  const pasted = entry?.kind === 'result' && entry.outcome === 'unjudged' && entry.captured;
+  const pasted =
+    entry?.kind === 'result' && entry.outcome === 'unjudged' && row === undefined && entry.captured;
   if (questions.length === 0 || pasted) {
     record(pasted || {});
     return;

@@ -1,6 +1,7 @@
 // The bar at the bottom: which incident this is, what it is about, what comes next, and its log.
 import { encodeIncident, listSubjects, Replay, writeLog } from '../../../runner/incident/index.ts';
 import { element, setChildren } from '../dom.ts';
+import { drawLog } from './log-view.ts';
 import { describeNext } from './next.ts';
 import { createResumeButton, nameIncident } from './open.ts';
 import type { Session } from './session.ts';
@@ -37,7 +38,7 @@ export function startBar(session: Session): void {
       .join(' ');
     setChildren(other, ...(replay?.visits.length ? [] : offerOther(session)));
     name.textContent = replay
-      ? [nameIncident(session, replay.incident), ...listSubjects(replay)].join(' · ')
+      ? [...new Set([nameIncident(session, replay.incident), ...listSubjects(replay)])].join(' · ')
       : '';
     setChildren(next, ...(replay ? describeNext(session, replay) : []));
     log.hidden = !replay;
@@ -50,17 +51,24 @@ function offerOther(session: Session): readonly Node[] {
   const { library, current } = session;
   const found = listIncidents().find(({ id, incident }) => {
     if (id === session.id || !isOpen(incident) || !library.pages.has(incident.file)) return false;
+    // Somebody who has only looked at an alert's page has nothing to continue.
+    if (incident.entries.length === 0) return false;
     const { alert, labels } = current?.incident ?? {};
     const isSame =
       incident.alert === alert && JSON.stringify(incident.labels) === JSON.stringify(labels);
-    if (alert && (!isSame || incident.entries.length === 0)) return false;
+    if (alert && !isSame) return false;
     return new Replay(library, incident).standing.state.stack.length > 0;
   });
   return found ? [createResumeButton(session, found)] : [];
 }
 
 function createLog(session: Session): HTMLElement {
-  const text = element('textarea', { readOnly: true, rows: 10, ariaLabel: t('incident.log') });
+  const list = element('ol', { tabIndex: 0, ariaLabel: t('incident.log') });
+  const text = element('textarea', {
+    readOnly: true,
+    hidden: true,
+    ariaLabel: t('incident.copyLog'),
+  });
   const status = element('span', { role: 'status' });
   const copy = async (copied: string): Promise<void> => {
     try {
@@ -69,6 +77,7 @@ function createLog(session: Session): HTMLElement {
     } catch {
       // A site without HTTPS has no clipboard.
       text.value = copied;
+      text.hidden = false;
       text.select();
       status.textContent = t('incident.selected');
     }
@@ -97,12 +106,14 @@ function createLog(session: Session): HTMLElement {
     'details',
     { className: 'incident-log' },
     summary,
-    element('div', {}, text, ...buttons, status),
+    element('div', {}, list, text, ...buttons, status),
   );
   const show = (): void => {
     status.textContent = '';
-    if (fold.open && session.current) text.value = writeLog(session.current, location.origin);
-    if (fold.open) text.scrollTop = text.scrollHeight;
+    text.hidden = true;
+    if (!fold.open || !session.current) return;
+    list.replaceChildren(...drawLog(writeLog(session.current, location.origin)));
+    list.scrollTop = list.scrollHeight;
   };
   fold.addEventListener('toggle', show);
   fold.addEventListener('keydown', ({ key }) => {

@@ -17,6 +17,7 @@ export function startFilling(view: StepView): void {
     for (const mark of marks) {
       const name = mark.getAttribute('data-value-of') ?? '';
       mark.textContent = values[name] ?? name;
+      mark.classList.toggle('is-filled', name in values);
     }
   });
 }

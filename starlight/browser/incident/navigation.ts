@@ -1,6 +1,7 @@
 // Links that stay in the incident, also when they open a new tab.
 import { encodeIncident, type PlacedStep } from '../../../runner/incident/index.ts';
 import { all, element } from '../dom.ts';
+import { openFolds } from '../folds.ts';
 import { findTarget } from '../tabs.ts';
 import type { Session } from './session.ts';
 
@@ -93,21 +94,24 @@ export function pinTarget(): () => void {
   };
 }
 
-/** With the text above the step, which often has a warning. */
+/** Shows a step with the text that introduces it. If both do not fit on the screen, the step and its warning come first. */
 export function revealTarget(): void {
-  const step = findTarget()?.closest<HTMLElement>('.step');
+  const target = findTarget();
+  if (target) openFolds(target);
+  const step = target?.closest<HTMLElement>('.step');
   if (!step) return;
-  const fold = step.closest('details');
-  if (fold) fold.open = true;
   let top: Element = step;
   while (
     top.previousElementSibling?.matches(
-      ':not(.step, .decision, .undo, .loop, .remedy-end, [data-tab])',
+      ':not(.step, .decision, .undo, .loop, .fold, .remedy-end, [data-tab])',
     ) &&
     !top.matches('.sl-heading-wrapper')
   )
     top = top.previousElementSibling;
   step.tabIndex = -1;
   step.focus({ preventScroll: true });
-  top.scrollIntoView();
+  (top.matches('.fold > details > summary') ? top.closest('.fold') : top)?.scrollIntoView();
+  const command = step.querySelector('.is-command')?.getBoundingClientRect();
+  // The bar covers the bottom of the window.
+  if (command && command.bottom > innerHeight * 0.85) step.scrollIntoView();
 }

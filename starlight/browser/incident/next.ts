@@ -17,11 +17,17 @@ export function describeNext(session: Session, replay: Replay): readonly (Node |
   }
   const { step, undoes, rounds } = position;
   const previous = replay.visits.findLast(({ entry }) => entry.kind === 'result');
-  const isSameSection = previous?.step.title === step.title && previous.step.id !== step.id;
-  const title = isSameSection || !step.title ? step.id : step.title;
-  const again = state.stack.at(-1)?.findings.length ? t('next.again', { title }) : title;
+  const page = replay.library.getPage(position.file).title;
+  const title = step.title || page;
+  let place = title;
+  if (undoes) place = t('next.undo', { title, id: undoes.change.step });
+  else if (state.stack.at(-1)?.findings.length) place = t('next.again', { title });
+  else if (previous && previous.file !== position.file)
+    place = t('next.elsewhere', { title, page });
+  else if (previous?.step.title === step.title && previous.step.id !== step.id)
+    place = t('next.further', { title });
   const words = [
-    undoes ? t('next.undo', { id: undoes.change.step }) : again,
+    place,
     ...Object.entries(rounds).map(([name, round]) => describeRound(name, round)),
   ];
   return [
@@ -36,5 +42,10 @@ export function describeRound(
   name: string,
   round: { readonly at: number; readonly of: number },
 ): string {
-  return t('loop.round', { element: name.toLowerCase().replaceAll('_', ' '), ...round });
+  return t('loop.round', { element: nameVariable(name), ...round });
+}
+
+/** `NEW_HOST` is `new host`. */
+export function nameVariable(name: string): string {
+  return name.toLowerCase().replaceAll('_', ' ');
 }

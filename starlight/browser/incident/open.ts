@@ -127,7 +127,7 @@ export function startChooser(session: Session, page: RunbookPage): void {
       await importIncident(session, page, () => readIncidentFile(file));
     input.value = '';
   });
-  page.root.querySelector('.other-forms')?.after(fold);
+  page.root.querySelector('.other-forms')?.before(fold);
 }
 
 async function readIncidentFile(file: File): Promise<SharedIncident> {

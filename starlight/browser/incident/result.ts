@@ -1,7 +1,11 @@
 // Shows below a step what the reader got, if that was with the values that the step has now.
 import { findResult, isDone, listAwaited, type Visit } from '../../../runner/incident/index.ts';
+import { describeMeaning } from '../../text/row-meaning.ts';
 import { element, setChildren, withCode } from '../dom.ts';
+import { listClosingNotes } from './closing-notes.ts';
+import { describeDoubt, describeUnmentioned, findMatchedRow } from './doubts.ts';
 import { describeNext } from './next.ts';
+import { showOwnOutput } from './own-output.ts';
 import { createQuestions } from './question.ts';
 import type { StepView } from './step-view.ts';
 import { formatClock, t } from './text.ts';
@@ -10,7 +14,14 @@ type Line = readonly (Node | string)[];
 
 export function showResult(view: StepView): void {
   const { replay, session, file, steps, group, result } = view;
+  group.ariaCurrent = view.isNext ? 'step' : null;
   const visit = findResult(replay, file, steps[0], view.offer);
+  showOwnOutput(view, view.objection ? undefined : visit, visit && findMatchedRow(visit));
+  if (view.objection) {
+    result.dataset['verdict'] = 'could not judge';
+    setChildren(result, element('p', {}, view.objection));
+    return;
+  }
   const last = replay.visits.findLast(
     ({ entry }) => entry.kind === 'copy' || entry.source !== 'reuse',
   );
@@ -24,7 +35,6 @@ export function showResult(view: StepView): void {
     ...(visit ? describeVisit(view, visit) : []),
     ...(leadsOn ? describeLast(last, visit) : []),
   ];
-  group.ariaCurrent = view.isNext ? 'step' : null;
   const current = visit?.step.decision?.rows[visit.row ?? -1]?.via ?? visit?.row;
   for (const [index, row] of view.rows.entries())
     row.ariaCurrent = index === current ? 'true' : null;
@@ -34,49 +44,54 @@ export function showResult(view: StepView): void {
     ...lines.map((line) => element('p', {}, ...line)),
     ...(isHalted ? describeHalt(view) : []),
     ...(leadsOn && !isHalted
-      ? [element('p', { className: 'next' }, ...describeNext(session, replay))]
+      ? [
+          ...copyClosingNotes(view),
+          element('p', { className: 'next' }, ...describeNext(session, replay)),
+        ]
       : []),
   );
+}
+
+/** A table stands between the step and those notes, so the reader would leave without seeing them. */
+function copyClosingNotes(view: StepView): readonly Node[] {
+  return view.rows.length === 0 ? [] : listClosingNotes(view).map((note) => note.cloneNode(true));
 }
 
 /** A row may well be bad news, so it is not green. */
 function findVerdict(visit: Visit | undefined): string {
   if (visit?.entry.kind !== 'result') return '';
   if (visit.entry.outcome === 'fail') return 'failed';
+  if (visit.entry.outcome === 'unjudged') return 'could not judge';
   return isDone(visit) && visit.row === undefined ? 'passed' : '';
 }
 
-function describeVisit(
-  { remarks }: StepView,
-  { entry, step, row, variables }: Visit,
-): readonly Line[] {
+function describeVisit(view: StepView, visit: Visit): readonly Line[] {
+  const { entry, step } = visit;
+  const { remarks } = view;
   if (entry.kind !== 'result' || entry.outcome === 'skip') return [];
-  const lead = (text: string) => element('strong', {}, `${text} `);
-  if (entry.outcome === 'unjudged')
-    return remarks.length > 0
-      ? [withCode(remarks.join(' ')), [t('result.notes')]]
-      : [[t('result.unjudged')]];
+  if (entry.outcome === 'pass') return [describePass(visit), ...remarks.map((text) => [text])];
   if (entry.outcome === 'fail')
     return [
-      [lead(t('result.failed')), ...withCode(remarks.join(' '))],
+      [element('strong', {}, `${t('result.failed')} `), ...withCode(remarks.join(' '))],
+      ...describeUnmentioned(view, visit),
       [t(step.eventually ? 'result.repeat' : 'result.stuck')],
     ];
-  const isJudged = entry.source === 'paste' && row === undefined;
-  const captured = Object.entries(entry.captured ?? {}).filter(
-    ([name, value]) => variables[name] === value,
-  );
-  return [
-    [
-      isJudged ? lead(t('result.passed')) : '',
-      t('result.done', { time: formatClock(entry.at) }),
-      ...captured.flatMap((pair) =>
-        withCode(` ${t('result.captured', { value: pair.join('=').replaceAll('`', "'") })}`),
-      ),
-    ],
-    // Output that the reader has not pasted is new to them.
-    ...(entry.source === 'runner' && entry.output ? [[element('samp', {}, entry.output)]] : []),
-    ...remarks.map((text) => [text]),
-  ];
+  const question = describeDoubt(view, visit);
+  if (question.length > 0) return question;
+  if (remarks.length === 0) return [[t('result.unjudged')]];
+  return [withCode(remarks.join(' ')), [t('result.notes')]];
+}
+
+function describePass({ entry, step, row, variables, before }: Visit): Line {
+  if (entry.kind !== 'result') return [];
+  const isChecked = entry.source !== 'click';
+  const meaning = describeMeaning(step.decision?.rows[row ?? -1]?.cells[1]);
+  const checked = t(row === undefined ? 'result.passed' : 'result.matches');
+  const lead = meaning || (isChecked ? checked : t('result.done', { time: formatClock(entry.at) }));
+  const learned = Object.entries(entry.captured ?? {})
+    .filter(([name, value]) => variables[name] === value && before.variables[name] !== value)
+    .map((pair) => ` ${t('result.captured', { value: pair.join('=').replaceAll('`', "'") })}`);
+  return [element('strong', {}, ...withCode(lead)), ...learned.flatMap(withCode)];
 }
 
 function describeLast({ entry, before }: Visit, shown: Visit | undefined): readonly Line[] {

@@ -1,5 +1,6 @@
 // Puts the pages of a document under the runner's state machine.
 import { incidentFragment, listAwaited, SiteLibrary } from '../../../runner/incident/index.ts';
+import { fillInAlert } from '../alert.ts';
 import { all } from '../dom.ts';
 import type { RunbookPage, StepValues, ValueSource } from '../page.ts';
 import { withDefaults } from '../values.ts';
@@ -69,6 +70,7 @@ function followPage(session: Session, page: RunbookPage): void {
     // A page that another one has led to must not look as if its own alert had fired.
     for (const each of all(root, '.alerts [data-alert]'))
       each.hidden = alert ? each.dataset['alert'] !== alert : file !== page.file;
+    if (session.current?.incident.file === page.file) fillInAlert(root, session.current.incident);
     page.refresh();
   });
 }

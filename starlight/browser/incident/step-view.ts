@@ -2,6 +2,7 @@
 import { type Block, type Offer, offerStep, type Replay } from '../../../runner/incident/index.ts';
 import { all, element } from '../dom.ts';
 import type { RunbookPage } from '../page.ts';
+import { listClosingNotes } from './closing-notes.ts';
 import type { Session } from './session.ts';
 
 export class StepView implements Block {
@@ -11,9 +12,12 @@ export class StepView implements Block {
   readonly file: string;
   readonly steps: Block['steps'];
   readonly rows: readonly HTMLElement[];
+  readonly ownOutput = element('div', { className: 'output own-output not-content' });
   readonly result = element('div', { className: 'pasted-result not-content', role: 'status' });
   /** Messages about the last paste that the log does not keep. */
   remarks: readonly string[] = [];
+  /** Why the last paste was not taken for output at all. */
+  objection = '';
   readonly #offers = new WeakMap<Replay, Offer>();
 
   constructor(session: Session, page: RunbookPage, group: HTMLElement) {
@@ -56,6 +60,7 @@ export class StepView implements Block {
   /** Enter then leads on. */
   focusResult(): void {
     this.result.querySelector<HTMLElement>('input, .next a')?.focus({ preventScroll: true });
+    if (this.rows.length === 0) listClosingNotes(this).at(-1)?.scrollIntoView({ block: 'nearest' });
     this.result.scrollIntoView({ block: 'nearest' });
   }
 }

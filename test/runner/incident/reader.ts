@@ -3,6 +3,7 @@ import {
   answerWithClick,
   answerWithOutput,
   type Block,
+  confirmOutput,
   type Entry,
   findResult,
   type Incident,
@@ -64,6 +65,11 @@ export function createReader(texts: readonly string[], start: Partial<Incident> 
       const { entries } = await answerWithOutput(replay(), find(id), text);
       add(...entries);
       return entries;
+    },
+    async confirm(id: string) {
+      const pasted = incident.entries.at(-1);
+      if (pasted?.kind !== 'result') throw new Error('There is no output to confirm');
+      add(...(await confirmOutput(replay(), find(id), pasted)));
     },
   };
 }

@@ -24,6 +24,7 @@ const upgrade = page(`${loop()}${turn}## Rollback\n\n${change('restore')}`, {
 test('a remedy on another page gets the node of the row, and leads back to the diagnosis', async () => {
   const reader = createReader(diagnosis, { labels: { node: 'a' } });
   await reader.paste('doctor', 'down b');
+  await reader.confirm('doctor');
   expect(reader.next()).toBe('NODE=b; start $NODE');
   reader.click('start');
   expect([reader.next(), reader.hasResult('doctor')]).toEqual(['doctor', false]);
@@ -42,6 +43,7 @@ test('a remedy that has not helped twice leads to its undo', async () => {
 test('a second answer corrects the first, also after a Stop', async () => {
   const reader = createReader(diagnosis);
   await reader.paste('doctor', 'typo');
+  await reader.confirm('doctor');
   expect(reader.next()).toBe('Stop: unknown');
   for (const _ of [1, 2, 3]) await reader.paste('doctor', 'down b');
   expect(reader.next()).toBe('NODE=b; start $NODE');
@@ -75,6 +77,7 @@ test('the same command on the next page is not asked for again', async () => {
     change('free $DISK');
   const reader = createReader([first, second]);
   await reader.paste('doctor', 'full sda');
+  await reader.confirm('doctor');
   expect(reader.next()).toBe('DISK=sda; free $DISK');
 });
 
@@ -202,5 +205,6 @@ test.each([
     look('more', attribute) + table('`full` | Continue') + change('free'),
   ]);
   await reader.paste('doctor', 'full');
+  await reader.confirm('doctor');
   expect(reader.next()).toBe(next);
 });

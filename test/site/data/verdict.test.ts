@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Outcome, RunbookReport, RunReport, StepReport } from '../../../runner/index.ts';
 import {
+  describeHosts,
   pageVerdict,
   shortVerdict,
   stepVerdicts,
-  tabProof,
 } from '../../../starlight/data/verdict.ts';
+import { english } from '../../../starlight/labels/translate.ts';
 
 const file = 'content/operations/care/restart.md';
 const page = { file, sha256: 'now' };
@@ -63,18 +64,11 @@ function report(facts: Partial<RunbookReport> = {}): RunReport {
 
 describe('the verdict of a page', () => {
   test('says on which hosts the page was proven, if the report knows', () => {
-    expect(pageVerdict(report(), page)).not.toHaveProperty('hosts');
-    const onMachines = { ...report(), environment: { 'fixture.ISOLATION': 'machine' } };
-    expect(pageVerdict(onMachines, page)).toMatchObject({ hosts: 'on Debian machines' });
-  });
-
-  test('names the hosts of its own run, and none for a page without a cluster', () => {
     const environment = { 'fixture.ISOLATION': 'machine' };
     const simulated = { ...report({ facts: { ISOLATION: 'namespace' } }), environment };
-    expect(pageVerdict(simulated, page)).toMatchObject({ hosts: 'on simulated hosts' });
-    const other = report({ file: 'other.md', facts: { ISOLATION: 'machine' } }).runbooks;
-    const mixed = { ...report(), environment, runbooks: [...report().runbooks, ...other] };
-    expect(pageVerdict(mixed, page)).not.toHaveProperty('hosts');
+    expect(
+      [report(), { ...report(), environment }, simulated].map((one) => describeHosts(one, english)),
+    ).toEqual(['', 'on Debian machines', 'on simulated hosts']);
   });
 
   test('says how much of it is reused, and has the date of its oldest run', () => {
@@ -114,7 +108,6 @@ describe('the verdict of a page', () => {
       reason: 'step `b`',
       startedAt: '2026-11-24T02:00:00Z',
       durationMs: 900,
-      steps: { total: 3, passed: 1, skipped: 1 },
     });
   });
 
@@ -185,7 +178,6 @@ describe('a page with branches', () => {
       reason: 'step `c`',
       startedAt: '2026-11-24T02:00:00Z',
       durationMs: 1800,
-      steps: { total: 4, passed: 3, skipped: 0 },
     });
   });
 
@@ -209,23 +201,9 @@ describe('a page with branches', () => {
   });
 });
 
-test('steps that the site does not show are not counted, but decide the verdict', () => {
+test('steps that the site does not show still decide the verdict', () => {
   const run = report({ outcome: 'fail', steps: [step('look', 'pass'), step('drill', 'fail')] });
   expect(pageVerdict(run, { ...page, stepIds: new Set(['look']) })).toMatchObject({
     word: 'failed',
-    steps: { total: 1, passed: 1 },
   });
-});
-
-test('a tab is proved where its own steps have passed, and only for this text', () => {
-  const ran = report({
-    facts: { ISOLATION: 'kubernetes' },
-    steps: [step('pods', 'pass'), step('claim', 'skip')],
-  });
-  const unproved = 'No test has run the steps of this tab.';
-  expect(tabProof(ran, page, ['pods', 'claim'])).toBe(
-    'This tab: 1 of 2 steps passed on Kubernetes.',
-  );
-  expect(tabProof(ran, page, ['unit'])).toBe(unproved);
-  expect(tabProof(ran, { file, sha256: 'edited' }, ['pods'])).toBe(unproved);
 });

@@ -95,7 +95,7 @@ test('an undo is folded below its change with its values, and a decision is mark
   expect(loop.children.slice(2, -1)).toMatchObject([
     {
       children: [
-        { value: expect.stringMatching(/^<details><summary.*>Undo raise</) },
+        { value: expect.stringMatching(/^<details><summary.*>Undo this change</) },
         { data: { hProperties: folded } },
         { value: '</details>' },
       ],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { expectationCaption } from '../../../starlight/markdown/expectation-caption.ts';
-import { stepHeader } from '../../../starlight/markdown/step-header.ts';
+import { stepDetails, stepHeader } from '../../../starlight/markdown/step-header.ts';
 import { block, stepsOf } from '../../support/judge-page.ts';
 
 /** What a reader sees of the header, facts between bars. */
@@ -8,6 +8,7 @@ function words(body: string): string {
   const [first, ...others] = stepsOf(body);
   if (first === undefined) throw new Error('a page with a step');
   return stepHeader([first, ...others])
+    .replace(/<span data-doubt-of.*?<\/span>/, '')
     .replaceAll(/<\/(?:span|a)>/g, '|')
     .replaceAll(/<[^>]+>/g, '')
     .replaceAll(/\|+/g, '|');
@@ -17,15 +18,15 @@ const ready = block('text expect', 'ready');
 
 describe('the header of a step', () => {
   test.each([
-    ['bash name=a', '', 'a|'],
-    ['bash name=a exit=failure', '', 'a|fails|'],
-    ['bash name=a exit=3 risk=destructive', '', 'a|destructive|exits with 3|'],
-    ['bash name=a duration="between 1s and 1m30s"', '', 'a|takes between 1 s and 1 min 30 s|'],
-    ['bash name=a within=10s stays=2s', '', 'a|repeat for up to 10 s|must stay true for 2 s|'],
-    ['bash name=a background within=5s', ready, 'a|runs in the background, ready within 5 s|'],
-    ['bash name=a background', ready, 'a|runs in the background, ready within 30 s|'],
-    ['bash name=a branch=lost risk=mutating', '', 'a|branch lost|mutating|'],
-    ['bash name=a skip="needs <two>"', '', 'a|not run by the runner: needs &lt;two&gt;|'],
+    ['bash name=a', '', ''],
+    ['bash name=a exit=failure', '', 'fails|'],
+    ['bash name=a exit=3 risk=destructive', '', 'destructive|exits with 3|'],
+    ['bash name=a duration="between 1s and 1m30s"', '', 'takes between 1 s and 1 min 30 s|'],
+    ['bash name=a within=10s stays=2s', '', 'repeat for up to 10 s|must stay true for 2 s|'],
+    ['bash name=a background within=5s', ready, 'runs in the background, ready within 5 s|'],
+    ['bash name=a background', ready, 'runs in the background, ready within 30 s|'],
+    ['bash name=a branch=lost risk=mutating', '', 'branch lost|makes a change|'],
+    ['bash name=a skip="needs <two>"', '', 'not run by the runner: needs &lt;two&gt;|'],
   ])('%s', (info, below, expected) => {
     expect(words(block(info, 'x') + below)).toBe(expected);
   });
@@ -42,7 +43,7 @@ describe('the header of a step', () => {
     const steps = stepsOf(block('console name=talk', '$ a', '$ b'));
     const [first, ...others] = steps;
     if (first === undefined) throw new Error('a step');
-    const html = stepHeader([first, ...others]);
+    const html = stepDetails([first, ...others]);
     expect(html.match(/href="#step-talk-\d"/g)).toEqual([
       'href="#step-talk-1"',
       'href="#step-talk-2"',

@@ -99,7 +99,7 @@ for (const { name, runbookUrl = '' } of rules) {
     for (const part of [
       ...links,
       page.locator('.alert-summary'),
-      page.locator('.facts-page > p').first(),
+      page.locator('.facts-page > p', { hasText: /./ }).first(),
     ])
       await expect(part).toBeInViewport({ ratio: 1 });
     const bar = await page.getByRole('region', { name: 'Incident' }).boundingBox();
@@ -111,5 +111,35 @@ for (const { name, runbookUrl = '' } of rules) {
 test('the summary and the dashboard are about the node of the alert', async ({ page }) => {
   await page.goto('/operations/runbooks/engram-node-down?node=kv7.prod.example');
   await expect(page.locator('.alert-summary')).toContainText('kv7.prod.example');
-  await expect(page.locator('.alerts a')).toHaveAttribute('href', /&var-node=kv7\.prod\.example$/);
+  await expect(page.getByRole('link', { name: 'Dashboard', exact: true })).toHaveAttribute(
+    'href',
+    /&var-node=kv7\.prod\.example$/,
+  );
+  await expect(page.locator('.silence-command')).toContainText(
+    'amtool silence add alertname=EngramNodeDown node=kv7.prod.example --duration',
+  );
+});
+
+test('a page for several alerts speaks only of the one that has fired', async ({ page }) => {
+  await page.goto('/operations/runbooks/engram-availability-medium-burn');
+  await expect(page.locator('.alert-deadline')).toHaveText(['Respond within 30 minutes']);
+  await expect(page.locator('.facts-page > ul strong')).toHaveText([
+    'EngramAvailabilityMediumBurn',
+  ]);
+  await expect(page.locator('#step-diagnose .value-line')).toHaveText(
+    'ALERT=EngramAvailabilityMediumBurn',
+  );
+});
+
+test('a browser without scripts opens the fix that a row leads to', async ({
+  browser,
+  baseURL,
+}) => {
+  const context = await browser.newContext({ javaScriptEnabled: false });
+  const page = await context.newPage();
+  await page.goto(`${baseURL}${nodeFailure}`);
+  await expect(page.locator('#step-await-start')).toBeHidden();
+  await page.locator('.decision').getByRole('link', { name: 'Let it start' }).click();
+  await expect(page.locator('#step-await-start')).toBeVisible();
+  await context.close();
 });

@@ -41,13 +41,15 @@ test('a link whose label is refused says why, and shows nothing of the incident 
   page: reader,
 }) => {
   await reader.goto(`${page}?node=node-2`);
-  await expect(await paste(reader, 'diagnose', 'service-stopped node-2')).toContainText('Done at');
+  await expect(await paste(reader, 'diagnose', 'service-stopped node-2')).toContainText(
+    'Somebody stopped the service. It did not crash.',
+  );
   await reader.goto(`${page}?node=db_7`);
   const refusal = reader.locator('.facts .value:has([name=NODE]) .value-refused');
   await expect(refusal).toContainText('“db_7” was not filled in: it must look like db-a');
   await expect(reader.locator('.facts').getByLabel(/\bNODE\b/)).toHaveValue('');
   await expect(reader.locator('.value-line')).toHaveCount(0);
-  await expect(reader.getByText('Done at')).toHaveCount(0);
+  await expect(reader.locator('.own-output samp')).toHaveCount(0);
   await reader
     .locator('.facts')
     .getByLabel(/\bNODE\b/)
@@ -62,6 +64,10 @@ test('pasted output chooses the row and the node, and never leaves the browser',
   const sent: string[] = [];
   reader.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`));
   const result = await paste(reader, 'diagnose', 'process-frozen  kv7.prod.example  critical');
+  await expect(result).toContainText('is about kv7.prod.example, but your node is db-a');
+  await result.getByRole('button', { name: 'Go on' }).click();
+  await expect(reader.locator('.own-output mark')).toContainText('process-frozen');
+  await expect(reader.locator('#step-diagnose .output-example')).toBeHidden();
   await expect(reader.locator('.decision [aria-current]')).toContainText('Restart the node');
   await expectNoViolation(reader);
   await result.getByRole('link', { name: 'Restart the node' }).click();
@@ -75,9 +81,48 @@ test('pasted output chooses the row and the node, and never leaves the browser',
   await expect(reader.locator('#step-restart-node .value-line')).toHaveText('NODE=db-a');
 });
 
+test('text that is not the output is called that, and leads nowhere without a question', async ({
+  page: reader,
+}) => {
+  const operator = new Operator(reader);
+  await operator.open(`${alertLink}db-b`);
+  const { command: copied } = await operator.copyNext();
+  const example = await reader.locator('#step-diagnose .output-example').innerText();
+  for (const [text, answer] of [
+    [copied, 'This is the command, not its output'],
+    [example, 'This is the same as the example'],
+    ['lunch at 12?', 'This page does not recognize your text'],
+  ] as const) {
+    await expect(await paste(reader, 'diagnose', text)).toContainText(answer);
+    await expect(operator.step).toHaveId('step-diagnose');
+  }
+  await expectNoViolation(reader);
+  await reader.reload();
+  await reader.getByRole('button', { name: 'Go on' }).click();
+  await expect(operator.bar).toContainText('on the page “Investigate an unknown cause”');
+});
+
+test('a fix is folded until it is chosen or linked, and paper has all of them', async ({
+  page: reader,
+}) => {
+  const operator = new Operator(reader);
+  await operator.open(`${alertLink}db-b`);
+  await expect(reader.locator('.step:visible')).toHaveCount(1);
+  await expect(reader.locator('.fold:has(#let-it-start) summary').first()).toHaveText(
+    'The node is replaying its log',
+  );
+  await operator.paste('service-stopped db-b');
+  await expect(reader.locator('.step:visible')).toHaveCount(2);
+  await reader.locator('starlight-toc').getByRole('link', { name: 'Let it start' }).click();
+  await expect(reader.locator('#step-await-start')).toBeInViewport();
+  await reader.emulateMedia({ media: 'print' });
+  await expect(reader.locator('#step-mount-volume')).toBeVisible();
+  await expect(reader.locator('.incident:visible, .answer:visible')).toHaveCount(0);
+});
+
 test('a row that leads to another page hands on its values', async ({ page: reader }) => {
   await reader.goto('/operations/distributed-troubleshooting/fix-a-finding/');
-  await (await paste(reader, 'diagnose', 'service-stopped kv7')).getByRole('link').click();
+  await (await paste(reader, 'diagnose', 'service-stopped kv7')).locator('.next a').click();
   await expect(reader.locator('#step-start-service .value-line')).toHaveText('NODE=kv7');
   expect(reader.url()).not.toContain('kv7');
 });
@@ -141,6 +186,10 @@ test('a page that is opened by itself takes no value from an open incident, and 
 }) => {
   const operator = new Operator(reader);
   await operator.open(`${alertLink}db-b`);
+  await operator.open(findings);
+  await expect(operator.bar).toBeHidden();
+  await operator.open(`${alertLink}db-b`);
+  await operator.copyNext();
   await operator.open('/operations/cluster-management/crash-loop/');
   await reader.locator('.lacks-value .copy button').first().click();
   expect(await operator.readClipboard()).toMatch(/^echo 'Nothing was run/);

@@ -7,6 +7,7 @@ import { rankPages, readIndex } from '../../../starlight/search/ranking.ts';
 import { incidentQueries } from '../support/incident-queries.ts';
 import { test } from '../support/reader.ts';
 import { searchQueries } from '../support/search-queries.ts';
+import { writerQueries } from '../support/writer-queries.ts';
 
 const title = 'Handle an unplanned node failure';
 
@@ -18,6 +19,10 @@ async function search(page: Page, words: string): Promise<void> {
 for (const [words, first] of [
   ['EngramNodeDown', title],
   ['engramnodedown', title],
+  [
+    '[FIRING:1] EngramNodeDown (production warning) disk full? replication lag, see the dashboard',
+    title,
+  ],
   ['under_replicated', 'Create the missing copies'],
 ] as const) {
   test(`a search for ${words} finds “${first}” first`, async ({ page }) => {
@@ -55,6 +60,7 @@ test('the result of a search by alert name opens the runbook', async ({ page }) 
 for (const [kind, queries] of Object.entries({
   type: searchQueries,
   'paste or mistype': incidentQueries,
+  'ask when they write a page': writerQueries,
 }))
   test(`what people ${kind} leads to the right page`, async ({ baseURL }) => {
     const index = readIndex(await (await fetch(`${baseURL}/pagefind/ranking.json`)).text());

@@ -12,7 +12,7 @@ test('a step shows the output of its last run, unless the page has changed since
   const step = page.locator('#step-start-it');
   await expect(step.locator('samp')).toHaveText('{"pid": 4711, "state": "running", "note": "<b>"}');
   await expect(step.locator('.is-expectation')).toBeHidden();
-  await step.getByText('Exact condition').click();
+  await step.getByText('Details').click();
   await expect(step.locator('.is-expectation')).toBeVisible();
   await page.goto('/operations/disk-care/changed-since/');
   await expect(page.locator('.step')).not.toContainText('outdated');

@@ -55,7 +55,7 @@ test('the header of a step says what is not ordinary about it', async ({ page })
     );
   expect(facts).toEqual([
     ['step-1'],
-    ['start-it', 'mutating'],
+    ['start-it', 'makes a change'],
     ['wait-for-answer', 'repeat for up to 15 s'],
     ['step-4'],
     ['forget', 'destructive', 'exits with 3'],
@@ -81,6 +81,7 @@ test('the expected output stands under its command, names what it keeps, and can
 });
 
 test('the name of a step is a link to it', async ({ page }) => {
+  await page.locator('#step-wait-for-answer').getByText('Details').click();
   await page.getByRole('link', { name: 'wait-for-answer' }).click();
   await expect(page).toHaveURL(`${path}#step-wait-for-answer`);
   await expect(page.locator('#step-wait-for-answer')).toBeInViewport();

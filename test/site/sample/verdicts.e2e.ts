@@ -5,43 +5,23 @@ import { test } from '../support/reader.ts';
 
 const allPass = '/operations/node-care/all-pass/';
 
+const when = 'on 23 Nov 2026, against a test system.';
 const pages = [
-  {
-    path: allPass,
-    word: 'Last test of this page: passed',
-    text: '5 of 6 steps passed, 1 skipped · 14 s · 23 Nov 2026, 23:58 UTC',
-  },
-  {
-    path: '/operations/node-care/one-fails/',
-    word: 'Last test of this page: failed',
-    text: '1 of 3 steps passed, 1 skipped · 14 s',
-  },
-  {
-    path: '/operations/disk-care/cannot-judge/',
-    word: 'Last test of this page: could not judge',
-    text: '0 of 1 steps passed · 14 s',
-  },
-  {
-    path: '/operations/disk-care/changed-since/',
-    word: 'changed since the last run',
-    text: 'An earlier version passed on 23 Nov 2026',
-  },
-  {
-    path: '/operations/disk-care/never-ran/',
-    word: 'never run',
-    text: 'No report of a run includes this page.',
-  },
-];
+  [allPass, `This page passed its tests ${when}`],
+  ['/operations/node-care/one-fails/', `This page failed a test ${when}`],
+  ['/operations/disk-care/cannot-judge/', `A test of this page could not be judged ${when}`],
+  ['/operations/disk-care/changed-since/', 'have changed since its last test on 23 Nov 2026'],
+  ['/operations/disk-care/never-ran/', 'This page has not been tested.'],
+] as const;
 
-for (const { path, word, text } of pages) {
-  test(`${path} says “${word}”`, async ({ page }) => {
+for (const [path, text] of pages) {
+  test(`${path} says “${text}”`, async ({ page }) => {
     await page.goto(path);
-    await expect(page.locator('.verdict strong')).toHaveText(word);
     await expect(page.locator('.verdict')).toContainText(text);
   });
 }
 
-test('each step carries its verdict, its time and its attempts; a step of the fixture with the same id does not count', async ({
+test('each step has its verdict in its details, and only a missing test is in sight; a step of the fixture with the same id does not count', async ({
   page,
 }) => {
   await page.goto(allPass);
@@ -56,13 +36,12 @@ test('each step carries its verdict, its time and its attempts; a step of the fi
     ['step-wait-for-answer', 'test: passed 3.1 s in 3 attempts'],
     ['step-step-4', 'test: passed 20 ms'],
     ['step-forget', 'test: passed 8.0 ms'],
-    ['step-elsewhere', 'test: skipped'],
+    ['step-elsewhere', 'not tested'],
   ]);
+  await expect(page.locator('.step .badge:visible')).toHaveText(['not tested']);
 });
 
-test('a reused verdict says so, on its page and on the status page', async ({ page }) => {
-  await page.goto(allPass);
-  await expect(page.locator('.verdict')).toContainText(/23 Nov 2026.*Reused from that date/s);
+test('the status page says that a verdict is reused', async ({ page }) => {
   await page.goto('/status/');
   await expect(page.getByRole('row', { name: /reused/ })).toContainText(
     /Bring a stopped service back.*reused from 23 Nov 2026/s,
@@ -75,7 +54,7 @@ test('a failed step says why', async ({ page }) => {
   await expect(page.locator('#step-second .step-reason')).toHaveText(
     'Unexpected line two, expected three',
   );
-  await expect(page.locator('#step-third .badge')).toHaveText('test: skipped');
+  await expect(page.locator('#step-third .badge')).toHaveText('not tested');
 });
 
 for (const path of ['/operations/disk-care/changed-since/', '/operations/disk-care/never-ran/']) {

@@ -27,7 +27,7 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
     const file = 'content/operations/node-care/all-pass.md';
     const text = readFileSync(join(root, file), 'utf8').replace(/```bash name=forget.*?```/s, '');
     await save(file, text);
-    await soon(page.locator('.verdict')).toContainText('never run');
+    await soon(page.locator('.verdict')).toContainText('has not been tested');
     await save('.runbook/report.json', JSON.stringify(sampleReport(root)));
     await soon(page.locator('#step-start-it')).toContainText('test: passed');
     await save(file, text.replace('risk: medium', 'risk: lo'));

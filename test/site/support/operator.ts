@@ -32,7 +32,7 @@ export class Operator {
     const step = hasBegun ? this.step : await this.#findStart();
     await step.getByRole('button', { name: 'Copy to clipboard' }).click();
     await expect(this.bar).toBeVisible();
-    const id = await step.getByRole('link').first().innerText();
+    const id = (await step.getAttribute('id'))?.replace('step-', '') ?? '';
     return { id, command: await this.readClipboard() };
   }
 
@@ -47,9 +47,18 @@ export class Operator {
     const before = await this.countEntries('output pasted');
     await this.page.evaluate((text) => navigator.clipboard.writeText(text), output);
     await box.press('Control+v');
-    await expect.poll(() => this.countEntries('output pasted')).toBeGreaterThan(before);
-    const said = await step.getByRole('status').last().innerText();
+    const result = step.getByRole('status').last();
+    await expect
+      .poll(async () => {
+        // A test with the seed of the record prints the very example.
+        if ((await result.innerText()).includes('same as the example'))
+          await step.getByRole('button', { name: 'Check' }).click();
+        return this.countEntries('output pasted');
+      })
+      .toBeGreaterThan(before);
+    const said = await result.innerText();
     expect(said, output).not.toMatch(/Not as expected|Unexpected/);
+    if (said.includes('Go on')) await result.getByRole('button', { name: 'Go on' }).click();
     if (said.includes('choose Done')) await this.click();
   }
 
@@ -88,6 +97,8 @@ export class Operator {
       'heading',
       isOver ? { name: 'Rollback', exact: true } : { level: 1 },
     );
+    const fold = heading.locator('xpath=../../details[not(@open)]/summary');
+    if (isOver && (await fold.count()) > 0) await fold.click();
     return heading
       .locator('xpath=following::*[starts-with(@aria-label, "Step ")]')
       .filter({ visible: true })

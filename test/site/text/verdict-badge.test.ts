@@ -1,20 +1,23 @@
 import { expect, test } from 'vitest';
-import { fillVerdictSlots, verdictSlot } from '../../../starlight/text/verdict-badge.ts';
+import { doubtSlot, fillVerdictSlots } from '../../../starlight/text/verdict-badge.ts';
 
-const html = `<p>${verdictSlot('restart')} and ${verdictSlot('step-2')}</p>`;
-
-test('a slot is filled with the verdict of its step, reason escaped', () => {
-  const verdicts = new Map([
-    ['restart', { word: 'failed' as const, reason: '<b> & "c"', durationMs: 15, attempts: 2 }],
-  ]);
-  expect(fillVerdictSlots(html, verdicts)).toBe(
-    '<p><span class="badge" data-verdict="failed" data-pagefind-ignore>' +
-      'test: failed <span class="badge-time">15 ms</span> ' +
-      '<span class="badge-time">in 2 attempts</span></span>' +
-      '<span class="step-reason" data-verdict="failed" data-pagefind-ignore>&lt;b&gt; &amp; &quot;c&quot;</span> and </p>',
+const passed = { word: 'passed' as const, durationMs: 5, attempts: 1 };
+const failed = { word: 'failed' as const, reason: '<b> & "c"', durationMs: 15, attempts: 2 };
+const showHeader = (verdicts: object) =>
+  fillVerdictSlots(doubtSlot(['a', 'b']), new Map(Object.entries(verdicts))).replaceAll(
+    /<[^>]+>/g,
+    '',
   );
-});
 
-test('without verdicts no badge is left', () => {
-  expect(fillVerdictSlots(html, new Map())).toBe('<p> and </p>');
+test.each([
+  ['nothing if its tests have passed', { a: passed, b: passed }, ''],
+  ['nothing if the whole page is untested', {}, ''],
+  ['that no test has reached it', { a: passed }, 'not tested'],
+  [
+    'why it has failed, as text',
+    { a: passed, b: failed },
+    'test: failed 15 ms in 2 attempts&lt;b&gt; &amp; &quot;c&quot;',
+  ],
+])('the header of a step says %s', (_, verdicts, text) => {
+  expect(showHeader(verdicts)).toBe(text);
 });

@@ -1,0 +1,32 @@
+// Finds the lines of some output by which a step was judged, so that a page can mark them.
+import type { Step } from '../model/runbook.ts';
+import { matchLine } from './matchers/match-line.ts';
+import type { Variables } from './matchers/placeholder.ts';
+import { findRowInLine } from './matchers/row-line.ts';
+
+/** Returns the numbers, from 0, of the first line that fits each line of the sample in turn, and of the one that chose the row. */
+export function findJudgedLines(
+  { expectations, decision }: Step,
+  lines: readonly string[],
+  values: Variables,
+  row = -1,
+): ReadonlySet<number> {
+  const found = new Set<number>();
+  for (const expectation of expectations) {
+    let from = 0;
+    for (const wanted of expectation.kind === 'text' ? expectation.lines : []) {
+      if (wanted.kind !== 'pieces' || wanted.source.trim() === '') continue;
+      const at = lines.findIndex(
+        (line, index) =>
+          index >= from && matchLine(wanted, line.trimEnd(), values).kind === 'match',
+      );
+      found.add(at);
+      from = Math.max(from, at + 1);
+    }
+  }
+  const when = decision?.rows[row]?.when;
+  const fits = (line: string): boolean =>
+    when?.kind === 'lines' &&
+    when.lines.some((wanted) => findRowInLine(wanted, line, values).kind === 'found');
+  return found.add(lines.findIndex(fits));
+}

@@ -1,0 +1,31 @@
+// Makes the top of a page speak of the alert that has fired.
+import { formatSilence } from '../text/silence.ts';
+import { all } from './dom.ts';
+import type { Link } from './values.ts';
+
+/** The values are those of the alert's link, also when later commands are about another node. */
+export function fillInAlert(root: ParentNode, { values, labels }: Omit<Link, 'refusals'>): void {
+  for (const mark of all(root, '.alert [data-value-of]')) {
+    const value = values[mark.getAttribute('data-value-of') ?? ''];
+    if (value === undefined) continue;
+    mark.textContent = value;
+    mark.classList.add('is-filled');
+  }
+  for (const command of all(root, '.silence-command')) {
+    const linked: readonly [string, string][] = JSON.parse(command.dataset['labels'] ?? '');
+    const known = linked.flatMap(([key, label]) => (labels[key] ? [[label, labels[key]]] : []));
+    const alertname = command.closest<HTMLElement>('[data-alert]')?.dataset['alert'] ?? '';
+    command.textContent = formatSilence({ alertname, ...Object.fromEntries(known) });
+  }
+}
+
+/** A page for several alerts often lists them, each with its name in bold type. Only the one that has fired stays. */
+export function showOnlyAlert(root: ParentNode, name: string): void {
+  const alerts = all(root, '.alerts [data-alert]');
+  const others = alerts.filter(({ dataset }) => dataset['alert'] !== name);
+  if (others.length === alerts.length) return;
+  const names = others.map(({ dataset }) => dataset['alert']);
+  for (const other of others) other.remove();
+  for (const term of all(root, '.facts-page > ul > li > strong:first-child'))
+    if (names.includes(term.textContent)) term.parentElement?.remove();
+}

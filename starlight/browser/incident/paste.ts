@@ -1,0 +1,92 @@
+// The box in which a reader pastes the output of a step.
+import { answerWithOutput } from '../../../runner/incident/index.ts';
+import { element } from '../dom.ts';
+import type { StepView } from './step-view.ts';
+import { t } from './text.ts';
+
+export function createPaste(view: StepView): HTMLElement {
+  const box = element('textarea', {
+    rows: 2,
+    spellcheck: false,
+    autocomplete: 'off',
+    ariaLabel: t('answer.output'),
+    placeholder: t('answer.private'),
+  });
+  const button = element('button', { type: 'button' }, t('answer.check'));
+  const fold = element(
+    'details',
+    { className: 'paste' },
+    element('summary', {}, t('answer.paste')),
+  );
+  let isBusy = false;
+  const judge = async (isConfirmed: boolean): Promise<void> => {
+    if (isBusy || demandList(view)) return;
+    isBusy = true;
+    fold.open = await takeOutput(view, box, isConfirmed);
+    isBusy = false;
+    view.focusResult();
+  };
+  button.addEventListener('click', () => judge(view.objection === t('result.isExample')));
+  // Half-typed output would fill in half a name.
+  box.addEventListener(
+    'input',
+    (event) => (event as InputEvent).inputType === 'insertFromPaste' && judge(false),
+  );
+  // A phone lays out every text field, also that of a distant step.
+  const fill = () => box.isConnected || fold.append(box, button);
+  fold.addEventListener('toggle', fill);
+  let wasNext = false;
+  view.page.watch(() => {
+    const { isNext } = view;
+    if (isNext) fill();
+    if (isNext !== wasNext) fold.open = isNext;
+    wasNext = isNext;
+  });
+  return fold;
+}
+
+/** Returns whether the reader is likely to paste again. `isConfirmed`: they have said that this is not the example. */
+async function takeOutput(
+  view: StepView,
+  box: HTMLTextAreaElement,
+  isConfirmed: boolean,
+): Promise<boolean> {
+  const object = (objection: string): true => {
+    view.objection = objection;
+    view.page.refresh();
+    return true;
+  };
+  if (!isConfirmed && isExample(view, box.value)) {
+    // The next paste then replaces it.
+    box.select();
+    return object(t('result.isExample'));
+  }
+  try {
+    const answer = await answerWithOutput(view.replay, view, box.value);
+    // The next paste must not be added to this one. The log has the text.
+    box.value = '';
+    if (answer.isCommand) return object(t('result.isCommand'));
+    view.objection = '';
+    view.remarks = [
+      ...answer.problems.map((text) => `${text}.`),
+      ...answer.secrets.map((name) => t('result.secret', { name })),
+    ];
+    view.session.append(view.file, ...answer.entries);
+    return answer.entries[0]?.outcome !== 'pass';
+  } catch (error) {
+    return object(`${t('result.error')} ${(error as Error).message}`);
+  }
+}
+
+/** One line, such as `All checks passed`, is often the same on every system. */
+function isExample({ group }: StepView, pasted: string): boolean {
+  const example = group.querySelector('.output-example')?.textContent.trim() ?? '';
+  const squeeze = (text: string) => text.replaceAll(/\s/g, '');
+  return example.includes('\n') && squeeze(pasted) === squeeze(example);
+}
+
+/** A step of a loop cannot be answered before its list is known. */
+export function demandList({ offer, group }: StepView): boolean {
+  if (offer.standing.halt) group.querySelector<HTMLElement>('.is-missing input')?.focus();
+  return offer.standing.halt !== undefined;
+}
