@@ -2,4 +2,4 @@
 export { composeCommand, type Need, quoteWord } from './incident/command.ts';
 export { findFlaw } from './incident/flaw.ts';
 export { listNames } from './model/aliases.ts';
-export type { Parameter } from './model/parameter.ts';
+export { type Parameter, readLabel } from './model/parameter.ts';

@@ -2,6 +2,7 @@
 import { diagnosticKinds } from './cli/print-diagnostics.ts';
 import type { DiagnosticKind } from './model/diagnostic.ts';
 
+export { nameKey, pageName } from './alerts/alert-name.ts';
 export type { AlertRule } from './alerts/rule-file.ts';
 export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';

@@ -20,7 +20,16 @@ interface Destination {
 /** Where a link leads, or why it leads nowhere. */
 type Followed = (Destination & { readonly keys: readonly string[] }) | string;
 
+/** How notifications complete the link of a rule. */
+interface Completion {
+  readonly linkPrefix?: string;
+  readonly linksGetLabels?: boolean;
+}
+
+const incomplete = 'is not a complete URL';
+
 export class AlertLinks {
+  readonly #completion: Completion;
   readonly #base: string;
   readonly #sections: AlertSections;
   /** Each suggestion compares an anchor with all headings of its page. */
@@ -31,7 +40,13 @@ export class AlertLinks {
   /** The pages that the rules checked so far name or link to. */
   readonly reached = new Set<SitePage>();
 
-  constructor(url: string, pages: readonly SitePage[], alerts: readonly string[]) {
+  constructor(
+    url: string,
+    pages: readonly SitePage[],
+    alerts: readonly string[],
+    completion: Completion = {},
+  ) {
+    this.#completion = completion;
     this.#base = withoutSlash(new URL(url).href);
     this.#sections = new AlertSections(pages, alerts);
     this.#byPath = new Map(
@@ -75,7 +90,14 @@ export class AlertLinks {
     const link = runbookUrl ? this.#follow(runbookUrl) : `is missing${advice}`;
     const { wrong, own = owner } =
       typeof link === 'string' ? { wrong: link } : this.#whyMisled(name, link, owners);
-    if (wrong !== undefined)
+    if (link === incomplete && own === undefined)
+      yield {
+        code: 'check/alert-link',
+        span: urlSpan,
+        message: `The \`${urlKey}\` of \`${name}\` ${incomplete}`,
+        hint: 'if your notifications put an address before it, set that as `alerts.linkPrefix`',
+      };
+    else if (wrong !== undefined)
       yield own === undefined
         ? {
             code: 'check/alert-without-page',
@@ -91,6 +113,7 @@ export class AlertLinks {
     else if (typeof link !== 'string') {
       this.reached.add(link.page);
       yield* checkAnchorAndQuery(located, link, () => this.#suggestionsLeft-- > 0);
+      if (!this.#completion.linksGetLabels) yield* checkLabels(located, link);
     }
   }
 
@@ -121,8 +144,9 @@ export class AlertLinks {
       .replaceAll(/\{\{.*?\}\}/gs, '{}');
     if (plain.replace(/\?[^#]*/, '').includes('{}'))
       return 'has a template outside its query, so it cannot be checked';
-    if (!URL.canParse(plain)) return 'is not a complete URL';
-    const { origin, pathname, hash, searchParams } = new URL(plain);
+    const whole = URL.canParse(plain) ? plain : `${this.#completion.linkPrefix ?? ''}${plain}`;
+    if (!URL.canParse(whole)) return incomplete;
+    const { origin, pathname, hash, searchParams } = new URL(whole);
     const address = withoutSlash(origin + pathname);
     if (!`${address}/`.startsWith(`${this.#base}/`)) return `is not below ${this.#base}/`;
     const page = this.#byPath.get(decode(address.slice(this.#base.length)));
@@ -183,6 +207,26 @@ function* checkAnchorAndQuery(
       message: `The query key \`${key}\` of \`${name}\` fills no parameter of ${quoted(page)}`,
       hint: known.length > 0 ? `the page takes ${oneOf(known)}` : 'the page has no parameters',
     };
+}
+
+/** A parameter with a default works without its label, and the alert's own address gives its name. */
+function* checkLabels(
+  { rule: { name }, urlSpan: span, urlKey }: LocatedRule,
+  { page, keys }: Exclude<Followed, string>,
+): Iterable<Finding> {
+  const lacking = (page.runbook.runbook?.parameters ?? []).flatMap((parameter) => {
+    const { label, type, default: usual } = parameter;
+    if (label === undefined || type === 'secret' || usual !== undefined) return [];
+    return [label, ...listNames(parameter)].some((key) => keys.includes(key)) ? [] : label;
+  });
+  if (lacking.length === 0) return;
+  const query = [...new Set(lacking)].map((label) => `${label}={{ $labels.${label} | urlquery }}`);
+  yield {
+    code: 'check/alert-without-labels',
+    span,
+    message: `The \`${urlKey}\` of \`${name}\` leaves fields of ${quoted(page)} empty`,
+    hint: `add \`${keys.length > 0 ? '&' : '?'}${query.join('&')}\`, or have your notifications add the labels`,
+  };
 }
 
 function quoted({ runbook }: SitePage): string {

@@ -41,6 +41,25 @@ export interface RuleFile {
 type Path = readonly (string | number)[];
 
 export function parseRuleFile(text: string): RuleFile {
+  const file = parseStrictly(text);
+  if (file.syntaxError === undefined) return file;
+  const lenient = parseStrictly(indentWrappedText(text));
+  return lenient.syntaxError === undefined ? lenient : file;
+}
+
+/** Prometheus accepts quoted text whose later lines are not indented enough for YAML. Every line keeps its number. */
+function indentWrappedText(text: string): string {
+  // A key or a dash, and then a whole value in single or double quotes.
+  const quotedValue =
+    /^([ -]*(?:[\w.-]+: +|- +))('(?:[^']|'')*'|"(?:[^"\\]|\\[\s\S])*")(?=[ \r]*(?:#.*)?$)/gm;
+  return text.replaceAll(
+    quotedValue,
+    (_, start: string, value: string) =>
+      start + value.replaceAll('\n', `\n${' '.repeat(start.length)}`),
+  );
+}
+
+function parseStrictly(text: string): RuleFile {
   const lineCounter = new LineCounter();
   const spanAt = (start: number, end = start + 1): SourceSpan => {
     const { line, col } = lineCounter.linePos(start);

@@ -11,6 +11,7 @@ import { fixture } from './rules/fixture.ts';
 import { foreignPlaceholder } from './rules/foreign-placeholder.ts';
 import { interactive } from './rules/interactive.ts';
 import { invisibleCharacter } from './rules/invisible-character.ts';
+import { kubectlUsage } from './rules/kubectl-usage.ts';
 import { lostFailure } from './rules/lost-failure.ts';
 import { misplacedTeardown } from './rules/misplaced-teardown.ts';
 import { noStep } from './rules/no-step.ts';
@@ -47,6 +48,7 @@ const rules: readonly Rule[] = [
   fenceInStep,
   invisibleCharacter,
   prompt,
+  kubectlUsage,
   shellSyntax,
   onlyExitCode,
   unverifiedChange,

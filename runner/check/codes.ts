@@ -25,6 +25,12 @@ export const checkCodes = {
     meaning: 'A command starts with a prompt, so it fails if a reader copies it.',
     fix: 'Remove the prompt, and show output in a `text expect` block below the command.',
   },
+  'check/kubectl-usage': {
+    severity: 'warning',
+    meaning:
+      'A call of kubectl has a command that kubectl lacks, or `exec` has nothing to execute.',
+    fix: 'Correct the call. If the word is one of your plugins, ignore the finding with a comment.',
+  },
   'check/shell-syntax': {
     severity: 'warning',
     isOverlooked: true,
@@ -193,6 +199,17 @@ export const checkCodes = {
     meaning:
       'A key in the query of a `runbook_url` fills no parameter, so the reader has to enter the value.',
     fix: 'Give a parameter of the page this `label`, or rename the key.',
+  },
+  'check/alert-without-labels': {
+    severity: 'warning',
+    meaning:
+      'A page takes values from labels, but the `runbook_url` of its alert does not carry them.',
+    fix: 'Add the query to the link. If your notifications add the labels, set `alerts.linksGetLabels`.',
+  },
+  'check/missing-title': {
+    severity: 'error',
+    meaning: 'A page has no title in its front matter, so Starlight cannot build the site.',
+    fix: 'Add `title:` to its front matter.',
   },
   'check/alert-with-several-pages': {
     severity: 'error',

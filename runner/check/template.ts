@@ -37,7 +37,9 @@ const decidingTemplate: Template = [
   { title: 'Rollback' },
 ];
 
+/** The default for a project without a template. A page that `import` has made keeps the structure that its team gave it. */
 export function templateFor(page: Runbook): Template {
+  if (page.runbook?.tags.includes('imported')) return [];
   return allSteps(page).some(({ decision, refusals }) => decision ?? refusals)
     ? decidingTemplate
     : defaultTemplate;

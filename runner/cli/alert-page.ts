@@ -1,7 +1,10 @@
 // Finds the page of an alert by its name, its link or its payload, below the folders of the config key `pages`.
+
 import { existsSync } from 'node:fs';
 import { basename, extname, relative, resolve } from 'node:path';
+import { nameKey, pageName } from '../alerts/alert-name.ts';
 import { UserError } from '../errors.ts';
+import { readLabel } from '../model/parameter.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { alertSlug } from '../parse/alert-slug.ts';
 import { closestWord } from '../parse/closest-word.ts';
@@ -52,7 +55,9 @@ export async function openAlertPages(options: PageOptions, io: Io): Promise<Aler
     return near.startsWith('..') ? path : near;
   });
   const opened = await openPages(folders, { ...options, isLive: true }, io);
-  const runbooks = opened.pages.map(({ runbook }) => runbook).filter(({ runbook }) => runbook);
+  const runbooks = opened.pages
+    .map(({ runbook }) => runbook)
+    .filter(({ fixture, scenario }) => fixture === undefined && scenario === undefined);
   return { opened, find: (names) => choosePage(names, runbooks, folders) };
 }
 
@@ -90,10 +95,18 @@ function pagesFor(name: string, all: readonly Runbook[], folders: readonly strin
     const { alerts = [], aliases = [] } = runbook ?? {};
     return [...alerts, ...alerts.map(alertSlug), ...aliases];
   };
-  const listed = all.filter((page) => namesOf(page).includes(name));
-  const found =
-    listed.length > 0 ? listed : all.filter(({ file }) => basename(file, extname(file)) === name);
-  if (found.length > 0) return found;
+  const runbooks = all.filter(({ runbook }) => runbook);
+  // As for `check`, a page that lists no alerts can be named after one. It need not have steps.
+  const found = [
+    runbooks.filter((page) => namesOf(page).includes(name)),
+    runbooks.filter(({ file }) => basename(file, extname(file)) === name),
+    all.filter(
+      ({ file, title, runbook }) =>
+        !runbook?.alerts.length &&
+        [pageName(file), title].some((own) => nameKey(own) === nameKey(name)),
+    ),
+  ].find((pages) => pages.length > 0);
+  if (found !== undefined) return found;
   const closest = closestWord(name, all.flatMap(namesOf));
   throw new UserError(
     `No page below ${folders.map((path) => `\`${path}\``).join(' or ')} is for the alert \`${safeLine(name)}\``,
@@ -106,14 +119,15 @@ function pagesFor(name: string, all: readonly Runbook[], folders: readonly strin
 /** As on the site, a key is the name of a parameter or its label. Anyone can write a link, so it sets no secret. */
 function valuesOf(query: URLSearchParams, { runbook }: Runbook): FoundPage['values'] {
   const values: Record<string, string> = {};
-  for (const { name, aliases = [], label = name, type } of runbook?.parameters ?? []) {
+  for (const parameter of runbook?.parameters ?? []) {
+    const { name, aliases = [], label = name, type } = parameter;
     const [key = label, ...others] = [name, ...aliases].filter((each) => query.has(each));
     const [value, ...more] = new Set([key, ...others].flatMap((each) => query.getAll(each)));
     if (more.length > 0)
       throw new UserError(
         `The link has ${more.length + 1} values of \`${key}\`, and \`${name}\` takes one`,
       );
-    if (value && type !== 'secret') values[name] = value;
+    if (value && type !== 'secret') values[name] = readLabel(parameter, { [key]: value }) ?? value;
   }
   return values;
 }

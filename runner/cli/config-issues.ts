@@ -34,7 +34,7 @@ const knownKeys: Readonly<Record<string, readonly string[]>> = {
   drill: ['within', 'pager', 'checks', 'endsWithin', 'heartbeats', 'alone', 'diagnosed'],
   'drill.pager': ['receiver', 'within'],
   site: ['folder', 'routes', 'examples'],
-  alerts: ['rules', 'folder', 'url', 'generator', 'without'],
+  alerts: ['rules', 'folder', 'url', 'generator', 'without', 'linkPrefix', 'linksGetLabels'],
   'targets.*': ['shell', 'env', 'secrets', 'policy'],
   'targets.*.policy': ['unclassed', 'mutating', 'destructive'],
 };

@@ -96,6 +96,13 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
         }),
         generator: z.enum(['starlight', 'hugo', 'mkdocs', 'docusaurus', 'none']),
         without: z.array(z.string()).exactOptional(),
+        linkPrefix: z
+          .url({
+            protocol: /^https?$/,
+            error: 'expected an address such as `https://git.example/ops/`',
+          })
+          .exactOptional(),
+        linksGetLabels: z.boolean().exactOptional(),
       }),
     ])
     .exactOptional(),

@@ -1,7 +1,9 @@
 // Refuses a run before its first step if any step that it can reach would run a label as code.
+
 import { classifyLabel, describeInjection, TaintTracker } from '../check/taint/tracker.ts';
 import { UserError } from '../errors.ts';
 import { findValue, listNames } from '../model/aliases.ts';
+import { readLabel } from '../model/parameter.ts';
 import type { Plan } from '../model/plan.ts';
 import { alertVariable } from '../model/scenario.ts';
 import type { ParameterSources } from '../plan/parameters.ts';
@@ -14,12 +16,11 @@ export function refuseLabelsAsCode(
   untrusted: readonly string[] = [],
 ): void {
   const outside = listParameters(plan).flatMap((parameter) => {
-    const { name, label } = parameter;
+    const { name } = parameter;
     const stated = findValue(parameter, given);
     if (stated !== undefined && !listNames(parameter).some((key) => untrusted.includes(key)))
       return [];
-    const value =
-      stated ?? (label !== undefined && Object.hasOwn(labels, label) ? labels[label] : undefined);
+    const value = stated ?? readLabel(parameter, labels);
     const origin = value === undefined ? undefined : classifyLabel(parameter, value);
     return value === undefined || origin === undefined ? [] : [{ name, value, origin }];
   });

@@ -55,6 +55,10 @@ export interface AlertsConfig {
   readonly generator: 'starlight' | 'hugo' | 'mkdocs' | 'docusaurus' | 'none';
   /** Alerts that need no page in this folder. Default: none. */
   readonly without?: readonly string[];
+  /** What notifications put before a link that is not a complete URL. Default: such a link is a mistake. */
+  readonly linkPrefix?: string;
+  /** Whether notifications add the alert's labels to its link, so that the rules need not. Default false. */
+  readonly linksGetLabels?: boolean;
 }
 
 export interface SiteConfig {

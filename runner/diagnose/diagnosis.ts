@@ -26,6 +26,8 @@ export interface Diagnosis {
   readonly labels: Values;
   /** Parameters and captures after the last step. Not masked. */
   readonly values: Values;
+  /** The parameters for which the alert has no value. */
+  readonly missing: readonly string[];
   readonly mask: (text: string) => string;
   /** The run has not ended. Its `handOver` is at the step that is running. */
   readonly isPartial: boolean;

@@ -1,4 +1,5 @@
 // Picks the lines of a diagnosis that say what is wrong. Pure.
+import { saysWhatComesOut } from '../check/rule.ts';
 import { findRowInLine } from '../judge/matchers/row-line.ts';
 import { collapseBlanks } from '../judge/matchers/shown-lines.ts';
 import type { DecisionRow } from '../model/decision.ts';
@@ -72,9 +73,15 @@ function readFirstScreen(steps: readonly StepReport[]): readonly string[] {
   return safeLines(screen === output ? screen : `${screen}\n…`);
 }
 
-function describeSilence({ run, isPartial }: Diagnosis): string {
+function describeSilence(diagnosis: Diagnosis): string {
+  const { run, isPartial } = diagnosis;
   if (run.steps.some(({ outcome }) => outcome === 'error')) return 'A step could not run';
-  if (run.outcome === 'pass') return 'The checks of the page pass';
+  // An imported page often has commands without any expectation, and their success says nothing about the alert.
+  const hasChecked = run.steps.some(
+    (step) => step.row || saysWhatComesOut(findStep(step, diagnosis)),
+  );
+  if (run.outcome === 'pass')
+    return hasChecked ? 'The checks of the page pass' : 'The page leaves the output to you';
   return isPartial ? 'No cause named yet' : 'The page names no cause';
 }
 

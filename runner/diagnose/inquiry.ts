@@ -1,6 +1,7 @@
 // One run of a page in which only steps marked read-only execute, whatever the target's policy allows.
 import { agreedLabels } from '../cli/alert-values.ts';
 import { filesOf } from '../cli/load-pages.ts';
+import { findPageUrl } from '../cli/page-url.ts';
 import { refuseLabelsAsCode } from '../cli/refuse-labels.ts';
 import { refuseProblems } from '../cli/refuse-runs.ts';
 import { refuseShellSyntax } from '../commands/mcp/plain-values.ts';
@@ -9,9 +10,10 @@ import { maskRunbookReport } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
 import type { RunEvent } from '../model/event.ts';
+import { allSteps } from '../model/outline.ts';
 import { isTeardown, type Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
-import type { Step } from '../model/runbook.ts';
+import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { exportedNames } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
@@ -25,6 +27,7 @@ import { reportNotRun } from '../run/step-report.ts';
 import { timestamp } from '../run/timestamp.ts';
 import type { Diagnosis, NextValues, Values } from './diagnosis.ts';
 import type { Incident } from './incidents.ts';
+import { findMissingValue, omitMissingValues } from './missing-values.ts';
 import type { Project } from './project.ts';
 import { createMasker, maskOutputs } from './secrets.ts';
 import { withholdNextStep } from './withhold-next-step.ts';
@@ -38,6 +41,8 @@ export class Inquiry {
   readonly planning: PlanOptions;
   readonly plan: Plan;
   readonly #project: Project;
+  /** The parameters for which the alert has no value. */
+  readonly #missing: readonly string[];
   readonly #startedAt = timestamp();
   readonly #start = performance.now();
   readonly #finished: StepReport[] = [];
@@ -60,6 +65,11 @@ export class Inquiry {
         `\`${wrong.file}\` has a mistake: ${wrong.message}`,
         '`runbook check` shows it',
       );
+    if (runbook.runbook === undefined || allSteps(runbook).length === 0)
+      throw new UserError(
+        `\`${runbook.file}\` has no steps to run`,
+        describeReading(runbook, project),
+      );
     refuseOtherSystem(incident, project);
     const labels = incident.alerts.map((alert) => alert.labels);
     this.planning = {
@@ -67,10 +77,12 @@ export class Inquiry {
       ...agreedLabels(labels, [runbook], project.planning.given ?? {}),
       library,
     };
-    refuseProblems(planRuns(runbook, undefined, this.planning).problems);
+    const { page, missing } = omitMissingValues(runbook, this.planning);
+    this.#missing = missing;
+    refuseProblems(planRuns(page, undefined, this.planning).problems);
     const alertName = hidesAlertName ? undefined : this.planning.labels?.['alertname'];
     this.plan = {
-      ...withHarmlessTeardown(planRun(runbook, undefined, this.planning)),
+      ...withHarmlessTeardown(planRun(page, undefined, this.planning)),
       ...(alertName !== undefined && { alertName }),
     };
     refuseShellSyntax(this.plan);
@@ -88,6 +100,9 @@ export class Inquiry {
     };
     if (step.language === 'shell') this.#exported.push(...exportedNames(step.code));
     if (!isReadOnly(step)) return `Step \`${step.id}\` is ${describeClass(step)}, not read-only`;
+    const lacking = findMissingValue(step, this.#missing);
+    if (lacking)
+      return `Step \`${step.id}\` needs \`${lacking}\`, for which the alert has no value`;
     this.#running = reportNotRun(phase, step, 'skip', 'It has not finished');
     return undefined;
   };
@@ -133,7 +148,8 @@ export class Inquiry {
       Object.values({ ...values, ...next.values }),
     );
     const mask = (text: string): string => likely.mask(declared.mask(text));
-    return { plan, library, run, labels, values, next, mask, isPartial: finished === undefined };
+    const [missing, isPartial] = [this.#missing, finished === undefined];
+    return { plan, library, run, labels, values, next, missing, mask, isPartial };
   }
 
   #reportSoFar(): RunbookReport {
@@ -150,6 +166,10 @@ export class Inquiry {
       steps,
     };
   }
+}
+
+function describeReading(page: Runbook, { opened, cwd }: Project): string {
+  return `read ${findPageUrl(page, opened, cwd)?.href ?? 'it'}`;
 }
 
 /** A diagnosis of this target would look like one of the alert's system, and so would its command. */

@@ -139,10 +139,15 @@ function findValues(
   const required = listRequiredNames(step);
   return {
     values,
-    missing: names.filter(
-      (name) =>
-        !Object.hasOwn(values, name) && (next.shell[name] !== null || required.includes(name)),
-    ),
+    missing: [
+      ...names.filter(
+        (name) =>
+          !Object.hasOwn(values, name) && (next.shell[name] !== null || required.includes(name)),
+      ),
+      ...diagnosis.missing.filter(
+        (name) => usedNames(step).includes(name) && !names.includes(name),
+      ),
+    ],
   };
 }
 

@@ -1,5 +1,7 @@
 // What comes next in an incident, and what a halt or the end leaves to do.
+
 import { findValue } from '../model/aliases.ts';
+import { readLabel } from '../model/parameter.ts';
 import { stepKey } from '../model/route.ts';
 import { splitList } from '../walk/loops.ts';
 import type { PlacedStep } from '../walk/position.ts';
@@ -29,7 +31,7 @@ export function listAwaited({
     .filter(({ type }) => type !== 'secret')
     .flatMap((parameter) => {
       const value =
-        findValue(parameter, variables) ?? state.labels[parameter.label ?? ''] ?? parameter.default;
+        findValue(parameter, variables) ?? readLabel(parameter, state.labels) ?? parameter.default;
       return value === undefined || findFlaw(value, parameter)
         ? { file, name: parameter.name }
         : [];

@@ -1,5 +1,7 @@
 // Drives the runner's state machine without a shell: the variables are part of the state.
+
 import { findValue } from '../model/aliases.ts';
+import { readLabel } from '../model/parameter.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Halt } from '../walk/draft.ts';
 import { advanceWalk, type WalkEvent } from '../walk/machine.ts';
@@ -31,7 +33,7 @@ export function beginWalk(library: SiteLibrary, { file, labels, values }: Incide
   );
   const parameters = library.getPage(file).runbook?.parameters ?? [];
   const own = parameters.flatMap((parameter) => {
-    const stated = findValue(parameter, given) ?? labels[parameter.label ?? ''];
+    const stated = findValue(parameter, given) ?? readLabel(parameter, labels);
     const value = parameter.type === 'secret' ? undefined : (stated ?? parameter.default);
     return value === undefined
       ? []

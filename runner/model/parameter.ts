@@ -20,6 +20,20 @@ export interface Parameter {
   readonly default?: string;
   /** Name of the alert label that contains the value. Default: none. */
   readonly label?: string;
+  /** The label is an address such as `db-1:9100`, of which the parameter takes the host. Default: no. */
+  readonly withoutPort?: boolean;
   /** The page still accepts a value, but no longer uses it or asks for it. Default: no. */
   readonly obsolete?: boolean;
+}
+
+/** Returns the value that an alert gives to a parameter. Null stands for a label in which several alerts differ. */
+export function readLabel<Value extends string | null>(
+  { label, withoutPort }: Pick<Parameter, 'label' | 'withoutPort'>,
+  labels: Readonly<Record<string, Value>>,
+): Value | undefined {
+  const value = label !== undefined && Object.hasOwn(labels, label) ? labels[label] : undefined;
+  if (!withoutPort || typeof value !== 'string') return value;
+  // An IPv6 address has a port only if it is in brackets.
+  const [, bracketed, host] = /^(?:\[(.+)\]|([^:]+)):\d+$/.exec(value) ?? [];
+  return (bracketed ?? host ?? value) as Value;
 }

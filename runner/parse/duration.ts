@@ -13,6 +13,14 @@ export function parseDuration(text: string): number | undefined {
 const durationForm = /^(?:\d+(?:\.\d+)?(?:ms|s|m|h))+$/;
 const milliseconds: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
+/** Turns `1 hour 15 min` into `1h15m`. Other text stays as it is. */
+export function abbreviateUnits(text: string): string {
+  return text.replaceAll(
+    /(\d) ?(h(?:ours?|rs?)?|m(?:in(?:ute)?s?)?|s(?:ec(?:ond)?s?)?)(?![a-z]) ?/gi,
+    (_, digit: string, unit: string) => digit + unit.charAt(0).toLowerCase(),
+  );
+}
+
 /** One day. Longer waits are mistakes, and timers overflow after 24.8 days. */
 export const longestWaitMs = 24 * 3_600_000;
 

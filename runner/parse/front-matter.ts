@@ -5,7 +5,7 @@ import { expectedObject, isNarrow } from '../model/audit.ts';
 import { shortestSecret } from '../model/parameter-value.ts';
 import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
 import { alertNameForm } from './alert-slug.ts';
-import { parseDuration, parseWait } from './duration.ts';
+import { abbreviateUnits, parseDuration, parseWait } from './duration.ts';
 import { captureAliasesSchema, parametersSchema } from './parameter-schema.ts';
 
 const sentence = (expected: string) =>
@@ -26,12 +26,13 @@ export const runbookFactsSchema = z
   .strictObject({
     /** The possible damage of a mistake. */
     risk: z.enum(['low', 'medium', 'high'], { error: 'expected `low`, `medium` or `high`' }),
-    /** Time that a person should plan, as written: `10m`, `1h30m`. */
+    /** Time that a person should plan, as written: `10m`, `1h30m`, `15 min`. */
     duration: z
       .string({ error: 'expected a time such as `10m` or `1h30m`' })
-      .refine((text) => (parseDuration(text) ?? 0) > 0, {
+      .refine((text) => (parseDuration(abbreviateUnits(text)) ?? 0) > 0, {
         error: 'expected a time such as `10m` or `1h30m`',
-      }),
+      })
+      .overwrite(abbreviateUnits),
     /** Conditions that must be met before step 1, one sentence each; may be empty. */
     prerequisites: list(
       sentence('expected a sentence'),

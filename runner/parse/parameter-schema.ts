@@ -46,8 +46,8 @@ const parameterSchema = z.strictObject(
       .array(value, { error: 'expected a list of values' })
       .min(1, { error: 'expected at least one value' })
       .optional(),
-    /** For documentation only; never used in a run. */
-    example: value,
+    /** For documentation only; never used in a run. Default: the default. */
+    example: value.optional(),
     /** Used if there is no other value. Default: none, so a run without a value is refused. */
     default: value.optional(),
     /** Name of the alert label that contains the value. Default: none. */
@@ -55,6 +55,8 @@ const parameterSchema = z.strictObject(
       .string({ error: 'expected the name of an alert label' })
       .regex(/^[A-Za-z_]\w*$/, { error: 'expected the name of an alert label, such as `instance`' })
       .optional(),
+    /** The label is an address such as `db-1:9100`, of which the parameter takes the host. Default false. */
+    withoutPort: z.boolean({ error: 'expected `true` or `false`' }).optional(),
     /** Other names under which a value is accepted, such as earlier ones. Default: none. */
     aliases: aliasList.optional(),
     /** The page still accepts a value, but no longer uses it or asks for it. Default false. */
@@ -111,7 +113,10 @@ function* valueProblems(
     if (wanted !== undefined) yield [['choices', index], `expected ${wanted}`];
   }
   const whole = { ...form, ...(choices && { choices }) };
-  const wanted = wantedInstead(whole, declared.example);
+  const { example } = declared;
+  if (example === undefined && declared.default === undefined)
+    yield [[], 'expected an `example` or a `default`'];
+  const wanted = example === undefined ? undefined : wantedInstead(whole, example);
   if (wanted !== undefined) yield [['example'], `expected ${wanted}`];
   if (declared.default === undefined) return;
   const wantedDefault =
@@ -129,9 +134,10 @@ function toParameter([name, declared]: readonly [string, DeclaredParameter]): Pa
     description,
     ...(pattern !== undefined && { pattern }),
     ...(choices && { choices }),
-    example,
+    example: example ?? declared.default ?? '',
     ...(declared.default !== undefined && { default: declared.default }),
     ...(label !== undefined && { label }),
+    ...(declared.withoutPort && { withoutPort: true }),
     ...(aliases && { aliases }),
     ...(obsolete && { obsolete }),
   };

@@ -1,7 +1,7 @@
 // Resolves and validates the values of a page's parameters.
 
 import { describeConflict, findValue, listAliasedCaptures, listNames } from '../model/aliases.ts';
-import type { Parameter } from '../model/parameter.ts';
+import { type Parameter, readLabel } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Route } from '../model/route.ts';
@@ -93,12 +93,7 @@ function givenValue(
   parameter: Parameter,
   { given = {}, labels = {} }: ParameterSources,
 ): string | undefined {
-  const { label } = parameter;
-  return findValue(parameter, given) ?? (label === undefined ? undefined : ownValue(labels, label));
-}
-
-function ownValue(values: Readonly<Record<string, string>>, name: string): string | undefined {
-  return Object.hasOwn(values, name) ? values[name] : undefined;
+  return findValue(parameter, given) ?? readLabel(parameter, labels);
 }
 
 function capturedBySetup(fixture: Runbook | undefined): readonly string[] {

@@ -1,7 +1,7 @@
 // Calls the procedure that a row leads to, with its parameters, and leaves it again.
 
 import { describeConflict, listNames } from '../model/aliases.ts';
-import type { Parameter } from '../model/parameter.ts';
+import { type Parameter, readLabel } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
 import type { LinkedPage } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
@@ -76,7 +76,7 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   const origin = findOrigin(draft, key);
   const given = offered[key] ?? null;
   const { labels } = draft.state;
-  const labelled = Object.hasOwn(labels, label) ? labels[label] : undefined;
+  const labelled = readLabel(parameter, labels);
   const choose = `; choose with \`--param ${name}=VALUE\``;
   if (labelled === null && (given === null || origin === 'default'))
     return `The alerts differ in the label \`${label}\`, which \`${file}\` needs${choose}`;

@@ -1,5 +1,7 @@
 // Moves a walk to a step that its reader has chosen, and ends or begins the procedures and loops on the way.
+
 import { listNames } from '../model/aliases.ts';
+import { readLabel } from '../model/parameter.ts';
 import { stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { isChange } from '../model/step-class.ts';
@@ -87,7 +89,7 @@ function callCourse(draft: Draft, { file, course }: Destination): void {
   );
   for (const parameter of parameters.filter(({ name }) => draft.read(name) === null)) {
     const aliased = listNames(parameter).flatMap((name) => draft.read(name) ?? []);
-    const given = aliased[0] ?? state.labels[parameter.label ?? ''];
+    const given = aliased[0] ?? readLabel(parameter, state.labels);
     const value = given ?? parameter.default;
     if (value === undefined) continue;
     bind(draft, parameter.name, value);

@@ -6,6 +6,7 @@ import { startCommand } from './command.ts';
 import { all, element } from './dom.ts';
 import { parametersOf, startFields } from './fields.ts';
 import { startFolds } from './folds.ts';
+import { startInlineCommands } from './inline-commands.ts';
 import { type RunbookPage, t, type ValueSource } from './page.ts';
 import { takeFiredAlert } from './storage.ts';
 import { chooseTabs, startTabs } from './tabs.ts';
@@ -48,6 +49,7 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
   };
   startFields(page);
   for (const step of all(root, '[data-needs]')) startCommand(step, page);
+  startInlineCommands(page);
   startTabs(page);
   startFolds();
   fillInAlert(root, link);

@@ -1,5 +1,10 @@
 // The values that an alert's link gives to a page, and whether they can be right.
-import { type Parameter as Declared, findFlaw, listNames } from '../../runner/browser.ts';
+import {
+  type Parameter as Declared,
+  findFlaw,
+  listNames,
+  readLabel,
+} from '../../runner/browser.ts';
 
 /** A value that the reader sets once for the whole page; a shell variable in its commands. */
 export type Parameter = Pick<Declared, 'name'> & Partial<Declared>;
@@ -26,14 +31,19 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
     const [key = label, ...aliases] = listNames(parameter).filter((each) => given.has(each));
     const keys = [key, ...aliases];
     const [value, ...more] = new Set(
-      keys.flatMap((each) => given.getAll(each)).map((each) => normalized(each, parameter)),
+      keys
+        .flatMap((each) =>
+          given.getAll(each).map((text) => readLabel(parameter, { [each]: text }) ?? text),
+        )
+        .map((each) => normalized(each, parameter)),
     );
     if (value === undefined) continue;
     const reason = more.length > 0 ? 'the link has several values for it' : flaw(value, parameter);
     if (reason === undefined) values[name] = value;
     else refusals[name] = `The link’s ${key} “${shortened(value)}” was not filled in: ${reason}.`;
     for (const each of [label, ...keys]) others.delete(each);
-    if (reason === undefined && parameter.label) others.set(label, value);
+    if (reason === undefined && parameter.label)
+      others.set(label, parameter.withoutPort ? (given.get(label) ?? value) : value);
   }
   others.delete('incident');
   const labels = [...others].filter(([key]) => new Set(others.getAll(key)).size === 1);

@@ -3,8 +3,9 @@
 import { type CollectionEntry, getCollection } from 'astro:content';
 import { join } from 'node:path';
 import { settings } from 'virtual:runbooks/settings';
-import { addLocale, findOriginal, splitLocale } from '../../runner/index.ts';
+import { addLocale, findOriginal, nameKey, pageName, splitLocale } from '../../runner/index.ts';
 import type { IndexedPage } from './alert-index.ts';
+import { siteData } from './site-data.ts';
 
 /** A published page with a `runbook:` key. */
 export interface RunbookPage extends IndexedPage {
@@ -44,4 +45,29 @@ export async function runbookPages(locale = settings.locales[0]): Promise<readon
       ];
     })
     .sort((left, right) => left.title.localeCompare(right.title, locale.lang));
+}
+
+/** The runbooks, and each other page whose file is named after an alert that no runbook lists. */
+export async function listAlertPages(
+  locale = settings.locales[0],
+): Promise<
+  readonly (IndexedPage & { readonly title: string; readonly facts?: RunbookPage['facts'] })[]
+> {
+  const runbooks = await runbookPages(locale);
+  const taken = new Set(
+    runbooks.flatMap(({ alerts, aliases }) => [...alerts, ...aliases].map(nameKey)),
+  );
+  const plain = (await listPages()).filter(
+    ({ data, filePath }) =>
+      !data.runbook && filePath && !findOriginal(settings.layout, join(settings.root, filePath)),
+  );
+  const byName = Map.groupBy(plain, ({ filePath = '' }) => nameKey(pageName(filePath)));
+  const alerts = new Map(siteData.rules.map(({ name }) => [nameKey(name), name]));
+  const named = [...alerts].flatMap(([key, alert]) => {
+    // `check` reports an alert that has several pages.
+    const [page, other] = byName.get(key) ?? [];
+    if (page === undefined || other !== undefined || taken.has(key)) return [];
+    return { id: page.id, title: page.data.title, alerts: [alert], aliases: [] };
+  });
+  return [...runbooks, ...named];
 }

@@ -2,12 +2,12 @@
 import type { APIContext } from 'astro';
 import { absolute, routeUrl, sourcePath, withBase } from '../data/addresses.ts';
 import { alertEntries } from '../data/alert-index.ts';
-import { runbookPages } from '../data/runbook-pages.ts';
+import { listAlertPages } from '../data/runbook-pages.ts';
 import { siteData } from '../data/site-data.ts';
 
 /** `{ "alerts": [{ alert, runbookUrl, page, markdown, title, risk, severity? }] }`; URLs are absolute, without trailing slash. */
 export async function GET({ site }: APIContext): Promise<Response> {
-  const pages = await runbookPages();
+  const pages = await listAlertPages();
   const alerts = alertEntries(pages).map(({ alert, slug, pageId }) => {
     const page = pages.find(({ id }) => id === pageId);
     const rule = siteData.rules.find(({ name }) => name === alert);
@@ -18,7 +18,7 @@ export async function GET({ site }: APIContext): Promise<Response> {
       page: absolute(withBase(`/${pageId}`), site),
       markdown: absolute(sourcePath(pageId), site),
       title: page?.title,
-      risk: page?.facts.risk,
+      risk: page?.facts?.risk,
       severity: rule?.severity,
     };
   });

@@ -38,15 +38,20 @@ export function dashboardLink(rule: AlertRule, parameters: Parameters) {
 
 /**
  * Returns the keys in the query of an alert's link, each with the label that has its value. Where a template computes
- * the value, the key is taken for the name of the label, as it is for a page's parameters.
+ * the value, the key is taken for the name of the label, as it is for a page's parameters. A notification may add their
+ * labels to a link that has none.
  */
-export function listLinkedLabels({ runbookUrl = '' }: AlertRule): readonly (readonly string[])[] {
+export function listLinkedLabels(
+  { runbookUrl = '' }: AlertRule,
+  parameters: Parameters,
+): readonly (readonly string[])[] {
   // Such as `{{ $labels.instance }}` or `{{ .Labels.instance | urlquery }}`.
   const unchanged = /^\{\{-?\s*(?:\$labels|\.Labels)\.(\w+)\s*(?:\|\s*urlquery\s*)?-?\}\}$/;
-  return [...runbookUrl.matchAll(/[?&](\w+)=(\{\{.*?\}\})/g)].map(([, key = '', action = '']) => [
-    key,
-    unchanged.exec(action)?.[1] ?? key,
-  ]);
+  const own = parameters.flatMap(({ label }) => (label ? [[label, label] as const] : []));
+  const written = [...runbookUrl.matchAll(/[?&](\w+)=(\{\{.*?\}\})/g)].map(
+    ([, key = '', action = '']) => [key, unchanged.exec(action)?.[1] ?? key] as const,
+  );
+  return [...new Map([...own, ...written])];
 }
 
 /** Keeps the `else` parts, which are the general case. */

@@ -38,7 +38,7 @@ async function report(sample: string): Promise<string> {
     rules: ['*.yaml'],
     folder: '.',
     url: 'https://sre.example/',
-    generator: 'hugo',
+    generator: sample === 'alerts-missing-title' ? 'starlight' : 'hugo',
   } as const;
   const links = checkAlerts(
     { config: sample.startsWith('alerts-') ? { alerts: linked } : {}, folder: cwd },

@@ -20,7 +20,7 @@ export function onlyReads({ language, code }: Step): boolean {
   );
 }
 
-function writesFile({ operator, target }: ShellRedirection): boolean {
+export function writesFile({ operator, target }: ShellRedirection): boolean {
   const isDescriptor = operator.endsWith('&') && /^[\d-]$/.test(target?.text ?? '');
   return operator.includes('>') && !isDescriptor && target?.text !== '/dev/null';
 }

@@ -8,6 +8,8 @@ export function* unseenChange({ runbook, lines }: CheckedPage): Iterable<Finding
     for (const [index, step] of running.entries()) {
       const next = running[index + 1];
       if (step.risk === 'read-only' || step.isByHand || saysWhatComesOut(step)) continue;
+      // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
+      if (step.risk === 'unknown') continue;
       if (next === undefined || next.risk === 'read-only') continue;
       yield {
         code: 'check/unseen-change',

@@ -19,6 +19,8 @@ export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Find
     if (obsolete) continue;
     const used = new RegExp(`\\b${name}\\b`);
     if (texts.some((text) => used.test(text))) continue;
+    // The site fills it into commands within the text too.
+    if (lines.some((text) => new RegExp(`\`[^\`]*\\$\\{?${name}\\b[^\`]*\``).test(text))) continue;
     const line = lines.findIndex((text) => new RegExp(`^\\s+["']?${name}["']?:`).test(text)) + 1;
     yield {
       code: 'check/unused-parameter',

@@ -21,11 +21,13 @@ import type { CheckDocument } from '../../report/check-schema.ts';
 import { toSarif } from '../../report/sarif.ts';
 import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
 import { checkAlerts } from './alerts.ts';
+import { omitKnown, readBaseline } from './baseline.ts';
 
 export interface CheckCommandOptions extends PageOptions {
   readonly json: boolean;
   readonly sarif: boolean;
   readonly fix: boolean;
+  readonly baseline?: string;
   /** Treats warnings as errors. */
   readonly strict: boolean;
 }
@@ -35,6 +37,7 @@ export async function checkCommand(
   options: CheckCommandOptions,
   io: Io,
 ): Promise<number> {
+  const baseline = options.baseline === undefined ? [] : readBaseline(options.baseline, io.cwd);
   const open = () => openPages(paths, { ...options, isLive: false, keepsTranslations: true }, io);
   const found = await open();
   const fixed = options.fix ? fixSharedSections(found, io.cwd) : [];
@@ -48,7 +51,7 @@ export async function checkCommand(
   const { settings } = chosen;
   const alerts = checkAlerts(settings, io.cwd);
   const sources = new Map([...chosen.sources, ...alerts.sources]);
-  const diagnostics = [
+  const all = [
     // A run is more lenient about copies.
     ...chosen.diagnostics.filter(({ code }) => code !== 'check/shared-section'),
     ...checkAcrossFiles(chosen, io.cwd),
@@ -57,6 +60,11 @@ export async function checkCommand(
       io.stderr.write(`note: ${text}\n`),
     )),
   ];
+  const diagnostics = omitKnown(all, baseline);
+  if (options.baseline !== undefined)
+    await io.stderr.write(
+      `Left out, because ${options.baseline} has them: ${all.length - diagnostics.length}\n`,
+    );
   const { errors, warnings } = countSeverities(diagnostics);
   if (options.json) {
     const document: CheckDocument = {

@@ -28,7 +28,7 @@ export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string)
   if (isComplete && names.length === 0)
     throw new UserError('The files of `alerts.rules` in the config define no alert');
   const pages = publishedPages(alerts, root, readLayout(config, root));
-  const links = new AlertLinks(alerts.url, pages, names);
+  const links = new AlertLinks(alerts.url, pages, names, alerts);
   for (const { path, text, rules, grafanaRules, problem } of files) {
     const lines = text.split('\n');
     const linked = grafanaRules.filter(({ rule }) =>
@@ -62,6 +62,15 @@ export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string)
       { code: 'check/page-without-alert', span: spanInLine(1, 1, 1), message },
     ]);
   }
+  for (const { runbook, text } of alerts.generator === 'starlight' ? pages : [])
+    if (!/^["']?title["']? *[:=]/m.test(text))
+      report(resolve(root, alerts.folder, runbook.file), text, [
+        {
+          code: 'check/missing-title',
+          span: spanInLine(1, 1, 1),
+          message: 'Unexpected page without `title:`, expected one in its front matter',
+        },
+      ]);
   return { diagnostics, sources };
 }
 

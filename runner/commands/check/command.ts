@@ -14,6 +14,7 @@ export function addCheck(program: Command, io: Io, onExit: OnExit): void {
     .option('--json', 'print the result as JSON', false)
     .option('--sarif', 'print SARIF, for code scanning', false)
     .option('--strict', 'exit with 2 on warnings too', false)
+    .option('--baseline <file>', 'leave out the findings in this earlier output of `--json`')
     .option('--fix', 'first update the copies of shared sections from their sources', false)
     .option(...configOption)
     .addHelpText(
@@ -22,6 +23,10 @@ export function addCheck(program: Command, io: Io, onExit: OnExit): void {
         ['runbook check content', 'every page under a folder, and the fixtures that the pages use'],
         ['runbook check content --strict', 'for a repository that enforces its template'],
         ['runbook check content --json', 'for an editor or a pipeline'],
+        [
+          'runbook check content --baseline known.json',
+          'only what is new since `--json > known.json`',
+        ],
         ['runbook check content --sarif > runbooks.sarif', 'for code scanning'],
       ]),
     )

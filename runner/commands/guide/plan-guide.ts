@@ -8,6 +8,7 @@ import { planningOptions } from '../../cli/select-runs.ts';
 import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { omitAliases } from '../../model/aliases.ts';
+import { readLabel } from '../../model/parameter.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { Runbook } from '../../model/runbook.ts';
@@ -40,9 +41,10 @@ export async function planGuide(
   const base = await planningOptions(opened, options, { target, io });
   const parameters = runbook.runbook?.parameters ?? [];
   const { labels = {} } = base;
-  const fromAlert = parameters.flatMap(({ name, label }) =>
-    label !== undefined && Object.hasOwn(labels, label) ? [[name, labels[label] ?? '']] : [],
-  );
+  const fromAlert = parameters.flatMap((parameter) => {
+    const value = readLabel(parameter, labels);
+    return value === undefined ? [] : [[parameter.name, value]];
+  });
   // What the caller says now wins over the journal; `acceptDifferences` then asks about it.
   const stated: Values = {
     ...omitAliases(parameters, found?.progress.variables ?? {}),

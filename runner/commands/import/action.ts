@@ -2,6 +2,9 @@
 
 import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import type { AlertRule } from '../../alerts/rule-file.ts';
+import { readAlertRules } from '../../cli/alert-rules.ts';
+import { loadConfig } from '../../cli/config.ts';
 import { exitCodes } from '../../cli/exit-code.ts';
 import type { Io } from '../../cli/io.ts';
 import { readInput } from '../../cli/read-input.ts';
@@ -32,14 +35,16 @@ export async function importCommand(
       `Unexpected ${folders.length > 0 ? 'folder' : `${paths.length} files`} without \`--to\`, expected one file`,
       '`--to FOLDER` writes one page per file',
     );
+  const { config, folder } = await loadConfig(undefined, io.cwd);
+  const rules = readAlertRules(config.alerts, folder);
   const all = paths.flatMap((file): readonly Imported[] =>
     folders.includes(file)
-      ? importFolder(file, io.cwd)
+      ? importFolder(file, rules, io.cwd)
       : [
           {
             file,
             name: basename(file).replace(/\.[^.]*$/, '.md'),
-            ...convert(file, read(file, io.cwd)),
+            ...convert(file, read(file, io.cwd), { rules }),
           },
         ],
   );
@@ -61,7 +66,11 @@ export async function importCommand(
 }
 
 /** With its images and other files, so that links keep working. */
-function importFolder(folder: string, cwd: string): readonly Imported[] {
+function importFolder(
+  folder: string,
+  rules: readonly AlertRule[],
+  cwd: string,
+): readonly Imported[] {
   const names = globSync('**', {
     cwd: resolve(cwd, folder),
     exclude: (path) => basename(path) === 'node_modules',
@@ -69,7 +78,7 @@ function importFolder(folder: string, cwd: string): readonly Imported[] {
   if (names.length === 0) throw new UserError(`\`${folder}\` has no files`);
   return names.sort().map((name) => {
     const file = join(folder, name);
-    const page = convertInCollection(file, read(file, cwd));
+    const page = convertInCollection(file, read(file, cwd), { rules, name, names });
     const notes = page.notes.filter((note) => note !== factsNote);
     return {
       ...page,
@@ -81,7 +90,9 @@ function importFolder(folder: string, cwd: string): readonly Imported[] {
 }
 
 function summary(all: readonly Imported[]): string {
-  const pages = all.filter(({ text }) => text !== undefined).length;
+  const pages = all.filter(
+    ({ text, steps, file }) => steps > 0 || (text !== undefined && cramFile.test(file)),
+  ).length;
   const steps = all.reduce((sum, each) => sum + each.steps, 0);
   const noted = all.filter(({ notes }) => notes.length > 0).length;
   return [

@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { pageName } from '../../alerts/alert-name.ts';
+import type { AlertRule } from '../../alerts/rule-file.ts';
 import { checkRunbook } from '../../check/check-runbook.ts';
 import { decodeUtf8 } from '../../cli/utf-8.ts';
 import { UserError } from '../../errors.ts';
@@ -12,6 +13,8 @@ import { parseRunbook } from '../../parse/parse-runbook.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { fromCram } from './from-cram.ts';
 import { fromMarkdown } from './from-markdown.ts';
+import { addTitle } from './front-matter.ts';
+import { convertLinks } from './links.ts';
 import { factsNote, type ImportedPage, type ImportNote } from './page.ts';
 
 /** Without `text`, the file stays as it is. */
@@ -19,28 +22,50 @@ export type Conversion = Omit<ImportedPage, 'text'> & { readonly text?: string }
 
 export const cramFile = /\.(?:t|cram)$/i;
 
-export function convert(file: string, bytes: Uint8Array): Conversion {
-  const text = decodeUtf8(bytes, file).replaceAll(/\r\n?/g, '\n');
-  const isCram = cramFile.test(file);
-  const page = isCram
-    ? fromCram(text, basename(file).replace(cramFile, ''))
-    : fromMarkdown(text, pageName(file).replace(/^\.*$/, 'index'));
-  if (page.steps === 0 && !isCram)
-    return { steps: 0, notes: page.notes.filter((note) => note !== factsNote) };
+/** What is known about a file besides its content. */
+export interface Surroundings {
+  readonly rules?: readonly AlertRule[];
+  /** The file's path in its collection, and those of all files there. */
+  readonly name?: string;
+  readonly names?: readonly string[];
+}
+
+export function convert(file: string, bytes: Uint8Array, around: Surroundings = {}): Conversion {
+  const source = decodeUtf8(bytes, file).replaceAll(/\r\n?/g, '\n');
+  if (cramFile.test(file))
+    return limitLength(file, fromCram(source, basename(file).replace(cramFile, '')));
+  const { text, notes } = convertLinks(source, around.name ?? file, around.names ?? []);
+  const name = pageName(file).replace(/^\.*$/, 'index');
+  const page = fromMarkdown(text, name, around.rules);
+  if (page.steps > 0) return limitLength(file, { ...page, notes: [...page.notes, ...notes] });
+  const titled = addTitle(text, name);
+  return {
+    ...(titled !== source && { text: titled }),
+    steps: 0,
+    notes: [...page.notes.filter((note) => note !== factsNote), ...notes],
+  };
+}
+
+function limitLength(file: string, page: ImportedPage): ImportedPage {
   if (page.text.length <= longestPage) return refuseStraySteps(file, page);
   const message = `the page has ${page.text.length} characters, and runs only with at most ${longestPage}: replace long outputs with \`...\``;
   return { ...page, notes: [...page.notes, { line: 1, message }] };
 }
 
 /** One bad page must neither stop a collection nor keep its other pages from running. */
-export function convertInCollection(file: string, bytes: Uint8Array): Conversion {
+export function convertInCollection(
+  file: string,
+  bytes: Uint8Array,
+  around: Surroundings = {},
+): Conversion {
   const isPage = cramFile.test(file) || /\.(?:md|mdx|markdown)$/i.test(file);
   if (!isPage || /^(?:runbook|fixture|scenario):\s*(?:\{|$)/m.test(new TextDecoder().decode(bytes)))
     return { steps: 0, notes: [] };
   try {
-    const page = convert(file, bytes);
-    if (page.text !== undefined) return checked(file, { ...page, text: page.text });
-    const { diagnostics } = parseRunbook({ path: file, text: bytes });
+    const page = convert(file, bytes, around);
+    if (page.text !== undefined && (page.steps > 0 || cramFile.test(file)))
+      return checked(file, { ...page, text: page.text });
+    const { diagnostics } = parseRunbook({ path: file, text: page.text ?? bytes });
     const mistakes = diagnostics.map(({ span: { line }, message }) => ({ line, message }));
     return { ...page, notes: [...page.notes, ...mistakes] };
   } catch (error) {

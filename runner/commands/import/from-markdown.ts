@@ -1,8 +1,12 @@
 // Markdown for scrut and runme, and pages that show commands behind a `$ `. Everything else on the page stays.
+import { guessAlert } from '../../alerts/alert-name.ts';
+import type { AlertRule } from '../../alerts/rule-file.ts';
+import { findAlert } from './alert-labels.ts';
 import { readExpectedLine } from './expected-line.ts';
 import { fromProse } from './from-prose.ts';
 import { splitFrontMatter, writeFrontMatter } from './front-matter.ts';
 import { harnessNotes } from './harness.ts';
+import { liftInlineCommands } from './inline-commands.ts';
 import {
   type Exchange,
   factsNote,
@@ -13,6 +17,7 @@ import {
 } from './page.ts';
 import { Placeholders } from './placeholders.ts';
 import { areRunmeWords, readRunmeWords } from './runme-words.ts';
+import { declareVariables } from './variables.ts';
 
 interface Block {
   readonly indent: string;
@@ -37,7 +42,11 @@ const interpreted = /^(?:js|javascript|ts|typescript|py|python|go|rb|ruby|php|pe
 /** Front matter with which scrut and runme change how a page runs. */
 const settings = /^(?:cwd|prepend|append|defaults|total_timeout|shell(?!: *(?:\S*\/)?bash *$)):/;
 
-export function fromMarkdown(source: string, name: string): ImportedPage {
+export function fromMarkdown(
+  source: string,
+  name: string,
+  rules: readonly AlertRule[] = [],
+): ImportedPage {
   const lines = source.split('\n');
   const notes: ImportNote[] = [];
   const placeholders = new Placeholders(source);
@@ -47,34 +56,51 @@ export function fromMarkdown(source: string, name: string): ImportedPage {
     if (settings.test(line))
       notes.push({ line: index + 1, message: `\`${line}\` has no counterpart` });
   const parts = splitBlocks(lines.slice(offset), offset);
-  const isScrut = parts.some((part) => typeof part !== 'string' && scrut.test(part.language));
-  const body: string[] = [];
-  let steps = 0;
-  for (const part of parts) {
-    if (typeof part === 'string') {
-      body.push(part);
-      continue;
-    }
+  const blocks = parts.filter((part): part is Block => !Array.isArray(part));
+  const isScrut = blocks.some(({ language }) => scrut.test(language));
+  // The tests of scrut and runme take their variables from the environment.
+  const isForPeople = !isScrut && !blocks.some(({ info }) => areRunmeWords(info));
+  const known = findAlert(rules, name);
+  const guessed = guessAlert(name, source);
+  // A page may list only alerts that the rules define.
+  const alert = rules.length > 0 ? known?.name : guessed;
+  const converted = parts.map((part): Converted => {
+    if (Array.isArray(part))
+      return isForPeople && isNew && (alert ?? guessed)
+        ? liftInlineCommands(part, placeholders)
+        : { lines: part, steps: 0 };
     const isProse = isScrut && !scrut.test(part.language);
-    const converted = isProse ? leaveOut(part, notes) : convert(part, placeholders, notes);
-    for (const line of converted.lines)
-      body.push(line === '' ? part.indent.trimEnd() : part.indent + line);
-    steps += converted.steps;
-  }
+    const block = isProse ? leaveOut(part, notes) : convert(part, placeholders, notes);
+    const indented = block.lines.map((line) =>
+      line === '' ? part.indent.trimEnd() : part.indent + line,
+    );
+    return { ...block, lines: indented };
+  });
   for (const parameter of isNew ? [] : Object.keys(placeholders.parameters))
     notes.push({ line: 1, message: `declare the parameter \`${parameter}\`` });
-  const facts = writeFrontMatter(lines, name, placeholders.parameters);
-  return { text: `${[...facts, ...body].join('\n').trimEnd()}\n`, steps, notes };
+  const write = (parameters: object): string => {
+    const facts = writeFrontMatter(lines, name, { alert, parameters });
+    return `${[...facts, ...converted.flatMap((part) => part.lines)].join('\n').trimEnd()}\n`;
+  };
+  const draft = write(placeholders.parameters);
+  return {
+    text:
+      isForPeople && isNew ? write(declareVariables(draft, placeholders.parameters, known)) : draft,
+    steps: converted.reduce((sum, part) => sum + part.steps, 0),
+    notes,
+  };
 }
 
 /** Fenced blocks, and the lines between them. `offset`: number of lines above `rest`. */
-function splitBlocks(rest: readonly string[], offset: number): readonly (string | Block)[] {
-  const parts: (string | Block)[] = [];
+function splitBlocks(rest: readonly string[], offset: number): readonly (string[] | Block)[] {
+  const parts: (string[] | Block)[] = [];
   for (let index = 0; index < rest.length; ) {
     const [, indent = '', fence, language = '', info = ''] =
       /^([ >]*)(`{3,}|~{3,})[ \t]*([^\s{`]*)([^`]*)$/.exec(rest[index] ?? '') ?? [];
     if (fence === undefined) {
-      parts.push(rest[index] ?? '');
+      const text = parts.at(-1);
+      if (Array.isArray(text)) text.push(rest[index] ?? '');
+      else parts.push([rest[index] ?? '']);
       index++;
       continue;
     }

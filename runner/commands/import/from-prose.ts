@@ -1,7 +1,15 @@
 // Shell blocks that were written for people, not for a tool: they have placeholders, often leave out the output, and
 // may hold something other than commands.
+import { certainlyOnlyReads } from '../../check/changes/certain-reads.ts';
 import { readCommands } from '../../check/shell/commands.ts';
-import { type ImportNote, literalLine, longerFence, transcript, unknownRisk } from './page.ts';
+import {
+  type ImportNote,
+  literalLine,
+  longerFence,
+  readOnlyRisk,
+  transcript,
+  unknownRisk,
+} from './page.ts';
 import { Placeholders } from './placeholders.ts';
 
 interface Shown {
@@ -21,7 +29,7 @@ export function fromProse(
   {
     content,
     line,
-    risk = unknownRisk,
+    risk: stated,
   }: {
     readonly content: readonly string[];
     readonly line: number;
@@ -46,14 +54,18 @@ export function fromProse(
     const exitCode = Number(/^\[(\d+)\]$/.exec(each.output.at(-1) ?? '')?.[1] ?? 0);
     const output = exitCode === 0 ? each.output : each.output.slice(0, -1);
     const fence = longerFence(code);
+    const risk = stated ?? (certainlyOnlyReads(code.join('\n')) ? readOnlyRisk : unknownRisk);
     if (output.length === 0)
       return [`${fence}bash ${risk}${exitCode === 0 ? '' : ` exit=${exitCode}`}`, ...code, fence];
     note('the output must match this sample exactly: use placeholders for what varies');
-    return transcript({
-      code,
-      exitCode,
-      output: output.map((text) => (text.trim() === '...' ? '...' : literalLine(text))),
-    });
+    return transcript(
+      {
+        code,
+        exitCode,
+        output: output.map((text) => (text.trim() === '...' ? '...' : literalLine(text))),
+      },
+      risk,
+    );
   });
 }
 

@@ -25,10 +25,15 @@ export interface Exchange {
 /** No other tool says what a command may change. Policies treat such a step as destructive. */
 export const unknownRisk = 'risk=unknown';
 
+export const readOnlyRisk = 'risk=read-only';
+
 /** Standard output and standard error come together, as in a transcript. */
-export function transcript({ code, output, exitCode, name }: Exchange): readonly string[] {
+export function transcript(
+  { code, output, exitCode, name }: Exchange,
+  risk = unknownRisk,
+): readonly string[] {
   const fence = longerFence([...code, ...output]);
-  const words = ['console', ...(name === undefined ? [] : [`name=${name}`]), unknownRisk];
+  const words = ['console', ...(name === undefined ? [] : [`name=${name}`]), risk];
   if (exitCode !== 0) words.push(`exit=${exitCode}`);
   return [
     `${fence}${words.join(' ')}`,
@@ -78,6 +83,7 @@ export const factLines: readonly string[] = [
   '  duration: 10m',
   '  prerequisites: []',
   '  rollback: Describe here how to undo the changes.',
+  '  tags: [imported]',
 ];
 
 export const factsNote: ImportNote = {

@@ -1,11 +1,24 @@
 // Turns text such as `<pod-name>` in commands into parameters.
 import { isReservedVariable } from '../../model/reserved-variables.ts';
 
-interface ImportedParameter {
+export interface ImportedParameter {
   readonly description: string;
   readonly example: string;
   readonly label?: string;
+  readonly withoutPort?: true;
   readonly type?: 'secret';
+}
+
+/** `words` are what the page calls it. */
+export function describeParameter(name: string, words: string): ImportedParameter {
+  return {
+    description: `The value for ${words}.`,
+    example: name
+      .replace(/^GIVEN_/, '')
+      .toLowerCase()
+      .replaceAll('_', '-'),
+    ...(/(?:PASSWORD|TOKEN|API_KEY)$/.test(name) && { type: 'secret' }),
+  };
 }
 
 /** Not a here-document, a named group, `<in >out`, or what tools print for a missing value. */
@@ -71,9 +84,7 @@ export class Placeholders {
       .toUpperCase();
     const name = this.#isTaken(wanted) ? `GIVEN_${wanted}` : wanted;
     this.parameters[name] = {
-      description: `The value for ${words}.`,
-      example: wanted.toLowerCase().replaceAll('_', '-'),
-      ...(/(?:PASSWORD|TOKEN|API_KEY)$/.test(name) && { type: 'secret' }),
+      ...describeParameter(name, words),
       ...this.parameters[name],
       ...(label && { label }),
     };

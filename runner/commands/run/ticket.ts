@@ -1,7 +1,9 @@
 // Formats the diagnosis of an alert as Markdown for a ticket: the finding, what comes next, and all that was run.
+
 import { type Diagnosis, findStep, withoutSecrets } from '../../diagnose/diagnosis.ts';
 import { shellWord } from '../../diagnose/next-step.ts';
 import type { Summary } from '../../diagnose/summary.ts';
+import { readLabel } from '../../model/parameter.ts';
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { fenced, markdownText } from '../../report/markdown-text.ts';
@@ -81,9 +83,10 @@ function guideCommand(diagnosis: Diagnosis): string {
   const visited = new Set(diagnosis.run.steps.map(({ file }) => file));
   const labelled = Object.values(route?.courses ?? {})
     .flatMap((course) => (visited.has(course.file) ? course.parameters : []))
-    .flatMap(({ name, label = '' }) =>
-      Object.hasOwn(diagnosis.labels, label) ? [[name, diagnosis.labels[label]]] : [],
-    );
+    .flatMap((parameter) => {
+      const value = readLabel(parameter, diagnosis.labels);
+      return value === undefined ? [] : [[parameter.name, value]];
+    });
   const parameters = { ...Object.fromEntries(labelled), ...diagnosis.plan.parameters };
   const words = [
     runbook.file,

@@ -17,6 +17,7 @@ async function messages(files: Record<string, string>, more: Partial<AlertsConfi
 }
 
 const runbook = `---
+title: Disk
 runbook:
   { risk: low, duration: 1m, prerequisites: [], rollback: None., alerts: [DiskFull],
     parameters: { HOST: { description: A host., example: a, label: node } } }
@@ -48,7 +49,13 @@ test.for([
     'operations/runbooks/disk-full?node={{ printf "#&%s" $labels.x }}',
     'a/?instance=a',
   ],
-  ['starlight', 'disk-full.md', '', 'disk-full/', 'operations/runbooks/disk-full'],
+  [
+    'starlight',
+    'disk-full.md',
+    '---\ntitle: Disk\n---\n',
+    'disk-full/',
+    'operations/runbooks/disk-full',
+  ],
 ] as const)(
   '%s publishes %s with %j at %s, and not at %s',
   async ([generator, file, text, good, bad]) => {

@@ -17,9 +17,9 @@ async function imported(pages: Record<string, string>) {
 
 test('folders stay, other files are copied, and pages that need a person are listed', async () => {
   const same = {
-    'a/index.md': '\uFEFF# Only prose\r\n',
+    'a/index.md': '\uFEFF---\r\ntitle: Only prose\r\n---\r\n',
     'a/graph.svg': '<svg/>',
-    'b/index.md': block('console', 'NAME  READY\ndb-0  1/1'),
+    'b/index.md': `---\ntitle: Pods\n---\n${block('console', 'NAME  READY\ndb-0  1/1')}`,
     'b/list.md': `${block('sh', 'ls')}- \`\`\`sh\n  reboot\n  \`\`\`\n`,
   };
   const page = `+++\nweight = 2\n+++\n# DiskFull\n\n> ~~~sh\n> $ df <value of mount label from alert>\n> ~~~\n`;

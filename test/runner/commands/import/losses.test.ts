@@ -21,7 +21,7 @@ test('a block in a list is converted where it stands', () => {
     '1. Ask:\n\n   ```sh\n   $ date \\\n     -u\n   now\n   ```\n',
     'page',
   );
-  expect(text).toContain('   ```console risk=unknown\n   $ date \\\n   >   -u\n   now\n   ```\n');
+  expect(text).toContain('   ```console risk=read-only\n   $ date \\\n   >   -u\n   now\n   ```\n');
 });
 
 test.for([
@@ -60,9 +60,13 @@ test.for([
   ]);
 });
 
-test('the risk of a step is unknown unless its source states it', () => {
+test('the risk of a step that may change something is unknown unless its source states it', () => {
   expect(fromCram('  $ true\n', 'page').text).toContain('```console risk=unknown\n');
-  const blocks = [block('scrut', '$ true'), block('sh', 'ls'), block('sh risk=read-only', 'ls')];
+  const blocks = [
+    block('scrut', '$ true'),
+    block('sh', 'report'),
+    block('sh risk=read-only', 'report'),
+  ];
   expect(blocks.map((source) => /bash (.*)/.exec(fromMarkdown(source, 'page').text)?.[1])).toEqual([
     'risk=unknown',
     'risk=unknown',

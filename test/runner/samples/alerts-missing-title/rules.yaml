@@ -1,0 +1,7 @@
+groups:
+  - name: disks
+    rules:
+      - alert: DiskFull
+        expr: up == 0
+        annotations:
+          runbook_url: https://sre.example/page/
