@@ -47,7 +47,7 @@ test.for([
     'a.md',
     runbook,
     'operations/runbooks/disk-full?node={{ printf "#&%s" $labels.x }}',
-    'a/?instance=a',
+    'a/?node=a&instance=a',
   ],
   [
     'starlight',

@@ -27,7 +27,7 @@ test('folders stay, other files are copied, and pages that need a person are lis
   for (const [name, text] of Object.entries(same)) expect(read(`new/${name}`)).toBe(text);
   expect(stderr.match(/^[^:]+(?=:\d)/gm)).toEqual(['old/b/index.md', 'old/b/list.md']);
   expect(read('new/b/disk-full.md')).toMatch(
-    /weight: 2\n.*alerts:\n +- DiskFull\n.*label: mount\n.*> ```bash risk=unknown\n> df "\$MOUNT"\n/s,
+    /weight: 2\n.*alerts:\n +- DiskFull\n.*label: mount\n.*> ```bash risk=read-only\n> df "\$MOUNT"\n/s,
   );
 });
 
