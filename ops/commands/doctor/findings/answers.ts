@@ -115,7 +115,11 @@ function membership({ nodes }: Facts): readonly Finding[] {
   const isFounded =
     outside.length < answering.length || nodes.some(({ host }) => host?.data?.cluster);
   if (!isFounded) {
-    const evidence = [`No cluster is known to ${list(outside.map(({ id }) => id))}`];
+    const folders = new Set(outside.flatMap(({ host }) => host?.data?.path ?? []));
+    const evidence = [
+      `No cluster is known to ${list(outside.map(({ id }) => id))}`,
+      ...[...folders].map((folder) => `The data directory ${folder} belongs to no cluster`),
+    ];
     return [
       finding('cluster-not-initialized', 'critical', null, {
         evidence,
