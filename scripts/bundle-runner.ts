@@ -43,6 +43,7 @@ await Promise.all([
   copyFile(join(root, 'runner/README.md'), join(target, 'README.md')),
   copyFile(join(root, 'LICENSE'), join(target, 'LICENSE')),
   cp(join(root, 'public/schemas'), join(target, 'schemas'), { recursive: true }),
+  cp(join(root, 'examples/standard'), join(target, 'examples/standard'), { recursive: true }),
   ...['guides', 'reference'].map((folder) =>
     cp(join(root, 'content', folder), join(target, 'content', folder), { recursive: true }),
   ),

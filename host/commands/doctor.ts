@@ -32,6 +32,7 @@ type Verdict = {
 /** `inspect` runs the first commands, which a host that hangs must not hold up. */
 export async function examineService(fleet: Fleet, inspect: Fleet['run']): Promise<Verdict> {
   const inspected = await inspectHosts({ ...fleet, run: inspect });
+  requireAnswer(inspected);
   requireService(fleet.unit, inspected);
   const { inspections, failures } = inspected;
   const examined = await examineUnit(fleet, inspections);
@@ -64,7 +65,8 @@ export async function examineService(fleet: Fleet, inspect: Fleet['run']): Promi
   };
 }
 
-function requireService(unit: string, { inspections, failures }: Inspected): void {
+/** Throws if no host could be examined. */
+export function requireAnswer({ inspections, failures }: Inspected): void {
   const [failure] = failures;
   if (inspections.length === 0 && failure !== undefined)
     throw new ChangesError(
@@ -72,6 +74,9 @@ function requireService(unit: string, { inspections, failures }: Inspected): voi
       failures.map(({ host, reason }) => `${host}: ${reason}`).join('; '),
       `check that \`ssh ${failure.host} sudo -n systemctl --version\` works`,
     );
+}
+
+function requireService(unit: string, { inspections }: Inspected): void {
   const isUnknown = inspections.every(
     ({ now, records }) => records.length === 0 && readProperty(now, 'LoadState') === 'not-found',
   );

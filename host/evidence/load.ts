@@ -12,6 +12,8 @@ const mebibyte = 2 ** 20;
 const microsecondsPerPercent = 10_000;
 
 type Resource = {
+  /** What it is called after the word "most". Only the resources that a host's alerts are about have a name. */
+  readonly name?: string;
   /** How much of it a unit uses. */
   readonly measure: (scene: Scene, unit: string) => number;
   /** Below this, a neighbor is not worth a look. Four times as much is hard to overlook. */
@@ -33,16 +35,19 @@ function sumOf<Item extends { readonly unit: string }>(
 
 const resources: readonly Resource[] = [
   {
+    name: 'CPU',
     measure: (scene, unit) => readRate(scene, `cpu:${unit}`) / microsecondsPerPercent,
     least: 12,
     describe: (percent) => `${Math.round(percent)}% of a CPU`,
   },
   {
+    name: 'memory',
     measure: ({ activity }, unit) => sumOf(activity.processes, unit, ({ memory }) => memory),
     least: 400 * mebibyte,
     describe: (bytes) => `${formatSize(bytes)} of memory`,
   },
   {
+    name: 'writes',
     measure: (scene, unit) =>
       Math.max(readRate(scene, `disk:${unit}`), readRate(scene, `written:${unit}`)),
     least: 2 * mebibyte,
@@ -81,36 +86,49 @@ export function listLoadLeads(scene: Scene, entries: readonly Entry[]): readonly
   ];
 }
 
-function findHeavyUnits(scene: Scene): readonly Lead[] {
+/** For each resource with a name, the unit that uses the most of it, unless that is too little to matter. */
+export function listLargestUsers(scene: Scene): readonly { resource: string; unit: string }[] {
+  return resources.flatMap(({ name, measure, least }) => {
+    const [unit] = listOtherUnits(scene)
+      .filter((other) => measure(scene, other) >= least)
+      .toSorted((left, right) => measure(scene, right) - measure(scene, left));
+    return name === undefined || unit === undefined ? [] : [{ resource: name, unit }];
+  });
+}
+
+function listOtherUnits(scene: Scene): readonly string[] {
   const { processes, rates } = scene.activity;
-  const byUnit = groupBy(processes, ({ unit }) => unit);
   const measured = Object.keys(rates).flatMap((name) => /^cpu:(.+)/.exec(name)?.[1] ?? []);
-  return [...new Set([...byUnit.keys(), ...measured])]
-    .filter((unit) => isOtherUnit(scene, unit) && unit !== 'init.scope')
-    .flatMap((unit): readonly Lead[] => {
-      const uses = resources
-        .map(({ measure, least, describe }) => {
-          const amount = measure(scene, unit);
-          return { times: amount / least, text: describe(amount) };
-        })
-        .filter(({ times }) => times >= 1);
-      if (uses.length === 0) return [];
-      const own = (byUnit.get(unit) ?? []).toSorted((left, right) => right.memory - left.memory);
-      const job = findRunner(scene.jobs, unit, own);
-      const isHeavy = uses.some(({ times }) => times >= 4);
-      return [
-        {
-          hosts: [scene.host],
-          label: 'Load',
-          object: job?.name ?? unit,
-          text: `${describeRunner(scene.jobs, unit, own)} uses ${uses.map(({ text }) => text).join(', ')}`,
-          details: [],
-          strength: isHeavy ? strengths.tied + 10 : strengths.possible + 10,
-          subject: 'load',
-          covers: [unit, ...(job?.files ?? [])],
-        },
-      ];
-    });
+  const units = new Set([...processes.map(({ unit }) => unit), ...measured]);
+  return [...units].filter((unit) => isOtherUnit(scene, unit) && unit !== 'init.scope');
+}
+
+export function findHeavyUnits(scene: Scene): readonly Lead[] {
+  const byUnit = groupBy(scene.activity.processes, ({ unit }) => unit);
+  return listOtherUnits(scene).flatMap((unit): readonly Lead[] => {
+    const uses = resources
+      .map(({ measure, least, describe }) => {
+        const amount = measure(scene, unit);
+        return { times: amount / least, text: describe(amount) };
+      })
+      .filter(({ times }) => times >= 1);
+    if (uses.length === 0) return [];
+    const own = (byUnit.get(unit) ?? []).toSorted((left, right) => right.memory - left.memory);
+    const job = findRunner(scene.jobs, unit, own);
+    const isHeavy = uses.some(({ times }) => times >= 4);
+    return [
+      {
+        hosts: [scene.host],
+        label: 'Load',
+        object: job?.name ?? unit,
+        text: `${describeRunner(scene.jobs, unit, own)} uses ${uses.map(({ text }) => text).join(', ')}`,
+        details: [],
+        strength: isHeavy ? strengths.tied + 10 : strengths.possible + 10,
+        subject: 'load',
+        covers: [unit, ...(job?.files ?? [])],
+      },
+    ];
+  });
 }
 
 /** The most that a TCP segment adds to the traffic of an ordinary link. */

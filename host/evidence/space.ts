@@ -19,11 +19,18 @@ const fewInodesShare = 0.1;
 const notableShare = 0.15;
 const foldersMax = 2;
 
+export function isShortOfSpace({ used, free }: VolumeUse): boolean {
+  return free < shortShare * (used + free);
+}
+
+export function isShortOfInodes({ inodes, usedInodes }: VolumeUse): boolean {
+  return inodes - usedInodes < fewInodesShare * inodes;
+}
+
 export function listSpaceLeads(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
   return scene.activity.volumes.flatMap((volume) => {
-    const lacksBytes = volume.free < shortShare * (volume.used + volume.free);
-    const lacksInodes = volume.inodes - volume.usedInodes < fewInodesShare * volume.inodes;
-    if (!lacksBytes && !lacksInodes) return [];
+    const lacksBytes = isShortOfSpace(volume);
+    if (!lacksBytes && !isShortOfInodes(volume)) return [];
     const holdsService = scene.context.used.some((path) => findVolume(scene, path) === volume);
     const strength = holdsService ? strengths.fitting : strengths.possible + 10;
     const leads = [
@@ -94,7 +101,9 @@ function describeFolder(
   scenes: readonly Scene[],
 ): Filler {
   const { path, bytes, files, largest, recentBytes, newestAt } = folder;
-  const percent = Math.round((100 * volume.used) / (volume.used + volume.free));
+  const fullness = isShortOfSpace(volume)
+    ? `is ${Math.round((100 * volume.used) / (volume.used + volume.free))}% full`
+    : `has used ${Math.round((100 * volume.usedInodes) / volume.inodes)}% of its inodes`;
   const isGrowing = recentBytes > 0;
   const growth = isGrowing
     ? `it is still growing: ${formatSize(recentBytes)} were written in the last 5 min`
@@ -106,7 +115,7 @@ function describeFolder(
     isRefilled: isGrowing && producers.some(({ job }) => job.schedule && job.runs.length > 0),
     object: quoteText(path),
     text: quoteText(
-      `${volume.mountPoint} is ${percent}% full. ${path} has ${formatSize(bytes)} in ${files === 1 ? 'one file' : `${files} files`}; ${growth}`,
+      `${volume.mountPoint} ${fullness}. ${path} has ${formatSize(bytes)} in ${files === 1 ? 'one file' : `${files} files`}; ${growth}`,
     ),
     details: [
       ...holders.map((holder) => `Open in ${holder}`),

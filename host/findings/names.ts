@@ -52,7 +52,9 @@ function checkAdvertised(host: HostView, hosts: readonly HostView[]): readonly F
       `Its host cannot resolve ${name}, the name that the node advertises`,
       adviseAddress(name, host, hosts, !host.responds),
     ];
-    return [createFinding('name-unresolved', rateUntilRestart(host), host, { evidence, command, object })];
+    return [
+      createFinding('name-unresolved', rateUntilRestart(host), host, { evidence, command, object }),
+    ];
   }
   const own = listOwnAddresses(host);
   const address = (host.responds ? host.address : undefined) ?? resolved;
@@ -110,7 +112,9 @@ function checkPeerNames(host: HostView, hosts: readonly HostView[]): readonly Fi
       ...entries.map(({ name, peer }) => adviseAddress(name, peer, hosts)),
     ];
     const command = formatCommand(host, 'getent', 'ahosts', ...entries.map(({ name }) => name));
-    return [createFinding(code, isCause ? 'critical' : 'warning', host, { evidence, command, object })];
+    return [
+      createFinding(code, isCause ? 'critical' : 'warning', host, { evidence, command, object }),
+    ];
   };
   const known = listPeerNames(host, hosts);
   const unresolved = known.filter(

@@ -10,6 +10,7 @@ import { reap } from '../supervisor/reaper.ts';
 import { supervise } from '../supervisor/supervise.ts';
 import { examples, labOption, printNote, readDuration } from '../system/command-line.ts';
 import { endLab } from './down.ts';
+import { type KubernetesOptions, runWithKubernetes } from './kubernetes.ts';
 import { prepare } from './prepare.ts';
 import { shell } from './shell.ts';
 import { describeLab, type UpOptions, up } from './up.ts';
@@ -29,6 +30,7 @@ export function defineProgram(program: Command, args: readonly string[]): void {
     );
   addStarting(program);
   addRunning(program, args);
+  addKubernetes(program);
   addFault(program, (_, lab) => forwardToLab(lab, args));
   program
     .command('record')
@@ -133,6 +135,22 @@ function addRunning(program: Command, args: readonly string[]): void {
     });
 }
 
+function addKubernetes(program: Command): void {
+  program
+    .command('kubernetes')
+    .description('start a Kubernetes cluster in a sandbox, run a command beside it, and end it')
+    .argument('<command...>', 'what to run, after `--`; it gets `kubectl` and the context')
+    .option('--hosts <number>', 'how many nodes the cluster has', readHosts, 1)
+    .option('--images <folder>', 'give every node the image archives `*.tar` in this folder')
+    .addHelpText(
+      'after',
+      examples('kubernetes -- runbook run docs --tag kubernetes', 'kubernetes --hosts 3 -- bash'),
+    )
+    .action(async (command: string[], options: KubernetesOptions) => {
+      process.exitCode = await runWithKubernetes(command, options);
+    });
+}
+
 function print({ json }: Shared, text: string, value?: object): void {
   process.stdout.write(`${json ? JSON.stringify(value, null, 2) : text}\n`);
 }
@@ -150,6 +168,11 @@ function summary({ name, file, endsAt, hosts }: LabRecord): string {
 function readSeed(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a whole number.');
+}
+
+function readHosts(text: string): number {
+  if (/^[1-9]$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Expected a number from 1 to 9.');
 }
 
 function readCount(text: string, earlier: UpOptions['count']): UpOptions['count'] {

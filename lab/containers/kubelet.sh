@@ -24,7 +24,8 @@ restrict_oom_score_adj = true
 sandbox_image = "localhost/pause:latest"
 END
 daemon containerd --config /run/containerd.toml
-for archive in /images/*.tar; do ctr --connect-timeout 2m --namespace k8s.io images import "$archive" >/dev/null; done
+shopt -s nullglob
+for archive in /lab/busybox.tar /images/*.tar; do ctr --connect-timeout 2m --namespace k8s.io images import "$archive" >/dev/null; done
 
 cat >/run/kubelet.yml <<END
 apiVersion: kubelet.config.k8s.io/v1beta1

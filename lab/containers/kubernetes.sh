@@ -1,6 +1,6 @@
 #!/bin/bash
 # A Kubernetes cluster in a sandbox. The control plane runs on the router between the hosts.
-#   kubernetes.sh up COUNT                    with the archives in /images on every host
+#   kubernetes.sh up COUNT                    with BusyBox and the archives in /images on every host
 #   kubernetes.sh add-host [TAINT]            prints its name
 #   kubernetes.sh destroy-host HOST           without warning, and with its volumes
 #   kubernetes.sh set-link HOST up|down       connects or disconnects its network
@@ -68,6 +68,7 @@ up() {
   ip address add $ROUTER/24 dev hosts
   sysctl -q net.ipv4.ip_forward=1 net.ipv4.conf.{all,hosts}.send_redirects=0
   mkdir /lab/hosts
+  bash /opt/lab/busybox-image.sh /lab/busybox.tar
   write_credentials
   start_control_plane
   kubectl create -f - >/dev/null <<'END'

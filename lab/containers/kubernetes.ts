@@ -9,13 +9,13 @@ export type KubernetesLab = Pick<Sandbox, 'enterNetwork' | 'stop'> & {
   readonly env: Readonly<Record<string, string>>;
 };
 
-/** `images`: a folder of image archives, `*.tar`. One of the images must be `localhost/pause`. */
+/** `images`: a folder of image archives, `*.tar`, that every host gets besides BusyBox. */
 export async function startKubernetes(
-  { hosts, images }: { readonly hosts: number; readonly images: string },
+  { hosts, images }: { readonly hosts: number; readonly images?: string | undefined },
   onStage: (stage: string) => void,
 ): Promise<KubernetesLab> {
   const { folder, programs, enter, enterNetwork, run, stop } = await startSandbox(
-    [['ro', '/images', images]],
+    images === undefined ? [] : [['ro', '/images', images]],
     onStage,
   );
   const script = ['bash', '/opt/lab/kubernetes.sh'];
@@ -33,6 +33,7 @@ export async function startKubernetes(
     KUBECONFIG: join(folder, 'kubeconfig'),
     KUBECACHEDIR: join(folder, 'kubectl-cache'),
     RUNBOOK_KUBE_CONTEXT: 'lab',
+    RUNBOOK_KUBE_BUSYBOX: 'localhost/busybox:lab',
     RUNBOOK_KUBE_LAB: control,
   };
   return { enterNetwork, env, stop };

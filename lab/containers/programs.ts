@@ -7,7 +7,14 @@ import { LabError, lastLines } from '../system/error.ts';
 import { attempt } from '../system/run.ts';
 
 const fromDebian = [
-  ...['containerd', 'runc', 'containernetworking-plugins', 'iptables', 'catatonit'],
+  ...[
+    'containerd',
+    'runc',
+    'containernetworking-plugins',
+    'iptables',
+    'catatonit',
+    'busybox-static',
+  ],
   ...['podman', 'netavark', 'aardvark-dns', 'prometheus-node-exporter'],
 ];
 const fromCondaForge = [

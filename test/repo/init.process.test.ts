@@ -15,6 +15,8 @@ const runbook = (cwd: string, ...args: string[]) =>
 test.for([
   [['--site'], 'src/content/docs'],
   [['--site', '--lab'], 'src/content/docs'],
+  [['--kubernetes'], 'docs'],
+  [['--kubernetes', '--site'], 'src/content/docs'],
   [['--lab', "on call/ops' pages"], "on call/ops' pages"],
 ] as const)('`init %s` passes a strict check', async ([args, pages]) => {
   const cwd = await scratchFolder();
@@ -39,6 +41,31 @@ test('each alert gets one draft, whose only diagnostic is the link that its rule
     JSON.parse((await runbook(cwd, 'check', 'docs', '--json')).stdout).diagnostics,
   ).toMatchObject([warning, warning]);
   expect(JSON.stringify(readLab(join(cwd, 'docs/_fixtures/lab.yml')))).toContain('DiskFull');
+});
+
+test('a standard alert gets its tested page, which lists only the alerts that have a rule', async () => {
+  const rules = ['NodeSystemdServiceCrashlooping', 'KubeJobFailed', 'QueueLong'];
+  const cwd = await scratchFolder({
+    'r.yml': JSON.stringify({ groups: [{ rules: rules.map((alert) => ({ alert, expr: 'up' })) }] }),
+  });
+  await runbook(cwd, 'init', '--alerts', 'r.yml');
+  expect(readdirSync(join(cwd, 'docs')).filter((name) => name.endsWith('.md'))).toEqual([
+    'example-service-down.md',
+    'job-has-failed.md',
+    'queue-long.md',
+    'unit-fails.md',
+  ]);
+  const { diagnostics } = JSON.parse((await runbook(cwd, 'check', 'docs', '--json')).stdout);
+  expect(diagnostics).toMatchObject(rules.map(() => ({ code: 'check/alert-link' })));
+});
+
+test('the tests for Kubernetes do not run in the current context', async () => {
+  const cwd = await scratchFolder();
+  await runbook(cwd, 'init', '--kubernetes');
+  expect(await runbook(cwd, 'run', 'docs')).toMatchObject({
+    exitCode: 3,
+    all: expect.stringContaining('RUNBOOK_KUBE_CONTEXT'),
+  });
 });
 
 test('`--url` becomes `docs`, and a diagnostic does not link to a page that this site lacks', async () => {

@@ -87,7 +87,7 @@ function isSafeFilter(name: string, args: Words, isPipedFrom: boolean): boolean 
 
 /** The options that only choose what to show, and how. */
 const kubectlOptions =
-  /^(?:-[cnlo].*|-[Ap]|--(?:all-containers|all-namespaces|container|containers|context|field-selector|namespace|no-headers|output|previous|selector|show-labels|since|sort-by|tail|timestamps)(?:=.*)?)$/;
+  /^(?:-[cnlo].*|-[Ap]|--(?:all-containers|all-namespaces|container|containers|context|field-selector|for|ignore-not-found|namespace|no-headers|output|previous|selector|show-labels|since|sort-by|tail|timestamps|types)(?:=.*)?)$/;
 
 function isSafeKubectl(args: Words): boolean {
   const texts = args.map(({ text }) => text);

@@ -129,7 +129,8 @@ function kubectlLimit(
   const [verb, object] = operands.map(({ text }) => text);
   if (isOpen) return undefined;
   if (verb === 'wait' && !names.has('--timeout')) return without('kubectl wait', '--timeout');
-  if (verb === 'rollout' && object === 'status' && !names.has('--timeout')) {
+  const isLimited = names.has('--timeout') || program.args.some(({ text }) => text === '--watch=false');
+  if (verb === 'rollout' && object === 'status' && !isLimited) {
     return without('kubectl rollout status', '--timeout');
   }
   const isEndless = names.has('-f') || names.has('--follow');

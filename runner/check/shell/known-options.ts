@@ -34,6 +34,8 @@ const grammars: Readonly<Record<string, Grammar>> = {
     long: [
       '--cluster',
       '--container',
+      '--for',
+      '--types',
       '--context',
       '--kubeconfig',
       '--namespace',

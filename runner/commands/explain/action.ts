@@ -1,24 +1,14 @@
 // `runbook explain`: prints the pages of the documentation, which are included in the package.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
 import { exitCodes } from '../../cli/exit-code.ts';
 import { type Io, wantsColor } from '../../cli/io.ts';
+import { manualFolder } from '../../cli/shipped-files.ts';
 import { UserError } from '../../errors.ts';
 import { closestWord } from '../../parse/closest-word.ts';
 import { parseMarkdown } from '../../parse/markdown.ts';
 import { renderBlocks } from '../guide/page/render-markdown.ts';
-
-/** Path of the pages relative to the bundle; not defined when running from the sources. */
-declare const RUNBOOK_PAGES: string | undefined;
-
-const pages = fileURLToPath(
-  new URL(
-    typeof RUNBOOK_PAGES === 'undefined' ? '../../../content/' : RUNBOOK_PAGES,
-    import.meta.url,
-  ),
-);
 
 /** Pages about the runner, in recommended reading order. */
 const guides = [
@@ -27,6 +17,8 @@ const guides = [
   'guides/use-it-anywhere',
   'guides/your-own-system',
   'guides/existing-runbooks',
+  'guides/standard-alerts',
+  'guides/kubernetes',
   'guides/runbook-format',
   'guides/expectations',
   'guides/parameters',
@@ -45,6 +37,7 @@ const guides = [
   'guides/updating-samples',
   'guides/vacuity',
   'guides/step-through',
+  'guides/read-the-evidence',
   'guides/what-changed',
   'guides/assistants',
   'guides/reports',
@@ -90,13 +83,13 @@ function read(subject: string): Page {
 }
 
 function diagnosticCodes(): readonly string[] {
-  return readdirSync(join(pages, 'reference/errors'), { recursive: true, encoding: 'utf8' })
+  return readdirSync(join(manualFolder, 'reference/errors'), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.includes('/') && path.endsWith('.md'))
     .map((path) => path.replace(/\.md$/, ''));
 }
 
 function readPage(path: string): Page {
-  const source = readFileSync(join(pages, `${path}.md`), 'utf8');
+  const source = readFileSync(join(manualFolder, `${path}.md`), 'utf8');
   const [head = ''] = /^---\n[\s\S]*?\n---\n/.exec(source) ?? [];
   const field = (name: string): string => {
     const value = new RegExp(`^${name}: (.*)$`, 'm').exec(head)?.[1] ?? '';

@@ -16,8 +16,12 @@ export function addInit(program: Command, io: Io, onExit: OnExit): void {
     )
     .option(
       '--alerts <pattern>',
-      'like `--lab`, with a draft page and scenario for each alert in these rule files; may be repeated',
+      'like `--lab`, with a page for each alert in these rule files: a tested one for standard alerts, or else a draft; may be repeated',
       collect,
+    )
+    .option(
+      '--kubernetes',
+      'test on Kubernetes: write a fixture, pages for its standard alerts, and a manifest for `receive`',
     )
     .option('--site', 'write a Starlight site, with the pages in `src/content/docs`')
     .option(
@@ -40,7 +44,8 @@ export function addInit(program: Command, io: Io, onExit: OnExit): void {
         ['runbook init ops/runbooks', 'pages in another folder'],
         ['runbook init && runbook run docs', 'create the runbook and run it'],
         ['runbook init --lab --site --ci github', 'machines, a site and a workflow'],
-        ["runbook init --alerts 'rules/*.yml'", 'a draft for each of your alerts'],
+        ["runbook init --alerts 'rules/*.yml'", 'a page for each of your alerts'],
+        ['runbook init --kubernetes', 'pages for pods, rollouts and Jobs'],
       ]),
     )
     .action(async (folder: string, options: InitCommandOptions) => {

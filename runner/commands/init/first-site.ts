@@ -107,10 +107,24 @@ const saveResults = `      # Also after a failure, or the next run would publish
 const layers = '/var/cache/runbook-lab';
 const tar = `sudo tar --directory ${layers} --numeric-owner --xattrs --xattrs-include='*' --file ~/lab-layers.tar`;
 
+/** What the pages of a project are tested on. */
+export interface TestSystems {
+  readonly hasLab: boolean;
+  readonly hasKubernetes: boolean;
+}
+
+/** The sandbox downloads Kubernetes from conda-forge. */
+const testOnKubernetes = (pages: string) => `      - uses: mamba-org/setup-micromamba@v2
+      - run: |
+          sudo apt-get update && sudo apt-get install -y mmdebstrap debian-archive-keyring
+      - run: |
+          sudo env "PATH=$PATH" npx --no runbook-lab kubernetes -- runbook run ${pages} --tag kubernetes --reporter github --report .runbook/report.kubernetes.json
+`;
+
 /** `pages`: quoted for a shell. */
 export function firstWorkflow(
   pages: string,
-  hasLab: boolean,
+  { hasLab, hasKubernetes }: TestSystems,
   hasSite: boolean,
   packages: PackageCommands,
 ): FirstFile {
@@ -151,10 +165,12 @@ jobs:
       ),
     hasLab && restoreImage(packages.lockFile),
     hasLab && run(`sudo mkdir -p ${layers}; [ ! -f ~/lab-layers.tar ] || ${tar} --extract`),
-    run(`${runbook} run ${pages} --jobs auto --reporter github --report .runbook/report.json`),
+    (hasLab || !hasKubernetes) &&
+      run(`${runbook} run ${pages} --jobs auto --reporter github --report .runbook/report.json`),
+    hasKubernetes && testOnKubernetes(pages),
     hasLab && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,
     hasLab && run(`[ -f ~/lab-layers.tar ] || ${tar} --create --exclude ./set-ups .`),
-    hasLab && run('sudo chown -R "$USER" .') + anyway,
+    (hasLab || hasKubernetes) && run('sudo chown -R "$USER" .') + anyway,
     saveResults,
     hasSite && run('npx --no astro build') + anyway,
     hasSite &&

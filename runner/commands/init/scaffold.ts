@@ -11,12 +11,20 @@ import { UserError } from '../../errors.ts';
 import { quoteForBash } from '../../execute/quote.ts';
 import { drafts } from './drafts.ts';
 import { exampleRules, firstLab, type Layout, labPath } from './first-lab.ts';
-import { firstConfig, firstPages } from './first-pages.ts';
-import { firstSite, firstWorkflow, gitignore, sitePackages } from './first-site.ts';
+import { type FirstFile, firstConfig, firstPages } from './first-pages.ts';
+import {
+  firstSite,
+  firstWorkflow,
+  gitignore,
+  sitePackages,
+  type TestSystems,
+} from './first-site.ts';
 import { findPackageCommands } from './package-commands.ts';
+import { chooseStandardPages, listFixtureFiles, listReceiverFiles } from './standard-pages.ts';
 
 export interface ScaffoldOptions {
   readonly lab?: boolean;
+  readonly kubernetes?: boolean;
   readonly site?: boolean;
   readonly ci?: 'github';
   readonly alerts?: readonly string[];
@@ -43,18 +51,18 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   const astro = ['mjs', 'js', 'ts', 'mts']
     .map((end) => `astro.config.${end}`)
     .find((name) => hasSite && existsSync(join(cwd, name)));
-  const settings = settingsOf(layout, hasLab, alerts, config === undefined);
-  const plain = firstPages.map(({ path, text }) => ({
-    path: join(path.startsWith('_') ? layout.tests : layout.pages, path),
-    text,
-  }));
   const rules = rulesOf(alerts, cwd);
+  const forAlerts = listAlertFiles([...rules.values()].flat(), layout, options.kubernetes === true);
+  const systems = { hasLab, hasKubernetes: forAlerts.hasKubernetes };
+  const settings = settingsOf(layout, systems, alerts, config === undefined);
   const packages = findPackageCommands(cwd);
   const files = [
-    ...(hasLab ? firstLab(layout, [exampleRules, ...rules.keys()]) : plain),
-    ...drafts([...rules.values()].flat(), layout),
+    ...(hasLab ? firstLab(layout, [exampleRules, ...rules.keys()]) : []),
+    ...(hasLab || systems.hasKubernetes ? [] : listPlainFiles(layout)),
+    ...forAlerts.files,
+    ...(options.kubernetes ? listReceiverFiles() : []),
     ...(hasSite && !astro ? firstSite(layout) : []),
-    ...(ci ? [firstWorkflow(quoted(layout.pages), hasLab, hasSite, packages)] : []),
+    ...(ci ? [firstWorkflow(quoted(layout.pages), systems, hasSite, packages)] : []),
     ...(config ? [] : [firstConfig(settings)]),
     ...(hasSite && !existsSync(join(cwd, gitignore.path)) ? [gitignore] : []),
   ];
@@ -67,7 +75,33 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   // With `npx` there is no `runbook` in PATH. `--no` keeps npx from installing another package of that name.
   const program = env['npm_command'] === 'exec' ? 'npx --no runbook' : 'runbook';
   const kept = [config ? relative(cwd, config) : [], astro ?? []].flat();
-  return { files, kept, notes, next: nextCommands(program, layout, hasLab, packages.add) };
+  return { files, kept, notes, next: nextCommands(program, layout, systems, packages.add) };
+}
+
+function listPlainFiles({ pages, tests }: Layout): readonly FirstFile[] {
+  return firstPages.map(({ path, text }) => ({
+    path: join(path.startsWith('_') ? tests : pages, path),
+    text,
+  }));
+}
+
+/** An alert gets a standard page if there is one, and otherwise a draft. Without rules, `--kubernetes` writes all of its pages. */
+function listAlertFiles(rules: readonly AlertRule[], layout: Layout, wantsKubernetes: boolean) {
+  const isDefined = (alert: string): boolean => rules.some(({ name }) => name === alert);
+  const wantsAll = wantsKubernetes && rules.length === 0;
+  const hosts = chooseStandardPages('hosts', isDefined, layout);
+  const pods = chooseStandardPages('kubernetes', (alert) => wantsAll || isDefined(alert), layout);
+  const hasKubernetes = wantsKubernetes || pods.alerts.length > 0;
+  const covered = [...hosts.alerts, ...pods.alerts];
+  const others = rules.filter(({ name }) => !covered.includes(name));
+  const files = [
+    ...hosts.files,
+    ...(hosts.alerts.length > 0 ? listFixtureFiles('hosts', layout) : []),
+    ...pods.files,
+    ...(hasKubernetes ? listFixtureFiles('kubernetes', layout) : []),
+    ...drafts(others, layout),
+  ];
+  return { files, hasKubernetes };
 }
 
 /** By file. A pattern may also match files without rules, such as `prometheus.yml`. */
@@ -93,15 +127,16 @@ function rulesOf(
 
 function settingsOf(
   { pages, url, hasSite }: Layout,
-  hasLab: boolean,
+  { hasLab, hasKubernetes }: TestSystems,
   alerts: readonly string[],
   isNew: boolean,
 ): string {
   const text = (value: string): string =>
     `'${JSON.stringify(value).slice(1, -1).replaceAll("'", "\\'")}'`;
-  const lab = `  pages: [${text(pages)}],
+  const forAlerts = `  pages: [${text(pages)}],
   template: ['When to use', 'Steps', 'Escalate'],
-  alerts: {
+`;
+  const lab = `  alerts: {
     rules: [${[exampleRules, ...alerts].map(text).join(', ')}],
     folder: ${text(pages)},
     url: ${text(url)},
@@ -117,23 +152,36 @@ function settingsOf(
     chosen && `  // \`runbook explain CODE\` describes a check.\n  rules: {\n${chosen}  },\n`;
   const site = `  // \`examples\` publishes what the steps print in tests.\n  site: { folder: ${text(pages)}, examples: true },\n`;
   const docs = `  // Where the pages are published.\n  docs: ${text(url)},\n`;
-  return [hasLab && lab, (hasLab || hasSite) && docs, rules, hasSite && site]
+  const hasAlerts = hasLab || hasKubernetes;
+  return [
+    hasAlerts && forAlerts,
+    hasLab && lab,
+    (hasLab || hasSite) && docs,
+    rules,
+    hasSite && site,
+  ]
     .filter(Boolean)
     .join('');
 }
 
-function nextCommands(program: string, layout: Layout, hasLab: boolean, add: string) {
+function nextCommands(program: string, layout: Layout, systems: TestSystems, add: string) {
+  const { hasLab, hasKubernetes } = systems;
   const { hasSite } = layout;
   const pages = quoted(layout.pages);
   const all = [
     [hasLab, `${program}-lab up ${quoted(labPath(layout))}`, 'starts the machines, as root'],
     [hasLab, `${program}-lab down`, 'ends them'],
     [
-      true,
+      hasLab || !hasKubernetes,
       `${program} run ${pages}${hasSite ? ' --report .runbook/report.json' : ''}`,
       'runs the page on its fixture',
     ],
-    [!hasLab, `${program} watch ${pages}`, 'runs it again whenever you save it'],
+    [
+      hasKubernetes,
+      `${program}-lab kubernetes -- runbook run ${pages} --tag kubernetes${hasSite ? ' --report .runbook/report.kubernetes.json' : ''}`,
+      'tests the pages for Kubernetes in a sandbox, as root',
+    ],
+    [!hasLab && !hasKubernetes, `${program} watch ${pages}`, 'runs it again whenever you save it'],
     [hasLab, `${program} drill`, 'does so with the real alert'],
     [hasSite, `${add} ${sitePackages.join(' ')}`, 'for the site'],
     [hasSite, 'npx --no astro build', 'writes it to dist/'],

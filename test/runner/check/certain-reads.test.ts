@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { certainlyOnlyReads } from '../../../runner/check/changes/certain-reads.ts';
 
 test.each([
+  'kubectl events --for "pod/$POD" --types Warning | tail -n 8',
   'kubectl -n "$NAMESPACE" describe pod "$POD"',
   'kubectl get pods -o wide | grep cart | head -n 5',
   'oc logs -l app=cart --previous --tail=50',

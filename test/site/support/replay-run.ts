@@ -117,5 +117,7 @@ async function takeStep(replay: Replay, ran: StepReport): Promise<readonly Entry
     ([name, value]) => (seen[name] ?? value) !== value,
   );
   if (other) return `${other[0]} was ${other[1]}, and is ${seen[other[0]]} in the browser`;
-  return entry.outcome === 'unjudged' ? (await confirmOutput(replay, block, entry)).slice(0, 1) : [entry];
+  return entry.outcome === 'unjudged'
+    ? (await confirmOutput(replay, block, entry)).slice(0, 1)
+    : [entry];
 }

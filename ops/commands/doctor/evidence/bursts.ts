@@ -6,10 +6,7 @@ import { limits } from '../../../checks/condition/symptom.ts';
 import type { Facts } from '../facts.ts';
 import { type Finding, finding } from '../findings/finding.ts';
 import type { Surroundings } from '../inspect.ts';
-import { findHeavyClient } from './leads.ts';
-
-/** A minute with a smaller share of slow requests may be no more than a busy host. */
-const slowShare = 0.2;
+import { countLastMinute, findHeavyClient } from './leads.ts';
 
 /** It takes a bad minute, one client behind it, and more slow requests since the watch began. `looks` are those of the watch. */
 export function findBursts(
@@ -18,15 +15,13 @@ export function findBursts(
   looks: readonly Look[],
 ): readonly Finding[] {
   const { glance } = surroundings;
-  const counts = glance.readings.flatMap(({ recent }) => recent ?? []);
-  const late = sumUp(counts.map((one) => one.late));
-  const all = sumUp(counts.flatMap(({ clients }) => clients.map(({ requests }) => requests)));
+  const { late, all, wasSlow } = countLastMinute(glance);
   const lateSince = sumUp(
     (['reads', 'writes'] as const).map((kind) =>
       sumGrowth([...looks, glance], countOperations(kind, objectives[kind].seconds)),
     ),
   );
-  const goesOn = late >= slowShare * all && lateSince >= limits.latePerMinute;
+  const goesOn = wasSlow && lateSince >= limits.latePerMinute;
   if (!goesOn || findHeavyClient(facts, surroundings).length === 0) return [];
   return [
     finding('cause-unknown', 'warning', null, {

@@ -63,8 +63,18 @@ function readPodChanges({ pods, changes }: PodChanges): Evidence {
 
 /** One client of two always has about half of the load, so it takes more to stand out. */
 const heavyPercent = 60;
-/** A client whose requests take less time than this in a minute keeps no node busy. */
+/** A client whose requests take less time than this in a minute keeps no node busy, as long as few requests are slow. */
 const busyMs = 5_000;
+/** A minute with a smaller share of slow requests may be no more than a busy host. */
+const slowShare = 0.2;
+
+/** How many requests the nodes have served in the last minute, and how many of them were slow. */
+export function countLastMinute({ readings }: Surroundings['glance']) {
+  const counts = readings.flatMap(({ recent }) => recent ?? []);
+  const late = sumUp(counts.map((one) => one.late));
+  const all = sumUp(counts.flatMap(({ clients }) => clients.map(({ requests }) => requests)));
+  return { late, all, wasSlow: late >= Math.max(limits.latePerMinute, slowShare * all) };
+}
 
 export function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): readonly Lead[] {
   const [first, second] = measureClients(glance.readings);
@@ -75,7 +85,8 @@ export function findHeavyClient({ nodes }: Facts, { glance }: Surroundings): rea
     rows.filter(({ key_id, address }) => (key_id ?? address) === first.client),
   );
   const percent = Math.round((100 * spentMs) / sumTime(rows));
-  if (spentMs < busyMs || percent < heavyPercent) return [];
+  const isBusy = spentMs >= busyMs || countLastMinute(glance).wasSlow;
+  if (!isBusy || percent < heavyPercent) return [];
   const host = nodes.find((node) =>
     node.host?.network?.interfaces.some(({ address }) => address === first.address),
   );

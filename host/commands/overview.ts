@@ -1,0 +1,92 @@
+// `runbook-doctor` without a unit: which file systems are short of room, and which units use the most of a host.
+import { type Lead, rankLeads } from '../evidence/lead.ts';
+import { findHeavyUnits, listLargestUsers } from '../evidence/load.ts';
+import { createScenes, type Scene } from '../evidence/scene.ts';
+import { formatEvidence, listLeadsJson, quoteMark, screenLines } from '../evidence/screen.ts';
+import { isShortOfInodes, isShortOfSpace, listSpaceLeads } from '../evidence/space.ts';
+import { quoteText } from '../model/mask.ts';
+import type { Fleet } from '../shell/call.ts';
+import { type Inspected, inspectHosts } from '../shell/inspect.ts';
+import { requireAnswer } from './doctor.ts';
+
+/** An inspection is made for one unit, which the leads then leave out. No host has this one, so none is left out. */
+const noUnit = 'runbook-doctor-overview';
+
+/** One line of the conclusion, such as "Most CPU" on a host, with the unit or the mount point as its object. */
+type Observation = { readonly host: string; readonly kind: string; readonly object: string };
+
+type Overview = {
+  readonly hosts: readonly string[];
+  readonly observations: readonly Observation[];
+  readonly leads: readonly Lead[];
+  readonly failures: Inspected['failures'];
+};
+
+export async function examineHosts(hosts: readonly string[], run: Fleet['run']): Promise<Overview> {
+  const fleet = { hosts, unit: noUnit, run };
+  const inspected = await inspectHosts(fleet);
+  requireAnswer(inspected);
+  const scenes = createScenes(fleet, inspected.inspections);
+  const leads = scenes.flatMap((scene) => [
+    ...listSpaceLeads(scene, scenes),
+    ...findHeavyUnits(scene),
+  ]);
+  return {
+    hosts: scenes.map(({ host }) => host),
+    observations: scenes.flatMap(observe),
+    leads: rankLeads(leads),
+    failures: inspected.failures,
+  };
+}
+
+function observe(scene: Scene): readonly Observation[] {
+  const { host, activity } = scene;
+  const observations: Observation[] = [];
+  for (const volume of activity.volumes) {
+    const object = quoteText(volume.mountPoint);
+    if (isShortOfSpace(volume)) observations.push({ host, kind: 'Short of space', object });
+    if (isShortOfInodes(volume)) observations.push({ host, kind: 'Short of inodes', object });
+  }
+  for (const { resource, unit } of listLargestUsers(scene))
+    observations.push({ host, kind: `Most ${resource}`, object: quoteText(unit) });
+  return observations;
+}
+
+export function isQuiet({ observations, failures }: Overview): boolean {
+  return observations.length === 0 && failures.length === 0;
+}
+
+export function formatOverview(overview: Overview, isWhole: boolean): string {
+  const { hosts, observations, leads, failures } = overview;
+  const conclusion = observations.map(({ host, kind, object }) => `${kind} on ${host}: ${object}`);
+  for (const host of hosts)
+    if (!observations.some((observation) => observation.host === host))
+      conclusion.push(
+        `Nothing stands out on ${host}: its file systems have room, and no unit is busy`,
+      );
+  for (const { host, reason } of failures)
+    conclusion.push(`Not examined: ${host} ${quoteMark} ${reason}`);
+
+  const room = isWhole ? Infinity : screenLines - conclusion.length - 1;
+  const shown = formatEvidence({ unit: '', states: [], leads, relapses: [], recorded: [] }, room);
+  return (shown.length === 0 ? conclusion : [...shown, '', ...conclusion]).join('\n');
+}
+
+export function formatOverviewJson(overview: Overview): object {
+  const { hosts, observations, leads, failures } = overview;
+  return {
+    ok: isQuiet(overview),
+    nodes: hosts,
+    observations: observations.map(({ host, kind, object }) => ({
+      node: host,
+      kind: kind.toLowerCase().replaceAll(' ', '-'),
+      object,
+    })),
+    leads: listLeadsJson(leads),
+    not_checked: failures.map(({ host, reason }) => ({
+      node: host,
+      what: 'the host',
+      why: reason,
+    })),
+  };
+}
