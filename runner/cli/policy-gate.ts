@@ -5,7 +5,7 @@ import { classOf, describeClass } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
 import { safeLine, safeLines } from '../report/safe-lines.ts';
 import type { GateVisit, StepGate } from '../run/context.ts';
-import { listStepsAhead } from '../walk/position.ts';
+import { listStepsAhead } from '../walk/steps-ahead.ts';
 import type { Program } from '../walk/program.ts';
 import { type Consent, canAsk, listSteps } from './enforce-policy.ts';
 import type { Io } from './io.ts';

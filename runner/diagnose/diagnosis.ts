@@ -1,4 +1,4 @@
-// What the read-only steps of an alert's page have shown so far.
+// A diagnosis is what the read-only steps of an alert's page have shown so far.
 
 import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
 import { maskLikelySecrets } from '../mask/secrets.ts';
@@ -10,7 +10,7 @@ import type { Library } from '../plan/library.ts';
 
 export type Values = Readonly<Record<string, string>>;
 
-/** At the step before which the run has stopped. Not masked. */
+/** The values at the step before which the run has stopped. They are not masked. */
 export interface NextValues {
   /** Parameters and captures. */
   readonly values: Values;
@@ -24,7 +24,7 @@ export interface Diagnosis {
   readonly library: Library | undefined;
   readonly run: RunbookReport;
   readonly labels: Values;
-  /** Parameters and captures after the last step. Not masked. */
+  /** Parameters and captures after the last step. They are not masked. */
   readonly values: Values;
   /** The parameters for which the alert has no value. */
   readonly missing: readonly string[];
@@ -33,6 +33,7 @@ export interface Diagnosis {
   readonly isPartial: boolean;
 }
 
+/** Returns the entries that may be shown, which are those that no kind of masking would change. */
 export function withoutSecrets(
   values: Values,
   { plan, mask }: Diagnosis,

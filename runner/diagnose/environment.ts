@@ -1,10 +1,10 @@
-// What a pasted command needs of the shell in which it was tested, although it does not name it. Pure.
+// Finds what a pasted command needs of the shell in which it was tested, although it does not name it.
 import { readStateUse } from '../check/shell/state-use.ts';
 import type { Step } from '../model/runbook.ts';
 import { exportedNames } from '../model/step-variables.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
-/** For example `sh tool.sh`, `./restart`, `bin/fix.py` or `make deploy`. */
+/** Matches a call of a script, such as `sh tool.sh`, `./restart`, `bin/fix.py` or `make deploy`. */
 const runsScript =
   /(?:^|[;&|(\n])\s*(?:(?:ba|z)?sh|python3?|make|\.{1,2}\/\S+|[\w./-]+\.(?:sh|py))(?:\s|$)/;
 

@@ -1,4 +1,4 @@
-// Picks the lines of a diagnosis that say what is wrong. Pure.
+// Picks the lines of a diagnosis that say what is wrong.
 import { saysWhatComesOut } from '../check/rule.ts';
 import { findRowInLine } from '../judge/matchers/row-line.ts';
 import { collapseBlanks } from '../judge/matchers/shown-lines.ts';
@@ -14,14 +14,15 @@ export interface Finding {
   readonly headline: string;
   /** What the row's middle cell says about it. */
   readonly meaning?: string | undefined;
-  /** Its paragraph, and that of one other step. */
+  /** The paragraph of output around that line, and possibly the deciding paragraph of one other step. */
   readonly evidence: readonly string[];
-  /** The first screen of the page's first command. Empty if it has printed nothing so far. */
+  /** The first screen of the page's first command. It is empty if the command has printed nothing so far. */
   readonly screen: string;
   /** Those paragraphs of `evidence` whose deciding line is not on the screen. */
   readonly beyondScreen: readonly string[];
 }
 
+/** A clue is the line of a step's output that its row has matched, or else its first line. */
 interface Clue {
   readonly row: DecisionRow | undefined;
   readonly line: string;
@@ -36,20 +37,12 @@ export function pickFinding(diagnosis: Diagnosis): Finding {
     .filter(({ phase, outcome }) => phase === 'steps' && outcome !== 'skip')
     .map((report) => readClue(report, diagnosis))
     .filter(({ line }) => line !== '');
-  // A row that stays on the page's main path, such as "No problem found", is no finding.
-  const turns =
-    run.outcome === 'pass'
-      ? []
-      : clues.filter(
-          ({ row }) => row && (['remedy', 'stop'].includes(row.action) || row.link?.page),
-        );
+  const turns = run.outcome === 'pass' ? [] : clues.filter(leavesMainPath);
   const main = turns.find(({ row }) => row?.when.kind === 'lines');
   const last = clues.at(-1);
-  const shown = [main ?? turns[0], main === last ? turns[0] : last].flatMap((clue) => clue ?? []);
-  const [first, second] = shown;
-  const isRepeat =
-    first && second && (first.line === second.line || second.paragraph.includes(first.paragraph));
-  const distinct = isRepeat ? [first] : shown;
+  const first = main ?? turns[0];
+  const second = main === last ? turns[0] : last;
+  const distinct = dropRepeat([first, second].filter((clue) => clue !== undefined));
   const evidence = distinct.map(({ paragraph }) => paragraph);
   const screenLines = readFirstScreen(run.steps);
   const screen = screenLines.join('\n');
@@ -67,12 +60,27 @@ export function pickFinding(diagnosis: Diagnosis): Finding {
   };
 }
 
+/** A row that stays on the page's main path, such as "No problem found", is no finding. */
+function leavesMainPath({ row }: Clue): boolean {
+  if (row === undefined) return false;
+  return row.action === 'remedy' || row.action === 'stop' || Boolean(row.link?.page);
+}
+
+/** Of two clues that say the same, only the first is kept. */
+function dropRepeat(clues: readonly Clue[]): readonly Clue[] {
+  const [first, second] = clues;
+  if (first === undefined || second === undefined) return clues;
+  const isRepeat = first.line === second.line || second.paragraph.includes(first.paragraph);
+  return isRepeat ? [first] : clues;
+}
+
 function readFirstScreen(steps: readonly StepReport[]): readonly string[] {
   const output = joinStreams(findFirstCommand(steps) ?? {});
   const screen = cutFirstScreen(output);
   return safeLines(screen === output ? screen : `${screen}\n…`);
 }
 
+/** Returns the headline for a diagnosis in which no row has named a cause. */
 function describeSilence(diagnosis: Diagnosis): string {
   const { run, isPartial } = diagnosis;
   if (run.steps.some(({ outcome }) => outcome === 'error')) return 'A step could not run';

@@ -1,4 +1,4 @@
-// Sorts the alerts of a notification into incidents: alerts for which a page would run the same commands. Pure.
+// Sorts the alerts of a notification into groups. For all alerts of a group, their page would run the same commands.
 import type { Alert } from '../cli/alert-labels.ts';
 import type { AlertPages } from '../cli/alert-page.ts';
 import type { LoadedPage } from '../cli/load-pages.ts';
@@ -14,15 +14,15 @@ export interface Incident {
 }
 
 export interface SortedAlerts {
-  /** Each page's first before any page's second, and critical ones first, so that a limit drops the least useful. */
+  /** Each page's first group comes before any page's second, and critical ones come first, so a limit drops the least useful. */
   readonly incidents: readonly Incident[];
   readonly withoutPage: readonly { readonly alerts: readonly Alert[]; readonly error: UserError }[];
 }
 
-/** Their diagnoses load hosts that are already in trouble. */
+/** So many are diagnosed at once. More would load hosts that are already in trouble. */
 export const mostIncidents = 5;
 
-/** `given`: parameters that no label can set. */
+/** Groups the alerts by their page and subject. `given` has the parameters that are fixed, so that no label sets them. */
 export function sortAlerts(
   all: readonly Alert[],
   pages: AlertPages,
@@ -33,17 +33,16 @@ export function sortAlerts(
   const named = [...Map.groupBy(all, ({ labels }) => labels['alertname'])].map(
     ([name, alerts]) => ({ alerts, found: lookUpPage(name, pages) }),
   );
-  const ranked = [...Map.groupBy(named, ({ found }) => found)].flatMap(([page, groups]) =>
-    isUserError(page)
-      ? []
-      : splitBySubject(
-          page,
-          groups.flatMap(({ alerts }) => alerts),
-          { given, placeLabels },
-        )
-          .toSorted((left, right) => rankSeverity(left) - rankSeverity(right))
-          .map((incident, at) => ({ incident, rank: 2 * at + rankSeverity(incident) })),
-  );
+  const ranked: { incident: Incident; rank: number }[] = [];
+  for (const [page, groups] of Map.groupBy(named, ({ found }) => found)) {
+    if (isUserError(page)) continue;
+    const alerts = groups.flatMap((group) => group.alerts);
+    const incidents = splitBySubject(page, alerts, { given, placeLabels }).toSorted(
+      (left, right) => rankSeverity(left) - rankSeverity(right),
+    );
+    for (const [place, incident] of incidents.entries())
+      ranked.push({ incident, rank: 2 * place + rankSeverity(incident) });
+  }
   return {
     incidents: ranked
       .toSorted((left, right) => left.rank - right.rank)
@@ -76,6 +75,7 @@ function lookUpPage(
   }
 }
 
+/** Splits the alerts of one page by the labels that its parameters use, and by those that name their system. */
 function splitBySubject(
   page: LoadedPage,
   all: readonly Alert[],

@@ -1,4 +1,4 @@
-// One run of a page in which only steps marked read-only execute, whatever the target's policy allows.
+// An inquiry is one run of a page in which only steps marked read-only execute, whatever the target's policy allows.
 import { agreedLabels } from '../cli/alert-values.ts';
 import { filesOf } from '../cli/load-pages.ts';
 import { findPageUrl } from '../cli/page-url.ts';
@@ -93,6 +93,7 @@ export class Inquiry {
     this.#masker = maskerOf(this.plan, project.env);
   }
 
+  /** Is asked before each step. It returns the reason to stop there, or undefined if the step may run. */
   readonly gate: StepGate = async ({ phase, step, values, read }) => {
     this.#next = {
       values,
@@ -107,6 +108,7 @@ export class Inquiry {
     return undefined;
   };
 
+  /** Keeps the values and the secrets that are known after each step, for a diagnosis that is cut short. */
   readonly settle: AfterStepHook = ({ variables, verdict, masker }) => {
     this.#values = { ...variables, ...verdict.captured };
     this.#masker = masker;
@@ -132,11 +134,13 @@ export class Inquiry {
     return await this.describe(signal.aborted ? undefined : report);
   }
 
-  /** Without the report of the finished run: what is known so far. */
+  /** Returns the masked diagnosis. Without the report of a finished run, it has what is known so far. */
   async describe(finished?: RunbookReport): Promise<Diagnosis> {
     const { plan } = this;
     const { labels = {}, library } = this.planning;
-    const [values, next, declared] = [this.#values, this.#next, this.#masker];
+    const values = this.#values;
+    const next = this.#next;
+    const declared = this.#masker;
     const report = await withholdNextStep(finished ?? this.#reportSoFar(), plan, {
       ...values,
       ...next.values,
@@ -148,8 +152,8 @@ export class Inquiry {
       Object.values({ ...values, ...next.values }),
     );
     const mask = (text: string): string => likely.mask(declared.mask(text));
-    const [missing, isPartial] = [this.#missing, finished === undefined];
-    return { plan, library, run, labels, values, next, missing, mask, isPartial };
+    const isPartial = finished === undefined;
+    return { plan, library, run, labels, values, next, missing: this.#missing, mask, isPartial };
   }
 
   #reportSoFar(): RunbookReport {
@@ -172,7 +176,7 @@ function describeReading(page: Runbook, { opened, cwd }: Project): string {
   return `read ${findPageUrl(page, opened, cwd)?.href ?? 'it'}`;
 }
 
-/** A diagnosis of this target would look like one of the alert's system, and so would its command. */
+/** Throws if the alert is about another system. A diagnosis of this target would look like one of the alert's system, and so would its command. */
 function refuseOtherSystem({ subject }: Incident, { opened, planning }: Project): void {
   const name = planning.target?.name ?? '';
   const { labels = {} } = opened.settings.config.targets?.[name] ?? {};
@@ -189,7 +193,7 @@ function refuseOtherSystem({ subject }: Incident, { opened, planning }: Project)
   }
 }
 
-/** The gate is not asked about Teardown. */
+/** Takes the changes out of Teardown, because the gate is not asked about its steps. */
 function withHarmlessTeardown(plan: Plan): Plan {
   const phases = plan.phases.map((phase) =>
     isTeardown(phase) ? { ...phase, steps: phase.steps.filter(isReadOnly) } : phase,

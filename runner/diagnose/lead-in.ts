@@ -1,10 +1,10 @@
-// The text above a step, which often says when not to run it. Pure.
+// Reads the text above a step, which often says when not to run it.
 import type { Nodes } from 'mdast';
 import { allSteps, findHeading, includeUndos } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { parseMarkdown, textOf } from '../parse/markdown.ts';
 
-/** All text of the step's remedy up to the step, on one line and without markup. Outside a remedy, that of its section. */
+/** Returns the text of the step's remedy or section up to the step, on one line and without markup. */
 export function readLeadIn(source: string, page: Runbook, step: Step): string {
   const start = findStart(page, step);
   const decisions = allSteps(page).flatMap(({ decision }) => decision?.span.line ?? []);
@@ -26,7 +26,7 @@ export function readLeadIn(source: string, page: Runbook, step: Step): string {
     .trim();
 }
 
-/** Subheadings do not end a warning, so this is the first heading since the step before. */
+/** Returns the line after which the text begins. Subheadings do not end a warning, so it is the first heading since the step before. */
 function findStart(page: Runbook, step: Step): number {
   const remedy = findHeading(page, step.remedy ?? '');
   if (remedy !== undefined) return remedy.line;

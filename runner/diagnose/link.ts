@@ -1,11 +1,11 @@
-// The link that continues a diagnosis in the browser.
+// Makes the link that continues a diagnosis in the browser.
 import { findPageUrl } from '../cli/page-url.ts';
 import { createIncidentLink } from '../incident/from-report.ts';
 import { shortenOutput } from '../incident/record.ts';
 import { type Diagnosis, type Values, withoutSecrets } from './diagnosis.ts';
 import type { Project } from './project.ts';
 
-/** It shares a chat message of 4,000 characters with the diagnosis. */
+/** The link shares a chat message of 4,000 characters with the diagnosis. */
 const longestLink = 1_800;
 
 export async function linkDiagnosis(
@@ -24,6 +24,7 @@ export async function linkDiagnosis(
       url.searchParams.set(name, values[name]);
   const { alerts } = opened.settings.config;
   if (alerts && 'generator' in alerts && alerts.generator !== 'starlight') return url.href;
+  // The output in the link is cut shorter and shorter, until the link fits.
   for (const most of [8_000, 300, 0]) {
     const steps = run.steps.map(({ stdout = '', stderr = '', captured, ...step }) => ({
       ...step,

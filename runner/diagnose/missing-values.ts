@@ -1,4 +1,4 @@
-// Lets a diagnosis begin although the alert lacks a value that only a later step needs. Pure.
+// Lets a diagnosis begin although the alert lacks a value that only a later step needs.
 import { findValue } from '../model/aliases.ts';
 import { allSteps } from '../model/outline.ts';
 import { readLabel } from '../model/parameter.ts';

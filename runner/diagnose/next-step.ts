@@ -1,15 +1,19 @@
-// The step at which a diagnosis has stopped, in a form that can be pasted into a new shell. Pure.
+// Describes the step at which a diagnosis has stopped, in a form that can be pasted into a new shell.
 import { fillIn } from '../commands/guide/page/briefing.ts';
 import { readArray } from '../execute/bindings.ts';
 import { findPrelude } from '../incident/needs.ts';
 import type { Step } from '../model/runbook.ts';
 import { describeClass } from '../model/step-class.ts';
-import { namesSetBy } from '../model/step-variables.ts';
-import { listRequiredNames, usedNames } from '../model/used-names.ts';
 import { safeLines } from '../report/safe-lines.ts';
-import { type Diagnosis, findStep, pageOf, type Values, withoutSecrets } from './diagnosis.ts';
+import { type Diagnosis, findStep, pageOf, type Values } from './diagnosis.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { readLeadIn } from './lead-in.ts';
+import { findStepValues, type StepValues } from './step-values.ts';
+
+interface CodeBlock {
+  readonly language: string;
+  readonly code: string;
+}
 
 export interface NextStep {
   readonly title: string;
@@ -20,72 +24,93 @@ export interface NextStep {
   readonly note: string;
   /** Variables and functions that the reader must supply. */
   readonly missing: readonly string[];
-  readonly blocks: readonly { readonly language: string; readonly code: string }[];
+  readonly blocks: readonly CodeBlock[];
 }
 
+/** What the steps that have passed leave for the next one. */
+interface Inheritance extends StepValues {
+  readonly earlier: readonly Step[];
+  readonly environment: Environment;
+}
+
+/** Matches a command that changes the directory, such as `cd /srv`. */
+const changesDirectory = /(?:^|[;&\n])\s*(?:cd|pushd)\s/;
+/** Matches the name in the definition of a function, such as `drain` in `drain() {`. */
+const functionName = /[\w-]+(?=\s*\(\)\s*[{(])/g;
+
+/** Returns undefined if the page has ended, or has handed over to a person. */
 export function describeNextStep(
   diagnosis: Diagnosis,
   sources: ReadonlyMap<string, string>,
 ): NextStep | undefined {
-  const { handOver } = diagnosis.run;
+  const { handOver, steps } = diagnosis.run;
   if (handOver === undefined || handOver.kind === 'escalation') return undefined;
-  const step = findStep({ file: handOver.file, id: handOver.step }, diagnosis);
-  const earlier = diagnosis.run.steps
+  const { file } = handOver;
+  const step = findStep({ file, id: handOver.step }, diagnosis);
+  const earlier = steps
     .filter(({ outcome }) => outcome === 'pass')
     .map((each) => findStep(each, diagnosis));
   const environment = findEnvironment(step, earlier, diagnosis);
-  const { values, missing } = findValues(step, earlier, environment.names, diagnosis);
-  const text = diagnosis.mask(step.code);
-  const assignments = Object.entries(values).map(([name, value]) => {
-    const items = readArray(value);
-    return `${name}=${items ? `(${items.map(shellWord).join(' ')})` : shellWord(value)}`;
-  });
-  const hasMoved = earlier.some((each) => /(?:^|[;&\n])\s*(?:cd|pushd)\s/.test(each.code));
-  const directory = hasMoved
-    ? [`cd ${shellWord(diagnosis.mask(diagnosis.next.shell['PWD'] ?? ''))}`]
-    : [];
-  const guards = [
-    ...environment.loaders.map(diagnosis.mask),
-    ...missing.map((name) => `: "\${${name}:?set it first}"`),
-    ...directory,
-  ];
-  const isShell = step.language === 'shell';
-  const command = guards.length > 0 ? `${guards.join(' && ')} && {\n${text}\n}` : text;
-  const words = new Set(step.code.split(/[\s;&|()`]+/));
-  const functions = earlier
-    .flatMap((each) => each.code.match(/[\w-]+(?=\s*\(\)\s*[{(])/g) ?? [])
-    .filter((name) => words.has(name));
-  const block = (language: string, code: string) => ({
-    language,
-    code: safeLines(code).join('\n'),
-  });
-  const exports =
-    assignments.length > 0 && !step.isByHand
-      ? [block('bash', `export ${assignments.join(' ')}`)]
-      : [];
+  const { values, missing } = findStepValues(step, earlier, environment.names, diagnosis);
+  const blocks = writeBlocks(step, { earlier, environment, values, missing }, diagnosis);
   return {
     title: step.title || step.id,
     step: step.id,
     risk: step.isByHand ? 'by hand' : describeClass(step),
-    note: diagnosis.mask(
-      readLeadIn(sources.get(handOver.file) ?? '', pageOf(handOver.file, diagnosis), step),
-    ),
-    missing: [...missing, ...functions.map((name) => `${name}()`)],
-    blocks:
-      isShell && !step.isByHand
-        ? [
-            block(
-              'bash',
-              [findPrelude(step) ?? [], enclose(assignments, environment, command)]
-                .flat()
-                .join('\n'),
-            ),
-          ]
-        : [
-            ...exports,
-            step.isByHand ? block('text', fillIn(text, values)) : block(step.language, text),
-          ],
+    note: diagnosis.mask(readLeadIn(sources.get(file) ?? '', pageOf(file, diagnosis), step)),
+    missing: [...missing, ...listCalledFunctions(step, earlier).map((name) => `${name}()`)],
+    blocks: blocks.map(({ language, code }) => ({ language, code: safeLines(code).join('\n') })),
   };
+}
+
+/** Returns the functions that earlier steps define and this one calls. A new shell does not have them. */
+function listCalledFunctions(step: Step, earlier: readonly Step[]): readonly string[] {
+  const words = new Set(step.code.split(/[\s;&|()`]+/));
+  const defined = earlier.flatMap(({ code }) => code.match(functionName) ?? []);
+  return defined.filter((name) => words.has(name));
+}
+
+function writeBlocks(
+  step: Step,
+  inheritance: Inheritance,
+  diagnosis: Diagnosis,
+): readonly CodeBlock[] {
+  const { values, environment } = inheritance;
+  const text = diagnosis.mask(step.code);
+  if (step.isByHand) return [{ language: 'text', code: fillIn(text, values) }];
+
+  const assignments = listAssignments(values);
+  if (step.language !== 'shell') {
+    const own = { language: step.language, code: text };
+    if (assignments.length === 0) return [own];
+    return [{ language: 'bash', code: `export ${assignments.join(' ')}` }, own];
+  }
+
+  const guards = listGuards(inheritance, diagnosis);
+  const command = guards.length > 0 ? `${guards.join(' && ')} && {\n${text}\n}` : text;
+  const lines = [findPrelude(step) ?? [], enclose(assignments, environment, command)].flat();
+  return [{ language: 'bash', code: lines.join('\n') }];
+}
+
+function listAssignments(values: Values): readonly string[] {
+  return Object.entries(values).map(([name, value]) => {
+    const items = readArray(value);
+    return items ? `${name}=(${items.map(shellWord).join(' ')})` : `${name}=${shellWord(value)}`;
+  });
+}
+
+/** Returns the commands that must succeed first, so that the step runs where and as it was tested. */
+function listGuards(
+  { earlier, environment, missing }: Inheritance,
+  { mask, next }: Diagnosis,
+): readonly string[] {
+  const guards = [
+    ...environment.loaders.map(mask),
+    ...missing.map((name) => `: "\${${name}:?set it first}"`),
+  ];
+  if (earlier.some(({ code }) => changesDirectory.test(code)))
+    guards.push(`cd ${shellWord(mask(next.shell['PWD'] ?? ''))}`);
+  return guards;
 }
 
 /** A subshell keeps the page's environment out of the reader's later commands. */
@@ -99,56 +124,6 @@ function enclose(
     names.includes(text.replace(/=.*/s, '')) ? `export ${text}` : text,
   );
   return ['(', ...exported, ...removed.map((name) => `unset ${name}`), command, ')'];
-}
-
-/** A value that a step has computed may be a secret that nobody listed, so it is given only if the ticket has it already. */
-function findValues(
-  step: Step,
-  earlier: readonly Step[],
-  exported: readonly string[],
-  diagnosis: Diagnosis,
-) {
-  const { next, run, plan } = diagnosis;
-  const printed = [
-    ...earlier.map((each) => each.code),
-    ...run.steps.map(({ stdout }) => stdout),
-  ].join('\n');
-  const known = { ...plan.target?.env, ...next.values };
-  const isOfRun = (name: string): boolean =>
-    Object.hasOwn(known, name) ||
-    plan.secrets.includes(name) ||
-    (next.shell[name] !== null &&
-      earlier.some((each) =>
-        new RegExp(`(?<![\\w$\{])${name}\\b|(?:^|[;&])\\s*(?:\\.|source|eval) `, 'm').test(
-          each.code,
-        ),
-      )) ||
-    earlier.some((each) => namesSetBy(each).includes(name));
-  const names = [...new Set([...usedNames({ ...step, each: [] }).filter(isOfRun), ...exported])];
-  const plain = names.flatMap((name) => {
-    const value = Object.hasOwn(next.shell, name)
-      ? (next.shell[name] ?? null)
-      : (known[name] ?? null);
-    const isShown =
-      value !== null &&
-      (value === next.values[name] ||
-        (readArray(value) ?? [value]).every((each) => printed.includes(each)));
-    return isShown ? [[name, value]] : [];
-  });
-  const values: Values = Object.fromEntries(withoutSecrets(Object.fromEntries(plain), diagnosis));
-  const required = listRequiredNames(step);
-  return {
-    values,
-    missing: [
-      ...names.filter(
-        (name) =>
-          !Object.hasOwn(values, name) && (next.shell[name] !== null || required.includes(name)),
-      ),
-      ...diagnosis.missing.filter(
-        (name) => usedNames(step).includes(name) && !names.includes(name),
-      ),
-    ],
-  };
 }
 
 export function shellWord(value: string): string {

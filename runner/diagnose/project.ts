@@ -1,4 +1,4 @@
-// All that diagnoses share: the pages, the target and the secrets.
+// A project is all that diagnoses share: the pages, the target and the secrets.
 import { type AlertPages, openAlertPages } from '../cli/alert-page.ts';
 import type { Io } from '../cli/io.ts';
 import type { PageOptions } from '../cli/open-pages.ts';

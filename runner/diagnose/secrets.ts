@@ -1,4 +1,4 @@
-// More people read a chat or a ticket than a terminal, so a diagnosis also masks what only looks like a secret. Pure.
+// More people read a chat or a ticket than a terminal, so a diagnosis also masks what only looks like a secret.
 import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
 import { maskRunbookReport } from '../mask/mask-report.ts';
 import { Masker } from '../mask/masker.ts';
@@ -13,7 +13,7 @@ import type { Project } from './project.ts';
 /** Variables such as `TLS_KEY` often name a file. */
 const path = /^[~.]?\/[\w.-]+\//;
 
-/** For the declared secrets, and the variables and labels that have the name of one. */
+/** Returns a masker for the declared secrets, and for the variables and labels that have the name of one. */
 export function createMasker({ env, planning, secrets, opened }: Project, labels: Values): Masker {
   const masker = new Masker();
   const declared = opened.pages
@@ -40,7 +40,7 @@ export function maskText(text: string, project: Project, labels: Values): string
   return maskLikelySecrets(createMasker(project, labels).mask(text.slice(0, 8_000)));
 }
 
-/** Adds to `masker` those of `values` that a step has printed as a secret. */
+/** Returns the masked report. Those of `values` that a step has printed as a secret are added to `masker` first. */
 export function maskOutputs(
   report: RunbookReport,
   masker: Masker,
@@ -56,7 +56,7 @@ export function maskOutputs(
   );
 }
 
-/** Such as `NodeDown node=db-a`. */
+/** Returns a masked title, such as `NodeDown node=db-a`. */
 export function nameIncident(
   { alerts, subject }: Omit<Incident, 'page'>,
   project: Project,

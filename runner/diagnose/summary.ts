@@ -1,4 +1,4 @@
-// What a ticket and a message begin with. All of it is masked, and it is the JSON that a plain webhook gets.
+// A summary is what a ticket and a message begin with. All of it is masked, and it is the JSON that a plain webhook gets.
 
 import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
 import { maskLikelySecrets } from '../mask/secrets.ts';
@@ -17,7 +17,7 @@ export interface Summary {
   readonly page: string;
   readonly target: string;
   readonly startedAt: string;
-  /** `stopped`: before a step that is not read-only. */
+  /** A diagnosis has `stopped` if the next step is not read-only. */
   readonly state: 'stopped' | 'escalated' | 'passed' | 'failed' | 'unfinished';
   readonly finding: Finding;
   readonly changes?: string | undefined;

@@ -10,7 +10,7 @@ import { Inquiry, isReadOnly } from './inquiry.ts';
 import type { Project } from './project.ts';
 import { maskText } from './secrets.ts';
 
-/** Its page, with no other step. Throws if the config names no read-only step. */
+/** Returns the step's page, without any other step. Throws if the config names no read-only step. */
 export function isolateChangesStep({ opened, cwd }: Project): Runbook | undefined {
   const { config, folder } = opened.settings;
   if (config.whatChanged === undefined) return undefined;
@@ -37,7 +37,7 @@ export function isolateChangesStep({ opened, cwd }: Project): Runbook | undefine
   };
 }
 
-/** Its rows stay, because they may mark secrets, but they lead nowhere. */
+/** Takes a step out of its loops and its remedy. Its rows stay, because they may mark secrets, but they lead nowhere. */
 function detachStep({ each: _, remedy: __, branch: ___, decision, ...step }: Step): Step {
   if (decision === undefined) return step;
   const rows = decision.rows.map(({ link: _link, ...row }) => ({
@@ -48,10 +48,10 @@ function detachStep({ each: _, remedy: __, branch: ___, decision, ...step }: Ste
   return { ...step, decision: { ...decision, rows } };
 }
 
-/** Resolves to masked text. Undefined if the config names no step. */
+/** Resolves to masked text. It returns undefined if the config names no step. */
 export type ChangesReader = (incident: Incident) => Promise<string> | undefined;
 
-/** For one notification. Incidents that give the step the same values share one run of it. */
+/** Returns a reader for one notification. Alerts that give the step the same values share one run of it. */
 export function createChangesReader(project: Project, signal: AbortSignal): ChangesReader {
   const { planning, env } = project;
   const { target } = planning;

@@ -4,7 +4,7 @@ import type { RunbookReport } from '../model/report.ts';
 import { routedSteps, stepKey } from '../model/route.ts';
 import { InjectionGuard } from '../run/injection-guard.ts';
 
-/** The run with the reason in place of its hand-over, if the next step is such a command. */
+/** If the next step is such a command, returns the run with the reason in place of its hand-over. */
 export async function withholdNextStep(
   run: RunbookReport,
   plan: Plan,

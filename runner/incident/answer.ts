@@ -15,7 +15,7 @@ import { isOnlyCommand, outputIn } from './pasted-output.ts';
 import { type EntryOf, shortenOutput } from './record.ts';
 import { Replay } from './replay.ts';
 
-/** One step, or those of a transcript. */
+/** A block of code on a page is one step, or all steps of a transcript. */
 export interface Block {
   readonly file: string;
   readonly steps: readonly [Step, ...Step[]];
@@ -25,7 +25,7 @@ type Result = EntryOf<'result'>;
 
 export interface Answer {
   readonly entries: readonly Result[];
-  /** They may quote a secret, so they are not stored. */
+  /** How the output differs from what was expected. These may quote a secret, so they are not stored. */
   readonly problems: readonly string[];
   /** Captures that the reader must set in their shell. */
   readonly secrets: readonly string[];
@@ -33,9 +33,10 @@ export interface Answer {
   readonly isCommand?: true;
 }
 
-/** More would block the page. */
+/** Judging a longer paste would block the page. */
 const charactersMax = 1_000_000;
 
+/** Judges pasted output as the runner would, and returns the entries that record the result. */
 export async function answerWithOutput(
   replay: Replay,
   block: Block,
@@ -59,7 +60,10 @@ export async function answerWithOutput(
     isJudged && problems.length > 0 ? await judgeWithoutNotes(step, output, values) : undefined;
   const { captured } = cleaned ?? verdict;
   const doubt = findDoubt(replay, { file, step, row, captured, variables: standing.variables });
-  const outcome = problems.length > 0 ? 'fail' : isJudged && !doubt ? 'pass' : 'unjudged';
+  // Output that fits only without its first lines needs the reader's judgment, just as doubtful output does.
+  let outcome: Result['outcome'] = 'pass';
+  if (problems.length > 0 && cleaned === undefined) outcome = 'fail';
+  else if (!isJudged || doubt || cleaned) outcome = 'unjudged';
   const secrets = secretNames(replay.library.getPage(file), undefined, []);
   const isSecret =
     steps.flatMap(listPlaceholders).some(({ type }) => type === 'secret') ||
@@ -73,7 +77,7 @@ export async function answerWithOutput(
       (entry): Result => ({
         ...entry,
         source: 'paste',
-        outcome: cleaned ? 'unjudged' : outcome,
+        outcome,
         output: isSecret ? withheldOutput : shortenOutput(maskLikelySecrets(output)),
       }),
     );
@@ -113,14 +117,14 @@ async function reuseOutput(
     .map(({ output: _, ...entry }): Result => ({ ...entry, source: 'reuse' }));
 }
 
-/** A reader expects `db-c restarted`, where the page has `<$NODE> restarted`. */
+/** Puts the values into a message, because a reader expects `db-c restarted`, where the page has `<$NODE> restarted`. */
 function fillPlaceholders(message: string, values: Values): string {
   return message.replaceAll(/<\$(\w+)>/g, (whole, name: string) =>
     Object.hasOwn(values, name) ? String(values[name]).replaceAll('`', "'") : whole,
   );
 }
 
-/** A terminal also shows standard error, such as a login banner. Only the reader can tell that from wrong output. */
+/** Judges the output without its first lines. A terminal also shows standard error, such as a login banner. Only the reader can tell that from wrong output. */
 async function judgeWithoutNotes(
   step: Step,
   output: string,
@@ -159,7 +163,7 @@ export function answerWithClick(
   });
 }
 
-/** What a click must ask for, because the runner would have captured it. */
+/** Returns the variables that a click must ask for, because the runner would have captured them. */
 export function listQuestions({ steps }: Block, row: number | undefined): readonly string[] {
   const secrets = steps
     .flatMap(listPlaceholders)
@@ -171,7 +175,7 @@ export function listQuestions({ steps }: Block, row: number | undefined): readon
   return [...new Set(names)].filter((name) => !secrets.includes(name));
 }
 
-/** The next step, if it would only print again what the reader has just seen. */
+/** Returns the next step if it would only print again what the reader has just seen. */
 export function findRepetition(replay: Replay): Block | undefined {
   const { position } = replay.standing;
   const last = replay.visits.at(-1);

@@ -4,7 +4,7 @@ import { wantedInstead } from '../model/parameter-value.ts';
 import { placeholdersOf } from '../model/placeholders.ts';
 import type { Step } from '../model/runbook.ts';
 
-/** Those of its expectations and of all its rows. */
+/** Returns the placeholders of a step's expectations and of all its rows. */
 export function listPlaceholders({ expectations, decision }: Step): readonly Placeholder[] {
   return [
     ...expectations.flatMap(placeholdersOf),
@@ -14,7 +14,7 @@ export function listPlaceholders({ expectations, decision }: Step): readonly Pla
   ];
 }
 
-/** Completes *it must be …*; undefined if the step could have captured the value. */
+/** Returns the end of the sentence "It must be …", or undefined if the step could have captured the value. */
 export function refuseCapture(step: Step, name: string, value: string): string | undefined {
   const types = listPlaceholders(step).flatMap(({ capture, type }) =>
     capture === name ? type : [],

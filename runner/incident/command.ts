@@ -1,4 +1,4 @@
-// The text that a reader copies: a step's code below its values, so that it works in any new shell.
+// Composes the text that a reader copies. It has a step's code below its values, so that it works in any new shell.
 
 /** A variable of a step that does not come from the reader's environment. */
 export interface Need {
@@ -11,7 +11,7 @@ export interface Need {
   readonly isOptional?: true;
   /** A program reads it from its environment. */
   readonly isExported?: true;
-  /** For an element: the variable with its list. */
+  /** If it is the element of a loop, this is the variable with the list. */
   readonly list?: string;
 }
 
@@ -37,9 +37,13 @@ export function composeCommand(
   const guards = lacking.flatMap(({ name, isSetInShell }) =>
     isSetInShell ? `"\${${name}?is not set in this shell}"` : [],
   );
+  const above = used.flatMap((need) => assignValue(need, values[need.name]));
+  const below: string[] = [];
   // Outside a group, an interactive shell would go on with the next line.
-  const [opening, below] = guards.length > 0 ? [[`{ : ${guards.join(' ')}`], ['}']] : [[], []];
-  const above = [...used.flatMap((need) => assignValue(need, values[need.name])), ...opening];
+  if (guards.length > 0) {
+    above.push(`{ : ${guards.join(' ')}`);
+    below.push('}');
+  }
   if (prelude) above.unshift(prelude);
   // Copying nothing would leave the previous command in the clipboard.
   const text =
@@ -57,7 +61,7 @@ function assignValue(need: Need, value: string | undefined): readonly string[] {
   return [`${isExported ? 'export ' : ''}${name}=${word}`];
 }
 
-/** One word for the shell, whatever is in it. */
+/** Quotes a value so that it is one word for the shell, whatever is in it. */
 export function quoteWord(value: string): string {
   return /^[\w@%+:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
 }

@@ -1,7 +1,8 @@
+// Checks a value before it goes into a command that a reader copies.
 import type { Parameter } from '../model/parameter.ts';
 import { wantedInstead } from '../model/parameter-value.ts';
 
-/** Why the runner would refuse the value, for a reader. In a terminal, a line break would also begin a command. */
+/** Tells a reader why the runner would refuse the value. In a terminal, a line break would also begin a command. */
 export function findFlaw(value: string, parameter: Partial<Parameter>): string | undefined {
   if (/[\p{Cc}\p{Bidi_Control}]/u.test(value))
     return 'it has a line break or another control character';

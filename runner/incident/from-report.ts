@@ -4,7 +4,7 @@ import type { RunbookReport, StepReport } from '../model/report.ts';
 import { encodeIncident } from './link.ts';
 import { type Entry, type SharedIncident, shortenOutput } from './record.ts';
 
-/** `run` must have kept its output. `start.values`: the parameters that were given, without secrets. */
+/** Returns the link. `run` must have kept its output, and `start.values` has the given parameters without secrets. */
 export async function createIncidentLink(
   pageUrl: string,
   run: RunbookReport,

@@ -1,4 +1,4 @@
-// The runbooks of a site as a browser gets them, and the programs that its state machine walks through.
+// The library has the runbooks of a site as a browser gets them, and the programs that its state machine walks through.
 import { listNames } from '../model/aliases.ts';
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
 import type { Procedure, Route } from '../model/route.ts';
@@ -50,18 +50,18 @@ export class SiteLibrary implements Library {
     return page;
   }
 
-  /** Also an undo. */
+  /** Finds a step or an undo by its id. */
   findStep(file: string, id: string): Step | undefined {
     const page = this.pages.get(file);
     return page && includeUndos(allSteps(page)).find((step) => step.id === id);
   }
 
-  /** The change that this step undoes. */
+  /** Returns the change that this step undoes. */
   findUndone(file: string, id: string): Step | undefined {
     return allSteps(this.getPage(file)).find(({ undo }) => undo?.id === id);
   }
 
-  /** That of a live run of the page. */
+  /** Returns the program that a live run of the page would walk through. */
   getProgram(file: string): Program {
     const known = this.#programs.get(file);
     if (known) return known;
@@ -79,7 +79,7 @@ export class SiteLibrary implements Library {
     return program;
   }
 
-  /** A reader may go to any step of a page, also to one that no row leads to. */
+  /** Adds all steps of a page to a program, because a reader may go to one that no row leads to. */
   extendProgram(program: Program, file: string): Program {
     const byFile = this.#extended.get(program) ?? new Map<string, Program>();
     const known = byFile.get(file);
@@ -110,7 +110,10 @@ function listMainPath(page: Runbook): readonly Step[] {
   return [...setup, ...ownCourse(page).body];
 }
 
-/** Its remedy, the main path, or else what its section has off that path: a Rollback, a branch, Teardown. */
+/**
+ * Returns the procedure that has the step, with its key. That is its remedy, the main path, or else what its section has
+ * off that path, such as a Rollback, a branch or Teardown.
+ */
 function findCourse(page: Runbook, step: Step): readonly [string, Procedure] {
   const { file, title } = page;
   const common = { file, title, parameters: page.runbook?.parameters ?? [] };

@@ -36,7 +36,7 @@ async function compressText(text: string): Promise<string> {
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Undefined if it is too large. */
+/** Returns undefined if the text is too large. It is read in parts, so that a small link cannot fill the memory. */
 async function expandText(encoded: string): Promise<string | undefined> {
   const binary = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
   const reader = new Blob([Uint8Array.from(binary, (character) => character.charCodeAt(0))])

@@ -5,7 +5,7 @@ import { offerStep } from './offer.ts';
 import type { Entry, EntryOf } from './record.ts';
 import type { Replay } from './replay.ts';
 
-/** `origin` completes the addresses of pages. */
+/** Returns the whole log. `origin` completes the addresses of pages. */
 export function writeLog(replay: Replay, origin: string): string {
   const { incident, library, standing } = replay;
   const { title, url } = library.getPage(incident.file);
@@ -42,20 +42,15 @@ function describeEntry(
   const visit = replay.byEntry.get(entry);
   const page = replay.library.pages.get(visit?.file ?? entry.file ?? '');
   const step = page && replay.library.findStep(page.file, entry.step);
-  const place = `${step ? `[${step.title || page.title}](${origin}${page.url}#step-${step.id}) ` : ''}(${quoteCode(entry.step)})`;
+  const link = step ? `[${step.title || page.title}](${origin}${page.url}#step-${step.id}) ` : '';
+  const place = `${link}(${quoteCode(entry.step)})`;
   if (entry.kind === 'jump') return `Went to ${place}`;
   const command =
     entry.command ??
     (visit && offerStep(replay, visit.file, [visit.step], visit.before).command.text);
   if (entry.kind === 'copy')
     return `Copied ${place}${quoteBlock('bash', command && maskLikelySecrets(command))}`;
-  const isKnown =
-    entry.source === 'reuse' ||
-    (previous &&
-      'step' in previous &&
-      previous.kind !== 'jump' &&
-      previous.step === entry.step &&
-      previous.command === entry.command);
+  const isKnown = entry.source === 'reuse' || hasSameCommand(entry, previous);
   const row = visit?.step.decision?.rows[visit.row ?? -1];
   const parts = [
     `${place}: ${describeResult(entry)}${visit?.isOutOfOrder ? ', not the next step' : ''}`,
@@ -67,6 +62,12 @@ function describeEntry(
     (isKnown ? '' : quoteBlock('bash', command && maskLikelySecrets(command))) +
     quoteBlock('text', entry.output && maskLikelySecrets(entry.output))
   );
+}
+
+/** A command that the entry above has shown is not repeated. */
+function hasSameCommand(entry: EntryOf<'result'>, previous: Entry | undefined): boolean {
+  if (previous?.kind !== 'copy' && previous?.kind !== 'result') return false;
+  return previous.step === entry.step && previous.command === entry.command;
 }
 
 function describeResult({ source, outcome, row }: EntryOf<'result'>): string {
@@ -91,6 +92,7 @@ function listValues(values: Readonly<Record<string, string>>): string {
     .join(', ');
 }
 
+/** Returns more backticks than the text has in a row, so that it cannot end its own code. */
 function findFence(text: string, least: number): string {
   return '`'.repeat(
     (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length + 1), least),
@@ -110,7 +112,7 @@ function quoteBlock(language: string, text: string | undefined): string {
   return ['', fence + language, ...lines, fence].join('\n  ');
 }
 
-/** `2026-12-21 03:12:09 UTC` */
+/** Returns a time such as `2026-12-21 03:12:09 UTC`. */
 function formatTime(time: string): string {
   return `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }

@@ -7,7 +7,7 @@ import { secretNames } from '../plan/secrets.ts';
 import { listCaptures } from '../walk/program.ts';
 import type { Need } from './command.ts';
 
-/** The variables that a page can supply: parameters, captures, and the elements and lists of loops. */
+/** Returns the variables that a page can supply: parameters, captures, and the elements and lists of loops. */
 export function listDeclaredNames(page: Runbook): readonly string[] {
   return [
     ...(page.runbook?.parameters ?? []).map(({ name }) => name),
@@ -19,7 +19,7 @@ export function listDeclaredNames(page: Runbook): readonly string[] {
   ];
 }
 
-/** `steps`: one step, or those of a transcript. `others`: names that a linking page supplies. */
+/** Returns what one step, or the steps of a transcript, need. `others` has the names that a linking page supplies. */
 export function listNeeds(
   steps: readonly [Step, ...Step[]],
   page: Runbook,
@@ -28,11 +28,9 @@ export function listNeeds(
   const [first] = steps;
   const all = includeUndos(allSteps(page));
   const { each = [], remedy } = all.find(({ undo }) => undo?.id === first.id) ?? first;
+  const index = all.findIndex(({ id }) => id === first.id);
   const before = all
-    .slice(
-      0,
-      all.findIndex(({ id }) => id === first.id),
-    )
+    .slice(0, index)
     .filter((step) => step.remedy === undefined || step.remedy === remedy);
   const secrets = secretNames(page, undefined, []);
   const supplied = [...listDeclaredNames(page), ...others];
@@ -40,7 +38,8 @@ export function listNeeds(
   const code = steps.map((step) => step.code).join('\n');
   const whole = { ...plain, code, each: [], captures: [], isMarkedReadOnly: false };
   const hasLines = first.language === 'shell' || first.isByHand;
-  const [inCode, required] = [hasLines ? usedNames(whole) : [], listRequiredNames(whole)];
+  const inCode = hasLines ? usedNames(whole) : [];
+  const required = listRequiredNames(whole);
   const compared = namesNeededBy({ ...first, code: '', each: [] });
   return [...new Set([...inCode, ...compared])].flatMap((name): Need | [] => {
     const list = each.find(({ element, only }) => element === name && !only)?.list;
@@ -52,6 +51,7 @@ export function listNeeds(
     // A run would have captured it, whatever the command does without it.
     const isCertain =
       list || required.includes(name) || (last?.captures.includes(name) && !last.each);
+    // A program in the step reads it, as in `os.environ["NAME"]` or jq's `env.NAME`.
     const isRead = new RegExp(`\\b(?:env|environ|getenv)\\W{1,3}${name}\\b`).test(code);
     return {
       name,
@@ -69,16 +69,18 @@ export function findPrelude({
   code,
   language,
 }: Pick<Step, 'code' | 'language'>): string | undefined {
+  // Comments and quoted text are blanked out, unless the quotes contain a command.
   const bare = code.replaceAll(/("(?:[^"\\]|\\.)*")|'[^']*'|(?<!\S)#[^\n]*|\\\n/gs, (_, quoted) =>
     quoted?.includes('$(') ? quoted : ' ',
   );
+  // This matches `a | b && c`, and `if a | b; then`.
   const decides = /(?<!\|)\|(?!\|)\s*(?:.*(?:&&|\|\|)|[^\n;]*[;\n]\s*then\b)/.test(bare);
   return language === 'shell' && decides && !bare.includes('pipefail')
     ? 'set -o pipefail'
     : undefined;
 }
 
-/** At the start of a command, so not `env NAME=…`; and not `NAME=$NAME` in a here-document. */
+/** Returns whether a command of the step assigns the variable. `env NAME=…` does not, nor does `NAME=$NAME` in a here-document. */
 function assigns({ code }: Step, name: string): boolean {
   const start = String.raw`(?:^|[;&|{]|\b(?:then|else|do|export))\s*`;
   return (

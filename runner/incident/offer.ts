@@ -1,4 +1,4 @@
-// What a page offers for one step: its command with the values that are safe to use, and the reader's result for them.
+// Works out what a page offers for one step: its command with the values that are safe to use, and the reader's result for them.
 import { classifyLabel, TaintTracker } from '../check/taint/tracker.ts';
 import { fillVariables } from '../model/instruction.ts';
 import { allSteps } from '../model/outline.ts';
@@ -21,7 +21,7 @@ export interface Offer {
   readonly command: Command;
 }
 
-/** `steps`: one step, or those of a transcript. */
+/** Fills in the command of one step, or of all steps of a transcript. */
 export function offerStep(
   replay: Replay,
   file: string,
@@ -57,7 +57,7 @@ export function offerStep(
   return { standing, needs: required, values, refusals, command: { ...command, text } };
 }
 
-/** The runner's own check that a label or captured output stays data in this step. */
+/** Says why a label or captured output would not stay data in this step. It is the check that the runner makes. */
 function findHazard(
   replay: Replay,
   page: Runbook,
@@ -86,7 +86,7 @@ function findHazard(
   return found && `\`${found.reader}\` would read its ${found.hazard} as code`;
 }
 
-/** The last result of the step, if it was made with the values that the step has now and is not due again. */
+/** Returns the last result of the step, if it was made with the values that the step has now and is not due again. */
 export function findResult(
   replay: Replay,
   file: string,

@@ -1,4 +1,4 @@
-// What comes next in an incident, and what a halt or the end leaves to do.
+// Says what comes next in an incident, and what a halt or the end leaves to do.
 
 import { findValue } from '../model/aliases.ts';
 import { readLabel } from '../model/parameter.ts';
@@ -10,7 +10,7 @@ import { isDone } from './offer.ts';
 import type { Replay } from './replay.ts';
 import type { Standing } from './standing.ts';
 
-/** The variables with which a halted walk would go on, and the page that declares each. */
+/** Returns the variables with which a halted walk would go on, and the page that declares each. */
 export function listAwaited({
   halt,
   move,
@@ -38,7 +38,7 @@ export function listAwaited({
     });
 }
 
-/** The first step of a Teardown that is still to do, on the pages that were used. */
+/** Returns the first step of a Teardown that is still to do, on the pages that were used. */
 export function findCleanup({ library, visits }: Replay): PlacedStep | undefined {
   const files = [...new Set(visits.map(({ file }) => file))].toReversed();
   return files
@@ -52,14 +52,14 @@ export function findCleanup({ library, visits }: Replay): PlacedStep | undefined
     .find(({ step }) => !visits.some((visit) => visit.step === step && isDone(visit)));
 }
 
-/** The step that runs again when the procedure at this standing ends. */
+/** Returns the step that runs again when the procedure at this standing ends. */
 export function findReturn({ state: { stack }, program }: Standing): PlacedStep | undefined {
   const caller = stack[stack.findLastIndex(({ kind }) => kind === 'remedy') - 1];
   const step = caller && stack.at(-1)?.kind !== 'stop' ? program.findStep(caller) : undefined;
   return caller && step && { file: program.getBody(caller).file, step };
 }
 
-/** What the incident is about now: the elements of its loops, or else the values that an alert or the reader gives. */
+/** Returns what the incident is about now: the elements of its loops, or else the values that an alert or the reader gives. */
 export function listSubjects({ library, incident, standing }: Replay): readonly string[] {
   const { position, variables } = standing;
   const elements = Object.values(position?.elements ?? {});
@@ -74,13 +74,7 @@ export function listSubjects({ library, incident, standing }: Replay): readonly 
       ? value
       : [];
   });
-  return [
-    ...new Set(
-      values.length > 0
-        ? values
-        : Object.values(incident.values).filter(
-            (value) => !parameters.some(({ choices }) => choices?.includes(value)),
-          ),
-    ),
-  ].slice(0, 2);
+  const isChoice = (value: string) => parameters.some(({ choices }) => choices?.includes(value));
+  const ofLink = Object.values(incident.values).filter((value) => !isChoice(value));
+  return [...new Set(values.length > 0 ? values : ofLink)].slice(0, 2);
 }

@@ -1,9 +1,14 @@
-/** Those of bash, zsh and their common themes. `97%` at the end of a line is output. */
+// Finds the output of a command in what a reader has copied from a terminal.
+
+/**
+ * Matches the prompts of bash, zsh and their common themes, such as `ops@db-a:~$`, `bash-5.2#`, `laptop%` or `~/src ❯`.
+ * A line that ends in `97%` is output.
+ */
 const nextPrompt =
   /^(?:(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+(?:[: ].*)?(?:[$#]|(?<!\d ?)%)|(?:ba)?sh-[\d.]+[$#]|[a-z][\w.-]*[a-z]%|(?:~\S* ?)?[$%]|.*❯|➜ .*)$/;
 
 /**
- * The output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
+ * Returns the output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
  * command must go: `… && echo restarted` would fit the row for `restarted`.
  */
 export function outputIn(pasted: string, command: readonly string[]): string {
@@ -34,7 +39,7 @@ export function outputIn(pasted: string, command: readonly string[]): string {
     .join('\n');
 }
 
-/** Whether the text is only the command, which is what the clipboard holds after Copy. A command that prints nothing is followed by a prompt. */
+/** Returns whether the text is only the command, which is what the clipboard holds after Copy. A command that prints nothing is followed by a prompt. */
 export function isOnlyCommand(pasted: string, command: readonly string[]): boolean {
   const squeeze = (text: string) => text.replaceAll(/\s/g, '');
   const last = squeeze(command.at(-1) ?? '');

@@ -1,4 +1,5 @@
-// An incident as a browser stores it, and as a link or a file carries it: how it began, and a log that only grows.
+// The format in which a browser stores an incident, and a link or a file carries it. It has the values with which the
+// incident began, and a log that only grows.
 import * as z from 'zod/mini';
 
 /** Limits for one incident. Longer output is cut, and a larger record is refused. */
@@ -12,7 +13,7 @@ const common = { at: time };
 const placed = { ...common, file: line, step: line };
 
 const entrySchema = z.discriminatedUnion('kind', [
-  /** Typed into a field of the page `file`. An empty one removes the value. */
+  /** A value was typed into a field of the page `file`. An empty one removes the value. */
   z.object({
     ...common,
     kind: z.literal('value'),
@@ -26,10 +27,10 @@ const entrySchema = z.discriminatedUnion('kind', [
   z.object({
     ...placed,
     kind: z.literal('result'),
-    /** Absent: that of the next step. A runner may know the pages by other paths. */
+    /** Without it, the page is that of the next step. A runner leaves it out, because it may know the pages by other paths. */
     file: z.optional(line),
     outcome: z.enum(['pass', 'fail', 'skip', 'unjudged']),
-    /** `reuse`: the step before ran the same command. */
+    /** With `reuse`, the result comes from the step before, which ran the same command. */
     source: z.enum(['paste', 'click', 'reuse', 'runner']),
     /** The condition of the row, which outlasts edits of other rows. */
     row: z.optional(line),
@@ -44,7 +45,7 @@ const entrySchema = z.discriminatedUnion('kind', [
 const incidentSchema = z.object({
   format: z.literal(1),
   startedAt: time,
-  /** Absent in a runner's link: the page that it opens. */
+  /** A runner's link has none, and means the page that it opens. */
   file: z.optional(line),
   alert: z.optional(z.string().check(z.maxLength(200))),
   labels: z.record(line, z.string()),

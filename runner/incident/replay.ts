@@ -16,9 +16,9 @@ export interface Visit {
   readonly entry: EntryOf<'copy' | 'result'>;
   readonly file: string;
   readonly step: Step;
-  /** At the step. */
+  /** Where the walk stood at this step. */
   readonly before: Standing;
-  /** With what it has captured. */
+  /** The variables afterward, including what the step has captured. */
   readonly variables: Values;
   readonly row?: number | undefined;
   readonly isOutOfOrder: boolean;
@@ -28,11 +28,11 @@ export class Replay {
   readonly library: SiteLibrary;
   readonly incident: Incident;
   standing: Standing;
-  /** Without results that were withdrawn. */
+  /** All visits in their order, without results that were withdrawn. */
   visits: readonly Visit[] = [];
   /** An entry is missing here if the pages no longer have its step. */
   readonly byEntry = new Map<Entry, Visit>();
-  /** `NAME=VALUE`, for what this reader has typed. All other values are checked like labels. */
+  /** What this reader has typed, as `NAME=VALUE`. All other values are checked like labels. */
   readonly typed = new Set<string>();
   #index = 0;
 
@@ -41,15 +41,12 @@ export class Replay {
     this.incident = incident;
     this.standing = beginWalk(library, incident);
     for (const entry of incident.entries) {
-      if (entry.kind === 'value') this.#takeValue(entry);
-      else if (entry.kind === 'back') this.#withdraw();
-      else if (entry.kind === 'import') this.typed.clear();
-      else if ('step' in entry) this.#takeStep(entry);
+      this.#takeEntry(entry);
       this.#index += 1;
     }
   }
 
-  /** Where the walk would stand if the reader did this step now. */
+  /** Returns where the walk would stand if the reader did this step now. */
   standAt(file: string, step: Step): Standing {
     const { library, standing, visits } = this;
     if (isAt(standing, file, step.id)) return standing;
@@ -68,7 +65,7 @@ export class Replay {
     return last?.entry.kind === 'result' && isLatest && isInTurn(last) ? last.before : sought;
   }
 
-  /** Whether the walk is in a loop that repeats this step. */
+  /** Returns whether the walk is in a loop that repeats this step. */
   isInLoopOf(file: string, { each = [] }: Step): boolean {
     const { state, program } = this.standing;
     const scope = each.find(({ only }) => only === undefined)?.scope;
@@ -76,6 +73,31 @@ export class Replay {
       (frame) =>
         program.getBody(frame).file === file && frame.loops.some((loop) => loop.scope === scope),
     );
+  }
+
+  #takeEntry(entry: Entry): void {
+    switch (entry.kind) {
+      case 'value':
+        this.#takeValue(entry);
+        return;
+      case 'copy':
+      case 'jump':
+      case 'result':
+        this.#takeStep(entry);
+        return;
+      case 'back':
+        this.#withdraw();
+        return;
+      case 'import':
+        // Somebody else has typed all that came before.
+        this.typed.clear();
+        return;
+      case 'close':
+      case 'resume':
+        return;
+      default:
+        entry satisfies never;
+    }
   }
 
   #takeStep(entry: EntryOf<'copy' | 'jump' | 'result'>): void {
@@ -182,7 +204,7 @@ export class Replay {
     this.visits = this.visits.slice(0, this.visits.indexOf(last));
   }
 
-  /** Keeps what has been typed since. */
+  /** Goes back to before a visit, but keeps the values that have been typed since. */
   #returnTo({ before, entry }: Visit): void {
     const { entries } = this.incident;
     this.standing = before;

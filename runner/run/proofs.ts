@@ -13,7 +13,10 @@ function isAsked(proof: Proof, { proofs }: Plan, { kind }: PlannedPhase): boolea
 }
 
 function isFirstTime({ proved }: RunState, ...key: readonly unknown[]): boolean {
-  return proved.size < proved.add(JSON.stringify(key)).size;
+  const id = JSON.stringify(key);
+  if (proved.has(id)) return false;
+  proved.add(id);
+  return true;
 }
 
 /** After a change that has passed. Resolves to the end of its undo, or to undefined if none is due. */

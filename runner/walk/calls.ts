@@ -11,7 +11,7 @@ import type { Draft } from './draft.ts';
 import { bind, endScope, isFree } from './scopes.ts';
 import { type Bindings, type CallFrame, createFrame, type PageUse, type Values } from './state.ts';
 
-/** Returns the reason why it cannot be called, if there is one. */
+/** Calls a procedure, and goes to its first step. Returns the reason why it cannot be called, if there is one. */
 export function pushCall(
   draft: Draft,
   kind: CallFrame['kind'],
@@ -21,23 +21,17 @@ export function pushCall(
   const { file, title, parameters } = program.getBody({ procedure, hasSetup: false });
   if (state.stack.some((frame) => frame.procedure === procedure))
     return `The pages lead in a circle: “${title}” is reached again before it has ended`;
-  // A remedy further down may need what the row has captured under an alias.
-  const captured = draft.frame.findings.at(-1)?.captured ?? {};
-  const passed = (program.source.route?.pages[file]?.aliased ?? []).filter(
-    ({ name, aliases }) =>
-      !parameters.some((each) => each.name === name) &&
-      aliases?.some((alias) => captured[alias] && program.handed.has(alias)),
+
+  const resolved = listParametersToBind(draft, file, parameters).map((parameter) =>
+    resolveArgument(draft, parameter, file),
   );
-  const isBound = ({ type }: Parameter): boolean =>
-    type !== 'secret' || !program.source.omitsSecrets;
-  const resolved = [...parameters, ...passed]
-    .filter(isBound)
-    .map((parameter) => resolveArgument(draft, parameter, file));
   const problem = resolved.find((each) => typeof each === 'string');
   if (problem !== undefined) return problem;
+
   const isLinked = file !== draft.file;
   const frame = createFrame(kind, procedure, isLinked, state.clock);
   state.stack.push(frame);
+  // Values belong to a page, so a section of the same page notes them in that page's frame.
   const owner = state.stack.findLast((each) => each.isLinked) ?? frame;
   for (const { name, value, source } of resolved.filter((each) => typeof each !== 'string')) {
     bind(draft, name, value);
@@ -48,7 +42,26 @@ export function pushCall(
   return undefined;
 }
 
-/** A linked page leaves only those values that its caller does not have. */
+/**
+ * Returns the procedure's own parameters, and those of its page that the row has captured under an alias. The procedure
+ * does not use the latter, but a remedy further down may.
+ */
+function listParametersToBind(
+  { program, frame }: Draft,
+  file: string,
+  own: readonly Parameter[],
+): readonly Parameter[] {
+  const captured = frame.findings.at(-1)?.captured ?? {};
+  const isCaptured = (alias: string) => captured[alias] && program.handed.has(alias);
+  const aliased = program.source.route?.pages[file]?.aliased ?? [];
+  const passedOn = aliased.filter(
+    ({ name, aliases }) => !own.some((each) => each.name === name) && aliases?.some(isCaptured),
+  );
+  const all = [...own, ...passedOn];
+  return program.source.omitsSecrets ? all.filter(({ type }) => type !== 'secret') : all;
+}
+
+/** Ends the current procedure. A linked page leaves only those values that its caller does not have. */
 export function popCall(draft: Draft): void {
   const { frame } = draft;
   if (frame.isLinked) notePageUse(draft);
@@ -62,11 +75,14 @@ export function popCall(draft: Draft): void {
 interface Argument {
   readonly name: string;
   readonly value: string;
-  /** Absent: the caller has it. */
+  /** Where the value comes from. It is absent if the caller already has the value. */
   readonly source?: 'label' | 'default';
 }
 
-/** By name from the caller, else from the alert, else the default. A string is the reason why there is no value. */
+/**
+ * Finds the value of a parameter: the caller's variable of that name, or else the alert's label, or else the default.
+ * Returns a string with the reason if there is no usable value.
+ */
 function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argument | string {
   const { name, label = '' } = parameter;
   const offered = readOffered(draft, parameter, file);
@@ -88,12 +104,11 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   if (refused !== undefined) return `${refused} (a parameter of \`${file}\`)`;
   // Like a label, an alias gives the parameter a value only for this call.
   if (key !== name) return { name, value, source: origin === 'default' ? origin : 'label' };
-  return given === null
-    ? { name, value, source: labelled === undefined ? 'default' : 'label' }
-    : { name, value };
+  if (given !== null) return { name, value };
+  return { name, value, source: labelled === undefined ? 'default' : 'label' };
 }
 
-/** The caller's values for a parameter, by name or alias. Only the nearest count: the row's, then the calling page's. */
+/** Returns the caller's values for a parameter, under its name or an alias. Only the nearest ones count. */
 function readOffered(draft: Draft, parameter: Parameter, file: string): Values {
   const { state, frame } = draft;
   const known = listNames(parameter).flatMap((name) => {
@@ -102,15 +117,20 @@ function readOffered(draft: Draft, parameter: Parameter, file: string): Values {
   });
   const page = state.stack.findLast(({ isLinked }) => isLinked);
   const ranks: readonly ((name: string) => boolean)[] = [
+    // A section of the same page keeps the page's own value.
     (name) => file === draft.file && name === parameter.name,
+    // The row that leads here has just captured it.
     (name) => typeof frame.findings.at(-1)?.captured[name] === 'string',
+    // The calling page has set it.
     (name) => Object.hasOwn(page?.shadowed ?? {}, name),
+    // It is not a mere leftover of a page that has ended.
     (name) => !state.results.includes(name),
   ];
   const nearest = ranks.map((isNear) => known.filter(([name]) => isNear(name)));
   return Object.fromEntries(nearest.find((found) => found.length > 0) ?? known);
 }
 
+/** Says where a variable got its value. Returns undefined if the walk has not set it, so that it is not handed on. */
 function findOrigin(
   { state, program }: Draft,
   name: string,
@@ -120,15 +140,16 @@ function findOrigin(
   return binder?.bound[name] ?? (program.source.parameters.includes(name) ? 'run' : undefined);
 }
 
-/** Setup runs again only if a value that it uses has changed. */
+/**
+ * Brings back what the page's Setup has set before, and returns whether that makes it needless to run Setup now. It runs
+ * again only if a value that it uses has changed.
+ */
 function reuseSetup(draft: Draft, file: string): boolean {
   const { state, program } = draft;
   const page = program.source.route?.pages[file];
-  if (
-    page === undefined ||
-    state.stack.slice(0, -1).some((frame) => program.getBody(frame).file === file)
-  )
-    return true;
+  const callers = state.stack.slice(0, -1);
+  const isOpen = callers.some((frame) => program.getBody(frame).file === file);
+  if (page === undefined || isOpen) return true;
   const last = state.pageUses.findLast((use) => use.file === file);
   if (!last?.isSetUp || differs(last, readInputs(draft, page, page.setup))) return false;
   for (const name of page.setup.flatMap(namesSetBy)) {
@@ -138,6 +159,7 @@ function reuseSetup(draft: Draft, file: string): boolean {
   return true;
 }
 
+/** Remembers the values with which a linked page was used, for its next Setup and for its Teardown. */
 function notePageUse(draft: Draft): void {
   const { state, program, frame, file } = draft;
   const page = program.source.route?.pages[file];
@@ -162,7 +184,7 @@ function notePageUse(draft: Draft): void {
   ];
 }
 
-/** What the steps take from the calling page: parameters, and its elements and captures. */
+/** Returns what the steps take from the calling page: parameters, and its elements and captures. */
 function readInputs(draft: Draft, page: LinkedPage, steps: readonly Step[]): Bindings {
   const { program, state, frame } = draft;
   const own = [...page.setup, ...program.getBody(frame).steps].flatMap(namesSetBy);
@@ -173,6 +195,7 @@ function readInputs(draft: Draft, page: LinkedPage, steps: readonly Step[]): Bin
   );
 }
 
+/** Returns whether a variable now has another value than it had in that use of the page. */
 function differs({ values }: PageUse, now: Bindings): boolean {
   return Object.entries(now).some(
     ([name, value]) => value !== null && (values[name] ?? value) !== value,

@@ -6,7 +6,10 @@ import { listRepeats } from './futility.ts';
 import type { Program } from './program.ts';
 import { listScopes, type WalkState } from './state.ts';
 
-/** A restored state has the change already if it was begun before. */
+/**
+ * Adds a change to the list, and marks earlier ones whose saved copy it may have overwritten. A restored state has the
+ * change already if it was begun before, and then the new entry replaces it.
+ */
 export function addChange(
   program: Program,
   changes: readonly Change[],
@@ -23,27 +26,27 @@ export function addChange(
   return [...earlier, added];
 }
 
-/** Whether two changes are the same step with the same values. */
+/** Returns whether two changes are the same step with the same values. */
 function isSameTarget(one: Change, other: Change): boolean {
   const describe = ({ file, step, values }: Change) => JSON.stringify([file, step, values]);
   return describe(one) === describe(other);
 }
 
-/** What the shell holds under these names is not the change's, so the undo does not get it. */
+/** Takes values away from a change. What the shell holds under these names is not the change's, so the undo must not get it. */
 export function withLostNames(change: Change, lost: readonly string[]): Change {
   if (lost.length === 0) return change;
   const known = Object.entries(change.values).filter(([name]) => !lost.includes(name));
   return { ...change, values: Object.fromEntries(known), lost };
 }
 
-/** The change of the visit that has just ended, if it was one. */
+/** Returns the change of the step that has just ended, or nothing if that step was no change. */
 export function listLastTry({ changes, clock }: WalkState): readonly Change[] {
   return changes.filter(({ at }) => at === clock - 1);
 }
 
 /**
- * What *undo* means at the current step, newest first: the changes of the remedy that it has just tried, or else those
- * of this turn, procedure or page.
+ * Returns the changes that *undo* takes back at the current step, newest first. They are those of the remedy that it has
+ * just tried, or else those of this turn of a loop, this procedure or this page.
  */
 export function listLatestChanges({ stack, changes }: WalkState): readonly Change[] {
   const newest = changes.at(-1)?.at ?? -1;
@@ -53,18 +56,19 @@ export function listLatestChanges({ stack, changes }: WalkState): readonly Chang
     ...(frame?.findings ?? []).map(({ at }) => at + 1),
   ];
   const since = starts.findLast((start) => start <= newest);
-  return since === undefined
-    ? []
-    : changes.slice(changes.findLastIndex(({ at }) => at < since) + 1).toReversed();
+  if (since === undefined) return [];
+  const lastOlder = changes.findLastIndex(({ at }) => at < since);
+  return changes.slice(lastOlder + 1).toReversed();
 }
 
-/** The changes of every try of the remedy that has just run, newest first. */
+/** Returns the changes of every try of the remedy that has just run, newest first. */
 export function listVainChanges({ stack, changes }: WalkState): readonly Change[] {
   const findings = stack.at(-1)?.findings ?? [];
   const [first] = findings.length >= remediesMax ? findings : listRepeats(findings);
   return changes.filter(({ at }) => first !== undefined && at > first.at).toReversed();
 }
 
+/** Returns whether the first of these changes that needs an undo has one. */
 export function canUndo(
   program: Program,
   changes: readonly Pick<Change, 'file' | 'step'>[],
@@ -75,7 +79,7 @@ export function canUndo(
   return first?.undo !== undefined;
 }
 
-/** Whether a second try of these changes would overwrite a copy that the first has saved, and all can be undone first. */
+/** Returns whether a second try of these changes would overwrite a copy that the first has saved, and all can be undone first. */
 export function needsFreshStart(program: Program, changes: readonly Change[]): boolean {
   const steps = changes.flatMap((change) => program.findChange(change) ?? []);
   const isReversible = steps.every(({ undo, noUndo }) => undo ?? noUndo?.kind === 'unneeded');

@@ -5,16 +5,17 @@ import type { Step } from '../model/runbook.ts';
 import { popCall, pushCall } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { describeFutility } from './futility.ts';
-import { breakLoop, isInside } from './loops.ts';
-import type { Finding } from './state.ts';
+import { breakLoop, isInChosenTab, isInside } from './loops.ts';
+import type { CallFrame, Finding } from './state.ts';
 
-/** -1 if the step no longer has the row. */
+/** Returns the index of a finding's row, or -1 if the page has been edited and no longer has it. */
 export function findRow({ decision }: Step, finding: Pick<Finding, 'when' | 'action'>): number {
   return (decision?.rows ?? []).findIndex(
     (row) => describeWhen(row) === finding.when && row.title === finding.action,
   );
 }
 
+/** Returns where a row of the current step leads. */
 export function findTransition(
   { program, file, step }: Draft,
   row: number,
@@ -22,31 +23,49 @@ export function findTransition(
   return program.source.route?.ways[stepKey(file, step)]?.[row];
 }
 
-/** `finding`: the last one of the current step. */
+/** Does what the row says. The finding must be the latest one of the current step. */
 export function followFinding(draft: Draft, finding: Finding): void {
   const { step, frame } = draft;
   const row = findRow(step, finding);
-  const transition = findTransition(draft, row) ?? { kind: 'next' };
+  const transition: Transition = findTransition(draft, row) ?? { kind: 'next' };
   const reason = describeFinding(step, finding);
-  if (transition.kind === 'next') draft.goToNext();
-  else if (transition.kind === 'jump') jump(draft, transition.step, reason);
-  else if (transition.kind === 'return') {
-    // A page that has taken its changes back has not done its job.
-    if (step.decision?.rows[row]?.undoes && frame.kind !== 'remedy')
-      stopAndPass(draft, 'escalation', finding.action);
-    else skipTo(draft, undefined, reason);
-  } else if (transition.course === undefined) stopAndPass(draft, 'escalation', finding.action);
-  else {
-    const inVain =
-      transition.kind === 'remedy'
-        ? describeFutility(draft.state, step, frame.findings)
-        : undefined;
-    const problem = inVain ?? pushCall(draft, transition.kind, transition.course);
-    if (problem !== undefined) stopAndPass(draft, 'fail', problem);
+  switch (transition.kind) {
+    case 'next':
+      draft.goToNext();
+      return;
+    case 'jump':
+      jump(draft, transition.step, reason);
+      return;
+    case 'return': {
+      // A page that has taken its changes back has not done its job.
+      const hasGivenUp = step.decision?.rows[row]?.undoes && frame.kind !== 'remedy';
+      if (hasGivenUp) stopAndPass(draft, 'escalation', finding.action);
+      else skipTo(draft, undefined, reason);
+      return;
+    }
+    case 'remedy': {
+      const futility = describeFutility(draft.state, step, frame.findings);
+      if (futility === undefined) call(draft, 'remedy', transition.course);
+      else stopAndPass(draft, 'fail', futility);
+      return;
+    }
+    case 'leave':
+    case 'stop':
+      if (transition.course === undefined) stopAndPass(draft, 'escalation', finding.action);
+      else call(draft, transition.kind, transition.course);
+      return;
+    default:
+      transition satisfies never;
   }
 }
 
-/** After the last step of a procedure. After a remedy, the walk stays at the deciding step, which runs again. */
+/** Calls a procedure, or fails the run if it cannot be called. */
+function call(draft: Draft, kind: CallFrame['kind'], procedure: string): void {
+  const problem = pushCall(draft, kind, procedure);
+  if (problem !== undefined) stopAndPass(draft, 'fail', problem);
+}
+
+/** Leaves a procedure whose last step is done. After a remedy, the walk stays at the deciding step, which runs again. */
 export function returnToCaller(draft: Draft): void {
   const { kind } = draft.frame;
   popCall(draft);
@@ -57,6 +76,7 @@ export function returnToCaller(draft: Draft): void {
   else if (kind === 'leave') jump(draft, undefined, describeFinding(draft.step, finding));
 }
 
+/** Ends the run at the current step. The walk still passes the remaining steps, so that they are reported as skipped. */
 export function stopAndPass(draft: Draft, kind: 'fail' | 'escalation', reason: string): void {
   draft.stop(kind, reason);
   draft.goToNext();
@@ -66,25 +86,26 @@ function describeFinding({ id }: Step, { action }: Finding): string {
   return `\`${id}\` led to “${action}”`;
 }
 
-/** Leaves the procedures of this page until one has the step. Without a step, until the page is done. */
+/** Leaves the procedures of this page until one has the step. Without a step, it leaves them until the page is done. */
 function jump(draft: Draft, target: string | undefined, reason: string): void {
   for (;;) {
     const { frame } = draft;
     skipTo(draft, target, reason);
-    if (frame.step !== null || frame.isLinked || frame.kind === 'main' || frame.kind === 'stop')
-      return;
+    const hasArrived = frame.step !== null;
+    const isOutermost = frame.isLinked || frame.kind === 'main' || frame.kind === 'stop';
+    if (hasArrived || isOutermost) return;
     popCall(draft);
   }
 }
 
-/** Within the current procedure; to its end if it does not have the step. */
+/** Skips to a step of the current procedure, or to its end if it does not have that step. */
 function skipTo(draft: Draft, target: string | undefined, reason: string): void {
   const { frame, program } = draft;
   const { file, steps, places } = program.getBody(frame);
   const to = places.get(target ?? '') ?? steps.length;
-  const isChosen = ({ each = [] }: Step): boolean =>
-    each.every(({ list, only }) => only === undefined || draft.read(list) === only);
-  const passed = steps.slice(program.findIndex(frame) + 1, to).filter(isChosen);
+  const passed = steps
+    .slice(program.findIndex(frame) + 1, to)
+    .filter((step) => isInChosenTab(draft, step));
   for (const loop of frame.loops.toReversed())
     if (!isInside(steps[to], frame.loops)) breakLoop(draft, loop, reason, target !== undefined);
   // The diagnosis after a remedy shows whether its other steps were needed.

@@ -1,10 +1,11 @@
-// One transition in progress: a private copy of the state, and the effects that the caller must carry out.
+// A draft is one transition in progress. It has a private copy of the state, and collects the effects that the caller
+// must carry out.
 import type { Omission } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Program } from './program.ts';
 import { type Bindings, type CallFrame, copyFrames, type WalkState } from './state.ts';
 
-/** An end of the run that is no step's verdict. */
+/** A halt ends a run for another reason than a step's verdict, such as a row that says `Stop`. */
 export interface Halt {
   readonly kind: 'fail' | 'escalation';
   readonly reason: string;
@@ -48,6 +49,7 @@ export class Draft {
     return step;
   }
 
+  /** Returns the value of a variable, or null if it has none or the caller has not supplied it. */
   read(name: string): string | null {
     if (Object.hasOwn(this.bindings, name)) return this.bindings[name] ?? null;
     if (Object.hasOwn(this.#variables, name)) return this.#variables[name] ?? null;
@@ -59,12 +61,13 @@ export class Draft {
     return Object.fromEntries(names.map((name) => [name, this.read(name)]));
   }
 
-  /** Leaves alone what has not changed, so that an array stays one. */
+  /** Gives variables their earlier values. One that has not changed is left alone, so that a shell array stays an array. */
   restore(values: Bindings): void {
     for (const [name, value] of Object.entries(values))
       if (this.read(name) !== value) this.bindings[name] = value;
   }
 
+  /** Moves to a step of the current procedure, or past its end, and forgets what the last step has found. */
   goTo(step: string | undefined): void {
     this.frame.step = step ?? null;
     this.frame.findings = [];
@@ -74,7 +77,7 @@ export class Draft {
     this.goTo(this.program.findStep(this.frame, 1)?.id);
   }
 
-  /** At the current step. */
+  /** Ends the run at the current step. */
   stop(kind: Halt['kind'], reason: string): void {
     this.state.isStopped = true;
     this.halt = { kind, reason, file: this.file, step: this.step };

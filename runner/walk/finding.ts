@@ -1,4 +1,4 @@
-// A row that has matched, with its captures.
+// A finding is a row that has matched, with its captures. The walk compares findings to see whether a remedy has helped.
 import { listNames } from '../model/aliases.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import { includeUndos } from '../model/outline.ts';
@@ -20,8 +20,8 @@ export interface Walk {
 export const remediesMax = 50;
 
 /**
- * A measurement that the remedy does not use, such as a lag, makes no new finding by moving. It keeps its earlier value
- * here, unless it shows that the remedy is getting the job done.
+ * Makes the finding for a row that has matched. A measurement that the remedy does not use, such as a lag, makes no new
+ * finding by moving. So it keeps its earlier value here, unless it shows that the remedy is getting the job done.
  */
 export function createFinding(walk: Walk, row: DecisionRow, values: Bindings, at: number): Finding {
   const frame = walk.state.stack.at(-1);
@@ -36,13 +36,14 @@ export function createFinding(walk: Walk, row: DecisionRow, values: Bindings, at
   const triesLeft = step.decision?.isTriedOnce ? 0 : remediesMax - findings.length;
   for (const [name, now] of Object.entries(captured)) {
     const before = earlier.captured[name] ?? null;
-    if (used.has(name) || now === null || before === null || !isMeasurement(row, name, now))
-      continue;
-    if (!isProgress(row, name, { before, now, triesLeft })) captured[name] = before;
+    if (used.has(name) || now === null || before === null) continue;
+    const isMereNoise = isMeasurement(row, name, now) && !isProgress(row, name, { before, now, triesLeft });
+    if (isMereNoise) captured[name] = before;
   }
   return { when, action, captured, at };
 }
 
+/** Two findings are the same if the same row has matched with the same captures. */
 export function isSameFinding(one: Finding, other: Finding | undefined): boolean {
   return (
     one.when === other?.when &&
@@ -51,7 +52,7 @@ export function isSameFinding(one: Finding, other: Finding | undefined): boolean
   );
 }
 
-/** The variables that the row's procedure names, or any procedure that it leads to. */
+/** Returns the variables that are used by the row's procedure, or by any procedure that it leads to. */
 function listNamesOfRemedy(
   program: Program,
   file: string,
@@ -62,6 +63,7 @@ function listNamesOfRemedy(
   const way = ways[stepKey(file, step)]?.[step.decision?.rows.indexOf(row) ?? -1];
   const courses = new Set(way && 'course' in way && way.course ? [way.course] : []);
   const names: string[] = [];
+  // The set grows while it is read, until no procedure leads to a new one.
   for (const procedure of courses) {
     const body = program.getBody({ procedure, hasSetup: true });
     names.push(...body.parameters.flatMap(listNames));

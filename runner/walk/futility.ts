@@ -3,7 +3,7 @@ import type { Step } from '../model/runbook.ts';
 import { createFinding, isSameFinding, remediesMax, type Walk } from './finding.ts';
 import type { Bindings, Finding, WalkState } from './state.ts';
 
-/** The findings like the last one, since the latest that was new. */
+/** Returns the findings that equal the last one. A new finding is progress, so the count begins again there. */
 export function listRepeats(findings: readonly Finding[]): readonly Finding[] {
   const lastNew = findings.findLastIndex(
     (one, at) => findings.findIndex((other) => isSameFinding(one, other)) === at,
@@ -12,7 +12,7 @@ export function listRepeats(findings: readonly Finding[]): readonly Finding[] {
 }
 
 /**
- * How often a remedy runs for the same finding without a new one in between. One that only waits or looks is no repair,
+ * Returns how often a remedy may run for the same finding without a new one in between. One that only waits or looks is no repair,
  * and always gets its second try.
  */
 function countTries({ changedAt }: WalkState, step: Step, repeats: readonly Finding[]): number {
@@ -20,7 +20,7 @@ function countTries({ changedAt }: WalkState, step: Step, repeats: readonly Find
   return step.decision?.isTriedOnce && hasChanged ? 1 : 2;
 }
 
-/** Undefined while the remedy of the last finding may run. */
+/** Says why the remedy of the last finding is not tried again. Returns undefined while it may run. */
 export function describeFutility(
   state: WalkState,
   step: Step,
@@ -36,7 +36,7 @@ export function describeFutility(
   return `The page does not fix this: after ${after}, \`${step.id}\` still reports ${last.when}`;
 }
 
-/** The row to follow: `still the same` takes the place of a matching row whose remedy has had its tries. */
+/** Returns the row to follow. `still the same` takes the place of a matching row whose remedy has had its tries. */
 export function settleRow(
   walk: Walk,
   step: Step,

@@ -1,10 +1,11 @@
-// Enters, repeats and leaves loops and tabs.
+// Enters, repeats and leaves loops. A tab is a loop without items, whose steps run only if its variable has one value.
 import { elementsOf, type Loop } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Draft } from './draft.ts';
 import { bind, claim, endScope, isFree } from './scopes.ts';
 import type { LoopFrame } from './state.ts';
 
+/** Returns whether the step belongs to all of these nested loops. */
 export function isInside(
   step: Step | undefined,
   loops: readonly Pick<LoopFrame, 'scope'>[],
@@ -12,6 +13,12 @@ export function isInside(
   return loops.every(({ scope }, depth) => step?.each?.[depth]?.scope === scope);
 }
 
+/** Returns whether all tabs around the step are those that the variables choose. */
+export function isInChosenTab(draft: Draft, { each = [] }: Step): boolean {
+  return each.every(({ list, only }) => only === undefined || draft.read(list) === only);
+}
+
+/** Begins the first turn of a loop. The steps of an empty loop, and those of a tab that is not chosen, are skipped. */
 export function enterLoop(draft: Draft, { scope, element, list, only }: Loop): void {
   const { state, frame, step, file } = draft;
   const value = state.isStopped ? '' : draft.read(list);
@@ -24,14 +31,27 @@ export function enterLoop(draft: Draft, { scope, element, list, only }: Loop): v
   }
   const loop = { scope, element, list, first: step.id, items, index: 0, shadowed: {}, since: 0 };
   frame.loops.push(loop);
-  if (items.length > 0) beginTurn(draft, loop);
-  if (items.length > 0 || state.isStopped || value === only) return;
-  const steps: string[] = [];
-  for (; isInside(draft.program.findStep(frame), frame.loops); draft.goToNext())
-    steps.push(draft.step.id);
+  if (items.length > 0) {
+    beginTurn(draft, loop);
+    return;
+  }
+  if (state.isStopped || value === only) return;
+  const steps = skipLoopBody(draft);
   if (only === undefined) draft.omissions.push({ file, steps, reason: `\`${list}\` is empty` });
 }
 
+/** Moves past the steps of the innermost loop, and returns their ids. */
+function skipLoopBody(draft: Draft): readonly string[] {
+  const { frame, program } = draft;
+  const skipped: string[] = [];
+  while (isInside(program.findStep(frame), frame.loops)) {
+    skipped.push(draft.step.id);
+    draft.goToNext();
+  }
+  return skipped;
+}
+
+/** Begins the next turn of a loop, or leaves the loop after its last item. */
 export function endTurn(draft: Draft, loop: LoopFrame): void {
   if (draft.state.isStopped) {
     // Teardown cleans up after the element that failed.
@@ -44,7 +64,10 @@ export function endTurn(draft: Draft, loop: LoopFrame): void {
   else draft.frame.loops.pop();
 }
 
-/** `keepsResult`: as after a search, the values of this turn stay. The element never replaces an outer value. */
+/**
+ * Leaves a loop before its end. With `keepsResult`, the values of this turn stay, as a search needs it. Even then, the
+ * element never replaces an outer value.
+ */
 export function breakLoop(
   draft: Draft,
   loop: LoopFrame,
@@ -73,15 +96,18 @@ function beginTurn(draft: Draft, loop: LoopFrame): void {
   draft.goTo(loop.first);
 }
 
-/** Words, or a JSON array. Undefined for a list in another notation, whose brackets and quotes are no part of a name. */
+/**
+ * Splits words or a JSON array into items. Returns undefined for a list in another notation, such as `['a', 'b']`, because
+ * its brackets and quotes would end up in the names.
+ */
 export function splitList(text: string): readonly string[] | undefined {
   const array = parseArray(text);
-  if (array)
-    return array.some((item) => typeof item === 'object' || item === '')
-      ? undefined
-      : array.map(String);
+  if (array !== undefined) {
+    const isFlat = array.every((item) => typeof item !== 'object' && item !== '');
+    return isFlat ? array.map(String) : undefined;
+  }
   const words = elementsOf(text);
-  // `[::1]:80` is an address.
+  // A word that begins with a quote or a bracket is part of such a notation, unless it is an address like `[::1]:80`.
   return words.some((word) => /^["'({]|^\[(?![\da-f]*:)/i.test(word)) ? undefined : words;
 }
 

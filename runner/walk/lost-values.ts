@@ -5,14 +5,17 @@ import { usedNames } from '../model/used-names.ts';
 import type { Bindings } from './state.ts';
 
 export interface FailedTry {
-  /** The values for its undo. */
+  /** The values that its undo needs, before and after the try. */
   readonly before: Bindings;
   readonly after: Bindings;
   /** The shell ended during the step, so `after` has only what was known before. */
   readonly isShellLost: boolean;
 }
 
-/** A value that the step should have replaced, and has not, belongs to another host or an earlier step. */
+/**
+ * Returns the variables that the undo needs, and that the step should have set but has not. Their values may belong to
+ * another host or an earlier step.
+ */
 export function listLostNames(
   step: Step,
   { before, after, isShellLost }: FailedTry,
@@ -29,6 +32,7 @@ export function listLostNames(
   });
 }
 
+/** Returns whether the code assigns this very value, as in `LIMIT=5`. Then an unchanged value is the right one. */
 function isSpelledOut(code: string, name: string, value: string): boolean {
   const words = code.split(/[\s;&|()]+/);
   return ['', '"', "'"].some((quote) => words.includes(`${name}=${quote}${value}${quote}`));

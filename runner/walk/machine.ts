@@ -27,14 +27,17 @@ import { beginUndo, continueUndo } from './undo.ts';
 
 export interface StepResult {
   readonly kind: 'result';
-  /** `skip`: it was not begun. */
+  /** A step that was not begun has the outcome `skip`. */
   readonly outcome: 'pass' | 'fail' | 'skip';
   /**
-   * `stop`: end the walk. `undo`: take back the latest changes, and end it. `reenter`: continue the suspended
-   * procedure, whichever row matches. `retry`: take back this try, and come to the step again. Default: go on.
+   * What the person at the step asks for. Without a request, the walk goes on.
+   * - `stop` ends the walk.
+   * - `undo` takes back the latest changes, and ends the walk.
+   * - `reenter` continues the suspended procedure, whichever row matches.
+   * - `retry` takes back this try, and comes to the step again.
    */
   readonly request?: 'stop' | 'undo' | 'reenter' | 'retry' | undefined;
-  /** Index of the row to follow. Absent: the next step follows. */
+  /** The index of the row to follow. Without one, the next step follows. */
   readonly row?: number | undefined;
   readonly captured?: Values | undefined;
   /** Why the command gave no answer, if a row that says `Stop` has matched all the same. */
@@ -47,7 +50,10 @@ export interface StepResult {
   readonly lostNames?: readonly string[] | undefined;
 }
 
-/** `start`: moves a new state to its first step. `recheck`: goes back to the step that led here, and returns after it. */
+/**
+ * Besides the result of a step, three events move a walk. `start` moves a new state to its first step. `recheck` goes back
+ * to the step that led here, and returns after it. `seek` goes to a step that the reader has chosen.
+ */
 export type WalkEvent =
   | StepResult
   | { readonly kind: 'start' | 'recheck' }
@@ -64,7 +70,7 @@ export type Advance =
       readonly halt: Halt | undefined;
     };
 
-/** `variables`: current values. An array is given as JSON. */
+/** Returns the state after an event. `variables` has the current values, with an array as JSON. */
 export function advanceWalk(
   program: Program,
   before: WalkState,
@@ -72,22 +78,36 @@ export function advanceWalk(
   variables: Bindings,
 ): Advance {
   const draft = new Draft(program, before, variables);
-  if (event.kind === 'result') takeResult(draft, event);
-  if (event.kind === 'recheck') suspend(draft);
-  if (event.kind === 'seek') seekStep(draft, event.to);
+  switch (event.kind) {
+    case 'start':
+      break;
+    case 'result':
+      takeResult(draft, event);
+      break;
+    case 'recheck':
+      suspend(draft);
+      break;
+    case 'seek':
+      seekStep(draft, event.to);
+      break;
+    default:
+      event satisfies never;
+  }
   moveToStep(draft);
   const { state, bindings, omissions, halt, unknown } = draft;
   return unknown.size > 0 ? { needs: [...unknown] } : { state, bindings, omissions, halt };
 }
 
+/** Enters and leaves loops and procedures until the walk stands at a step that can run, or is over. */
 function moveToStep(draft: Draft): void {
   const { state, program } = draft;
   while (state.stack.length > 0 && state.undo === undefined) {
     const { frame } = draft;
     const step = program.findStep(frame);
-    const [open, next] = [frame.loops.at(-1), step?.each?.[frame.loops.length]];
-    if (open !== undefined && !isInside(step, frame.loops)) endTurn(draft, open);
-    else if (next !== undefined) enterLoop(draft, next);
+    const openLoop = frame.loops.at(-1);
+    const nextLoop = step?.each?.[frame.loops.length];
+    if (openLoop !== undefined && !isInside(step, frame.loops)) endTurn(draft, openLoop);
+    else if (nextLoop !== undefined) enterLoop(draft, nextLoop);
     else if (step !== undefined) {
       shadow(draft, listCaptures(step), 'binding');
       shadow(draft, assignedNames(step.code), 'assignment');
@@ -97,6 +117,7 @@ function moveToStep(draft: Draft): void {
   }
 }
 
+/** Moves on from a step or an undo that has ended. */
 function takeResult(draft: Draft, result: StepResult): void {
   const { state } = draft;
   const { undo } = state;
@@ -112,6 +133,7 @@ function takeResult(draft: Draft, result: StepResult): void {
   state.suspended = undefined;
 }
 
+/** Notes which variables the current step has set, and keeps it for a later undo if it was a change. */
 function noteStep(draft: Draft, result: StepResult): void {
   const { outcome, captured = {}, undoValues = {}, lostNames = [] } = result;
   const { state, program, step, file } = draft;
@@ -129,6 +151,7 @@ function noteStep(draft: Draft, result: StepResult): void {
   state.changes = addChange(program, state.changes, withLostNames(change, lostNames));
 }
 
+/** Follows the row that has matched. A step without one is followed by the next step. */
 function decide(draft: Draft, result: StepResult): void {
   const { state, frame, step } = draft;
   const { captured = {}, request, noAnswer } = result;
@@ -161,6 +184,7 @@ function takeFinding(draft: Draft, index: number, finding: Finding): void {
   const { kind } = findTransition(draft, index) ?? {};
   frame.findings = [...frame.findings, finding];
   const isLastTry = step.decision?.isTriedOnce === true;
+  // A person is offered the undo whenever the remedy seems to have failed. An unattended run gets it only after its last try.
   const isOffered = program.source.offersUndo
     ? isRepeat || kind === 'stop' || (isSpent && isLastTry)
     : isRepeat && isLastTry;

@@ -2,9 +2,9 @@
 import type { DecisionRow } from '../model/decision.ts';
 import type { Placeholder } from '../model/expectation.ts';
 
-/** For example `17`, `0.4`, `250ms`, `1.5 GiB` or `93%`, but not `10.0.0.1` or `db-1`. */
+/** Matches `17`, `0.4`, `250ms`, `1.5 GiB` or `93%`, but not `10.0.0.1` or `db-1`. */
 const quantity = /^[-+]?\d+(?:\.\d+)? ?[a-z%]{0,3}$/i;
-/** For example `10:00:04` or `2026-01-05T10:00:04Z`. */
+/** Matches `10:00:04` or `2026-01-05T10:00:04Z`. */
 const time = /^(?:\d{4}-\d\d-\d\d[T ])?\d\d:\d\d[\d:.+Z-]*$/;
 
 function findPlaceholder({ when }: DecisionRow, name: string): Placeholder | undefined {
@@ -14,7 +14,7 @@ function findPlaceholder({ when }: DecisionRow, name: string): Placeholder | und
     .find(({ capture }) => capture === name);
 }
 
-/** A number that the page captures as a `word` is a name, such as that of a shard. */
+/** Returns whether a value is a quantity or a time. A number that the page captures as a `word` is a name, such as that of a shard. */
 export function isMeasurement(row: DecisionRow, name: string, value: string): boolean {
   if (findPlaceholder(row, name)?.type === 'word' && /^\d+$/.test(value)) return false;
   return quantity.test(value) || time.test(value);
@@ -26,7 +26,7 @@ export interface Movement {
   readonly triesLeft: number;
 }
 
-/** Whether, at this pace, the value reaches its goal with the tries that are left. */
+/** Returns whether, at this pace, the value reaches its goal with the tries that are left. */
 export function isProgress(
   row: DecisionRow,
   name: string,
@@ -39,7 +39,7 @@ export function isProgress(
   return gain > 0 && distance < gain * triesLeft;
 }
 
-/** The bound at which the row stops matching, such as 30 for `<LAG integer above 30>`, or else 0. */
+/** Returns the bound at which the row stops matching, such as 30 for `<LAG integer above 30>`, or else 0. */
 function findGoal(row: DecisionRow, name: string): number {
   const condition = findPlaceholder(row, name)?.condition;
   if (condition === undefined || condition.kind === 'between') return 0;

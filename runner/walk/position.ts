@@ -1,6 +1,6 @@
-// What a state says about the step that comes next.
+// Reads from a state which step comes next.
 import type { Change } from '../model/change.ts';
-import { type Procedure, stepKey, type Transition } from '../model/route.ts';
+import type { Procedure } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../model/used-names.ts';
@@ -30,28 +30,34 @@ export interface Position extends PlacedStep {
   readonly required: readonly string[];
 }
 
-/** Undefined if the walk is over. */
+/** Returns the step that runs next, with all that its caller needs to know. Returns undefined if the walk is over. */
 export function findPosition(program: Program, state: WalkState): Position | undefined {
+  return findUndoPosition(program, state) ?? findStepPosition(program, state);
+}
+
+function findUndoPosition(program: Program, state: WalkState): Position | undefined {
   const change = findUndone(state);
-  const undo = change && program.findChange(change)?.undo;
-  if (state.undo && change && undo) {
-    const { file, elements } = change;
-    const required = listRequiredNames(undo).filter(
-      (name) => program.written.has(name) || program.source.parameters.includes(name),
-    );
-    const procedure = { file, title: `Undo ${change.step}`, steps: [undo], parameters: [] };
-    return {
-      file,
-      step: undo,
-      elements,
-      rounds: {},
-      isRouted: true,
-      procedure,
-      undoes: { change, cause: state.undo.cause },
-      undoNames: [],
-      required,
-    };
-  }
+  if (state.undo === undefined || change === undefined) return undefined;
+  const undo = program.findChange(change)?.undo;
+  if (undo === undefined) return undefined;
+  const { file, elements } = change;
+  const required = listRequiredNames(undo).filter(
+    (name) => program.written.has(name) || program.source.parameters.includes(name),
+  );
+  return {
+    file,
+    step: undo,
+    elements,
+    rounds: {},
+    isRouted: true,
+    procedure: { file, title: `Undo ${change.step}`, steps: [undo], parameters: [] },
+    undoes: { change, cause: state.undo.cause },
+    undoNames: [],
+    required,
+  };
+}
+
+function findStepPosition(program: Program, state: WalkState): Position | undefined {
   const frame = state.stack.at(-1);
   const step = frame && program.findStep(frame);
   if (frame === undefined || step === undefined) return undefined;
@@ -88,78 +94,9 @@ function listLoops({ stack }: WalkState): readonly LoopFrame[] {
   return stack.flatMap(({ loops }) => loops.filter(({ items }) => items.length > 0));
 }
 
+/** Returns the current item of each loop that the walk is in, by the name of its variable. */
 export function listElements(state: WalkState): Values {
   return Object.fromEntries(
     listLoops(state).map(({ element, items, index }) => [element, items[index] ?? '']),
   );
-}
-
-export interface StepAhead extends PlacedStep {
-  /** Whether only another decision leads to it. */
-  readonly isNested: boolean;
-}
-
-/** The steps that the current remedy or undo may need after this one. `values` choose among tabs. */
-export function listStepsAhead(
-  program: Program,
-  state: WalkState,
-  values: Values,
-): readonly StepAhead[] {
-  const frame = state.stack.at(-1);
-  if (frame === undefined || frame.step === null) return [];
-  if (state.undo !== undefined) {
-    const queued = new Set(state.undo.queue.slice(1));
-    return state.changes.toReversed().flatMap((change) => {
-      const step = queued.has(change.at) ? program.findChange(change)?.undo : undefined;
-      return step ? { file: change.file, step, isNested: false } : [];
-    });
-  }
-  if (frame.kind === 'main') return [];
-  const isChosen = ({ each = [] }: Step): boolean =>
-    each.every(({ list, only }) => only === undefined || (values[list] ?? only) === only);
-  const { file, steps } = program.getBody(frame);
-  const ahead = listReachable(
-    program,
-    file,
-    steps.slice(program.findIndex(frame)).filter(isChosen),
-  ).map((step) => ({ file, step, isNested: false }));
-  const seen = new Set<string>();
-  for (const from of ahead) {
-    for (const way of listBindingWays(program, from)) {
-      if ((way.kind !== 'remedy' && way.kind !== 'leave') || seen.has(way.course)) continue;
-      seen.add(way.course);
-      const hasSetup =
-        program.getBody({ procedure: way.course, hasSetup: false }).file !== from.file;
-      const body = program.getBody({ procedure: way.course, hasSetup });
-      for (const step of body.steps.filter(isChosen))
-        ahead.push({ file: body.file, step, isNested: true });
-    }
-  }
-  const mayUndo = ahead.some(({ step }) => step.decision?.rows.some(({ undoes }) => undoes));
-  const undos = ahead.flatMap((each) =>
-    mayUndo && each.step.undo ? { ...each, step: each.step.undo, isNested: true } : [],
-  );
-  return [...ahead.slice(1), ...undos].filter(
-    ({ step }) => step.skipReason === undefined && !step.isByHand,
-  );
-}
-
-/** After a row has undone the remedy, nothing is left half done, so where it leads then is judged on its own. */
-function listBindingWays(program: Program, { file, step }: PlacedStep): readonly Transition[] {
-  const ways = program.source.route?.ways[stepKey(file, step)] ?? [];
-  return ways.filter((way, row) => way.kind !== 'leave' || !step.decision?.rows[row]?.undoes);
-}
-
-/** Ends at a table that no row leads past. Rows only jump forward. */
-function listReachable(program: Program, file: string, steps: readonly Step[]): readonly Step[] {
-  const listWays = (step: Step) => program.source.route?.ways[stepKey(file, step)];
-  const last = steps.findIndex(
-    (step) =>
-      !step.skipReason &&
-      (step.each ?? []).every(({ only }) => only) &&
-      listWays(step)?.every(({ kind }) => kind !== 'next'),
-  );
-  const before = steps.slice(0, last + 1);
-  const jumps = before.some((step) => listWays(step)?.some(({ kind }) => kind === 'jump'));
-  return last < 0 || jumps ? steps : before;
 }

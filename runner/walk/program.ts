@@ -1,4 +1,4 @@
-// All the steps that a walk can reach, indexed once.
+// A program has all the steps that a walk can reach. It indexes them once, and never changes.
 
 import { listNames } from '../model/aliases.ts';
 import type { Change } from '../model/change.ts';
@@ -67,7 +67,7 @@ export class Program {
     ]);
   }
 
-  /** Those of one page, as far as the walk can reach them. */
+  /** Returns the steps of one page, as far as the walk can reach them. */
   listSteps(file: string): readonly Step[] {
     return [...this.#steps].flatMap(([key, step]) => (key === stepKey(file, step) ? step : []));
   }
@@ -76,7 +76,7 @@ export class Program {
     return this.#steps.get(stepKey(file, { id: step }));
   }
 
-  /** Without steps if the pages no longer have the procedure. */
+  /** Returns a procedure, with its page's Setup if that has to run. It has no steps if the pages no longer have it. */
   getBody({ procedure, hasSetup }: Pick<CallFrame, 'procedure' | 'hasSetup'>): Body {
     const key = `${hasSetup} ${procedure}`;
     const known = this.#bodies.get(key);
@@ -88,13 +88,14 @@ export class Program {
       parameters: [],
       steps: procedure === '' ? main : [],
     };
-    const steps = [...((hasSetup && route?.pages[own.file]?.setup) || []), ...own.steps];
+    const setup = hasSetup ? (route?.pages[own.file]?.setup ?? []) : [];
+    const steps = [...setup, ...own.steps];
     const body = { ...own, steps, places: new Map(steps.map(({ id }, index) => [id, index])) };
     this.#bodies.set(key, body);
     return body;
   }
 
-  /** The index of the frame's step; after the last one, their number. */
+  /** Returns the index of the frame's step. After the last step, that is the number of steps. */
   findIndex(frame: CallFrame): number {
     const { steps, places } = this.getBody(frame);
     return places.get(frame.step ?? '') ?? steps.length;
@@ -105,7 +106,7 @@ export class Program {
   }
 }
 
-/** Those of its expectations and of all its rows. */
+/** Returns the variables that a step's expectations and all its rows can capture. */
 export function listCaptures({ captures, decision }: Step): readonly string[] {
   return [...captures, ...(decision?.rows ?? []).flatMap((row) => row.captures)];
 }

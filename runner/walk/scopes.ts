@@ -2,26 +2,32 @@
 import type { Draft } from './draft.ts';
 import { listScopes, type Scope } from './state.ts';
 
-/** Before variables are set. An assignment of the shell outlives a turn, so that a loop can count or collect. */
+/**
+ * Saves the values of variables that are about to be set, so that their scopes can bring them back. An assignment of the
+ * shell outlives a turn, so that a loop can count or collect.
+ */
 export function shadow(
   draft: Draft,
   names: readonly string[],
   kind: 'binding' | 'assignment',
 ): void {
   for (const scope of listScopes(draft.state.stack)) {
-    if ('isLinked' in scope ? !scope.isLinked : kind === 'assignment') continue;
+    const isCall = 'isLinked' in scope;
+    const restoresValues = isCall ? scope.isLinked : kind === 'binding';
+    if (!restoresValues) continue;
     const fresh = names.filter((name) => !Object.hasOwn(scope.shadowed, name));
     const before = fresh.map((name) => [name, draft.read(name)]);
     if (fresh.length > 0) scope.shadowed = { ...scope.shadowed, ...Object.fromEntries(before) };
   }
 }
 
+/** Gives a variable a value until the current scope ends. */
 export function bind(draft: Draft, name: string, value: string): void {
   shadow(draft, [name], 'binding');
   draft.bindings[name] = value;
 }
 
-/** `kept`: the results of the scope, which keep their values. */
+/** Brings back the values from before the scope. The variables in `kept` are its results, and keep theirs. */
 export function endScope(draft: Draft, scope: Scope, kept: readonly string[] = []): void {
   const fresh = kept.filter((name) => scope.shadowed[name] === null);
   if (fresh.length > 0) draft.state.results = [...new Set([...draft.state.results, ...fresh])];
@@ -31,7 +37,7 @@ export function endScope(draft: Draft, scope: Scope, kept: readonly string[] = [
   scope.shadowed = {};
 }
 
-/** Whether the variable belongs to nobody outside the scope. */
+/** Returns whether the variable belongs to nobody outside the scope. */
 export function isFree({ state }: Draft, scope: Scope, name: string): boolean {
   return scope.shadowed[name] === null || state.results.includes(name);
 }

@@ -1,23 +1,24 @@
 // Moves a walk to a step that its reader has chosen, and ends or begins the procedures and loops on the way.
 
 import { listNames } from '../model/aliases.ts';
-import { readLabel } from '../model/parameter.ts';
+import { type Parameter, readLabel } from '../model/parameter.ts';
 import { stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { isChange } from '../model/step-class.ts';
 import { popCall } from './calls.ts';
 import type { Draft } from './draft.ts';
-import { enterLoop, isInside } from './loops.ts';
+import { enterLoop, isInChosenTab, isInside } from './loops.ts';
 import { bind, endScope, shadow } from './scopes.ts';
 import { type CallFrame, createFrame } from './state.ts';
 
 export interface Destination {
   readonly file: string;
   readonly step: string;
-  /** Key of the procedure to call if no running one has the step. */
+  /** The key of the procedure to call if no running one has the step. */
   readonly course: string;
 }
 
+/** Goes to the step. An undo that is under way is given up. */
 export function seekStep(draft: Draft, destination: Destination): void {
   const { state, program } = draft;
   if (state.undo) draft.restore(state.undo.shadowed);
@@ -32,6 +33,7 @@ export function seekStep(draft: Draft, destination: Destination): void {
   moveWithin(draft, destination.step);
 }
 
+/** Ends all procedures above this depth of the stack. */
 function returnTo(draft: Draft, depth: number): void {
   while (draft.state.stack.length > depth + 1) {
     leaveLoops(draft, undefined);
@@ -39,14 +41,17 @@ function returnTo(draft: Draft, depth: number): void {
   }
 }
 
+/** Leaves the loops of the current procedure, from the innermost, until the target is inside all that remain. */
 function leaveLoops(draft: Draft, target: Step | undefined): void {
   const { loops } = draft.frame;
-  for (let loop = loops.at(-1); loop && !isInside(target, loops); loop = loops.at(-1)) {
+  for (const loop of loops.toReversed()) {
+    if (isInside(target, loops)) return;
     endScope(draft, loop);
     loops.pop();
   }
 }
 
+/** Goes to a step of the current procedure, choosing the tabs and beginning the loops around it. */
 function moveWithin(draft: Draft, id: string): void {
   const { frame, program, state } = draft;
   if (frame.step === id) return;
@@ -67,6 +72,7 @@ function moveWithin(draft: Draft, id: string): void {
   draft.goTo(id);
 }
 
+/** Calls the procedure of the destination, as if a row had led there. */
 function callCourse(draft: Draft, { file, course }: Destination): void {
   const { state, program } = draft;
   const caller = findCaller(draft, course);
@@ -78,10 +84,17 @@ function callCourse(draft: Draft, { file, course }: Destination): void {
   const current = program.findStep(draft.frame);
   const isDetour = file !== draft.file || steps[0]?.remedy !== undefined;
   // Only a diagnosis can be repeated afterwards. A rollback must not lead back into what it has undone.
-  if (!caller && !(isDetour && current?.decision && !isChange(current) && !isInLoop(draft.frame)))
+  const isAtDiagnosis = current?.decision && !isChange(current) && !isInLoop(draft.frame);
+  const returnsAfterward = caller !== undefined || (isDetour && isAtDiagnosis);
+  if (!returnsAfterward)
     for (const frame of state.stack) Object.assign(frame, { step: null, loops: [], findings: [] });
-  const frame = createFrame('remedy', course, file !== draft.file, state.clock);
-  state.stack.push(frame);
+  state.stack.push(createFrame('remedy', course, file !== draft.file, state.clock));
+  bindMissingParameters(draft, parameters);
+}
+
+/** Gives each parameter without a value that of an alias, or else the alert's label, or else its default. */
+function bindMissingParameters(draft: Draft, parameters: readonly Parameter[]): void {
+  const { state, frame } = draft;
   shadow(
     draft,
     parameters.map(({ name }) => name),
@@ -101,11 +114,9 @@ function isInLoop({ loops }: CallFrame): boolean {
   return loops.some(({ items }) => items.length > 0);
 }
 
-/** A step with a row that has the procedure as its remedy: one at which the walk stands, or else another. */
+/** Finds a step with a row that has the procedure as its remedy. One at which the walk stands is preferred. */
 function findCaller(draft: Draft, course: string): { depth: number; step: Step } | undefined {
   const { state, program } = draft;
-  const isChosen = ({ each = [] }: Step): boolean =>
-    each.every(({ list, only }) => only === undefined || draft.read(list) === only);
   const callers = state.stack.flatMap((frame, depth) => {
     const { file, steps } = program.getBody(frame);
     return steps
@@ -118,7 +129,7 @@ function findCaller(draft: Draft, course: string): { depth: number; step: Step }
   });
   return (
     callers.findLast(({ isCurrent }) => isCurrent) ??
-    callers.find(({ step }) => isChosen(step)) ??
+    callers.find(({ step }) => isInChosenTab(draft, step)) ??
     callers[0]
   );
 }

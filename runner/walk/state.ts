@@ -1,12 +1,12 @@
-// Where a walk through a page stands. It is plain JSON, and names steps by their ids, so it can be saved and restored.
+// The state says where a walk through a page stands. It is plain JSON, and names steps by their ids, so it can be saved and restored.
 import type { Change } from '../model/change.ts';
 
 export type Values = Readonly<Record<string, string>>;
-/** Null: the variable has no value. */
+/** These are values by name, in which null says that the variable has none. */
 export type Bindings = Readonly<Record<string, string | null>>;
 
 export interface WalkState {
-  /** The call stack, from the main path to the procedure that has the current step. Empty: the walk is over. */
+  /** The call stack, from the main path to the procedure that has the current step. It is empty once the walk is over. */
   stack: CallFrame[];
   /** Nothing is repeated and no row is followed any more. The remaining steps are still visited, to be reported. */
   isStopped: boolean;
@@ -14,7 +14,7 @@ export interface WalkState {
   clock: number;
   /** The last visit that may have changed something; -1 before the first. */
   changedAt: number;
-  /** Labels of the alert that linked pages ask for. Null: the alerts disagree. */
+  /** Labels of the alert that linked pages ask for. A label on which the alerts disagree is null. */
   labels: Bindings;
   /** Parameters of procedures that a step has set. A variable of the caller's shell is not handed on. */
   assigned: readonly string[];
@@ -22,7 +22,7 @@ export interface WalkState {
   results: readonly string[];
   /** For each linked page, one entry for each set of parameters with which it was used. */
   pageUses: readonly PageUse[];
-  /** Those that are not undone, oldest first. Empty if no step has an undo. */
+  /** The changes that have not been undone, oldest first. None are kept if no step has an undo. */
   changes: readonly Change[];
   undo?: UndoFrame | undefined;
   /** A procedure that was interrupted, while the step that led to it runs again. */
@@ -38,14 +38,14 @@ export interface Scope {
 
 export interface CallFrame extends Scope {
   readonly kind: 'main' | 'remedy' | 'leave' | 'stop';
-  /** Key of `Route.courses`. Empty for the main path. */
+  /** The key of the procedure in `Route.courses`. It is empty for the main path. */
   readonly procedure: string;
   /** Whether it is on another page than its caller. Only then is it a scope of values. */
   readonly isLinked: boolean;
   hasSetup: boolean;
-  /** Null: after the last one. */
+  /** The id of the current step, or null after the last one. */
   step: string | null;
-  /** The outermost first. */
+  /** The loops that the step is in, with the outermost first. */
   loops: LoopFrame[];
   /** Parameters that got their value at its start, and from where. */
   bound: Readonly<Record<string, 'label' | 'default'>>;
@@ -59,7 +59,7 @@ export interface LoopFrame extends Scope {
   readonly list: string;
   /** The step at which each turn begins. */
   readonly first: string;
-  /** Empty for a tab, and in a stopped walk. */
+  /** The values of the list. There are none for a tab, or in a stopped walk. */
   readonly items: readonly string[];
   index: number;
 }
@@ -82,8 +82,11 @@ export interface PageUse {
 
 export interface UndoFrame {
   /**
-   * `row`: the page asks for it. `offer`: a remedy did not help. `request`: the user asks for it. `retry`: a change has
-   * failed, and is about to run again. `second-try`: the same for a remedy that did not help.
+   * Why the changes are undone.
+   * - `row` means that the page asks for it, and `request` that the user does.
+   * - `offer` means that a remedy did not help.
+   * - `retry` means that a change has failed, and is about to run again.
+   * - `second-try` means the same for a remedy that did not help.
    */
   readonly cause: 'row' | 'offer' | 'request' | 'retry' | 'second-try';
   /** The visits of the changes that are left, newest first. */
@@ -92,7 +95,7 @@ export interface UndoFrame {
   hasRun: boolean;
 }
 
-/** `earlier`: the changes of the run that this one continues. */
+/** Returns a state that stands before the step `first`. `earlier` has the changes of a run that this one continues. */
 export function createWalkState(
   first: string | undefined,
   {
@@ -130,15 +133,25 @@ export function createFrame(
   isLinked: boolean,
   since: number,
 ): CallFrame {
-  const empty = { hasSetup: false, step: null, loops: [], bound: {}, findings: [], shadowed: {} };
-  return { kind, procedure, isLinked, ...empty, since };
+  return {
+    kind,
+    procedure,
+    isLinked,
+    hasSetup: false,
+    step: null,
+    loops: [],
+    bound: {},
+    findings: [],
+    shadowed: {},
+    since,
+  };
 }
 
 export function copyFrames(frames: readonly CallFrame[]): CallFrame[] {
   return frames.map((frame) => ({ ...frame, loops: frame.loops.map((loop) => ({ ...loop })) }));
 }
 
-/** The outermost first. */
+/** Returns every call and every running loop, with the outermost first. */
 export function listScopes(frames: readonly CallFrame[]): readonly Scope[] {
   return frames.flatMap((frame) => [frame, ...frame.loops.filter(({ items }) => items.length > 0)]);
 }

@@ -6,7 +6,7 @@ import type { Program } from './program.ts';
 import { endScope } from './scopes.ts';
 import { copyFrames, listScopes, type WalkState } from './state.ts';
 
-/** Index of the outermost frame whose finding can be checked again; -1 if there is none. */
+/** Returns the index of the outermost frame whose finding can be checked again, or -1 if there is none. */
 export function findRecheckable(program: Program, { stack, changedAt, undo }: WalkState): number {
   return stack.findIndex(({ kind, since }, index) => {
     const caller = stack[index - 1];
@@ -17,6 +17,7 @@ export function findRecheckable(program: Program, { stack, changedAt, undo }: Wa
   });
 }
 
+/** Puts the running procedures aside, so that the walk stands at the step that led to them. */
 export function suspend(draft: Draft): void {
   const { state } = draft;
   const depth = findRecheckable(draft.program, state);
@@ -30,6 +31,7 @@ export function suspend(draft: Draft): void {
   }
 }
 
+/** Continues the procedures that were put aside, with the values that they had. */
 export function reenter(
   draft: Draft,
   { frames, values }: NonNullable<WalkState['suspended']>,

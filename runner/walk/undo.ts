@@ -5,6 +5,7 @@ import type { Draft } from './draft.ts';
 import { createFinding } from './finding.ts';
 import type { UndoFrame, WalkState } from './state.ts';
 
+/** Begins to undo the changes, in the order in which they are given. */
 export function beginUndo(
   draft: Draft,
   cause: UndoFrame['cause'],
@@ -14,11 +15,12 @@ export function beginUndo(
   prepareUndo(draft, draft.state.undo);
 }
 
+/** Returns the change whose undo comes next, if an undo is under way. */
 export function findUndone({ undo, changes }: WalkState): Change | undefined {
   return undo && changes.findLast(({ at }) => at === undo.queue[0]);
 }
 
-/** After the undo of one change was run or skipped. */
+/** Goes on to the next change, after the undo of one was run or skipped. */
 export function continueUndo(draft: Draft, undo: UndoFrame, hasPassed: boolean): void {
   const { state } = draft;
   if (hasPassed) state.changes = state.changes.filter(({ at }) => at !== undo.queue[0]);
@@ -28,6 +30,7 @@ export function continueUndo(draft: Draft, undo: UndoFrame, hasPassed: boolean):
   prepareUndo(draft, undo);
 }
 
+/** Stops at the next change that has an undo, with that change's values in place. If there is none, the undo ends. */
 function prepareUndo(draft: Draft, undo: UndoFrame): void {
   const { state, program } = draft;
   for (let change = findUndone(state); change; change = findUndone(state)) {
@@ -44,32 +47,42 @@ function prepareUndo(draft: Draft, undo: UndoFrame): void {
   endUndo(draft, undo);
 }
 
+/** Decides how the walk goes on once nothing more can be undone. */
 function endUndo(draft: Draft, { cause, hasRun }: UndoFrame): void {
   const { state, frame, program } = draft;
   const blocker = findUndone(state);
-  const finding = frame.findings.at(-1);
   state.undo = undefined;
-  if (frame.step === null) state.stack = [];
-  else if (state.isStopped) draft.goToNext();
-  else if (cause === 'retry') return;
-  else if (blocker !== undefined && (hasRun || cause !== 'offer')) {
+  // An undo from a journal comes after the last step, and nothing follows it.
+  if (frame.step === null) {
+    state.stack = [];
+    return;
+  }
+  if (state.isStopped) {
+    draft.goToNext();
+    return;
+  }
+  // The walk stays at the failed step, which now runs again.
+  if (cause === 'retry') return;
+
+  const wasDeclined = cause === 'offer' && !hasRun;
+  if (blocker !== undefined && !wasDeclined) {
     const why = program.findChange(blocker)?.noUndo?.reason ?? 'the page does not say how';
     stopAndPass(draft, 'escalation', `\`${blocker.step}\` cannot be undone: ${why}`);
-  } else if (cause === 'request' || finding === undefined)
-    stopAndPass(
-      draft,
-      'escalation',
-      hasRun ? 'Changes were undone on request' : 'The undo was requested, and then not done',
-    );
-  else if (
-    cause === 'offer' &&
-    hasRun &&
-    findTransition(draft, findRow(draft.step, finding))?.kind === 'remedy'
-  )
+    return;
+  }
+  const finding = frame.findings.at(-1);
+  if (cause === 'request' || finding === undefined) {
+    const reason = hasRun ? 'Changes were undone on request' : 'The undo was requested, and then not done';
+    stopAndPass(draft, 'escalation', reason);
+    return;
+  }
+  const wasAccepted = cause === 'offer' && hasRun;
+  if (wasAccepted && findTransition(draft, findRow(draft.step, finding))?.kind === 'remedy')
     giveUpRemedy(draft, finding.action);
   else followFinding(draft, finding);
 }
 
+/** Follows the row `still the same`, because a remedy that was undone is not tried again. */
 function giveUpRemedy(draft: Draft, title: string): void {
   const { frame, state, step } = draft;
   const row = step.decision?.rows.find(({ when }) => when.kind === 'same');

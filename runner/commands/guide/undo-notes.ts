@@ -4,7 +4,7 @@ import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import { canUndo, listLatestChanges } from '../../walk/changes.ts';
-import { listStepsAhead } from '../../walk/position.ts';
+import { listStepsAhead } from '../../walk/steps-ahead.ts';
 import type { Program } from '../../walk/program.ts';
 import { nameOf } from './page/step-place.ts';
 

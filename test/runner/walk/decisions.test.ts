@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listStepsAhead } from '../../../runner/walk/position.ts';
+import { listStepsAhead } from '../../../runner/walk/steps-ahead.ts';
 import { change, fails, look, page, planPages, table, undo, walkPages } from './walk-pages.ts';
 
 const ask = (then: string, name = 'ask') =>

@@ -1,6 +1,6 @@
 // The steps that a policy must allow before a remedy begins.
 import { expect, test } from 'vitest';
-import { listStepsAhead } from '../../../runner/walk/position.ts';
+import { listStepsAhead } from '../../../runner/walk/steps-ahead.ts';
 import { change, look, page, tab, table, undo, walkPages } from './walk-pages.ts';
 
 const decide = (bad: string, otherwise: string, more = '') =>

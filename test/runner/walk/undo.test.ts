@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listStepsAhead } from '../../../runner/walk/position.ts';
+import { listStepsAhead } from '../../../runner/walk/steps-ahead.ts';
 import { Program } from '../../../runner/walk/program.ts';
 import { createWalkState } from '../../../runner/walk/state.ts';
 import {
