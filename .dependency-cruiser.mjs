@@ -14,7 +14,7 @@ const phases = [
   'judge',
   'report',
   'mask',
-  'commands/guide/page',
+  'present',
   'commands/update/rewrite',
   'commands/vacuity/examine',
 ];
@@ -47,6 +47,9 @@ const opsLayers = [
   'client',
   'cli',
 ];
+
+/** The folders of `runner/` that deal with files and terminals, from the top. Each may import those that follow it. */
+const runnerLayers = ['cli', 'commands', 'diagnose', 'session', 'project', 'system'];
 
 export default {
   forbidden: [
@@ -192,6 +195,24 @@ export default {
       severity: 'error',
       from: { path: folder('scripts') },
       to: { path: folder('test') },
+    },
+    ...runnerLayers.slice(1).map((layer, index) => ({
+      name: `runner-${layer}-imports-downwards`,
+      comment: `The order is ${runnerLayers.join(' → ')}. Move the shared code down, or pass it in.`,
+      severity: 'error',
+      from: { path: folder(`runner/${layer}`) },
+      to: { path: `^runner/(${runnerLayers.slice(0, index + 1).join('|')})/` },
+    })),
+    {
+      name: 'runner-core-imports-no-command',
+      comment:
+        'What runs and judges pages must not depend on the command line. Move the shared code to runner/model/, or pass it in.',
+      severity: 'error',
+      from: { path: '^runner/[^/]+/', pathNot: `^runner/(${runnerLayers.join('|')})/` },
+      to: {
+        path: '^runner/(cli|commands|diagnose|session|project)/',
+        dependencyTypesNot: ['type-only'],
+      },
     },
     ...phases.map((phase) => ({
       name: `runner-phase-${phase.replaceAll('/', '-')}-stands-alone`,

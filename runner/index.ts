@@ -1,22 +1,13 @@
 // Public API of the runner for the rest of the repository. The command line's entry point is `cli/main.ts`.
-import { diagnosticKinds } from './cli/print-diagnostics.ts';
+
 import type { DiagnosticKind } from './model/diagnostic.ts';
+import { diagnosticKinds } from './project/pages/print-diagnostics.ts';
 
 export { nameKey, pageName } from './alerts/alert-name.ts';
 export type { AlertRule } from './alerts/rule-file.ts';
 export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
 export { toDiagnostics } from './check/to-diagnostics.ts';
-export { readAlertRules, rulePatterns } from './cli/alert-rules.ts';
-export { loadConfig } from './cli/config.ts';
-export { type DrillResult, drillsPath, readDrills } from './cli/drill-results.ts';
-export { locateEarlierRuns, overlayRuns } from './cli/earlier-runs.ts';
-export { findCommit } from './cli/git-commit.ts';
-export type { Io } from './cli/io.ts';
-export { type PreparedRuns, type PrepareOptions, prepareRuns } from './cli/prepare-runs.ts';
-export { readRecordedEnds } from './cli/recorded-ends.ts';
-export type { RunbookConfig } from './cli/runbook-config.ts';
-export { limitToStep } from './cli/step-limit.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { findPrelude, listNeeds } from './incident/needs.ts';
 export { publishPage } from './incident/publish.ts';
@@ -72,6 +63,18 @@ export { tabComment } from './parse/tabs.ts';
 export { planRun } from './plan/plan-run.ts';
 export { resolveFixture } from './plan/resolve-fixture.ts';
 export { findLinked, pagePath } from './plan/site-paths.ts';
+export { readAlertRules, rulePatterns } from './project/alerts/alert-rules.ts';
+export { loadConfig } from './project/config/config.ts';
+export type { RunbookConfig } from './project/config/runbook-config.ts';
+export { type DrillResult, drillsPath, readDrills } from './project/results/drill-results.ts';
+export { locateEarlierRuns, overlayRuns } from './project/results/earlier-runs.ts';
+export { readRecordedEnds } from './project/results/recorded-ends.ts';
+export {
+  type PreparedRuns,
+  type PrepareOptions,
+  prepareRuns,
+} from './project/runs/prepare-runs.ts';
+export { limitToStep } from './project/runs/step-limit.ts';
 export { formatRecord, parseRecord, type RecordedRun, type RecordedStep } from './record/format.ts';
 export { digestSteps, summarizeRuns } from './record/summarize.ts';
 export { type CheckDocument, checkDocumentSchema } from './report/check-schema.ts';
@@ -85,6 +88,8 @@ export { findOriginal, readLayout } from './site/layout.ts';
 export { SiteLinks } from './site/site-links.ts';
 export { SiteMap } from './site/site-map.ts';
 export { compareTranslation } from './site/translation.ts';
+export { findCommit } from './system/git-commit.ts';
+export type { Io } from './system/io.ts';
 
 /** All diagnostics with their descriptions. The reference pages are generated from them. */
 export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnosticKinds;

@@ -1,18 +1,6 @@
 // Public API of the npm package. Its types do not depend on any library.
 export { checkRunbook } from './check/check-runbook.ts';
 export type { Template, TemplateSection } from './check/template.ts';
-export { runRunbooks } from './cli/guarded-run.ts';
-export type {
-  AlertsConfig,
-  DrillConfig,
-  InputsConfig,
-  PolicyConfig,
-  PolicyDecision,
-  RunbookConfig,
-  SiteConfig,
-  TargetConfig,
-  TemplateSectionConfig,
-} from './cli/runbook-config.ts';
 export type { Diagnostic, Severity } from './model/diagnostic.ts';
 export type {
   DrillCheck,
@@ -29,4 +17,16 @@ export type { Mismatch, Outcome } from './model/verdict.ts';
 export { alertSlug, runbookUrlPath } from './parse/alert-slug.ts';
 export { type PageSource, type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';
 export { planRun, planRuns } from './plan/plan-run.ts';
+export type {
+  AlertsConfig,
+  DrillConfig,
+  InputsConfig,
+  PolicyConfig,
+  PolicyDecision,
+  RunbookConfig,
+  SiteConfig,
+  TargetConfig,
+  TemplateSectionConfig,
+} from './project/config/runbook-config.ts';
+export { runRunbooks } from './project/runs/guarded-run.ts';
 export type { RunOptions } from './run/run.ts';

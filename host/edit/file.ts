@@ -179,11 +179,16 @@ export async function revertFile(
       listChangedLines(last.before ?? '', last.after),
     );
   const next = reverted === '' && (last.before === null || text === null) ? null : reverted;
-  if (!options.dryRun) {
-    if (next !== text) await write(next);
-    if (next === null && !last.hadFolder) await removeEmptyFolderOf(login, path);
-    const isUndone = (one: PastEdit) => one.id === last.id && one.before === last.before;
-    await history.save(edits.map((one) => (isUndone(one) ? { ...one, state: 'reverted' } : one)));
-  }
-  return { changed: next !== text, diff: listChangedLines(text ?? '', reverted), warnings: [] };
+  const result = {
+    changed: next !== text,
+    diff: listChangedLines(text ?? '', reverted),
+    warnings: [],
+  };
+  if (options.dryRun) return result;
+
+  if (next !== text) await write(next);
+  if (next === null && !last.hadFolder) await removeEmptyFolderOf(login, path);
+  const isUndone = (one: PastEdit) => one.id === last.id && one.before === last.before;
+  await history.save(edits.map((one) => (isUndone(one) ? { ...one, state: 'reverted' } : one)));
+  return result;
 }

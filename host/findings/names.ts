@@ -44,18 +44,29 @@ function isOutOfReach(host: HostView, hosts: readonly HostView[]): boolean {
 function checkAdvertised(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
   const name = host.advertised;
   if (name === null || hosts.length < 2) return [];
-  const command = formatCommand(host, 'getent', 'ahosts', name);
   const [resolved] = isIP(name) ? [name] : (host.network?.names[name] ?? [null]);
+  if (resolved !== undefined) return checkAdvertisedAddress(host, hosts, name, resolved);
+  return [
+    createFinding('name-unresolved', rateUntilRestart(host), host, {
+      evidence: [
+        `Its host cannot resolve ${name}, the name that the node advertises`,
+        adviseAddress(name, host, hosts, !host.responds),
+      ],
+      command: formatCommand(host, 'getent', 'ahosts', name),
+      object: { kind: 'name', name },
+    }),
+  ];
+}
+
+/** Checks that the advertised name leads to the host itself. `resolved` is null if the name was not looked up. */
+function checkAdvertisedAddress(
+  host: HostView,
+  hosts: readonly HostView[],
+  name: string,
+  resolved: string | null,
+): readonly Finding[] {
+  const command = formatCommand(host, 'getent', 'ahosts', name);
   const object = { kind: 'name', name } as const;
-  if (resolved === undefined) {
-    const evidence = [
-      `Its host cannot resolve ${name}, the name that the node advertises`,
-      adviseAddress(name, host, hosts, !host.responds),
-    ];
-    return [
-      createFinding('name-unresolved', rateUntilRestart(host), host, { evidence, command, object }),
-    ];
-  }
   const own = listOwnAddresses(host);
   const address = (host.responds ? host.address : undefined) ?? resolved;
   if (address === null || !isIP(address) || own.length === 0) return [];

@@ -1,7 +1,7 @@
 // Follows the link of an alert through the sources of a site, and compares the page there with the alert's own.
 
 import { unescape as decode } from 'node:querystring';
-import type { Finding } from '../check/rule.ts';
+import type { Violation } from '../check/rule.ts';
 import { listNames } from '../model/aliases.ts';
 import { oneOf } from '../model/one-of.ts';
 import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
@@ -63,7 +63,7 @@ export class AlertLinks {
     ].map((claims) => Map.groupBy(claims, ({ key }) => key));
   }
 
-  *check(located: LocatedRule): Iterable<Finding> {
+  *check(located: LocatedRule): Iterable<Violation> {
     const {
       rule: { name, runbookUrl },
       nameSpan,
@@ -182,7 +182,7 @@ function* checkAnchorAndQuery(
   { rule: { name }, urlSpan: span, urlKey }: LocatedRule,
   { page, anchor, keys }: Exclude<Followed, string>,
   maySuggest: () => boolean,
-): Iterable<Finding> {
+): Iterable<Violation> {
   if (anchor !== '' && !page.hasAnchor(anchor)) {
     const closest =
       maySuggest() &&
@@ -213,7 +213,7 @@ function* checkAnchorAndQuery(
 function* checkLabels(
   { rule: { name }, urlSpan: span, urlKey }: LocatedRule,
   { page, keys }: Exclude<Followed, string>,
-): Iterable<Finding> {
+): Iterable<Violation> {
   const lacking = (page.runbook.runbook?.parameters ?? []).flatMap((parameter) => {
     const { label, type, default: usual } = parameter;
     if (label === undefined || type === 'secret' || usual !== undefined) return [];

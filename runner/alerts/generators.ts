@@ -1,7 +1,6 @@
 // The addresses and anchors that site generators give to a page with their default settings.
 
 import { basename, dirname, join } from 'node:path/posix';
-import type { AlertsConfig } from '../cli/runbook-config.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Heading, Runbook } from '../model/runbook.ts';
 import { addLocale, type SiteLayout, splitLocale } from '../model/site.ts';
@@ -10,6 +9,7 @@ import { foreignFrontMatter } from '../parse/foreign-front-matter.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
 import { readReferences } from '../parse/references.ts';
 import { pagePath } from '../plan/site-paths.ts';
+import type { AlertsConfig } from '../project/config/runbook-config.ts';
 
 type Generator = AlertsConfig['generator'];
 

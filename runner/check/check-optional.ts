@@ -2,7 +2,7 @@
 import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import type { Runbook } from '../model/runbook.ts';
 import type { OptionalCode } from './optional-codes.ts';
-import { type Finding, splitLines } from './rule.ts';
+import { splitLines, type Violation } from './rule.ts';
 import { findHiddenState } from './rules/hidden-state.ts';
 import { findLongChanges } from './rules/long-change.ts';
 import { findMissingUndos } from './rules/missing-undo.ts';
@@ -35,7 +35,7 @@ export function checkOptional(
   { comments, supplied }: Context,
 ): readonly Diagnostic[] {
   const lines = splitLines(source);
-  const rules: Record<OptionalCode, (() => Iterable<Finding>) | undefined> = {
+  const rules: Record<OptionalCode, (() => Iterable<Violation>) | undefined> = {
     'check/missing-undo': () => findMissingUndos(runbook, lines),
     'check/long-change': () => findLongChanges(runbook, lines, settings.maxChangeLines),
     'check/hidden-state': () => findHiddenState(runbook, lines),

@@ -27,7 +27,7 @@ export interface Script {
   readonly commands: readonly ShellCommand[];
 }
 
-export interface Finding {
+export interface Violation {
   readonly code: CheckCode;
   readonly span: SourceSpan;
   readonly message: string;
@@ -36,7 +36,7 @@ export interface Finding {
   readonly isTolerated?: true;
 }
 
-export type Rule = (page: CheckedPage) => Iterable<Finding>;
+export type Rule = (page: CheckedPage) => Iterable<Violation>;
 
 export function splitLines(source: string): readonly string[] {
   return source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);

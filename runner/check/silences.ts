@@ -3,7 +3,7 @@
 //   <!-- runbook ignore check/only-exit-code: the tool prints nothing -->
 //   <!-- runbook ignore-page check/missing-section: a page for the new hosts only -->
 import { optionalCodes } from './optional-codes.ts';
-import type { Finding } from './rule.ts';
+import type { Violation } from './rule.ts';
 
 interface Silence {
   readonly code: string;
@@ -21,29 +21,29 @@ const fence = /^[\s>]*(?:[-+*]\s+|\d+[.)]\s+)?(`{3,}|~{3,})/;
 
 /** Leaves out what is silenced, and reports comments without a reason or without an effect. */
 export function applySilences(
-  findings: readonly Finding[],
+  findings: readonly Violation[],
   lines: readonly string[],
   isKnown: (code: string) => boolean,
-): readonly Finding[] {
+): readonly Violation[] {
   const silences = readSilences(lines).filter(({ code }) => !Object.hasOwn(optionalCodes, code));
   return removeSilenced(findings, silences, isKnown);
 }
 
 /** The same for one optional check, whose comments count only where it has run. */
 export function applyOwnSilences(
-  findings: readonly Finding[],
+  findings: readonly Violation[],
   lines: readonly string[],
   code: string,
-): readonly Finding[] {
+): readonly Violation[] {
   const silences = readSilences(lines).filter((each) => each.code === code);
   return removeSilenced(findings, silences, () => true);
 }
 
 function removeSilenced(
-  findings: readonly Finding[],
+  findings: readonly Violation[],
   silences: readonly Silence[],
   isKnown: (code: string) => boolean,
-): readonly Finding[] {
+): readonly Violation[] {
   const used = new Set<Silence>();
   const left = findings.filter(({ code, span, isTolerated }) => {
     const silence = silences.find(
@@ -59,7 +59,7 @@ function diagnose(
   { code, reason, line }: Silence,
   isUsed: boolean,
   isKnown: (code: string) => boolean,
-): readonly Finding[] {
+): readonly Violation[] {
   const message = !isKnown(code)
     ? `Unexpected \`${code}\`, expected a check such as \`check/only-exit-code\``
     : reason === ''

@@ -1,12 +1,12 @@
 import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import { type CheckCode, checkCodes } from './codes.ts';
-import type { Finding } from './rule.ts';
+import type { Violation } from './rule.ts';
 
 type Severities = Readonly<Record<string, Severity | 'off'>>;
 
 /** In page order, with the severities that the config has chosen. */
 export function toDiagnostics(
-  findings: readonly Finding[],
+  findings: readonly Violation[],
   file: string,
   chosen: Severities,
 ): readonly Diagnostic[] {

@@ -1,17 +1,17 @@
 // Runs one command line and returns the exit code. All errors are converted to messages and exit codes here.
 import { type Command, CommanderError } from 'commander';
 import { describeBug, isHostTrouble, isNothingToDo, isUserError } from '../errors.ts';
-import { exitCodes } from './exit-code.ts';
-import type { Io } from './io.ts';
+import { exitCodes } from '../system/exit-code.ts';
+import type { Io } from '../system/io.ts';
+import { version } from '../system/version.ts';
 import { createProgram } from './program.ts';
-import { version } from './version.ts';
 
 /** `argv` without the program's name. Never throws: unexpected errors are printed as bugs. */
 export async function cli(argv: readonly string[], io: Io): Promise<number> {
   const hasReports =
     ['run', 'merge'].includes(argv[0] ?? '') && argv.some((word) => word.startsWith('--report'));
   if (!hasReports) return await execute(argv, io);
-  const { findOldReports, removeOldReports } = await import('./old-reports.ts');
+  const { findOldReports, removeOldReports } = await import('../project/results/old-reports.ts');
   const old = findOldReports(argv, io.cwd);
   const exitCode = await execute(argv, io);
   try {

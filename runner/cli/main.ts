@@ -2,10 +2,10 @@
 // Entry point: connects the command line to the process (arguments, streams, signals, exit code).
 import { enableCompileCache } from 'node:module';
 import { describeBug, HostTrouble } from '../errors.ts';
-import { exitCodes } from './exit-code.ts';
+import { exitCodes } from '../system/exit-code.ts';
+import { version } from '../system/version.ts';
 import { tooOld } from './node-version.ts';
 import { toOutput } from './output.ts';
-import { version } from './version.ts';
 
 const interrupt = new AbortController();
 
@@ -72,7 +72,7 @@ async function main(argv: readonly string[]): Promise<number> {
       readLine: async (signal) =>
         (await import('./line-reader.ts')).readLine(process.stdin, signal),
       openTerminal: async (signal) =>
-        (await import('../commands/guide/terminal.ts')).openTerminal({
+        (await import('../system/terminal.ts')).openTerminal({
           input: process.stdin,
           output: process.stdout,
           signal,

@@ -1,6 +1,6 @@
 // Wraps stdout and stderr as outputs of the command line.
 import { writeDirectly } from '../execute/write-directly.ts';
-import type { Output } from './io.ts';
+import type { Output } from '../system/io.ts';
 
 export interface StreamOutput {
   readonly output: Output;

@@ -24,8 +24,8 @@ import { addTrain } from '../commands/train/command.ts';
 import { addUpdate } from '../commands/update/command.ts';
 import { addVacuity } from '../commands/vacuity/command.ts';
 import { addWatch } from '../commands/watch/command.ts';
-import { exitCodeMeanings } from './exit-code.ts';
-import type { Io } from './io.ts';
+import { exitCodeMeanings } from '../system/exit-code.ts';
+import type { Io } from '../system/io.ts';
 
 const grammars: Readonly<Record<string, (program: Command, io: Io, onExit: OnExit) => void>> = {
   init: addInit,

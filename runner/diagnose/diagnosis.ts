@@ -1,12 +1,12 @@
 // A diagnosis is what the read-only steps of an alert's page have shown so far.
 
-import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
 import { maskLikelySecrets } from '../mask/secrets.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import type { Library } from '../plan/library.ts';
+import { hideLikelySecret } from '../present/briefing.ts';
 
 export type Values = Readonly<Record<string, string>>;
 

@@ -9,7 +9,7 @@ import { safeLines } from '../report/safe-lines.ts';
 import { shortenLine } from '../report/shorten.ts';
 import { type Diagnosis, findStep } from './diagnosis.ts';
 
-export interface Finding {
+export interface PostedFinding {
   /** The line of output that a row has matched, or a sentence if there is none. */
   readonly headline: string;
   /** What the row's middle cell says about it. */
@@ -31,7 +31,7 @@ interface Clue {
 
 const mostLines = 8;
 
-export function pickFinding(diagnosis: Diagnosis): Finding {
+export function pickFinding(diagnosis: Diagnosis): PostedFinding {
   const { run } = diagnosis;
   const clues = run.steps
     .filter(({ phase, outcome }) => phase === 'steps' && outcome !== 'skip')

@@ -1,12 +1,13 @@
 // Sorts the alerts of a notification into groups. For all alerts of a group, their page would run the same commands.
-import type { Alert } from '../cli/alert-labels.ts';
-import type { AlertPages } from '../cli/alert-page.ts';
-import type { LoadedPage } from '../cli/load-pages.ts';
+
 import { isUserError, UserError } from '../errors.ts';
 import { findValue } from '../model/aliases.ts';
+import type { Alert } from '../project/alerts/alert-labels.ts';
+import type { AlertPages } from '../project/alerts/alert-page.ts';
+import type { LoadedPage } from '../project/pages/load-pages.ts';
 import type { Values } from './diagnosis.ts';
 
-export interface Incident {
+export interface AlertGroup {
   readonly page: LoadedPage;
   readonly alerts: readonly Alert[];
   /** The labels that the pages take values from, and those that say which system it is about. */
@@ -15,7 +16,7 @@ export interface Incident {
 
 export interface SortedAlerts {
   /** Each page's first group comes before any page's second, and critical ones come first, so a limit drops the least useful. */
-  readonly incidents: readonly Incident[];
+  readonly incidents: readonly AlertGroup[];
   readonly withoutPage: readonly { readonly alerts: readonly Alert[]; readonly error: UserError }[];
 }
 
@@ -33,7 +34,7 @@ export function sortAlerts(
   const named = [...Map.groupBy(all, ({ labels }) => labels['alertname'])].map(
     ([name, alerts]) => ({ alerts, found: lookUpPage(name, pages) }),
   );
-  const ranked: { incident: Incident; rank: number }[] = [];
+  const ranked: { incident: AlertGroup; rank: number }[] = [];
   for (const [page, groups] of Map.groupBy(named, ({ found }) => found)) {
     if (isUserError(page)) continue;
     const alerts = groups.flatMap((group) => group.alerts);
@@ -53,7 +54,7 @@ export function sortAlerts(
   };
 }
 
-function rankSeverity({ alerts }: Incident): number {
+function rankSeverity({ alerts }: AlertGroup): number {
   return alerts.some(({ labels }) => labels['severity'] === 'critical') ? 0 : 1;
 }
 
@@ -80,7 +81,7 @@ function splitBySubject(
   page: LoadedPage,
   all: readonly Alert[],
   { given, placeLabels }: { readonly given: Values; readonly placeLabels: readonly string[] },
-): readonly Incident[] {
+): readonly AlertGroup[] {
   const used = new Set(
     [page.runbook, ...(page.library?.pages.values() ?? [])]
       .flatMap(({ runbook }) => runbook?.parameters ?? [])

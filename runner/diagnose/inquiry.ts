@@ -1,10 +1,5 @@
 // An inquiry is one run of a page in which only steps marked read-only execute, whatever the target's policy allows.
-import { agreedLabels } from '../cli/alert-values.ts';
-import { filesOf } from '../cli/load-pages.ts';
-import { findPageUrl } from '../cli/page-url.ts';
-import { refuseLabelsAsCode } from '../cli/refuse-labels.ts';
-import { refuseProblems } from '../cli/refuse-runs.ts';
-import { refuseShellSyntax } from '../commands/mcp/plain-values.ts';
+
 import { UserError } from '../errors.ts';
 import { maskRunbookReport } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
@@ -18,6 +13,12 @@ import { classOf, describeClass } from '../model/step-class.ts';
 import { exportedNames } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 import { type PlanOptions, planRun, planRuns } from '../plan/plan-run.ts';
+import { agreedLabels } from '../project/alerts/alert-values.ts';
+import { filesOf } from '../project/pages/load-pages.ts';
+import { findPageUrl } from '../project/pages/page-url.ts';
+import { refuseShellSyntax } from '../project/runs/plain-values.ts';
+import { refuseLabelsAsCode } from '../project/runs/refuse-labels.ts';
+import { refuseProblems } from '../project/runs/refuse-runs.ts';
 import { safeLine } from '../report/safe-lines.ts';
 import type { AfterStepHook } from '../run/after-step.ts';
 import type { StepGate } from '../run/context.ts';
@@ -26,7 +27,7 @@ import { runPlan } from '../run/run-plan.ts';
 import { reportNotRun } from '../run/step-report.ts';
 import { timestamp } from '../run/timestamp.ts';
 import type { Diagnosis, NextValues, Values } from './diagnosis.ts';
-import type { Incident } from './incidents.ts';
+import type { AlertGroup } from './incidents.ts';
 import { findMissingValue, omitMissingValues } from './missing-values.ts';
 import type { Project } from './project.ts';
 import { createMasker, maskOutputs } from './secrets.ts';
@@ -37,7 +38,7 @@ export function isReadOnly(step: Step): boolean {
 }
 
 export class Inquiry {
-  readonly incident: Incident;
+  readonly incident: AlertGroup;
   readonly planning: PlanOptions;
   readonly plan: Plan;
   readonly #project: Project;
@@ -54,7 +55,7 @@ export class Inquiry {
   #masker: Masker;
 
   /** Throws a `UserError` if the page cannot run with these labels. */
-  constructor(incident: Incident, project: Project, { hidesAlertName = false } = {}) {
+  constructor(incident: AlertGroup, project: Project, { hidesAlertName = false } = {}) {
     const { runbook, library } = incident.page;
     const files = filesOf(incident.page);
     const wrong = project.opened.diagnostics.find(
@@ -177,7 +178,7 @@ function describeReading(page: Runbook, { opened, cwd }: Project): string {
 }
 
 /** Throws if the alert is about another system. A diagnosis of this target would look like one of the alert's system, and so would its command. */
-function refuseOtherSystem({ subject }: Incident, { opened, planning }: Project): void {
+function refuseOtherSystem({ subject }: AlertGroup, { opened, planning }: Project): void {
   const name = planning.target?.name ?? '';
   const { labels = {} } = opened.settings.config.targets?.[name] ?? {};
   for (const [label, own] of Object.entries(labels)) {

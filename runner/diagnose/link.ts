@@ -1,7 +1,8 @@
 // Makes the link that continues a diagnosis in the browser.
-import { findPageUrl } from '../cli/page-url.ts';
+
 import { createIncidentLink } from '../incident/from-report.ts';
 import { shortenOutput } from '../incident/record.ts';
+import { findPageUrl } from '../project/pages/page-url.ts';
 import { type Diagnosis, type Values, withoutSecrets } from './diagnosis.ts';
 import type { Project } from './project.ts';
 

@@ -1,9 +1,10 @@
 // Describes the step at which a diagnosis has stopped, in a form that can be pasted into a new shell.
-import { fillIn } from '../commands/guide/page/briefing.ts';
+
 import { readArray } from '../execute/bindings.ts';
 import { findPrelude } from '../incident/needs.ts';
 import type { Step } from '../model/runbook.ts';
 import { describeClass } from '../model/step-class.ts';
+import { fillIn } from '../present/briefing.ts';
 import { safeLines } from '../report/safe-lines.ts';
 import { type Diagnosis, findStep, pageOf, type Values } from './diagnosis.ts';
 import { type Environment, findEnvironment } from './environment.ts';

@@ -1,11 +1,12 @@
 // A project is all that diagnoses share: the pages, the target and the secrets.
-import { type AlertPages, openAlertPages } from '../cli/alert-page.ts';
-import type { Io } from '../cli/io.ts';
-import type { PageOptions } from '../cli/open-pages.ts';
-import { environmentOf } from '../cli/prepare-runs.ts';
-import { planningOptions } from '../cli/select-runs.ts';
-import { resolveTarget } from '../cli/targets.ts';
+
 import type { PlanOptions } from '../plan/plan-run.ts';
+import { type AlertPages, openAlertPages } from '../project/alerts/alert-page.ts';
+import { resolveTarget } from '../project/config/targets.ts';
+import type { PageOptions } from '../project/pages/open-pages.ts';
+import { environmentOf } from '../project/runs/prepare-runs.ts';
+import { planningOptions } from '../project/runs/select-runs.ts';
+import type { Io } from '../system/io.ts';
 import type { Values } from './diagnosis.ts';
 
 export interface Project extends AlertPages {

@@ -1,13 +1,14 @@
 // More people read a chat or a ticket than a terminal, so a diagnosis also masks what only looks like a secret.
-import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
+
 import { maskRunbookReport } from '../mask/mask-report.ts';
 import { Masker } from '../mask/masker.ts';
 import { maskLikelySecrets } from '../mask/secrets.ts';
 import type { RunbookReport } from '../model/report.ts';
+import { hideLikelySecret } from '../present/briefing.ts';
 import { safeLine } from '../report/safe-lines.ts';
 import { shortenLine } from '../report/shorten.ts';
 import type { Values } from './diagnosis.ts';
-import { type Incident, nameAlerts } from './incidents.ts';
+import { type AlertGroup, nameAlerts } from './incidents.ts';
 import type { Project } from './project.ts';
 
 /** Variables such as `TLS_KEY` often name a file. */
@@ -58,7 +59,7 @@ export function maskOutputs(
 
 /** Returns a masked title, such as `NodeDown node=db-a`. */
 export function nameIncident(
-  { alerts, subject }: Omit<Incident, 'page'>,
+  { alerts, subject }: Omit<AlertGroup, 'page'>,
   project: Project,
 ): string {
   const labels = Object.entries(subject).flatMap(([key, value]) =>

@@ -1,10 +1,10 @@
 // A summary is what a ticket and a message begin with. All of it is masked, and it is the JSON that a plain webhook gets.
 
-import { hideLikelySecret } from '../commands/guide/page/briefing.ts';
 import { maskLikelySecrets } from '../mask/secrets.ts';
+import { hideLikelySecret } from '../present/briefing.ts';
 import type { Diagnosis, Values } from './diagnosis.ts';
-import { type Finding, pickFinding } from './finding.ts';
-import { type Incident, nameAlerts } from './incidents.ts';
+import { type PostedFinding, pickFinding } from './finding.ts';
+import { type AlertGroup, nameAlerts } from './incidents.ts';
 import { linkDiagnosis } from './link.ts';
 import { describeNextStep, type NextStep } from './next-step.ts';
 import type { Project } from './project.ts';
@@ -19,7 +19,7 @@ export interface Summary {
   readonly startedAt: string;
   /** A diagnosis has `stopped` if the next step is not read-only. */
   readonly state: 'stopped' | 'escalated' | 'passed' | 'failed' | 'unfinished';
-  readonly finding: Finding;
+  readonly finding: PostedFinding;
   readonly changes?: string | undefined;
   readonly next?: NextStep | undefined;
   /** Why there is no next step. */
@@ -34,7 +34,7 @@ export async function summarizeDiagnosis(
     project,
     changes,
   }: {
-    readonly incident: Incident;
+    readonly incident: AlertGroup;
     readonly project: Project;
     readonly changes: string | undefined;
   },

@@ -5,7 +5,7 @@ import { allSteps } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { alertVariable } from '../model/scenario.ts';
 import { usedNames } from '../model/used-names.ts';
-import type { Incident } from './incidents.ts';
+import type { AlertGroup } from './incidents.ts';
 import { Inquiry, isReadOnly } from './inquiry.ts';
 import type { Project } from './project.ts';
 import { maskText } from './secrets.ts';
@@ -49,7 +49,7 @@ function detachStep({ each: _, remedy: __, branch: ___, decision, ...step }: Ste
 }
 
 /** Resolves to masked text. It returns undefined if the config names no step. */
-export type ChangesReader = (incident: Incident) => Promise<string> | undefined;
+export type ChangesReader = (incident: AlertGroup) => Promise<string> | undefined;
 
 /** Returns a reader for one notification. Alerts that give the step the same values share one run of it. */
 export function createChangesReader(project: Project, signal: AbortSignal): ChangesReader {

@@ -48,13 +48,13 @@ export function lookText({ id }: BackgroundJob, { scratch }: Session): string {
   ].join(' ');
 }
 
-export interface Look {
+export interface JobState {
   /** The job's output so far. While it runs, `ending` has no meaning. */
   readonly observation: Observation;
   readonly isOver: boolean;
 }
 
-export function readLook(asked: Observation, durationMs: number): Look {
+export function readLook(asked: Observation, durationMs: number): JobState {
   const all = Buffer.from(asked.stdout);
   const markAt = all.indexOf(lookMark);
   const bytes = all.subarray(markAt < 0 ? all.length : markAt + lookMark.length);

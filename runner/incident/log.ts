@@ -3,7 +3,7 @@ import { maskLikelySecrets } from '../mask/secrets.ts';
 import { describeWhen } from '../model/decision.ts';
 import { offerStep } from './offer.ts';
 import type { Entry, EntryOf } from './record.ts';
-import type { Replay } from './replay.ts';
+import type { Replay, Visit } from './replay.ts';
 
 /** Returns the whole log. `origin` completes the addresses of pages. */
 export function writeLog(replay: Replay, origin: string): string {
@@ -40,28 +40,35 @@ function describeEntry(
   if (entry.kind === 'value') return `Set ${listValues({ [entry.name]: entry.value })}`;
   if (!('step' in entry)) return events[entry.kind];
   const visit = replay.byEntry.get(entry);
-  const page = replay.library.pages.get(visit?.file ?? entry.file ?? '');
-  const step = page && replay.library.findStep(page.file, entry.step);
-  const link = step ? `[${step.title || page.title}](${origin}${page.url}#step-${step.id}) ` : '';
-  const place = `${link}(${quoteCode(entry.step)})`;
+  const place = linkStep(replay, visit?.file ?? entry.file ?? '', entry.step, origin);
   if (entry.kind === 'jump') return `Went to ${place}`;
   const command =
     entry.command ??
     (visit && offerStep(replay, visit.file, [visit.step], visit.before).command.text);
-  if (entry.kind === 'copy')
-    return `Copied ${place}${quoteBlock('bash', command && maskLikelySecrets(command))}`;
+  const commandBlock = quoteBlock('bash', command && maskLikelySecrets(command));
+  if (entry.kind === 'copy') return `Copied ${place}${commandBlock}`;
+
   const isKnown = entry.source === 'reuse' || hasSameCommand(entry, previous);
+  const outputBlock = quoteBlock('text', entry.output && maskLikelySecrets(entry.output));
+  return `${place}: ${describeVisit(entry, visit)}${isKnown ? '' : commandBlock}${outputBlock}`;
+}
+
+/** Returns a link to the step and its id, or only the id if the pages no longer have the step. */
+function linkStep({ library }: Replay, file: string, id: string, origin: string): string {
+  const page = library.pages.get(file);
+  const step = library.findStep(file, id);
+  if (page === undefined || step === undefined) return `(${quoteCode(id)})`;
+  return `[${step.title || page.title}](${origin}${page.url}#step-${id}) (${quoteCode(id)})`;
+}
+
+/** Says how a step has ended, which row was followed, and what it has captured. */
+function describeVisit(entry: EntryOf<'result'>, visit: Visit | undefined): string {
   const row = visit?.step.decision?.rows[visit.row ?? -1];
-  const parts = [
-    `${place}: ${describeResult(entry)}${visit?.isOutOfOrder ? ', not the next step' : ''}`,
-    row ? `Row ${describeWhen(row)}: ${row.title}` : entry.row && `Row ${quoteCode(entry.row)}`,
-    listValues(entry.captured ?? {}),
-  ];
-  return (
-    parts.filter(Boolean).join('. ') +
-    (isKnown ? '' : quoteBlock('bash', command && maskLikelySecrets(command))) +
-    quoteBlock('text', entry.output && maskLikelySecrets(entry.output))
-  );
+  const sentences = [describeResult(entry) + (visit?.isOutOfOrder ? ', not the next step' : '')];
+  if (row) sentences.push(`Row ${describeWhen(row)}: ${row.title}`);
+  else if (entry.row) sentences.push(`Row ${quoteCode(entry.row)}`);
+  sentences.push(listValues(entry.captured ?? {}));
+  return sentences.filter(Boolean).join('. ');
 }
 
 /** A command that the entry above has shown is not repeated. */

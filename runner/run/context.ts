@@ -12,9 +12,9 @@ import type { AfterStepHook } from './after-step.ts';
 import type { StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
 import type { RunValues } from './values.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
-export interface GateVisit extends Visit {
+export interface GateVisit extends StepVisit {
   /** Parameters and captures. Not masked. */
   readonly values: Readonly<Record<string, string>>;
   /** The parameters that the step uses, and that no longer have the value with which the run began. */

@@ -8,12 +8,12 @@ import type { Bindings } from '../walk/state.ts';
 import type { RunState } from './run-state.ts';
 import { withSettledRow } from './settled-row.ts';
 import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-controller.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read' | 'listExported'> {
   readonly bind: (bindings: Bindings) => Promise<void>;
-  readonly run: (visit: Visit, options: RunStepOptions) => Promise<RanStep>;
+  readonly run: (visit: StepVisit, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
   readonly skip: (phase: PlannedPhase, step: Step, reason: string) => StepReport;
 }
@@ -26,7 +26,7 @@ export async function runControlled(
   steps: LedSteps,
 ): Promise<void> {
   let stopReason: string | undefined;
-  const visit = async (visited: Visit): Promise<WalkEvent> => {
+  const visit = async (visited: StepVisit): Promise<WalkEvent> => {
     const skip = (reason: string): StepReport => steps.skip(visited.phase, visited.step, reason);
     let ran: RanStep | undefined;
     let before: Bindings = {};

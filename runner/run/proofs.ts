@@ -6,7 +6,7 @@ import { isChange } from '../model/step-class.ts';
 import { reportCheck } from './audited.ts';
 import type { RunState } from './run-state.ts';
 import type { StepEnd } from './stop-rule.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
 function isAsked(proof: Proof, { proofs }: Plan, { kind }: PlannedPhase): boolean {
   return kind === 'steps' && proofs?.includes(proof) === true;
@@ -22,7 +22,7 @@ function isFirstTime({ proved }: RunState, ...key: readonly unknown[]): boolean 
 /** After a change that has passed. Resolves to the end of its undo, or to undefined if none is due. */
 export async function proveUndo(
   run: RunState,
-  { phase, step: { id, undo, decision } }: Visit,
+  { phase, step: { id, undo, decision } }: StepVisit,
   row: number | undefined,
   execute: (undo: Step) => Promise<StepEnd>,
 ): Promise<StepEnd | undefined> {
@@ -41,7 +41,10 @@ export async function proveUndo(
 }
 
 /** Whether the page is to be abandoned after this step, and started from the top: once for each change and element. */
-export function shouldInterrupt(run: RunState, { phase, step, elements, undoes }: Visit): boolean {
+export function shouldInterrupt(
+  run: RunState,
+  { phase, step, elements, undoes }: StepVisit,
+): boolean {
   const isDue =
     isAsked('again', run.plan, phase) &&
     isChange(step) &&

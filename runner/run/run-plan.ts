@@ -25,7 +25,7 @@ import type { RanStep, RunStepOptions, StepController } from './step-controller.
 import { reasonNotToTearDown } from './teardown-guard.ts';
 import { timestamp } from './timestamp.ts';
 import { runUnattended } from './unattended.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
 /** Acts in place of the page's steps, and reports what it did. */
 export type Substitute = (
@@ -239,7 +239,10 @@ class RunbookRun {
       values,
       checkJobs: () => state.checkJobs(),
     });
-    const run = (visit: Visit, { variables = {}, signal }: RunStepOptions): Promise<RanStep> => {
+    const run = (
+      visit: StepVisit,
+      { variables = {}, signal }: RunStepOptions,
+    ): Promise<RanStep> => {
       const signals = [state.context.signal, ...(signal === undefined ? [] : [signal])];
       const limits = { signal: AbortSignal.any(signals), keepsOutput: true };
       return shell.run(visit.step, variables, (session) =>

@@ -22,7 +22,7 @@ import type { HeldBack, StepEnd } from './stop-rule.ts';
 import { wallClockMs } from './timestamp.ts';
 import { UndoEnvironments } from './undo-environment.ts';
 import { RunValues } from './values.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
 /** Why the page's steps have ended early, although none of them has failed. */
 export interface Ending {
@@ -46,7 +46,7 @@ export class RunState {
   /** In a scenario, it is known only after the Cause. */
   alert: Plan['alert'];
   /** Through the page's steps. Undefined until they begin. */
-  pageWalk: Visit['walk'] | undefined;
+  pageWalk: StepVisit['walk'] | undefined;
   ending: Ending | undefined;
   heldBack: HeldBack | undefined;
   /** The first step that did not hold, in any phase. */
@@ -133,7 +133,7 @@ export class RunState {
 
   /** Executes the step at which a walk stands. */
   async executeVisit(
-    visit: Visit,
+    visit: StepVisit,
     session: Session | NoShell,
     options: StepLimits,
   ): ReturnType<RunState['execute']> {
@@ -171,7 +171,7 @@ export class RunState {
     return maskStepReport(reportNotRun(phase, step, outcome, reason), this.values.masker);
   }
 
-  finish(judged: StepReport, { elements = {} }: Partial<Pick<Visit, 'elements'>> = {}): void {
+  finish(judged: StepReport, { elements = {} }: Partial<Pick<StepVisit, 'elements'>> = {}): void {
     // Its checks tell two ends apart, and the scenario says which of them pass.
     const isUnmitigated = judged.phase === 'mitigation' && judged.outcome === 'fail';
     const plain: StepReport = isUnmitigated

@@ -4,7 +4,7 @@ import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { WalkEvent } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
 export interface RunStepOptions {
   /** Exported to this step and all later ones. Default: none. */
@@ -66,7 +66,7 @@ export interface ShellView {
 }
 
 /** The current step. */
-export interface StepTurn extends Visit {
+export interface StepTurn extends StepVisit {
   /** Replaces a shell that has ended. The next `run` uses the shell that was inspected, or none. */
   readonly inspect: (options?: InspectOptions) => Promise<ShellView>;
   /** Values of the shell; of a lost one, the last that it had. Not masked. */

@@ -18,7 +18,7 @@ import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
 import { withSettledRow } from './settled-row.ts';
 import { type StepEnd, StopRule } from './stop-rule.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
 interface PhaseShell {
@@ -46,7 +46,7 @@ export async function runUnattended(
   const read: PhaseShell['read'] = async (names) =>
     (session instanceof NoShell ? undefined : await readBindings(names, session)) ??
     Object.fromEntries(names.map((name) => [name, run.values.recall(phase, name)]));
-  const visit = async (visited: Visit): Promise<StepResult> => {
+  const visit = async (visited: StepVisit): Promise<StepResult> => {
     const { step } = visited;
     // A background step that has failed since it was ready is a check that does not hold.
     for (const job of rule.isAtStake(step) ? await run.checkJobs() : []) rule.note(job, stopped);
@@ -94,7 +94,7 @@ const stopped: StepEnd = { hasHeld: false, goesOn: false, isShellLost: false };
 
 async function take(
   run: RunState,
-  visit: Visit,
+  visit: StepVisit,
   shell: PhaseShell,
 ): Promise<StepEnd & Pick<StepResult, 'row' | 'captured' | 'noAnswer' | 'refusal'>> {
   const { phase, step } = visit;
@@ -150,7 +150,7 @@ async function take(
 
 /** The reason why the step must not run, if it lacks a variable. */
 async function describeUnset(
-  { phase, step, required }: Visit,
+  { phase, step, required }: StepVisit,
   values: Readonly<Record<string, string>>,
   read: PhaseShell['read'],
 ): Promise<string | undefined> {
@@ -167,7 +167,7 @@ async function describeUnset(
 /** Keeps what the judges of a scenario need: the output of the page's first command, and the times of its changes. */
 function executeObserved(
   run: RunState,
-  visit: Visit,
+  visit: StepVisit,
   session: Session | NoShell,
   limits: StepLimits,
 ): ReturnType<RunState['execute']> {
@@ -185,7 +185,7 @@ function executeObserved(
 /** For a change of a live system, one sentence about each parameter that a row or a command has replaced. */
 async function findReplaced(
   { plan }: RunState,
-  { step, elements, undoes }: Visit,
+  { step, elements, undoes }: StepVisit,
   { read }: PhaseShell,
 ): Promise<ReadonlyMap<string, string>> {
   if (!plan.isLive || !mayChange(step, plan) || undoes) return new Map();
@@ -204,7 +204,11 @@ async function findReplaced(
 }
 
 /** In a scenario, its section *By hand* does what the person would, if the page has asked for that. */
-async function takeByHand(run: RunState, visit: Visit, page: Session | NoShell): Promise<StepEnd> {
+async function takeByHand(
+  run: RunState,
+  visit: StepVisit,
+  page: Session | NoShell,
+): Promise<StepEnd> {
   const { phase, step } = visit;
   const { scenario } = run.plan;
   if (scenario === undefined || scenario.standIn.length === 0 || run.hasStoodIn) {

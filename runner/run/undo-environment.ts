@@ -9,7 +9,7 @@ import {
   type ShellState,
 } from '../execute/shell-state.ts';
 import type { Change } from '../model/change.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
 export class UndoEnvironments {
   /** By the visit of each change that this process has made, the shell as that left it. */
@@ -17,7 +17,7 @@ export class UndoEnvironments {
 
   /** `execute` runs the step of the visit. */
   async around<Result>(
-    { step, undoes, walk }: Visit,
+    { step, undoes, walk }: StepVisit,
     session: Session,
     execute: () => Promise<Result>,
   ): Promise<Result> {

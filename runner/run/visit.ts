@@ -4,7 +4,7 @@ import type { Program } from '../walk/program.ts';
 import type { WalkState } from '../walk/state.ts';
 
 /** A step that a run has reached. */
-export interface Visit extends Position {
+export interface StepVisit extends Position {
   /** With the file of the step, which may be that of another page. */
   readonly phase: PlannedPhase;
   /** In the page's Teardown, the finished walk through its steps. */

@@ -5,10 +5,10 @@ import { findPosition, type Position } from '../walk/position.ts';
 import { Program } from '../walk/program.ts';
 import { type Bindings, createWalkState } from '../walk/state.ts';
 import type { RunState } from './run-state.ts';
-import type { Visit } from './visit.ts';
+import type { StepVisit } from './visit.ts';
 
 export interface Executor {
-  readonly visit: (visit: Visit) => Promise<WalkEvent>;
+  readonly visit: (visit: StepVisit) => Promise<WalkEvent>;
   /** One entry for each name. */
   readonly read: (names: readonly string[]) => Promise<Bindings>;
   readonly bind: (bindings: Bindings) => Promise<void>;
@@ -60,7 +60,7 @@ export async function walk(run: RunState, phase: PlannedPhase, executor: Executo
   }
 }
 
-function placeInPhase(position: Position, phase: PlannedPhase): Omit<Visit, 'walk'> {
+function placeInPhase(position: Position, phase: PlannedPhase): Omit<StepVisit, 'walk'> {
   return {
     ...position,
     elements: { ...phase.elements, ...position.elements },

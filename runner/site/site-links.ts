@@ -1,7 +1,7 @@
 // Compares pages with the site that publishes them: whether it takes them, and whether it has what they link to.
 import { existsSync } from 'node:fs';
 import { dirname, extname, join, relative, resolve } from 'node:path';
-import type { Finding } from '../check/rule.ts';
+import type { Violation } from '../check/rule.ts';
 import { UserError } from '../errors.ts';
 import { isExternal } from '../model/decision.ts';
 import { allSteps } from '../model/outline.ts';
@@ -27,7 +27,7 @@ export class SiteLinks {
   }
 
   /** `file` is absolute. Files outside the site's folder are none of its business. */
-  check(file: string, text: string, isRunbook: boolean): readonly Finding[] {
+  check(file: string, text: string, isRunbook: boolean): readonly Violation[] {
     if (!file.startsWith(`${this.#site.folder}/`)) return [];
     const reason = isRunbook ? this.#whyUnpublished(file, text) : undefined;
     if (reason !== undefined)

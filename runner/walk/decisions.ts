@@ -6,10 +6,10 @@ import { popCall, pushCall } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { describeFutility } from './futility.ts';
 import { breakLoop, isInChosenTab, isInside } from './loops.ts';
-import type { CallFrame, Finding } from './state.ts';
+import type { CallFrame, RowFinding } from './state.ts';
 
 /** Returns the index of a finding's row, or -1 if the page has been edited and no longer has it. */
-export function findRow({ decision }: Step, finding: Pick<Finding, 'when' | 'action'>): number {
+export function findRow({ decision }: Step, finding: Pick<RowFinding, 'when' | 'action'>): number {
   return (decision?.rows ?? []).findIndex(
     (row) => describeWhen(row) === finding.when && row.title === finding.action,
   );
@@ -24,7 +24,7 @@ export function findTransition(
 }
 
 /** Does what the row says. The finding must be the latest one of the current step. */
-export function followFinding(draft: Draft, finding: Finding): void {
+export function followFinding(draft: Draft, finding: RowFinding): void {
   const { step, frame } = draft;
   const row = findRow(step, finding);
   const transition: Transition = findTransition(draft, row) ?? { kind: 'next' };
@@ -82,7 +82,7 @@ export function stopAndPass(draft: Draft, kind: 'fail' | 'escalation', reason: s
   draft.goToNext();
 }
 
-function describeFinding({ id }: Step, { action }: Finding): string {
+function describeFinding({ id }: Step, { action }: RowFinding): string {
   return `\`${id}\` led to “${action}”`;
 }
 

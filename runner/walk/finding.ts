@@ -2,13 +2,13 @@
 import { listNames } from '../model/aliases.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import { includeUndos } from '../model/outline.ts';
-import { stepKey } from '../model/route.ts';
+import { stepKey, type Transition } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 import { isMeasurement, isProgress } from './measurement.ts';
 import type { Program } from './program.ts';
-import type { Bindings, Finding, WalkState } from './state.ts';
+import type { Bindings, RowFinding, WalkState } from './state.ts';
 
 /** A walk that stands at a deciding step. */
 export interface Walk {
@@ -23,7 +23,12 @@ export const remediesMax = 50;
  * Makes the finding for a row that has matched. A measurement that the remedy does not use, such as a lag, makes no new
  * finding by moving. So it keeps its earlier value here, unless it shows that the remedy is getting the job done.
  */
-export function createFinding(walk: Walk, row: DecisionRow, values: Bindings, at: number): Finding {
+export function createFinding(
+  walk: Walk,
+  row: DecisionRow,
+  values: Bindings,
+  at: number,
+): RowFinding {
   const frame = walk.state.stack.at(-1);
   const findings = frame?.findings ?? [];
   const [when, action] = [describeWhen(row), row.title];
@@ -37,14 +42,15 @@ export function createFinding(walk: Walk, row: DecisionRow, values: Bindings, at
   for (const [name, now] of Object.entries(captured)) {
     const before = earlier.captured[name] ?? null;
     if (used.has(name) || now === null || before === null) continue;
-    const isMereNoise = isMeasurement(row, name, now) && !isProgress(row, name, { before, now, triesLeft });
+    const isMereNoise =
+      isMeasurement(row, name, now) && !isProgress(row, name, { before, now, triesLeft });
     if (isMereNoise) captured[name] = before;
   }
   return { when, action, captured, at };
 }
 
 /** Two findings are the same if the same row has matched with the same captures. */
-export function isSameFinding(one: Finding, other: Finding | undefined): boolean {
+export function isSameFinding(one: RowFinding, other: RowFinding | undefined): boolean {
   return (
     one.when === other?.when &&
     one.action === other.action &&
@@ -61,7 +67,7 @@ function listNamesOfRemedy(
 ): ReadonlySet<string> {
   const { ways = {} } = program.source.route ?? {};
   const way = ways[stepKey(file, step)]?.[step.decision?.rows.indexOf(row) ?? -1];
-  const courses = new Set(way && 'course' in way && way.course ? [way.course] : []);
+  const courses = new Set(listCourses(way ? [way] : []));
   const names: string[] = [];
   // The set grows while it is read, until no procedure leads to a new one.
   for (const procedure of courses) {
@@ -69,9 +75,13 @@ function listNamesOfRemedy(
     names.push(...body.parameters.flatMap(listNames));
     for (const each of includeUndos(body.steps)) {
       names.push(...usedNames(each), ...namesNeededBy(each));
-      for (const next of ways[stepKey(body.file, each)] ?? [])
-        if ('course' in next && next.course) courses.add(next.course);
+      for (const next of listCourses(ways[stepKey(body.file, each)] ?? [])) courses.add(next);
     }
   }
   return new Set(names);
+}
+
+/** Returns the keys of the procedures that these transitions call. */
+function listCourses(transitions: readonly Transition[]): readonly string[] {
+  return transitions.flatMap((each) => ('course' in each && each.course ? each.course : []));
 }

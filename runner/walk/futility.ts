@@ -1,10 +1,10 @@
 // Recognizes a remedy that does not help, and finds the row that the page has for this case.
 import type { Step } from '../model/runbook.ts';
 import { createFinding, isSameFinding, remediesMax, type Walk } from './finding.ts';
-import type { Bindings, Finding, WalkState } from './state.ts';
+import type { Bindings, RowFinding, WalkState } from './state.ts';
 
 /** Returns the findings that equal the last one. A new finding is progress, so the count begins again there. */
-export function listRepeats(findings: readonly Finding[]): readonly Finding[] {
+export function listRepeats(findings: readonly RowFinding[]): readonly RowFinding[] {
   const lastNew = findings.findLastIndex(
     (one, at) => findings.findIndex((other) => isSameFinding(one, other)) === at,
   );
@@ -15,7 +15,7 @@ export function listRepeats(findings: readonly Finding[]): readonly Finding[] {
  * Returns how often a remedy may run for the same finding without a new one in between. One that only waits or looks is no repair,
  * and always gets its second try.
  */
-function countTries({ changedAt }: WalkState, step: Step, repeats: readonly Finding[]): number {
+function countTries({ changedAt }: WalkState, step: Step, repeats: readonly RowFinding[]): number {
   const hasChanged = changedAt > (repeats[0]?.at ?? changedAt);
   return step.decision?.isTriedOnce && hasChanged ? 1 : 2;
 }
@@ -24,7 +24,7 @@ function countTries({ changedAt }: WalkState, step: Step, repeats: readonly Find
 export function describeFutility(
   state: WalkState,
   step: Step,
-  findings: readonly Finding[],
+  findings: readonly RowFinding[],
 ): string | undefined {
   const repeats = listRepeats(findings);
   const tries = countTries(state, step, repeats);

@@ -21,7 +21,7 @@ import { listElements } from './position.ts';
 import { listCaptures, type Program } from './program.ts';
 import { claim, shadow } from './scopes.ts';
 import { type Destination, seekStep } from './seek.ts';
-import type { Bindings, Finding, Values, WalkState } from './state.ts';
+import type { Bindings, RowFinding, Values, WalkState } from './state.ts';
 import { reenter, suspend } from './suspend.ts';
 import { beginUndo, continueUndo } from './undo.ts';
 
@@ -173,7 +173,7 @@ function decide(draft: Draft, result: StepResult): void {
 }
 
 /** Follows the row, after any undo that must come first. */
-function takeFinding(draft: Draft, index: number, finding: Finding): void {
+function takeFinding(draft: Draft, index: number, finding: RowFinding): void {
   const { state, frame, step, program } = draft;
   const row = step.decision?.rows[index];
   const before = frame.findings.at(-1);

@@ -50,7 +50,7 @@ export interface CallFrame extends Scope {
   /** Parameters that got their value at its start, and from where. */
   bound: Readonly<Record<string, 'label' | 'default'>>;
   /** What the current step has found in its visits so far. */
-  findings: readonly Finding[];
+  findings: readonly RowFinding[];
 }
 
 export interface LoopFrame extends Scope {
@@ -65,7 +65,7 @@ export interface LoopFrame extends Scope {
 }
 
 /** A row that was followed. */
-export interface Finding {
+export interface RowFinding {
   readonly when: string;
   readonly action: string;
   readonly captured: Bindings;

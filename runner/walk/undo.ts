@@ -72,7 +72,9 @@ function endUndo(draft: Draft, { cause, hasRun }: UndoFrame): void {
   }
   const finding = frame.findings.at(-1);
   if (cause === 'request' || finding === undefined) {
-    const reason = hasRun ? 'Changes were undone on request' : 'The undo was requested, and then not done';
+    const reason = hasRun
+      ? 'Changes were undone on request'
+      : 'The undo was requested, and then not done';
     stopAndPass(draft, 'escalation', reason);
     return;
   }

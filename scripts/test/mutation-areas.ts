@@ -11,7 +11,7 @@ interface MutationArea {
 
 export const mutationAreas: Readonly<Record<string, MutationArea>> = {
   policy: {
-    sources: ['runner/cli/policy.ts', 'runner/model/step-class.ts'],
+    sources: ['runner/project/config/policy.ts', 'runner/model/step-class.ts'],
     tests: ['test/runner/cli/policy-rules.test.ts'],
     minimumPercent: 95,
   },

@@ -14,17 +14,22 @@ async function followGuide(name: string, run: (commands: string) => Promise<stri
   await run('npm init --yes; npm install ./*.tgz');
   const guide = readFileSync(join(root, 'content/guides', `${name}.md`), 'utf8');
   let printed = '';
-  for (const step of guideSteps(guide)) if (step.kind === 'commands') printed += await run(step.code);
+  for (const step of guideSteps(guide))
+    if (step.kind === 'commands') printed += await run(step.code);
   return printed;
 }
 
-test('the pages for hosts pass, and their scenarios reach every step and row', options, async () => {
-  const { run } = await teamFolder();
-  await run(`mkdir rules; cp '${root}/test/examples/node-rules.yml' rules/`);
-  const printed = await followGuide('standard-alerts', run);
-  expect(printed).toContain('20 of 20 passed');
-  expect(printed).not.toMatch(/unproved.*(?:unit-fails|file-system|busy|memory)/);
-});
+test(
+  'the pages for hosts pass, and their scenarios reach every step and row',
+  options,
+  async () => {
+    const { run } = await teamFolder();
+    await run(`mkdir rules; cp '${root}/test/examples/node-rules.yml' rules/`);
+    const printed = await followGuide('standard-alerts', run);
+    expect(printed).toContain('20 of 20 passed');
+    expect(printed).not.toMatch(/unproved.*(?:unit-fails|file-system|busy|memory)/);
+  },
+);
 
 test('the pages for Kubernetes pass, and the receiver can only read', options, async () => {
   const { run } = await teamFolder();

@@ -2,7 +2,7 @@
 // were accepted last. If a difference is an improvement, accept it with: npx vitest run test/replay --update
 import { expect, test } from 'vitest';
 import { countScreens } from '../../runner/index.ts';
-import { type Incident, incidents, replayIncident } from './incidents.ts';
+import { incidents, type RecordedIncident, replayIncident } from './incidents.ts';
 
 type Replayed = Awaited<ReturnType<typeof replayIncident>>;
 
@@ -15,7 +15,7 @@ function describeVerdict({ showsCause, linksWrongFix, isFalseAllClear }: Replaye
 }
 
 /** The code and the node of doctor's finding, and the fix that it links to. Evidence may be reworded freely. */
-function describeAnswer({ recording }: Incident, { output }: Replayed): string {
+function describeAnswer({ recording }: RecordedIncident, { output }: Replayed): string {
   if (recording.doctor === undefined) return 'the first command is not doctor';
   // Such as `disk-full  db-a  critical`.
   const [, code, node] = /^([a-z-]+) {2}(\S+) {2}(?:critical|warning)/m.exec(output) ?? [];
@@ -25,7 +25,7 @@ function describeAnswer({ recording }: Incident, { output }: Replayed): string {
 }
 
 /** Such a recording tests the findings alone. Recording the incident again adds the evidence. */
-function describeLack({ recording: { doctor } }: Incident): string {
+function describeLack({ recording: { doctor } }: RecordedIncident): string {
   return doctor === undefined || doctor.facts.includes('"surroundings":')
     ? ''
     : '; recorded without evidence';

@@ -5,7 +5,7 @@ import { judgeFirstScreen, listTags, type Plan } from '../../runner/index.ts';
 import { locateRecording, type Recording, readRecording } from '../../scripts/replay/recording.ts';
 import { planQuietly } from '../../scripts/verify/scenarios.ts';
 
-export interface Incident {
+export interface RecordedIncident {
   /** The file of the scenario. */
   readonly file: string;
   readonly plan: Plan;
@@ -30,12 +30,12 @@ export const unrecorded = wanted
   .map(({ file }) => file)
   .filter((file) => !existsSync(locateRecording(file)));
 
-export const incidents: readonly Incident[] = wanted
+export const incidents: readonly RecordedIncident[] = wanted
   .filter(({ file }) => !unrecorded.includes(file))
   .map(({ file, plan }) => ({ file, plan, recording: readRecording(file) }));
 
 /** Resolves to what the first command prints with today's code, and to the verdict about it. */
-export async function replayIncident({ plan, recording }: Incident) {
+export async function replayIncident({ plan, recording }: RecordedIncident) {
   const { doctor, values } = recording;
   const output = doctor ? await replaySavedFacts(parseSavedFacts(doctor.facts)) : recording.output;
   const expected = plan.scenario?.facts.firstScreen ?? 'all-clear';

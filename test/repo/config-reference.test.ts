@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { runbookConfigSchema } from '../../runner/cli/config-schema.ts';
-import { allowedClasses, policyOf } from '../../runner/cli/policy.ts';
+import { runbookConfigSchema } from '../../runner/project/config/config-schema.ts';
+import { allowedClasses, policyOf } from '../../runner/project/config/policy.ts';
 
 const page = readFileSync(
   resolve(import.meta.dirname, '../../content/reference/runbook-config.md'),

@@ -3,12 +3,12 @@ import { existsSync, readdirSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readAlertNames } from '../../runner/cli/alert-rules.ts';
-import { loadPages } from '../../runner/cli/load-pages.ts';
-import { runOptionalChecks } from '../../runner/cli/optional-checks.ts';
 import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
 import { checkAlerts } from '../../runner/commands/check/alerts.ts';
 import { diagnosticCodes, readLayout } from '../../runner/index.ts';
+import { readAlertNames } from '../../runner/project/alerts/alert-rules.ts';
+import { loadPages } from '../../runner/project/pages/load-pages.ts';
+import { runOptionalChecks } from '../../runner/project/pages/optional-checks.ts';
 import { formatDiagnostic } from '../../runner/report/code-frame.ts';
 import { requirePrograms } from '../support/needs.ts';
 

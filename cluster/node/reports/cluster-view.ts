@@ -11,7 +11,7 @@ import {
   checkConvergence,
   hasUnequalCopies,
   judgeConvergence,
-  type Look,
+  type ReadReport,
   type SpaceConvergence,
   watchConvergence,
 } from './convergence.ts';
@@ -64,7 +64,7 @@ export async function watchCopies(parts: ViewParts, deadline: Deadline): Promise
   remember(parts, await watchConvergence(look, deadline, clock, lastComparison.wereUnequal));
 }
 
-function lookAtCopies({ reports }: ViewParts, deadline: Deadline): Look {
+function lookAtCopies({ reports }: ViewParts, deadline: Deadline): ReadReport {
   const deadlineMs = deadline.remainingMs() / 2;
   return (options) => reports.all({ ...options, deadlineMs });
 }

@@ -27,7 +27,7 @@ export type Convergence = {
 };
 
 /** Returns what all alive nodes hold. */
-export type Look = (options: Pick<ReportOptions, 'roots'>) => Promise<ClusterReport>;
+export type ReadReport = (options: Pick<ReportOptions, 'roots'>) => Promise<ClusterReport>;
 
 /** Copies that are behind may catch up: compare again for this long before reporting divergence, milliseconds. */
 const patienceMs = 1_000;
@@ -45,7 +45,7 @@ const waitMs = 250;
  * result has no roots, a copy stayed behind.
  */
 export async function checkConvergence(
-  look: Look,
+  look: ReadReport,
   deadline: Deadline,
   clock: Clock,
 ): Promise<Convergence> {
@@ -67,7 +67,7 @@ export async function checkConvergence(
  * now or last time (`wereUnequal`), they are compared in full: otherwise any write would hide the difference.
  */
 export async function watchConvergence(
-  look: Look,
+  look: ReadReport,
   deadline: Deadline,
   clock: Clock,
   wereUnequal: boolean,

@@ -13,11 +13,11 @@ import { readService } from './service.ts';
 import {
   findAlive,
   hasExpiredCertificate,
-  type Look,
   lookAtCluster,
   readGroups,
   selectMajority,
   type View,
+  type ViewRound,
 } from './views.ts';
 
 export type Subject = Host & DuringOption & { readonly connection: Connection };
@@ -31,9 +31,9 @@ const calmMs = 4_000;
 /** The guard of every command that may take a node out of service. Throws a Refusal if a majority needs the node. */
 export async function requirePermission(
   subject: Subject,
-): Promise<Permission & { readonly look: Look }> {
+): Promise<Permission & { readonly look: ViewRound }> {
   const targets = await subject.connection.targets('named');
-  let permission: (Permission & { readonly look: Look }) | undefined;
+  let permission: (Permission & { readonly look: ViewRound }) | undefined;
   let refusal: Refusal | undefined;
   const isPermitted = async (): Promise<boolean> => {
     const look = await lookAtCluster(targets);
@@ -54,7 +54,11 @@ async function inspectPod(statefulSet: StatefulSet, name: string): Promise<'down
 }
 
 /** What the host says about a node that does not answer. */
-async function inspectNode({ environment, connection }: Subject, node: string, { silent }: Look) {
+async function inspectNode(
+  { environment, connection }: Subject,
+  node: string,
+  { silent }: ViewRound,
+) {
   if (connection.statefulSet) return await inspectPod(connection.statefulSet, node);
   const silences = silent.filter((one) => one.node === node);
   if (silences.some(hasExpiredCertificate)) return 'using an expired certificate';
@@ -70,7 +74,7 @@ function mayServe(state: Awaited<ReturnType<typeof inspectNode>>): boolean {
   return state === 'running' || state === 'unreachable';
 }
 
-async function assessRestart(subject: Subject, look: Look): Promise<Permission | Refusal> {
+async function assessRestart(subject: Subject, look: ViewRound): Promise<Permission | Refusal> {
   const { node } = subject;
   const own = look.views.find((view) => view.node === node);
   if (own?.partition.total === 1) return { reason: 'it is the only node of its cluster' };
@@ -86,7 +90,7 @@ async function assessRestart(subject: Subject, look: Look): Promise<Permission |
 
 async function assessServing(
   subject: Subject,
-  look: Look,
+  look: ViewRound,
   witness: View,
 ): Promise<Permission | Refusal> {
   const { node, connection, during } = subject;
@@ -118,7 +122,7 @@ async function assessServing(
 }
 
 /** The node runs, but neither it nor a majority answers. */
-async function assessUnseen(subject: Subject, look: Look): Promise<Permission | Refusal> {
+async function assessUnseen(subject: Subject, look: ViewRound): Promise<Permission | Refusal> {
   const { views, silent } = look;
   if (views.length === 0 && silent.every(hasExpiredCertificate))
     return { reason: 'the certificates have expired' };

@@ -12,7 +12,7 @@ export type View = Target & {
   readonly partition: ResponseOf<'getPartitionStatus'>;
 };
 export type Silence = Target & { readonly reason: string };
-export type Look = { readonly views: readonly View[]; readonly silent: readonly Silence[] };
+export type ViewRound = { readonly views: readonly View[]; readonly silent: readonly Silence[] };
 
 const answerMs = 3_000;
 
@@ -38,7 +38,7 @@ async function askNode({ node, url }: Target): Promise<View | Silence> {
 }
 
 /** Asks the targets, and then the members that they know besides. */
-export async function lookAtCluster(targets: readonly Target[]): Promise<Look> {
+export async function lookAtCluster(targets: readonly Target[]): Promise<ViewRound> {
   const first = await Promise.all(targets.map(askNode));
   const answered = first.filter((one) => 'members' in one);
   const unheard = new Map(
@@ -60,7 +60,7 @@ export async function lookAtCluster(targets: readonly Target[]): Promise<Look> {
 }
 
 /** The views with a majority of a cluster that the node is in; its own comes last. */
-export function selectMajority({ views }: Look, node: string): readonly View[] {
+export function selectMajority({ views }: ViewRound, node: string): readonly View[] {
   return views
     .filter(
       ({ partition, members, isInitialized }) =>

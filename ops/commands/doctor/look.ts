@@ -3,10 +3,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { diagnose } from './diagnose.ts';
 import type { Facts } from './facts.ts';
 import {
+  type DiagnosedLook,
   type Diagnosis,
   decideNextLook,
   firstLook,
-  type Look,
   type LookOrder,
   longLookMs,
   passingMs,
@@ -36,7 +36,7 @@ export async function lookUntilSure(
   say: (line: string) => void,
   clock = realClock,
 ): Promise<Diagnosis> {
-  const looks: Look[] = [];
+  const looks: DiagnosedLook[] = [];
   let order = firstLook;
   for (;;) {
     const facts = await collect(order);

@@ -24,7 +24,7 @@ export const firstLook: LookOrder = { reason: 'first', timeoutMs: 9_000, doubted
 
 export type Diagnosis = { readonly facts: Facts; readonly findings: readonly Finding[] };
 
-export type Look = Diagnosis & {
+export type DiagnosedLook = Diagnosis & {
   readonly order: LookOrder;
   /** On a monotonic clock. */
   readonly endedMs: number;
@@ -39,7 +39,11 @@ export type Question = {
 
 export type Next = { readonly report: Diagnosis } | { readonly again: LookOrder };
 
-export function decideNextLook(earlier: readonly Look[], last: Look, question: Question): Next {
+export function decideNextLook(
+  earlier: readonly DiagnosedLook[],
+  last: DiagnosedLook,
+  question: Question,
+): Next {
   const doubted = [
     ...new Set(
       last.findings
@@ -66,7 +70,11 @@ function findFirst({ facts, findings }: Diagnosis, { only }: Question): Finding 
   return reportOf(facts, findings, only).findings[0];
 }
 
-function mayStillPass(earlier: readonly Look[], last: Look, question: Question): boolean {
+function mayStillPass(
+  earlier: readonly DiagnosedLook[],
+  last: DiagnosedLook,
+  question: Question,
+): boolean {
   const whole = earlier.filter((_, at) => (earlier[at + 1] ?? last).order.reason !== 'cut-off');
   const [oldest = last] = whole;
   const finding = findFirst(last, question);

@@ -17,7 +17,7 @@ const frontMatter = z.object({
     .partial(),
 });
 
-export type Incident = {
+export type Exercise = {
   /** Path of the scenario, relative to the project. */
   readonly file: string;
   readonly title: string;
@@ -29,7 +29,7 @@ export type Incident = {
 };
 
 /** Those that begin with an alert, by file. */
-export function incidents(root: string): readonly Incident[] {
+export function incidents(root: string): readonly Exercise[] {
   return globSync('content/_scenarios/**/*.md', { cwd: root })
     .sort()
     .flatMap((file) => {

@@ -5,10 +5,10 @@ import { explainAbsence, readService } from '../../checks/restart/service.ts';
 import {
   findAlive,
   hasExpiredCertificate,
-  type Look,
   lookAtCluster,
   readGroups,
   selectMajority,
+  type ViewRound,
 } from '../../checks/restart/views.ts';
 import { formatDuration } from '../../cli/duration.ts';
 import { describeReason } from '../../cli/failure.ts';
@@ -29,7 +29,7 @@ const joinMs = 4_000;
 /** `targets`: where the nodes are now. By default, that is where they were before the restart. */
 export async function readProgress(
   node: string,
-  before: Look,
+  before: ViewRound,
   targets: readonly Target[] = [...before.views, ...before.silent],
 ): Promise<Progress> {
   const look = await lookAtCluster(targets);
@@ -65,7 +65,7 @@ export async function readProgress(
 /** Throws as soon as the service has exited again. `oldBoot`: the id of the boot that has to end first. */
 export async function awaitComeback(
   host: Host,
-  before: Look,
+  before: ViewRound,
   timeoutMs: number,
   oldBoot: string | null,
 ): Promise<Progress> {

@@ -1,5 +1,5 @@
 // Restarts a node that is a pod. It deletes the pod, and the StatefulSet makes a new one with the same volume.
-import type { Look } from '../../checks/restart/views.ts';
+import type { ViewRound } from '../../checks/restart/views.ts';
 import { formatDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { waitUntil } from '../../cli/wait.ts';
@@ -36,7 +36,7 @@ export async function replacePod(set: StatefulSet, node: string): Promise<void> 
 export async function awaitPod(
   set: StatefulSet,
   node: string,
-  before: Look,
+  before: ViewRound,
   timeoutMs: number,
 ): Promise<Progress> {
   let progress: Progress = {};

@@ -8,7 +8,7 @@ import {
   restartService,
   type Service,
 } from '../../checks/restart/service.ts';
-import { findAlive, type Look, lookAtCluster } from '../../checks/restart/views.ts';
+import { findAlive, lookAtCluster, type ViewRound } from '../../checks/restart/views.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
@@ -30,7 +30,7 @@ type Options = ConnectOptions &
     readonly within?: string;
   };
 /** `servesAt`: the URL of a node that has restarted already. */
-type Plan = Permission & { readonly look: Look; readonly servesAt?: string };
+type Plan = Permission & { readonly look: ViewRound; readonly servesAt?: string };
 type Restart = Subject & { readonly options: Options; readonly notes: string[] };
 
 /** With `--no-wait`, for the sake of a drain that an earlier call has left. */

@@ -1,4 +1,4 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import { programOf } from '../shell/program.ts';
 
 /** `all` as a separate jq filter, with or without a condition; not `.all` or a part of another word. */
@@ -7,7 +7,7 @@ const asksForAll = /(?:^|[|;,([\s])all\s*(?:$|[|)\]};,(])/;
 const countsToo = /\b(?:length|any|isempty)\b/;
 
 /** jq's `all` is true for an empty list, so the expectation would hold without checking anything. */
-export function* allOfNothing({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* allOfNothing({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     for (const command of commands) {
       const program = programOf(command);

@@ -1,8 +1,8 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import type { ShellCommand } from '../shell/commands.ts';
 
 /** The closing fence of the step is missing or does not count, so the text below it would run as commands. */
-export function* fenceInStep({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* fenceInStep({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     for (const { index, 0: text } of step.code.matchAll(/^[ \t]*(?:`{3,}|~{3,}).*$/gm)) {
       const start = index + text.length - text.trimStart().length;

@@ -1,8 +1,8 @@
 import { afterCause, beforeEach } from '../../model/scenario.ts';
-import { type CheckedPage, type Finding, lineSpan, stepSpan } from '../rule.ts';
+import { type CheckedPage, lineSpan, stepSpan, type Violation } from '../rule.ts';
 
 /** A fixture starts something in Setup, captures the shell prefix that it declares, and has no other steps. */
-export function* fixture({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* fixture({ runbook, lines }: CheckedPage): Iterable<Violation> {
   const { fixture: frontMatter, sections } = runbook;
   if (frontMatter === undefined) return;
   const setup = sections

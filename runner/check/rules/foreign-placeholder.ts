@@ -1,4 +1,4 @@
-import { type CheckedPage, codeSpan, type Finding, type Script } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Script, type Violation } from '../rule.ts';
 import { programOf } from '../shell/program.ts';
 
 /** Outside quotes, any word counts, such as `<pod>`. */
@@ -21,7 +21,7 @@ const readers = new Set([
 ]);
 
 /** In a command, `<node-name>` is not a placeholder: the shell reads from a file with that name. */
-export function* foreignPlaceholder({ scripts, lines, runbook }: CheckedPage): Iterable<Finding> {
+export function* foreignPlaceholder({ scripts, lines, runbook }: CheckedPage): Iterable<Violation> {
   const declared = new Set((runbook.runbook?.parameters ?? []).map(({ name }) => name));
   // A word that a command writes to is the name of a file, as in `ls >list; sort <list> sorted`.
   const isFileName = (word: string): boolean =>

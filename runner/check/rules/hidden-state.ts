@@ -1,6 +1,6 @@
 // A reader pastes each step into a new shell, with only the parameters, captures and elements that the site adds.
 import type { Runbook, Step } from '../../model/runbook.ts';
-import { codeSpan, type Finding, listReadersSteps, stepSpan } from '../rule.ts';
+import { codeSpan, listReadersSteps, stepSpan, type Violation } from '../rule.ts';
 import { isAffected } from '../shell/affected.ts';
 import { readCommands } from '../shell/commands.ts';
 import { readStateUse, type StateUse } from '../shell/state-use.ts';
@@ -15,7 +15,7 @@ interface Need {
   readonly at?: Offsets;
 }
 
-export function* findHiddenState(runbook: Runbook, lines: readonly string[]): Iterable<Finding> {
+export function* findHiddenState(runbook: Runbook, lines: readonly string[]): Iterable<Violation> {
   const given = new Set((runbook.runbook?.parameters ?? []).map(({ name }) => `$${name}`));
   const teardown = new Set(
     runbook.sections.flatMap(({ role, steps }) => (role === 'teardown' ? steps : [])),

@@ -1,4 +1,4 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import type { ShellCommand } from '../shell/commands.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { type Program, programOf } from '../shell/program.ts';
@@ -6,7 +6,7 @@ import { type Program, programOf } from '../shell/program.ts';
 const editors = new Set(['vi', 'vim', 'nvim', 'nano', 'emacs', 'visudo', 'htop']);
 
 /** Steps run without a terminal and with empty standard input, so a prompt would never be answered. */
-export function* interactive({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* interactive({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     for (const command of commands) {
       const program = programOf(command);
@@ -24,7 +24,7 @@ export function* interactive({ scripts, lines }: CheckedPage): Iterable<Finding>
 function asks(
   program: Program,
   command: ShellCommand,
-): Pick<Finding, 'message' | 'hint'> | undefined {
+): Pick<Violation, 'message' | 'hint'> | undefined {
   const { name } = program;
   const hasInput =
     command.isPipedFrom ||

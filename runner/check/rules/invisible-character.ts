@@ -1,4 +1,4 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** Blanks that the shell takes for letters, and characters without a width. Web pages and chat programs insert them. */
 const invisible = /[\u00a0\u00ad\u1680\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/u;
@@ -7,7 +7,7 @@ const brokenLine = /\\([ \t]+)$/;
 const hereDocument = /<<-?\s*(['"]?)(\w+)\1/g;
 
 /** What nobody can see on the page changes what the command does. */
-export function* invisibleCharacter({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* invisibleCharacter({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step } of scripts) {
     const delimiters = new Set([...step.code.matchAll(hereDocument)].map((found) => found[2]));
     let start = 0;

@@ -1,6 +1,6 @@
 // Finds calls of kubectl that cannot work on any cluster.
 import { closestWord } from '../../parse/closest-word.ts';
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { type Program, programOf } from '../shell/program.ts';
 
@@ -18,7 +18,7 @@ const foreignVerbs = new Map([
   ['rsync', 'cp'],
 ]);
 
-export function* kubectlUsage({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* kubectlUsage({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     for (const program of commands.flatMap((command) => programOf(command) ?? [])) {
       const mistake = program.name === 'kubectl' ? findMistake(program) : undefined;
@@ -33,7 +33,7 @@ export function* kubectlUsage({ scripts, lines }: CheckedPage): Iterable<Finding
 }
 
 /** Any other word may be a plugin, so only those that resemble a verb are reported. */
-function findMistake(program: Program): Pick<Finding, 'message' | 'hint'> | undefined {
+function findMistake(program: Program): Pick<Violation, 'message' | 'hint'> | undefined {
   const texts = program.args.map(({ text }) => text);
   const [verb = '', ...operands] = optionsOf(program).operands.map(({ text }) => text);
   if (

@@ -1,7 +1,7 @@
 import type { Runbook } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
 import { withRecognisedChanges } from '../changes/recognise.ts';
-import { type Finding, listReadersSteps, stepSpan } from '../rule.ts';
+import { listReadersSteps, stepSpan, type Violation } from '../rule.ts';
 
 /** A longer line counts as several, so that joining lines does not help. */
 const lineWidth = 120;
@@ -10,7 +10,7 @@ export function* findLongChanges(
   runbook: Runbook,
   lines: readonly string[],
   limit = 5,
-): Iterable<Finding> {
+): Iterable<Violation> {
   for (const step of listReadersSteps(withRecognisedChanges(runbook)).filter(isChange)) {
     const length = step.code
       .split('\n')

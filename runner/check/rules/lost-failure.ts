@@ -1,8 +1,8 @@
-import { type CheckedPage, codeSpan, type Finding, saysWhatComesOut } from '../rule.ts';
+import { type CheckedPage, codeSpan, saysWhatComesOut, type Violation } from '../rule.ts';
 import { programOf } from '../shell/program.ts';
 
 /** `break` makes the loop exit with 0, so the failure of a command is lost. An output expectation would notice it. */
-export function* lostFailure({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* lostFailure({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     if (saysWhatComesOut(step)) continue;
     for (const command of commands) {

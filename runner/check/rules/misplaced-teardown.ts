@@ -1,4 +1,4 @@
-import { type CheckedPage, type Finding, lineSpan } from '../rule.ts';
+import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
 
 /** Headings that promise what only the sections Setup and Teardown keep. */
 const meant: Readonly<Record<string, 'Setup' | 'Teardown'>> = {
@@ -19,7 +19,7 @@ const labels = [
 ];
 
 /** After a failure only the section Teardown runs, whatever another heading says. */
-export function* misplacedTeardown({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* misplacedTeardown({ runbook, lines }: CheckedPage): Iterable<Violation> {
   const prose = withoutBlocks(lines);
   for (const section of runbook.sections) {
     const last = section.steps.at(-1)?.span.line ?? 0;

@@ -3,10 +3,10 @@ import { drillSteps, rollbackSteps } from '../../model/run-order.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
 import { withRecognisedChanges } from '../changes/recognise.ts';
-import { type Finding, stepSpan } from '../rule.ts';
+import { stepSpan, type Violation } from '../rule.ts';
 
 /** Rollback and Teardown are themselves ways back, and a drill runs only in tests. */
-export function* findMissingUndos(runbook: Runbook, lines: readonly string[]): Iterable<Finding> {
+export function* findMissingUndos(runbook: Runbook, lines: readonly string[]): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   const page = withRecognisedChanges(runbook);
   const exempt = new Set([...drillSteps(page), ...rollbackSteps(page)]);

@@ -1,7 +1,7 @@
-import { type CheckedPage, type Finding, lineSpan, mainSteps } from '../rule.ts';
+import { type CheckedPage, lineSpan, mainSteps, type Violation } from '../rule.ts';
 
 /** A runbook without steps would pass without checking anything. */
-export function* noStep({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* noStep({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   const steps = mainSteps(runbook.sections);
   if (steps.some((step) => step.skipReason === undefined)) return;

@@ -1,12 +1,12 @@
 import { certainlyOnlyReads } from '../changes/certain-reads.ts';
-import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } from '../rule.ts';
+import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /**
  * A read-only step should have an expectation about its output. Steps that change something are exempt: their own
  * output says little, and `unverified-change` requires a check after them. So are commands such as `ls` and
  * `kubectl describe`, whose output is there for a person to read.
  */
-export function* onlyExitCode({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* onlyExitCode({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const step of pathsOf(runbook.sections).flatMap(({ steps }) => steps)) {
     if (step.risk !== 'read-only' || step.skipReason !== undefined || saysWhatComesOut(step))

@@ -1,7 +1,7 @@
-import type { CheckedPage, Finding } from '../rule.ts';
+import type { CheckedPage, Violation } from '../rule.ts';
 
 /** A leading `$ ` would be copied with the command, and `$` is not a program. */
-export function* prompt({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* prompt({ runbook, lines }: CheckedPage): Iterable<Violation> {
   for (const step of runbook.sections.flatMap((section) => section.steps)) {
     for (const [index, text] of step.code.split('\n').entries()) {
       if (!/^\s*\$ /.test(text)) continue;

@@ -1,8 +1,8 @@
 import { gravest } from '../changes/change.ts';
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** A repeated step must not change anything. The parser reports the steps whose `risk` says that they do. */
-export function* repeatedChange({ traces, lines }: CheckedPage): Iterable<Finding> {
+export function* repeatedChange({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     const change = gravest(changes);
     if (change === undefined || step.risk !== 'read-only' || step.isMarkedReadOnly) continue;

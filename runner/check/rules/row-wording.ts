@@ -1,7 +1,7 @@
 // A run follows the link of a row whatever words stand around it, so only words that mean the same are allowed.
 import { allSteps } from '../../model/outline.ts';
 import type { Runbook } from '../../model/runbook.ts';
-import type { Finding } from '../rule.ts';
+import type { Violation } from '../rule.ts';
 
 /** For example `[Free disk space](#free-disk-space)` or `[Free disk space][free]`. */
 const link = /\[(?:[^[\]]|\[[^[\]]*\])*\](?:\((?:[^()]|\([^()]*\))*\)|\[[^[\]]*\])?/;
@@ -13,7 +13,7 @@ const allowed = new RegExp(`^${undo}${lead}(?:the )?§[.!]?$`);
 /** After `Stop:` the words are a reason for the person who takes over. */
 const stopWithReason = new RegExp(`^${undo}(?:stop|escalate)\\b`);
 
-export function* findUnclearRows(runbook: Runbook): Iterable<Finding> {
+export function* findUnclearRows(runbook: Runbook): Iterable<Violation> {
   const rows = allSteps(runbook).flatMap(({ decision }) => decision?.rows ?? []);
   for (const { cells, span, title } of rows.filter((row) => row.link !== undefined)) {
     const words = (cells.at(-1) ?? '')

@@ -1,8 +1,8 @@
 import { scenarioSections, scenarioSteps } from '../../model/scenario.ts';
-import { type CheckedPage, type Finding, lineSpan, saysWhatComesOut, stepSpan } from '../rule.ts';
+import { type CheckedPage, lineSpan, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** A scenario judges its outcome, and has no steps that would never run. */
-export function* scenario({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* scenario({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.scenario === undefined) return;
   const { accepts } = runbook.scenario;
   const needed = [

@@ -3,10 +3,10 @@ import { wantedInstead } from '../../model/parameter-value.ts';
 import { placeholdersOf } from '../../model/placeholders.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { isOfType } from '../../model/value-type.ts';
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** Quotes protect a value from the page's shell only. `ssh HOST ls "$DIR"` gives the next shell the bare text. */
-export function* secondShell({ runbook, traces, lines }: CheckedPage): Iterable<Finding> {
+export function* secondShell({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {
   const open = openValues(runbook);
   for (const { step, events } of traces) {
     const named = new Set<string>();

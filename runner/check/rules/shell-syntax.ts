@@ -1,7 +1,7 @@
 // Finds blocks that the shell cannot parse. A run would notice only when it gets there, perhaps after a change.
 import { parse } from 'unbash';
 import type { Step } from '../../model/runbook.ts';
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 interface ParseError {
   readonly message: string;
@@ -11,7 +11,7 @@ interface ParseError {
 /** For example `<sha>` or `<pod name>`. */
 const placeholder = /<[A-Za-z][\w .-]*>/g;
 
-export function* shellSyntax({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* shellSyntax({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step } of scripts) {
     // A fence among the commands has a diagnostic of its own.
     const isExempt = expectsFailure(step) || /^\s*```/m.test(step.code);

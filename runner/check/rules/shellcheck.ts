@@ -3,7 +3,7 @@ import { allSteps, includeUndos } from '../../model/outline.ts';
 import { placeholdersOf } from '../../model/placeholders.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { namesSetBy, variablesUsedBy } from '../../model/step-variables.ts';
-import { codeSpan, type Finding } from '../rule.ts';
+import { codeSpan, type Violation } from '../rule.ts';
 import { readStateUse } from '../shell/state-use.ts';
 
 export interface ShellCheckComment {
@@ -36,7 +36,7 @@ export function* placeComments(
   runbook: Runbook,
   lines: readonly string[],
   comments: ShellCheckComments,
-): Iterable<Finding> {
+): Iterable<Violation> {
   const isExplained = explainByPage(runbook);
   for (const step of listShellSteps(runbook)) {
     for (const { line, column, endLine, endColumn, code, message } of comments.get(step) ?? []) {

@@ -1,5 +1,5 @@
 import { secretFormats } from '../../model/secret-formats.ts';
-import { type CheckedPage, codeSpan, type Finding, type Script } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Script, type Violation } from '../rule.ts';
 import type { ShellWord } from '../shell/word.ts';
 
 /** Names that are followed by a secret; the last group is the value. */
@@ -14,7 +14,7 @@ const namedValues = [
 const namingOptions = new Set(['--password', '--passwd', '--token', '--api-key', '--secret']);
 
 /** Pages are committed, published and printed, so a secret in them is exposed. */
-export function* typedSecret({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* typedSecret({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const script of scripts) {
     for (const word of secrets(script)) {
       yield {

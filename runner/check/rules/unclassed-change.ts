@@ -1,8 +1,8 @@
 import { gravest } from '../changes/change.ts';
-import { type CheckedPage, codeSpan, type Finding, stepSpan } from '../rule.ts';
+import { type CheckedPage, codeSpan, stepSpan, type Violation } from '../rule.ts';
 
 /** The author decides what a step does to a system; the runner only knows the usual commands. */
-export function* unclassedChange({ traces, lines }: CheckedPage): Iterable<Finding> {
+export function* unclassedChange({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     if (step.risk === 'unknown')
       yield {

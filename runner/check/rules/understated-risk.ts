@@ -1,7 +1,7 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** Readers must be warned of a step that destroys something. */
-export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Finding> {
+export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     if (step.isMarkedReadOnly || step.risk === 'destructive' || step.risk === 'unknown') continue;
     const kind = step.risk === 'mutating' ? 'a mutating step' : 'a step without `risk`';

@@ -1,4 +1,4 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { programOf } from '../shell/program.ts';
 
@@ -16,7 +16,7 @@ const looks = [
 ];
 
 /** `curl` exits with 0 on HTTP 500, and later commands would process the error page as the response. */
-export function* undetectedFailure({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* undetectedFailure({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     if (
       step.expectations.some(

@@ -1,7 +1,7 @@
-import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } from '../rule.ts';
+import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** Before a destructive step, the page must check that it is the right target. */
-export function* unguardedDestruction({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* unguardedDestruction({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const { before, steps } of pathsOf(runbook.sections)) {
     const all = [...before, ...steps];

@@ -1,7 +1,7 @@
-import { type CheckedPage, type Finding, lineSpan } from '../rule.ts';
+import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
 
 /** An alert that no rule defines never fires, so it never links to this page. */
-export function* unknownAlert({ runbook, lines, alerts }: CheckedPage): Iterable<Finding> {
+export function* unknownAlert({ runbook, lines, alerts }: CheckedPage): Iterable<Violation> {
   if (alerts === undefined) return;
   const begin = lines.findIndex((text) => /^\s+alerts:/.test(text));
   for (const name of runbook.runbook?.alerts ?? []) {

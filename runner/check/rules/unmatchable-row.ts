@@ -2,12 +2,12 @@ import type { DecisionRow } from '../../model/decision.ts';
 import type { Placeholder } from '../../model/expectation.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Step } from '../../model/runbook.ts';
-import type { CheckedPage, Finding } from '../rule.ts';
+import type { CheckedPage, Violation } from '../rule.ts';
 
 type Line = Extract<DecisionRow['when'], { kind: 'lines' }>['lines'][number];
 
 /** The first row that matches is followed, so a general row hides a special one below it. */
-export function* unmatchableRow({ runbook }: CheckedPage): Iterable<Finding> {
+export function* unmatchableRow({ runbook }: CheckedPage): Iterable<Violation> {
   for (const step of allSteps(runbook)) {
     const rows = step.decision?.rows ?? [];
     for (const [index, row] of rows.entries()) {

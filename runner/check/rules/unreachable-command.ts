@@ -1,7 +1,7 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** Commands below an unconditional `exit` look like a part of the step, which passes without them. */
-export function* unreachableCommand({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* unreachableCommand({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, commands } of scripts) {
     for (const { words, followedAt } of commands) {
       const [name, argument] = words.map(({ text }) => text);

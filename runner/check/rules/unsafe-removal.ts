@@ -1,9 +1,9 @@
-import { type CheckedPage, codeSpan, type Finding } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import { programOf, readOptions } from '../shell/program.ts';
 import type { ShellVariable, ShellWord } from '../shell/word.ts';
 
 /** With an empty `DIR`, `rm -rf "$DIR/"*` removes everything below the root. */
-export function* unsafeRemoval(page: CheckedPage): Iterable<Finding> {
+export function* unsafeRemoval(page: CheckedPage): Iterable<Violation> {
   const known = knownVariables(page);
   for (const { step, commands } of page.scripts) {
     for (const command of commands) {

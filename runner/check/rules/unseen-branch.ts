@@ -1,7 +1,7 @@
-import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } from '../rule.ts';
+import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** A branch must verify what the page says about a failure. */
-export function* unseenBranch({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* unseenBranch({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const { branch, steps } of pathsOf(runbook.sections)) {
     const [first] = steps;

@@ -1,7 +1,7 @@
-import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } from '../rule.ts';
+import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** A change must be checked before the next one, or a second problem is added to the first. */
-export function* unseenChange({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* unseenChange({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const { steps } of pathsOf(runbook.sections)) {
     const running = steps.filter(({ skipReason }) => skipReason === undefined);

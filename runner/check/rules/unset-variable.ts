@@ -1,6 +1,6 @@
 // Finds variables that nothing sets, which are often misspelled.
 import type { Runbook } from '../../model/runbook.ts';
-import { codeSpan, type Finding, listReadersSteps } from '../rule.ts';
+import { codeSpan, listReadersSteps, type Violation } from '../rule.ts';
 import { findOuterNames } from '../shell/outer-names.ts';
 
 /** `supplied`: the variables of the config, of fixtures, and of the pages that this one is linked with. */
@@ -8,7 +8,7 @@ export function* findUnsetVariables(
   runbook: Runbook,
   lines: readonly string[],
   supplied: ReadonlySet<string>,
-): Iterable<Finding> {
+): Iterable<Violation> {
   const { byStep, hasLoader } = findOuterNames(runbook);
   for (const step of hasLoader ? [] : listReadersSteps(runbook)) {
     for (const [name, at] of byStep.get(step) ?? []) {

@@ -1,8 +1,8 @@
 import { includeUndos } from '../../model/outline.ts';
-import { type CheckedPage, type Finding, lineSpan } from '../rule.ts';
+import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
 
 /** A parameter that no step uses: a leftover, or its name is misspelt somewhere. */
-export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Violation> {
   const frontMatter = runbook.runbook;
   // The parameter may be used in the fixture, which is another file.
   if (frontMatter === undefined || frontMatter.fixture !== undefined) return;

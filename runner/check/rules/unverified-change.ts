@@ -1,9 +1,9 @@
 import { isBelow } from '../../model/outline.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
-import { type CheckedPage, type Finding, pathsOf, saysWhatComesOut, stepSpan } from '../rule.ts';
+import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** A later step must check the result of a change. */
-export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Finding> {
+export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const { branch, remedy, steps } of pathsOf(runbook.sections)) {
     // The step that led to a remedy runs again after it.

@@ -1,10 +1,10 @@
-import { type CheckedPage, codeSpan, type Finding, type Script } from '../rule.ts';
+import { type CheckedPage, codeSpan, type Script, type Violation } from '../rule.ts';
 import type { ShellCommand, ShellLoop } from '../shell/commands.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { type Program, programOf } from '../shell/program.ts';
 
 /** A wait needs a time limit, and the runner's own polling is better than a fixed `sleep`. */
-export function* wait({ scripts, lines }: CheckedPage): Iterable<Finding> {
+export function* wait({ scripts, lines }: CheckedPage): Iterable<Violation> {
   for (const script of scripts) {
     // A background step runs until the page's steps end.
     if (script.step.background !== undefined) continue;
@@ -74,7 +74,7 @@ function hasComparison({ words, assignments }: ShellCommand): boolean {
   );
 }
 
-type Missing = Pick<Finding, 'message' | 'hint'>;
+type Missing = Pick<Violation, 'message' | 'hint'>;
 
 function missingLimit(program: Program): Missing | undefined {
   const { name, args } = program;
@@ -129,7 +129,8 @@ function kubectlLimit(
   const [verb, object] = operands.map(({ text }) => text);
   if (isOpen) return undefined;
   if (verb === 'wait' && !names.has('--timeout')) return without('kubectl wait', '--timeout');
-  const isLimited = names.has('--timeout') || program.args.some(({ text }) => text === '--watch=false');
+  const isLimited =
+    names.has('--timeout') || program.args.some(({ text }) => text === '--watch=false');
   if (verb === 'rollout' && object === 'status' && !isLimited) {
     return without('kubectl rollout status', '--timeout');
   }

@@ -1,10 +1,11 @@
 // `runbook approve`: a person decides about a step that changes something.
-import { exitCodes } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
+
 import { UserError } from '../../errors.ts';
+import { briefingLines } from '../../present/briefing.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
-import { briefingLines } from '../guide/page/briefing.ts';
-import { approve, readRequest } from '../mcp/approvals.ts';
+import { approve, readRequest } from '../../session/approvals.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
 
 export async function approveCommand(id: string, io: Io): Promise<number> {
   if (!io.stdin.isTerminal || !io.stderr.isTerminal)

@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { toDiagnostics } from '../../check/to-diagnostics.ts';
-import type { OpenedPages } from '../../cli/open-pages.ts';
-import { compareShared } from '../../cli/shared-sections.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { spanInLine } from '../../parse/source-text.ts';
+import type { OpenedPages } from '../../project/pages/open-pages.ts';
+import { compareShared } from '../../project/pages/shared-sections.ts';
 import { readLayout } from '../../site/layout.ts';
 import { SiteLinks } from '../../site/site-links.ts';
 

@@ -1,24 +1,24 @@
 // `runbook check`: reports all problems of the pages without running them.
 
 import { relative, resolve } from 'node:path';
-import { findDiagnosticsSite } from '../../cli/diagnostics-site.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { describeOrphans } from '../../cli/load-pages.ts';
-import { onlyTagged, openPages, type PageOptions } from '../../cli/open-pages.ts';
-import { runOptionalChecks } from '../../cli/optional-checks.ts';
+import { UserError } from '../../errors.ts';
+import type { Diagnostic } from '../../model/diagnostic.ts';
+import { findDiagnosticsSite } from '../../project/config/diagnostics-site.ts';
+import { describeOrphans } from '../../project/pages/load-pages.ts';
+import { onlyTagged, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
+import { runOptionalChecks } from '../../project/pages/optional-checks.ts';
 import {
   countSeverities,
   diagnosticKinds,
   printDiagnostics,
   summarize,
-} from '../../cli/print-diagnostics.ts';
-import { annotationRoot, isOutside } from '../../cli/repository.ts';
-import { version } from '../../cli/version.ts';
-import { UserError } from '../../errors.ts';
-import type { Diagnostic } from '../../model/diagnostic.ts';
+} from '../../project/pages/print-diagnostics.ts';
 import type { CheckDocument } from '../../report/check-schema.ts';
 import { toSarif } from '../../report/sarif.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
+import { annotationRoot, isOutside } from '../../system/repository.ts';
+import { version } from '../../system/version.ts';
 import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
 import { checkAlerts } from './alerts.ts';
 import { omitKnown, readBaseline } from './baseline.ts';

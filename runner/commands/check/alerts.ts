@@ -3,14 +3,14 @@
 import { relative, resolve } from 'node:path';
 import { AlertLinks } from '../../alerts/alert-links.ts';
 import { guessAlert, pageName } from '../../alerts/alert-name.ts';
-import type { Finding } from '../../check/rule.ts';
+import type { Violation } from '../../check/rule.ts';
 import { toDiagnostics } from '../../check/to-diagnostics.ts';
-import { listAlertNames, readRuleFiles } from '../../cli/alert-rules.ts';
-import type { LoadedConfig } from '../../cli/config.ts';
-import { publishedPages } from '../../cli/published-pages.ts';
 import { UserError } from '../../errors.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { spanInLine } from '../../parse/source-text.ts';
+import { listAlertNames, readRuleFiles } from '../../project/alerts/alert-rules.ts';
+import type { LoadedConfig } from '../../project/config/config.ts';
+import { publishedPages } from '../../project/pages/published-pages.ts';
 import { readLayout } from '../../site/layout.ts';
 
 export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string) {
@@ -18,7 +18,7 @@ export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string)
   const diagnostics: Diagnostic[] = [];
   const sources = new Map<string, string>();
   if (alerts === undefined || !('rules' in alerts)) return { diagnostics, sources };
-  const report = (path: string, text: string, findings: readonly Finding[]): void => {
+  const report = (path: string, text: string, findings: readonly Violation[]): void => {
     sources.set(relative(cwd, path), text);
     diagnostics.push(...toDiagnostics(findings, relative(cwd, path), severities));
   };
@@ -75,6 +75,6 @@ export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string)
 }
 
 /** By a comment with a reason, on the line above. */
-function isSilenced({ code, span }: Finding, lines: readonly string[]): boolean {
+function isSilenced({ code, span }: Violation, lines: readonly string[]): boolean {
   return /^\s*# runbook ignore (\S+): *\S/.exec(lines[span.line - 2] ?? '')?.[1] === code;
 }

@@ -1,9 +1,9 @@
 // Leaves out the findings that a team has accepted for now, so that `check` reports only new ones.
 import * as z from 'zod';
-import { readInput } from '../../cli/read-input.ts';
-import { decodeUtf8 } from '../../cli/utf-8.ts';
 import { UserError } from '../../errors.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
+import { readInput } from '../../system/read-input.ts';
+import { decodeUtf8 } from '../../system/utf-8.ts';
 
 const baselineSchema = z.object({
   diagnostics: z.array(z.object({ file: z.string(), code: z.string(), message: z.string() })),

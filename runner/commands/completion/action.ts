@@ -1,7 +1,7 @@
 // `runbook completion SHELL` prints a script, which calls `runbook complete -- WORDS` on each Tab.
 import type { Command } from 'commander';
-import { exitCodes } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
 import { complete } from './complete.ts';
 import type { Completion } from './completion.ts';
 import { type CompletionShell, completionScripts } from './scripts.ts';

@@ -1,6 +1,6 @@
 // `runbook completion …` for users, and `runbook complete …` for the scripts that it prints.
 import { Argument, type Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { examples, type OnExit } from '../options/shared.ts';
 import type { CompletionShell } from './scripts.ts';
 

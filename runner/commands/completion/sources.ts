@@ -1,15 +1,15 @@
 // Completions that do not come from the grammar: files, and names from pages and the config.
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { loadConfig } from '../../cli/config.ts';
-import type { Io } from '../../cli/io.ts';
-import type { LoadedPage } from '../../cli/load-pages.ts';
-import { openPages, tagsOf } from '../../cli/open-pages.ts';
-import { allowedClasses } from '../../cli/policy.ts';
-import { noBranch } from '../../cli/refuse-runs.ts';
-import { localTarget } from '../../cli/targets.ts';
 import { branchesOf } from '../../plan/branches.ts';
+import { loadConfig } from '../../project/config/config.ts';
+import { allowedClasses } from '../../project/config/policy.ts';
+import { localTarget } from '../../project/config/targets.ts';
+import type { LoadedPage } from '../../project/pages/load-pages.ts';
+import { openPages, tagsOf } from '../../project/pages/open-pages.ts';
+import { noBranch } from '../../project/runs/refuse-runs.ts';
 import { reporters } from '../../report/reporters.ts';
+import type { Io } from '../../system/io.ts';
 import type {
   Candidate,
   CompletionSources,

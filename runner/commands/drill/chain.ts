@@ -2,9 +2,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { chainPart } from '../../cli/drill-results.ts';
-import type { Io } from '../../cli/io.ts';
+import { chainPart } from '../../project/results/drill-results.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import type { Io } from '../../system/io.ts';
 
 const breakSchema = z.object({ part: chainPart, reason: z.string(), isCertain: z.boolean() });
 

@@ -4,13 +4,13 @@ import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
 import { AlertLinks } from '../../alerts/alert-links.ts';
-import type { LoadedConfig } from '../../cli/config.ts';
-import type { DrillResult } from '../../cli/drill-results.ts';
-import { importUrl } from '../../cli/import-url.ts';
-import { publishedPages } from '../../cli/published-pages.ts';
 import { UserError } from '../../errors.ts';
 import type { DrillCheck, FinishedDrill } from '../../model/drill.ts';
+import type { LoadedConfig } from '../../project/config/config.ts';
+import { publishedPages } from '../../project/pages/published-pages.ts';
+import type { DrillResult } from '../../project/results/drill-results.ts';
 import { readLayout } from '../../site/layout.ts';
+import { importUrl } from '../../system/import-url.ts';
 
 const findingsSchema = z.object({
   problems: z.array(z.string()),

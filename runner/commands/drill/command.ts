@@ -1,6 +1,6 @@
 // `runbook drill …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { keepOption, seedOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import { wholeNumber } from '../options/values.ts';

@@ -1,6 +1,7 @@
 // What the config asks of the drill of one alert. Pure.
-import type { DrillConfig } from '../../cli/runbook-config.ts';
+
 import { parseDuration } from '../../parse/duration.ts';
+import type { DrillConfig } from '../../project/config/runbook-config.ts';
 
 export type Expected = ReturnType<typeof expectedOf>;
 

@@ -1,7 +1,8 @@
 // What a drill showed, computed from the report of its page and the notifications that arrived. Pure.
-import type { DrillResult } from '../../cli/drill-results.ts';
+
 import type { DrillNotification, DrillTimes, FinishedDrill } from '../../model/drill.ts';
 import { alertSlug } from '../../parse/alert-slug.ts';
+import type { DrillResult } from '../../project/results/drill-results.ts';
 import type { ChainBreak } from './chain.ts';
 import type { Expected } from './expected.ts';
 

@@ -1,16 +1,16 @@
 // Runs one scenario as a drill: the page begins when the alert has arrived, and the fixture ends when the alert has.
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { describeEnvironment } from '../../cli/environment.ts';
-import type { Io } from '../../cli/io.ts';
-import { chosenReporters } from '../../cli/report-choices.ts';
-import { reportRun } from '../../cli/report-run.ts';
 import type { Keeper } from '../../keep/keeper.ts';
 import { drillVariable } from '../../model/scenario.ts';
+import { chosenReporters } from '../../project/results/report-choices.ts';
+import { reportRun } from '../../project/results/report-run.ts';
 import { formatRoughTime } from '../../report/format-time.ts';
 import type { PhaseHook, TeardownHook } from '../../run/context.ts';
 import { describeRun } from '../../run/describe-run.ts';
 import { runRunbooks } from '../../run/run.ts';
+import { describeEnvironment } from '../../system/environment.ts';
+import type { Io } from '../../system/io.ts';
 import type { DiagnosisDrill } from '../receive/drill.ts';
 import { ChainWatch } from './chain.ts';
 import type { Expected } from './expected.ts';

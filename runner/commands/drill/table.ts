@@ -1,6 +1,6 @@
 /** The result of all drills as a table for people. */
 import { basename } from 'node:path';
-import type { DrillResult } from '../../cli/drill-results.ts';
+import type { DrillResult } from '../../project/results/drill-results.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 
 export function resultTable(results: readonly DrillResult[]): string {

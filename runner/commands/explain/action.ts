@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pc from 'picocolors';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { manualFolder } from '../../cli/shipped-files.ts';
 import { UserError } from '../../errors.ts';
 import { closestWord } from '../../parse/closest-word.ts';
 import { parseMarkdown } from '../../parse/markdown.ts';
-import { renderBlocks } from '../guide/page/render-markdown.ts';
+import { renderBlocks } from '../../present/render-markdown.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
+import { manualFolder } from '../../system/shipped-files.ts';
 
 /** Pages about the runner, in recommended reading order. */
 const guides = [

@@ -3,13 +3,13 @@ import { includeUndos } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
+import { describeChanges } from '../../present/resume.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import type { Found } from './find-journal.ts';
-import { describeChanges } from './page/resume.ts';
-import { type Asking, askYesOrNo, LeftAtStart } from './questions.ts';
-import { isMasked } from './restore-changes.ts';
-import { stepDigests } from './step-digests.ts';
+import type { Found } from '../../session/find-journal.ts';
+import { type Asking, askYesOrNo, LeftAtStart } from '../../session/questions.ts';
+import { isMasked } from '../../session/restore-changes.ts';
+import { stepDigests } from '../../session/step-digests.ts';
 
 interface EditedPage {
   readonly file: string;

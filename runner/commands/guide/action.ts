@@ -1,19 +1,23 @@
 // `runbook guide`: leads one person through one page, step by step.
 
-import { findPage, isFile } from '../../cli/alert-page.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import type { LoadedPage } from '../../cli/load-pages.ts';
-import { type OpenedPages, onlyPage, openPages } from '../../cli/open-pages.ts';
-import { onlyOverlooked, printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
-import { localTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import { renameAliases } from '../../model/aliases.ts';
+import { findPage, isFile } from '../../project/alerts/alert-page.ts';
+import { localTarget } from '../../project/config/targets.ts';
+import type { LoadedPage } from '../../project/pages/load-pages.ts';
+import { type OpenedPages, onlyPage, openPages } from '../../project/pages/open-pages.ts';
+import {
+  onlyOverlooked,
+  printDiagnostics,
+  summarize,
+} from '../../project/pages/print-diagnostics.ts';
+import type { GuideCommandOptions } from '../../session/guide-request.ts';
+import { LeftAtStart } from '../../session/questions.ts';
+import { refuseEmptyRollback } from '../../session/rollback.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
 import { guidePage } from './guide-page.ts';
-import type { GuideCommandOptions } from './guide-request.ts';
-import { LeftAtStart } from './questions.ts';
-import { refuseEmptyRollback } from './rollback.ts';
 
 /** `wanted`: a file, the name of an alert, or its link. Undefined: the alert of `--alert`. */
 export async function guideCommand(

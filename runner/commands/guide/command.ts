@@ -1,9 +1,9 @@
 // `runbook guide …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { GuideCommandOptions } from '../../session/guide-request.ts';
+import type { Io } from '../../system/io.ts';
 import { addConsent, addValues } from '../options/run-options.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
-import type { GuideCommandOptions } from './guide-request.ts';
 
 export function addGuide(program: Command, io: Io, onExit: OnExit): void {
   const command = program

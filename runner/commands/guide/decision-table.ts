@@ -1,15 +1,15 @@
 // Formats the table of a decision, with the numbers by which its rows are chosen.
 import type { Decision } from '../../model/decision.ts';
 import { parseInline } from '../../parse/markdown.ts';
-import { inlineRuns } from './page/inline.ts';
-import type { Look } from './page/screens.ts';
-import { renderTable } from './page/table.ts';
+import { inlineRuns } from '../../present/inline.ts';
+import type { ScreenStyle } from '../../present/screens.ts';
+import { renderTable } from '../../present/table.ts';
 
 /** `matched`: index of the row that gets an arrow. */
 export function decisionLines(
   { rows }: Decision,
   matched: number | undefined,
-  { colors, width }: Look,
+  { colors, width }: ScreenStyle,
 ): readonly string[] {
   const between = (rows[0]?.cells ?? []).slice(2).map(() => '');
   const table = {

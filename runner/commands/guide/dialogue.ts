@@ -3,15 +3,15 @@
 import type { StepReport } from '../../model/report.ts';
 import type { Section, Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
+import { briefingLines, fillIn } from '../../present/briefing.ts';
+import type { Choice } from '../../present/screens.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
-import type { Brief } from './briefer.ts';
-import { briefingLines, fillIn } from './page/briefing.ts';
-import type { Choice } from './page/screens.ts';
+import type { Brief } from '../../session/briefer.ts';
+import { describeRefused, findInRemedy, mayRequestUndo } from '../../session/undo-notes.ts';
+import { wrapText } from '../../session/wrap-text.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
-import { describeRefused, findInRemedy, mayRequestUndo } from './undo-notes.ts';
-import { wrapText } from './wrap-text.ts';
 
 export type Gate =
   | { readonly kind: 'run' }

@@ -1,25 +1,25 @@
 // Ends a guided run: last screen, last journal entry and exit code.
 
-import { exitCodes } from '../../cli/exit-code.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
 import { type Outcome, worstOutcome } from '../../model/verdict.ts';
+import { splitUndoRuns } from '../../present/changes.ts';
+import type { EarlyEnd, StepPlace } from '../../present/journal-entry.ts';
+import { type Standing, standingsOf } from '../../present/standing.ts';
+import { nameOf } from '../../present/step-place.ts';
 import { count } from '../../report/format-time.ts';
 import { describeOmission } from '../../report/reservations.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import { createPageProgram } from './checkpoint-reader.ts';
-import type { GuideRequest } from './guide-request.ts';
-import type { JournalWriter } from './journal-file.ts';
-import { splitUndoRuns } from './page/changes.ts';
-import type { EarlyEnd, StepPlace } from './page/journal-entry.ts';
-import { type Standing, standingsOf } from './page/standing.ts';
-import { nameOf } from './page/step-place.ts';
-import { restoreChanges } from './restore-changes.ts';
-import { stepsToUndo } from './rollback.ts';
+import { createPageProgram } from '../../session/checkpoint-reader.ts';
+import type { GuideRequest } from '../../session/guide-request.ts';
+import type { JournalWriter } from '../../session/journal-file.ts';
+import { restoreChanges } from '../../session/restore-changes.ts';
+import { stepsToUndo } from '../../session/rollback.ts';
+import { wrapText } from '../../session/wrap-text.ts';
+import { exitCodes } from '../../system/exit-code.ts';
 import type { GuideSession } from './session.ts';
-import { wrapText } from './wrap-text.ts';
 
 export interface GuideEnd {
   readonly plan: Plan;

@@ -1,42 +1,51 @@
 // Runs `runbook guide` for one page, from the caller's options to the exit code.
 import pc from 'picocolors';
-import { rejectUnusedApproval } from '../../cli/enforce-policy.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { decide } from '../../cli/policy.ts';
-import { environmentOf } from '../../cli/prepare-runs.ts';
-import { type ResolvedTarget, resolveTarget } from '../../cli/targets.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import type { EarlyEnd } from '../../present/journal-entry.ts';
+import type { ScreenStyle } from '../../present/screens.ts';
+import { passesIn, usualDuration } from '../../present/usual-duration.ts';
+import { decide } from '../../project/config/policy.ts';
+import { type ResolvedTarget, resolveTarget } from '../../project/config/targets.ts';
+import { rejectUnusedApproval } from '../../project/runs/enforce-policy.ts';
+import { environmentOf } from '../../project/runs/prepare-runs.ts';
 import { runPlan } from '../../run/run-plan.ts';
-import { acceptEdits } from './accept-edits.ts';
-import { acceptDifferences, askAboutDifferences, refuseOtherValues } from './accept-resume.ts';
-import { Briefer } from './briefer.ts';
+import {
+  acceptDifferences,
+  askAboutDifferences,
+  refuseOtherValues,
+} from '../../session/accept-resume.ts';
+import { Briefer } from '../../session/briefer.ts';
 import {
   describeUndone,
   type Found,
   findJournal,
   findJournalToUndo,
   findLastRun,
-} from './find-journal.ts';
+} from '../../session/find-journal.ts';
+import type { GuideRequest } from '../../session/guide-request.ts';
+import {
+  describeCutOff,
+  JournalWriter,
+  journalsOf,
+  newJournalPath,
+} from '../../session/journal-file.ts';
+import { type Opening, tellOpening, writeOpening } from '../../session/opening.ts';
+import type { Asking } from '../../session/questions.ts';
+import { RunRecord } from '../../session/run-record.ts';
+import { consent, placeName, refuseOtherTarget } from '../../session/start.ts';
+import { findStartingPoint } from '../../session/starting-point.ts';
+import { Variables } from '../../session/variables.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import { acceptEdits } from './accept-edits.ts';
 import { endJournal, finishGuide } from './finish.ts';
-import type { GuideRequest } from './guide-request.ts';
-import { describeCutOff, JournalWriter, journalsOf, newJournalPath } from './journal-file.ts';
-import { type Opening, tellOpening, writeOpening } from './opening.ts';
-import type { EarlyEnd } from './page/journal-entry.ts';
-import type { Look } from './page/screens.ts';
-import { passesIn, usualDuration } from './page/usual-duration.ts';
 import { askForLostLists, planGuide } from './plan-guide.ts';
 import { Prose } from './prose.ts';
-import type { Asking } from './questions.ts';
-import { RunRecord } from './run-record.ts';
 import { GuideSession } from './session.ts';
-import { consent, placeName, refuseOtherTarget } from './start.ts';
-import { findStartingPoint } from './starting-point.ts';
-import type { Terminal } from './terminal.ts';
-import { Variables } from './variables.ts';
 
 /** Resolves to the exit code. Throws `LeftAtStart` if the user quits before the first step. */
 export async function guidePage(request: GuideRequest): Promise<number> {
@@ -98,7 +107,7 @@ async function leadThrough(
   parts: {
     readonly target: ResolvedTarget | undefined;
     readonly variables: Variables;
-    readonly look: () => Look;
+    readonly look: () => ScreenStyle;
     readonly lists: Readonly<Record<string, string>>;
     readonly isConfirmed: boolean;
   },
@@ -170,7 +179,7 @@ function earlyEndBefore(
 }
 
 /** The text that the row which said `Stop` links to. */
-function whatToDo({ handOver }: RunbookReport, prose: Prose, look: Look): readonly string[] {
+function whatToDo({ handOver }: RunbookReport, prose: Prose, look: ScreenStyle): readonly string[] {
   const { file = '', step, reason } = handOver ?? {};
   const rows = allSteps(prose.page(file)).find(({ id }) => id === step)?.decision?.rows ?? [];
   return prose.escalation(
@@ -188,7 +197,7 @@ function stepsOf({ phases, runbook }: Plan): readonly Step[] {
   return own.flatMap(({ steps }) => steps);
 }
 
-function lookOf(terminal: Terminal, io: Io): () => Look {
+function lookOf(terminal: Terminal, io: Io): () => ScreenStyle {
   const colors = pc.createColors(wantsColor(io.stdout, io.env));
   return () => ({ colors, width: Math.max(40, terminal.columns) });
 }

@@ -3,7 +3,7 @@
 import stringWidth from 'string-width';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../../system/terminal.ts';
 
 const refreshMs = 1000;
 /** Moves the cursor to the start of the line and clears the line. */

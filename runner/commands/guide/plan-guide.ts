@@ -1,11 +1,5 @@
 // Creates the plan of a guided run, and asks for missing values.
 
-import { alertNotes } from '../../cli/alert-values.ts';
-import { unclassedNote } from '../../cli/enforce-policy.ts';
-import { refuseLabelsAsCode } from '../../cli/refuse-labels.ts';
-import { refuseUndeclared } from '../../cli/refuse-runs.ts';
-import { planningOptions } from '../../cli/select-runs.ts';
-import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { omitAliases } from '../../model/aliases.ts';
 import { readLabel } from '../../model/parameter.ts';
@@ -15,10 +9,16 @@ import type { Runbook } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { type PlanOptions, planRun, withDrill } from '../../plan/plan-run.ts';
-import type { Found } from './find-journal.ts';
-import type { GuideRequest } from './guide-request.ts';
-import { type Asking, askForList, askForParameter, askForSecret } from './questions.ts';
-import type { StartingPoint } from './starting-point.ts';
+import { alertNotes } from '../../project/alerts/alert-values.ts';
+import type { ResolvedTarget } from '../../project/config/targets.ts';
+import { unclassedNote } from '../../project/runs/enforce-policy.ts';
+import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
+import { refuseUndeclared } from '../../project/runs/refuse-runs.ts';
+import { planningOptions } from '../../project/runs/select-runs.ts';
+import type { Found } from '../../session/find-journal.ts';
+import type { GuideRequest } from '../../session/guide-request.ts';
+import { type Asking, askForList, askForParameter, askForSecret } from '../../session/questions.ts';
+import type { StartingPoint } from '../../session/starting-point.ts';
 
 type Values = Readonly<Record<string, string>>;
 

@@ -1,16 +1,16 @@
 // Shows the steps of a guided run: the text before each, its commands, and its result.
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import type { PageProse } from '../../present/page-prose.ts';
+import { outputLines, type ScreenStyle, stepLines } from '../../present/screens.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { formatTrouble, warningsOf } from '../../report/step-trouble.ts';
 import type { RanStep, StepTurn } from '../../run/step-controller.ts';
+import { describeUndo } from '../../session/undo-notes.ts';
+import { wrapText } from '../../session/wrap-text.ts';
 import { decisionLines } from './decision-table.ts';
-import type { PageProse } from './page/page-prose.ts';
-import { type Look, outputLines, stepLines } from './page/screens.ts';
 import type { SessionOptions } from './session-options.ts';
-import { describeUndo } from './undo-notes.ts';
-import { wrapText } from './wrap-text.ts';
 
 export class Presenter {
   readonly #options: SessionOptions;
@@ -147,7 +147,7 @@ const verdicts = {
   skip: 'skipped',
 } as const;
 
-export function mark({ outcome }: StepReport, colors: Look['colors']): string {
+export function mark({ outcome }: StepReport, colors: ScreenStyle['colors']): string {
   if (outcome === 'pass') return colors.green('✓');
   return outcome === 'skip' ? colors.yellow('-') : colors.red(outcome === 'fail' ? '✗' : '!');
 }

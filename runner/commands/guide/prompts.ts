@@ -1,11 +1,11 @@
 // Reads the answers of a guided run, and handles those that every question has: output, variable, and quit.
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import { type Choice, fullOutputLines, promptLines } from '../../present/screens.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import { type Choice, fullOutputLines, promptLines } from './page/screens.ts';
+import { wrapText } from '../../session/wrap-text.ts';
+import type { Answer } from '../../system/terminal.ts';
 import type { SessionOptions } from './session-options.ts';
-import type { Answer } from './terminal.ts';
-import { wrapText } from './wrap-text.ts';
 
 /** Thrown by a nested prompt when the user wants to quit. */
 class Leaving extends Error {}

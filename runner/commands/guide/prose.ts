@@ -6,11 +6,11 @@ import type { Heading, Runbook, Step } from '../../model/runbook.ts';
 import { withoutDrillText } from '../../parse/drill-marks.ts';
 import { parseMarkdown } from '../../parse/markdown.ts';
 import { rowsOf, targetOf } from '../../plan/library.ts';
+import { type PageProse, readPageProse } from '../../present/page-prose.ts';
+import { renderBlocks } from '../../present/render-markdown.ts';
+import type { ScreenStyle } from '../../present/screens.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import type { GuideRequest } from './guide-request.ts';
-import { type PageProse, readPageProse } from './page/page-prose.ts';
-import { renderBlocks } from './page/render-markdown.ts';
-import type { Look } from './page/screens.ts';
+import type { GuideRequest } from '../../session/guide-request.ts';
 
 const widestText = 100;
 const escalation = /^(?:\d+-)?(?:when-to-)?escalat(?:e|ion)$/;
@@ -30,7 +30,7 @@ export class Prose {
   }
 
   /** The text that goes with these steps: without the tables of decisions, and without where else they lead. */
-  around(file: string, steps: readonly Step[], look: Look): PageProse {
+  around(file: string, steps: readonly Step[], look: ScreenStyle): PageProse {
     const key = JSON.stringify([file, look.width, steps.map(({ id }) => id)]);
     const known = this.#known.get(key);
     if (known !== undefined) return known;
@@ -46,7 +46,7 @@ export class Prose {
   }
 
   /** The section or page that the row links to; without a row, what the page says about escalating. */
-  escalation(file: string, row: DecisionRow | undefined, look: Look): readonly string[] {
+  escalation(file: string, row: DecisionRow | undefined, look: ScreenStyle): readonly string[] {
     const from = this.page(file);
     const { link } = row ?? {};
     const page = row && link ? targetOf(from, row, this.#request.library) : from;
@@ -61,7 +61,7 @@ export class Prose {
     return renderBlocks(blocks, options).filter((line) => typeof line === 'string');
   }
 
-  #parse(page: Runbook, { colors, width }: Look) {
+  #parse(page: Runbook, { colors, width }: ScreenStyle) {
     const { opened, options } = this.#request;
     const whole = opened.sources.get(page.file) ?? '';
     const source = options.fixture === true ? whole : withoutDrillText(whole);

@@ -1,15 +1,15 @@
 // Options and dependencies of a guided run.
 
-import type { PolicyDecision } from '../../cli/runbook-config.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
-import type { Briefer } from './briefer.ts';
-import type { Resumption } from './checkpoint-reader.ts';
-import type { Look } from './page/screens.ts';
-import type { WayBack } from './page/way-back.ts';
+import type { ScreenStyle } from '../../present/screens.ts';
+import type { WayBack } from '../../present/way-back.ts';
+import type { PolicyDecision } from '../../project/config/runbook-config.ts';
+import type { Briefer } from '../../session/briefer.ts';
+import type { Resumption } from '../../session/checkpoint-reader.ts';
+import type { RunRecord } from '../../session/run-record.ts';
+import type { Variables } from '../../session/variables.ts';
+import type { Terminal } from '../../system/terminal.ts';
 import type { Prose } from './prose.ts';
-import type { RunRecord } from './run-record.ts';
-import type { Terminal } from './terminal.ts';
-import type { Variables } from './variables.ts';
 
 export interface SessionOptions {
   readonly runbook: Runbook;
@@ -20,7 +20,7 @@ export interface SessionOptions {
   readonly briefer: Briefer;
   readonly variables: Variables;
   /** Style for the current width of the terminal. */
-  readonly look: () => Look;
+  readonly look: () => ScreenStyle;
   readonly prose: Prose;
   /** Name of the target for the prompts; absent for the local shell. */
   readonly target?: string;

@@ -2,21 +2,21 @@
 
 import type { RunEvent } from '../../model/event.ts';
 import type { StepReport } from '../../model/report.ts';
+import { nameOf } from '../../present/step-place.ts';
+import { indexOfRow, type OpenRemedy } from '../../present/way-back.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { formatTrouble } from '../../report/step-trouble.ts';
 import type { RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
+import type { Brief } from '../../session/briefer.ts';
+import { undoesBeforeRetry } from '../../session/undo-notes.ts';
 import { findRow } from '../../walk/decisions.ts';
 import { createFinding, isSameFinding } from '../../walk/finding.ts';
 import { findRecheckable } from '../../walk/suspend.ts';
-import type { Brief } from './briefer.ts';
 import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
-import { nameOf } from './page/step-place.ts';
-import { indexOfRow, type OpenRemedy } from './page/way-back.ts';
 import { mark, Presenter } from './presenter.ts';
 import type { SessionOptions } from './session-options.ts';
-import { undoesBeforeRetry } from './undo-notes.ts';
 
 export class GuideSession {
   readonly #options: SessionOptions;

@@ -3,14 +3,14 @@
 import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { AlertRule } from '../../alerts/rule-file.ts';
-import { readAlertRules } from '../../cli/alert-rules.ts';
-import { loadConfig } from '../../cli/config.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
-import { readInput } from '../../cli/read-input.ts';
-import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
+import { readAlertRules } from '../../project/alerts/alert-rules.ts';
+import { loadConfig } from '../../project/config/config.ts';
 import { count } from '../../report/format-time.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
+import { readInput } from '../../system/read-input.ts';
+import { createFolder, giveToCaller } from '../../system/sudo-owner.ts';
 import { type Conversion, convert, convertInCollection, cramFile } from './convert.ts';
 import { factsNote } from './page.ts';
 

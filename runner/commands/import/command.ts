@@ -1,6 +1,6 @@
 // `runbook import …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { examples, type OnExit } from '../options/shared.ts';
 import type { ImportOptions } from './action.ts';
 

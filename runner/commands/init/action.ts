@@ -2,10 +2,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import pc from 'picocolors';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { createFolder, giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
+import { createFolder, giveToCaller } from '../../system/sudo-owner.ts';
 import type { FirstFile } from './first-pages.ts';
 import { type ScaffoldOptions, scaffold } from './scaffold.ts';
 

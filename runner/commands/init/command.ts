@@ -1,6 +1,6 @@
 // `runbook init …`: arguments and help.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { examples, type OnExit } from '../options/shared.ts';
 import { collect } from '../options/values.ts';
 import type { InitCommandOptions } from './action.ts';

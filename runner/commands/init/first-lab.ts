@@ -1,6 +1,6 @@
 // What `init --lab` writes: a small real service, and an alert for it with a page and a scenario.
 import { join, relative } from 'node:path';
-import { packageName } from '../../cli/version.ts';
+import { packageName } from '../../system/version.ts';
 import type { FirstFile } from './first-pages.ts';
 
 /** Relative to the working directory. */

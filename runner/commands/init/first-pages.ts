@@ -1,5 +1,5 @@
 // Content of the files that `runbook init` creates: an example runbook, its fixture and a config.
-import { packageName } from '../../cli/version.ts';
+import { packageName } from '../../system/version.ts';
 
 export interface FirstFile {
   /** Relative to the working directory; in `firstPages`, to the folder of the pages. */

@@ -1,7 +1,7 @@
 // What `init --site` and `init --ci` write.
 
 import { join } from 'node:path';
-import { packageName } from '../../cli/version.ts';
+import { packageName } from '../../system/version.ts';
 import type { Layout } from './first-lab.ts';
 import type { FirstFile } from './first-pages.ts';
 import type { PackageCommands } from './package-commands.ts';

@@ -4,11 +4,11 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import type { AlertRule } from '../../alerts/rule-file.ts';
 import { optionalCodes } from '../../check/optional-codes.ts';
-import { readRuleFiles } from '../../cli/alert-rules.ts';
-import { findConfig } from '../../cli/config.ts';
-import type { Io } from '../../cli/io.ts';
 import { UserError } from '../../errors.ts';
 import { quoteForBash } from '../../execute/quote.ts';
+import { readRuleFiles } from '../../project/alerts/alert-rules.ts';
+import { findConfig } from '../../project/config/config.ts';
+import type { Io } from '../../system/io.ts';
 import { drafts } from './drafts.ts';
 import { exampleRules, firstLab, type Layout, labPath } from './first-lab.ts';
 import { type FirstFile, firstConfig, firstPages } from './first-pages.ts';
@@ -32,21 +32,12 @@ export interface ScaffoldOptions {
 }
 
 export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }: Io) {
-  const { site: hasSite = false, ci, url } = options;
-  if (hasSite && folder !== 'docs')
-    throw new UserError(
-      'Unexpected folder with `--site`, expected none: Starlight reads `src/content/docs`',
-    );
+  const layout = chooseLayout(folder, options);
+  const { hasSite } = layout;
   const alerts = (options.alerts ?? []).map((path) =>
     isAbsolute(path) ? relative(cwd, path) : path,
   );
   const hasLab = options.lab === true || alerts.length > 0;
-  const layout = {
-    url,
-    hasSite,
-    pages: hasSite ? 'src/content/docs' : folder,
-    tests: hasSite ? 'src/content' : folder,
-  };
   const config = findConfig(cwd);
   const astro = ['mjs', 'js', 'ts', 'mts']
     .map((end) => `astro.config.${end}`)
@@ -57,12 +48,11 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   const settings = settingsOf(layout, systems, alerts, config === undefined);
   const packages = findPackageCommands(cwd);
   const files = [
-    ...(hasLab ? firstLab(layout, [exampleRules, ...rules.keys()]) : []),
-    ...(hasLab || systems.hasKubernetes ? [] : listPlainFiles(layout)),
+    ...listExampleFiles(layout, systems, [...rules.keys()]),
     ...forAlerts.files,
     ...(options.kubernetes ? listReceiverFiles() : []),
     ...(hasSite && !astro ? firstSite(layout) : []),
-    ...(ci ? [firstWorkflow(quoted(layout.pages), systems, hasSite, packages)] : []),
+    ...(options.ci ? [firstWorkflow(quoted(layout.pages), systems, hasSite, packages)] : []),
     ...(config ? [] : [firstConfig(settings)]),
     ...(hasSite && !existsSync(join(cwd, gitignore.path)) ? [gitignore] : []),
   ];
@@ -78,7 +68,24 @@ export function scaffold(folder: string, options: ScaffoldOptions, { cwd, env }:
   return { files, kept, notes, next: nextCommands(program, layout, systems, packages.add) };
 }
 
-function listPlainFiles({ pages, tests }: Layout): readonly FirstFile[] {
+function chooseLayout(folder: string, { site, url }: ScaffoldOptions): Layout {
+  if (!site) return { url, hasSite: false, pages: folder, tests: folder };
+  if (folder !== 'docs')
+    throw new UserError(
+      'Unexpected folder with `--site`, expected none: Starlight reads `src/content/docs`',
+    );
+  return { url, hasSite: true, pages: 'src/content/docs', tests: 'src/content' };
+}
+
+/** Returns the example with which a team begins. On Kubernetes, the standard pages are that example. */
+function listExampleFiles(
+  layout: Layout,
+  { hasLab, hasKubernetes }: TestSystems,
+  ruleFiles: readonly string[],
+): readonly FirstFile[] {
+  if (hasLab) return firstLab(layout, [exampleRules, ...ruleFiles]);
+  if (hasKubernetes) return [];
+  const { pages, tests } = layout;
   return firstPages.map(({ path, text }) => ({
     path: join(path.startsWith('_') ? tests : pages, path),
     text,

@@ -1,7 +1,7 @@
 // The tested pages that `init` writes for the usual alerts of node_exporter and kube-prometheus.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { standardPagesFolder } from '../../cli/shipped-files.ts';
+import { standardPagesFolder } from '../../system/shipped-files.ts';
 import type { Layout } from './first-lab.ts';
 import type { FirstFile } from './first-pages.ts';
 

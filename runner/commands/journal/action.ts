@@ -1,9 +1,9 @@
 // `runbook journal`: prints the journal of a guided run as Markdown for the post-mortem.
 
-import { exitCodes } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
-import { describeCutOff, openJournal } from '../guide/journal-file.ts';
-import { journalMarkdown } from '../guide/page/journal-markdown.ts';
+import { journalMarkdown } from '../../present/journal-markdown.ts';
+import { describeCutOff, openJournal } from '../../session/journal-file.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
 
 export async function journalCommand(path: string, io: Io): Promise<number> {
   const { entries, isCutOff } = openJournal(path, io.cwd);

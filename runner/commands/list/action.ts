@@ -1,12 +1,12 @@
 // `runbook list`: lists all pages, and which of them run.
 import pc from 'picocolors';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { onlyTagged, openPages, type PageOptions } from '../../cli/open-pages.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { branchesOf } from '../../plan/branches.ts';
+import { onlyTagged, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
 
 export interface ListCommandOptions extends PageOptions {
   readonly json: boolean;

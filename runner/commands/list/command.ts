@@ -1,6 +1,6 @@
 // `runbook list …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { tagOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit, pathsArgument } from '../options/shared.ts';
 import type { ListCommandOptions } from './action.ts';

@@ -1,9 +1,9 @@
 // The mistakes of a page or scenario that only its links, fixtures and scenarios reveal.
 
 import { resolve } from 'node:path';
-import { loadPages } from '../../cli/load-pages.ts';
-import type { LoadOptions } from '../../cli/page-files.ts';
 import { isUserError } from '../../errors.ts';
+import { loadPages } from '../../project/pages/load-pages.ts';
+import type { LoadOptions } from '../../project/pages/page-files.ts';
 import { findOriginal } from '../../site/layout.ts';
 import type { ReadPage } from './page-reader.ts';
 

@@ -16,11 +16,11 @@ import {
   TextDocuments,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { exitCodes } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SourceSpan } from '../../model/source.ts';
 import { readLayout } from '../../site/layout.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
 import { withOtherFiles } from './across-files.ts';
 import { complete } from './complete.ts';
 import { ConfigState } from './config-state.ts';

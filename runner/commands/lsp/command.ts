@@ -1,6 +1,6 @@
 // `runbook lsp`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { examples, type OnExit } from '../options/shared.ts';
 
 export function addLsp(program: Command, io: Io, onExit: OnExit): void {

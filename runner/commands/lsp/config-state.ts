@@ -1,8 +1,8 @@
 // The config of an editor's workspace, which may be changed, broken, repaired, created and deleted while it is open.
 import { statSync, watchFile } from 'node:fs';
-import { configPaths, loadConfig } from '../../cli/config.ts';
-import type { RunbookConfig } from '../../cli/runbook-config.ts';
 import { isUserError } from '../../errors.ts';
+import { configPaths, loadConfig } from '../../project/config/config.ts';
+import type { RunbookConfig } from '../../project/config/runbook-config.ts';
 
 export interface CurrentConfig {
   /** Empty if there is a problem. */

@@ -1,9 +1,9 @@
 // What the last run said about a step, from the report that every run leaves in `.runbook/`.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { lastRunFile } from '../../cli/last-run.ts';
 import type { RunbookReport, RunReport, StepReport } from '../../model/report.ts';
 import { worstOutcome } from '../../model/verdict.ts';
+import { lastRunFile } from '../../project/results/last-run.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { markdownText } from '../../report/markdown-text.ts';
 import { runbookName, stepId } from '../../report/name.ts';

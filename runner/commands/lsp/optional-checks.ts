@@ -1,8 +1,9 @@
 // Adds the checks that the config has turned on to a page in the editor.
-import type { Io } from '../../cli/io.ts';
-import { runOptionalChecks } from '../../cli/optional-checks.ts';
-import type { RunbookConfig } from '../../cli/runbook-config.ts';
+
 import { isHostTrouble, isUserError } from '../../errors.ts';
+import type { RunbookConfig } from '../../project/config/runbook-config.ts';
+import { runOptionalChecks } from '../../project/pages/optional-checks.ts';
+import type { Io } from '../../system/io.ts';
 import type { ReadPage } from './page-reader.ts';
 
 export class OptionalChecks {

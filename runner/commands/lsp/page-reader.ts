@@ -1,11 +1,11 @@
 // Reads a page as the editor holds it, with the settings of its repository.
 import { type CheckOptions, checkRunbook } from '../../check/check-runbook.ts';
-import type { RunbookConfig } from '../../cli/runbook-config.ts';
 import { isHostTrouble } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import { parseRunbook } from '../../parse/parse-runbook.ts';
+import type { RunbookConfig } from '../../project/config/runbook-config.ts';
 import type { ConfigState, CurrentConfig } from './config-state.ts';
 
 export interface ReadPage {

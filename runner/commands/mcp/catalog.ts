@@ -1,10 +1,11 @@
 // The pages that an assistant may read: always as they are on the disk now.
-import type { Io } from '../../cli/io.ts';
-import { filesOf, type LoadedPage } from '../../cli/load-pages.ts';
-import { type OpenedPages, openPages, type PageOptions } from '../../cli/open-pages.ts';
+
 import { UserError } from '../../errors.ts';
 import type { Runbook, RunbookFacts } from '../../model/runbook.ts';
 import { withoutDrillText } from '../../parse/drill-marks.ts';
+import { filesOf, type LoadedPage } from '../../project/pages/load-pages.ts';
+import { type OpenedPages, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
+import type { Io } from '../../system/io.ts';
 
 export interface FoundPage {
   readonly page: string;

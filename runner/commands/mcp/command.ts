@@ -1,6 +1,6 @@
 // `runbook mcp …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { configOption, examples, type OnExit, pathsArgument } from '../options/shared.ts';
 import type { McpOptions } from './action.ts';
 

@@ -4,7 +4,7 @@ import { describeWhen } from '../../model/decision.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf } from '../../model/step-class.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
-import { describeUndo } from '../guide/undo-notes.ts';
+import { describeUndo } from '../../session/undo-notes.ts';
 import type { StepGate } from './step-gate.ts';
 
 export function describeStep(step: Step, gate: StepGate) {

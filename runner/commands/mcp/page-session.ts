@@ -1,23 +1,24 @@
 // One run of a page that an assistant leads. The steps come as its decisions and loops say, in one shell; each runs when
 // the assistant names it, and everything goes into a journal like that of `runbook guide`.
-import type { Io } from '../../cli/io.ts';
-import type { ResolvedTarget } from '../../cli/targets.ts';
+
 import { UserError } from '../../errors.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { RunEvent } from '../../model/event.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Omission, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import type { EarlyEnd } from '../../present/journal-entry.ts';
+import type { ResolvedTarget } from '../../project/config/targets.ts';
 import type { RunbookResult } from '../../run/context.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import type { StepDecision, StepTurn } from '../../run/step-controller.ts';
-import { Briefer } from '../guide/briefer.ts';
-import { JournalWriter, newJournalPath } from '../guide/journal-file.ts';
-import { startedEntry, witnessOf } from '../guide/opening.ts';
-import type { EarlyEnd } from '../guide/page/journal-entry.ts';
-import { RunRecord } from '../guide/run-record.ts';
-import { mayRequestUndo, undoesBeforeRetry } from '../guide/undo-notes.ts';
-import { Variables } from '../guide/variables.ts';
+import { Briefer } from '../../session/briefer.ts';
+import { JournalWriter, newJournalPath } from '../../session/journal-file.ts';
+import { startedEntry, witnessOf } from '../../session/opening.ts';
+import { RunRecord } from '../../session/run-record.ts';
+import { mayRequestUndo, undoesBeforeRetry } from '../../session/undo-notes.ts';
+import { Variables } from '../../session/variables.ts';
+import type { Io } from '../../system/io.ts';
 import { describeTurn, type NextStep } from './next-step.ts';
 import { type Held, StepGate } from './step-gate.ts';
 

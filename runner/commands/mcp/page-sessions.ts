@@ -1,20 +1,20 @@
 // The runs that are open. Few at a time: each has a shell.
 
-import type { Io } from '../../cli/io.ts';
-import { environmentOf } from '../../cli/prepare-runs.ts';
-import { refuseLabelsAsCode } from '../../cli/refuse-labels.ts';
-import { refuseProblems, refuseUndeclared } from '../../cli/refuse-runs.ts';
-import { planningOptions } from '../../cli/select-runs.ts';
-import type { ResolvedTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import { findValue, listNames } from '../../model/aliases.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { planRun, withDrill } from '../../plan/plan-run.ts';
-import { refuseEmptyRollback } from '../guide/rollback.ts';
+import type { ResolvedTarget } from '../../project/config/targets.ts';
+import { refuseShellSyntax } from '../../project/runs/plain-values.ts';
+import { environmentOf } from '../../project/runs/prepare-runs.ts';
+import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
+import { refuseProblems, refuseUndeclared } from '../../project/runs/refuse-runs.ts';
+import { planningOptions } from '../../project/runs/select-runs.ts';
+import { refuseEmptyRollback } from '../../session/rollback.ts';
+import type { Io } from '../../system/io.ts';
 import type { OpenedPage } from './catalog.ts';
 import { PageSession } from './page-session.ts';
-import { refuseShellSyntax } from './plain-values.ts';
 
 const openMax = 5;
 

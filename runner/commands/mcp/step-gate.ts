@@ -1,15 +1,16 @@
 // Decides whether a step that an assistant names may run now: by its class, the policy, and a person's approval.
-import { decide } from '../../cli/policy.ts';
-import { localTarget, type ResolvedTarget } from '../../cli/targets.ts';
+
 import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass, isChange } from '../../model/step-class.ts';
+import { fillIn } from '../../present/briefing.ts';
+import { decide } from '../../project/config/policy.ts';
+import { localTarget, type ResolvedTarget } from '../../project/config/targets.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
-import type { Brief } from '../guide/briefer.ts';
-import { fillIn } from '../guide/page/briefing.ts';
-import { describeRefused, findInRemedy } from '../guide/undo-notes.ts';
-import type { Variables } from '../guide/variables.ts';
-import { type Asked, answerTo, askApproval, dropRequest } from './approvals.ts';
+import { type Asked, answerTo, askApproval, dropRequest } from '../../session/approvals.ts';
+import type { Brief } from '../../session/briefer.ts';
+import { describeRefused, findInRemedy } from '../../session/undo-notes.ts';
+import type { Variables } from '../../session/variables.ts';
 
 export type Held =
   /** A person has to run `runbook approve ID` first. */

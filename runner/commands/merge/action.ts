@@ -1,18 +1,18 @@
 // `runbook merge`: combines the reports of all shards into one, with a common verdict and exit code.
 
-import { judgeRun } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
-import { readReportFile } from '../../cli/read-report.ts';
-import { replay } from '../../cli/replay.ts';
+import { UserError } from '../../errors.ts';
+import type { RunReport } from '../../model/report.ts';
+import { readReportFile } from '../../project/results/read-report.ts';
+import { replay } from '../../project/results/replay.ts';
 import {
   chosenReporters,
   prepareReports,
   type ReportingOptions,
-} from '../../cli/report-choices.ts';
-import { reportRun } from '../../cli/report-run.ts';
-import { UserError } from '../../errors.ts';
-import type { RunReport } from '../../model/report.ts';
+} from '../../project/results/report-choices.ts';
+import { reportRun } from '../../project/results/report-run.ts';
 import { mergeReports } from '../../run/merge-reports.ts';
+import { judgeRun } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
 
 export interface MergeCommandOptions extends ReportingOptions {
   /** Accepts missing parts. */

@@ -1,6 +1,6 @@
 // `runbook merge …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { addReporting } from '../options/reporting.ts';
 import { examples, type OnExit } from '../options/shared.ts';
 import type { MergeCommandOptions } from './action.ts';

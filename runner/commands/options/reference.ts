@@ -1,6 +1,6 @@
 // `runbook reference`: prints the command line's reference page for a documentation site.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import type { OnExit } from './shared.ts';
 
 /** `whole` builds the program with all commands. */
@@ -9,7 +9,7 @@ export function addReference(program: Command, io: Io, onExit: OnExit, whole: ()
     .command('reference', { hidden: true })
     .description('print the command-line reference as Markdown')
     .action(async () => {
-      const { formatReference } = await import('../../cli/reference.ts');
+      const { formatReference } = await import('./format-reference.ts');
       await io.stdout.write(formatReference(whole()));
       onExit(0);
     });

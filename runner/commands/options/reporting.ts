@@ -1,6 +1,10 @@
 // The options that select reporters, shared by all commands that write reports.
 import type { Command } from 'commander';
-import { parseReporter, type ReporterChoice, reporterNames } from '../../cli/reporter-option.ts';
+import {
+  parseReporter,
+  type ReporterChoice,
+  reporterNames,
+} from '../../project/results/reporter-option.ts';
 
 export function addReporting(command: Command): Command {
   return command

@@ -1,7 +1,7 @@
 // Parsers for option values. Invalid values are reported as commander's own usage errors.
 import { InvalidArgumentError } from 'commander';
-import { type AllowedClass, allowedClasses } from '../../cli/policy.ts';
-import type { Shard } from '../../cli/select.ts';
+import { type AllowedClass, allowedClasses } from '../../project/config/policy.ts';
+import type { Shard } from '../../project/pages/select.ts';
 
 /** Collects the values of a repeatable option. */
 export function collect(value: string, before: readonly string[] = []): readonly string[] {

@@ -1,29 +1,37 @@
 // `runbook plan`: shows everything that the runs of one page would do, in order.
 
-import { findDiagnosticsSite } from '../../cli/diagnostics-site.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { formatPlan } from '../../cli/format-plan.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { onlyPage, openPages, type PageOptions } from '../../cli/open-pages.ts';
-import { planPage } from '../../cli/plan-page.ts';
-import { plannedValues } from '../../cli/planned-values.ts';
-import { type AllowedClass, decide, policyOf } from '../../cli/policy.ts';
-import { environmentOf } from '../../cli/prepare-runs.ts';
-import {
-  countSeverities,
-  onlyErrors,
-  printDiagnostics,
-  summarize,
-} from '../../cli/print-diagnostics.ts';
-import { refuseIdleRollback, refuseProblems, refuseUndeclared } from '../../cli/refuse-runs.ts';
-import { limitRuns, type PlanningOptions, planningOptions } from '../../cli/select-runs.ts';
-import { resolveTarget } from '../../cli/targets.ts';
 import { UserError } from '../../errors.ts';
 import { maskPlan } from '../../mask/mask-report.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { Plan, PlannedPhase } from '../../model/plan.ts';
 import { planRun } from '../../plan/plan-run.ts';
 import { unsetVariables } from '../../plan/unset-variables.ts';
+import { findDiagnosticsSite } from '../../project/config/diagnostics-site.ts';
+import { type AllowedClass, decide, policyOf } from '../../project/config/policy.ts';
+import { resolveTarget } from '../../project/config/targets.ts';
+import { onlyPage, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
+import {
+  countSeverities,
+  onlyErrors,
+  printDiagnostics,
+  summarize,
+} from '../../project/pages/print-diagnostics.ts';
+import { formatPlan } from '../../project/runs/format-plan.ts';
+import { planPage } from '../../project/runs/plan-page.ts';
+import { plannedValues } from '../../project/runs/planned-values.ts';
+import { environmentOf } from '../../project/runs/prepare-runs.ts';
+import {
+  refuseIdleRollback,
+  refuseProblems,
+  refuseUndeclared,
+} from '../../project/runs/refuse-runs.ts';
+import {
+  limitRuns,
+  type PlanningOptions,
+  planningOptions,
+} from '../../project/runs/select-runs.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
 
 export interface PlanCommandOptions extends PageOptions, PlanningOptions {
   readonly json: boolean;

@@ -1,6 +1,6 @@
 // `runbook plan …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { addPlace, allowOption, branchOption, stepOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import type { PlanCommandOptions } from './action.ts';

@@ -1,6 +1,6 @@
 // `runbook receive …`: arguments and help.
 import { type Command, Option } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import { assignment } from '../options/values.ts';
 import type { ReceiveOptions } from './action.ts';

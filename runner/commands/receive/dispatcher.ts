@@ -1,13 +1,14 @@
 // Decides which alerts get a diagnosis, and when. Whatever arrives, the work is bounded.
-import type { Alert, Notification } from '../../cli/alert-labels.ts';
+
 import {
-  type Incident,
+  type AlertGroup,
   mostIncidents,
   type SortedAlerts,
   sortAlerts,
 } from '../../diagnose/incidents.ts';
 import { nameIncident } from '../../diagnose/secrets.ts';
 import { createChangesReader } from '../../diagnose/what-changed.ts';
+import type { Alert, Notification } from '../../project/alerts/alert-labels.ts';
 import { Digest } from './digest.ts';
 import { diagnoseIncident, type Job, type JobContext, longestMs } from './job.ts';
 import { identifyAlert, Ledger } from './ledger.ts';
@@ -36,7 +37,7 @@ export class Dispatcher {
   readonly #digest: Digest;
   readonly #ledger = new Ledger();
   readonly #open = new Set<OpenJob>();
-  readonly #admitted = new Map<Incident['page'], readonly number[]>();
+  readonly #admitted = new Map<AlertGroup['page'], readonly number[]>();
   readonly #closing = new AbortController();
 
   constructor(context: JobContext) {
@@ -139,7 +140,7 @@ export class Dispatcher {
     return AbortSignal.any([late.signal, this.#closing.signal]);
   }
 
-  #takeRoom({ page }: Incident, now: number): boolean {
+  #takeRoom({ page }: AlertGroup, now: number): boolean {
     const recent = (this.#admitted.get(page) ?? []).filter((at) => now - at < budget.windowMs);
     const same = [...this.#open].filter(({ incident }) => incident.page === page);
     if (
@@ -160,7 +161,7 @@ export class Dispatcher {
       });
   }
 
-  #mention(kind: NoticeKind, incident: Omit<Incident, 'page'>): void {
+  #mention(kind: NoticeKind, incident: Omit<AlertGroup, 'page'>): void {
     const { metrics, project } = this.#context;
     if (kind !== 'queued')
       metrics.countAlerts(kind === 'partly_resolved' ? 'resolved' : kind, incident.alerts.length);
@@ -169,7 +170,7 @@ export class Dispatcher {
 }
 
 /** Only its other labels tell an alert from the rest of its incident. */
-function describeAlone(alert: Alert, { subject }: Incident): Omit<Incident, 'page'> {
+function describeAlone(alert: Alert, { subject }: AlertGroup): Omit<AlertGroup, 'page'> {
   const { severity, job: _, ...others } = alert.labels;
   return { alerts: [alert], subject: { ...subject, ...(severity && { severity }), ...others } };
 }

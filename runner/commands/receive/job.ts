@@ -1,20 +1,20 @@
 // Diagnoses one incident. If that takes long, what is known so far is posted first.
 import { setImmediate as yieldTurn } from 'node:timers/promises';
-import { findPageUrl } from '../../cli/page-url.ts';
 import type { Diagnosis } from '../../diagnose/diagnosis.ts';
-import type { Incident } from '../../diagnose/incidents.ts';
+import type { AlertGroup } from '../../diagnose/incidents.ts';
 import { Inquiry } from '../../diagnose/inquiry.ts';
 import type { Project } from '../../diagnose/project.ts';
 import { maskText, nameIncident } from '../../diagnose/secrets.ts';
 import { summarizeDiagnosis } from '../../diagnose/summary.ts';
 import type { ChangesReader } from '../../diagnose/what-changed.ts';
 import { describeBug, isHostTrouble, isUserError } from '../../errors.ts';
+import { findPageUrl } from '../../project/pages/page-url.ts';
 import { formatTime } from '../../report/format-time.ts';
 import type { Message } from './message.ts';
 import type { Log, Metrics } from './metrics.ts';
 
 export interface Job {
-  readonly incident: Incident;
+  readonly incident: AlertGroup;
   readonly receivedAt: number;
   /** A notice has said that it waits. */
   readonly isQueued: boolean;

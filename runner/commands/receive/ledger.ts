@@ -1,7 +1,7 @@
 // Remembers alerts, because Alertmanager sends a whole group again whenever one of its alerts changes. Pure.
 import { createHash } from 'node:crypto';
-import type { Alert } from '../../cli/alert-labels.ts';
-import type { Incident } from '../../diagnose/incidents.ts';
+import type { AlertGroup } from '../../diagnose/incidents.ts';
+import type { Alert } from '../../project/alerts/alert-labels.ts';
 
 /** A reminder after this time wakes someone again, who needs a fresh diagnosis. */
 const freshMs = 60 * 60_000;
@@ -14,7 +14,7 @@ export function identifyAlert({ labels }: Alert): string {
 }
 
 /** The same for all alerts of one incident, in every notification. */
-function identifyIncident({ page, subject }: Incident): string {
+function identifyIncident({ page, subject }: AlertGroup): string {
   return createHash('sha256')
     .update(JSON.stringify([page.runbook.file, subject]))
     .digest('base64');
@@ -30,7 +30,7 @@ export class Ledger {
   readonly #firing = new Map<string, Firing>();
 
   /** For alerts that have been noted as firing. */
-  assign(incident: Incident): void {
+  assign(incident: AlertGroup): void {
     const key = identifyIncident(incident);
     for (const alert of incident.alerts) {
       const firing = this.#firing.get(identifyAlert(alert));
@@ -39,7 +39,7 @@ export class Ledger {
   }
 
   /** Returns a function that says whether any alert of an incident fires now. */
-  listOpen(): (incident: Incident) => boolean {
+  listOpen(): (incident: AlertGroup) => boolean {
     const open = new Set([...this.#firing.values()].map(({ incident }) => incident));
     return (incident) => open.has(identifyIncident(incident));
   }

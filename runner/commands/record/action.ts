@@ -1,20 +1,20 @@
 // `runbook record`: writes the record, if the report is of a whole test run of the pages as they are now.
 import { relative, resolve } from 'node:path';
-import { loadConfig } from '../../cli/config.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
-import { planKey, runKey } from '../../cli/last-run.ts';
-import { prepareRuns } from '../../cli/prepare-runs.ts';
-import { readReportFile } from '../../cli/read-report.ts';
-import { localTarget } from '../../cli/targets.ts';
-import { prepareReport, writeReport } from '../../cli/write-report.ts';
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import { hasFinished, type RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
+import { loadConfig } from '../../project/config/config.ts';
+import { localTarget } from '../../project/config/targets.ts';
+import { planKey, runKey } from '../../project/results/last-run.ts';
+import { readReportFile } from '../../project/results/read-report.ts';
+import { prepareRuns } from '../../project/runs/prepare-runs.ts';
 import { formatRecord } from '../../record/format.ts';
 import { summarizeRuns } from '../../record/summarize.ts';
 import { count } from '../../report/format-time.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
+import { prepareReport, writeReport } from '../../system/write-report.ts';
 
 export interface RecordOptions {
   readonly out: string;

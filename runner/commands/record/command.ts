@@ -1,6 +1,6 @@
 // `runbook record …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import type { RecordOptions } from './action.ts';
 

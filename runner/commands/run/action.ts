@@ -1,22 +1,26 @@
 // `runbook run`: parses and checks all pages, then runs them and reports the events.
 
-import { describeEnvironment } from '../../cli/environment.ts';
-import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
-import { forgetFailures } from '../../cli/forget-passes.ts';
-import { type Io, isLive } from '../../cli/io.ts';
-import { keepLastRun, planKey, readDurations } from '../../cli/last-run.ts';
-import type { OpenedVerdicts } from '../../cli/open-verdicts.ts';
-import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
+import type { RunReport } from '../../model/report.ts';
+import { forgetFailures } from '../../project/results/forget-passes.ts';
+import { keepLastRun, planKey, readDurations } from '../../project/results/last-run.ts';
+import type { OpenedVerdicts } from '../../project/results/open-verdicts.ts';
 import {
   chosenReporters,
   prepareReports,
   type ReportingOptions,
-} from '../../cli/report-choices.ts';
-import { reportRun } from '../../cli/report-run.ts';
-import type { ReporterChoice } from '../../cli/reporter-option.ts';
-import type { RunReport } from '../../model/report.ts';
+} from '../../project/results/report-choices.ts';
+import { reportRun } from '../../project/results/report-run.ts';
+import type { ReporterChoice } from '../../project/results/reporter-option.ts';
+import {
+  type PreparedRuns,
+  type PrepareOptions,
+  prepareRuns,
+} from '../../project/runs/prepare-runs.ts';
 import type { VerdictStore } from '../../run/reused-verdicts.ts';
 import { type RunOptions, runRunbooks } from '../../run/run.ts';
+import { describeEnvironment } from '../../system/environment.ts';
+import { exitCodes, judgeRun } from '../../system/exit-code.ts';
+import { type Io, isLive } from '../../system/io.ts';
 import { openRecord } from './open-record.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
@@ -75,7 +79,7 @@ async function verdictsFor(
     return undefined;
   }
   if (!reuse && prepared.opened.settings.config.reuse !== true) return undefined;
-  const { openVerdicts } = await import('../../cli/open-verdicts.ts');
+  const { openVerdicts } = await import('../../project/results/open-verdicts.ts');
   return openVerdicts(prepared, fresh, io);
 }
 

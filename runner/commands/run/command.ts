@@ -1,7 +1,7 @@
 // `runbook run …`: arguments and help.
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Io } from '../../cli/io.ts';
 import { type Proof, proofs } from '../../model/audit.ts';
+import type { Io } from '../../system/io.ts';
 import { addReporting } from '../options/reporting.ts';
 import {
   addConsent,

@@ -1,15 +1,11 @@
 // `runbook run --alert FILE` without a path: follows the read-only steps of the alert's page on the live system.
-import { type Notification, readNotification } from '../../cli/alert-labels.ts';
-import { alertNotes } from '../../cli/alert-values.ts';
-import { describeEnvironment } from '../../cli/environment.ts';
-import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
-import type { Io } from '../../cli/io.ts';
-import { collectNeededFiles } from '../../cli/load-pages.ts';
-import { refusePages } from '../../cli/prepare-runs.ts';
-import { refuseUndeclared } from '../../cli/refuse-runs.ts';
-import { chosenReporters, prepareReports } from '../../cli/report-choices.ts';
-import { reportRun } from '../../cli/report-run.ts';
-import { type Incident, mostIncidents, nameAlerts, sortAlerts } from '../../diagnose/incidents.ts';
+
+import {
+  type AlertGroup,
+  mostIncidents,
+  nameAlerts,
+  sortAlerts,
+} from '../../diagnose/incidents.ts';
 import { Inquiry } from '../../diagnose/inquiry.ts';
 import { openProject, type Project } from '../../diagnose/project.ts';
 import { nameIncident } from '../../diagnose/secrets.ts';
@@ -17,11 +13,21 @@ import { summarizeDiagnosis } from '../../diagnose/summary.ts';
 import { createChangesReader } from '../../diagnose/what-changed.ts';
 import { isUserError, UserError } from '../../errors.ts';
 import type { RunEvent } from '../../model/event.ts';
+import { type Notification, readNotification } from '../../project/alerts/alert-labels.ts';
+import { alertNotes } from '../../project/alerts/alert-values.ts';
+import { collectNeededFiles } from '../../project/pages/load-pages.ts';
+import { chosenReporters, prepareReports } from '../../project/results/report-choices.ts';
+import { reportRun } from '../../project/results/report-run.ts';
+import { refusePages } from '../../project/runs/prepare-runs.ts';
+import { refuseUndeclared } from '../../project/runs/refuse-runs.ts';
 import { count } from '../../report/format-time.ts';
 import { fenced, markdownText } from '../../report/markdown-text.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { shortenLines } from '../../report/shorten.ts';
 import { runRunbooks } from '../../run/run.ts';
+import { describeEnvironment } from '../../system/environment.ts';
+import { exitCodes, judgeRun } from '../../system/exit-code.ts';
+import type { Io } from '../../system/io.ts';
 import type { RunCommandOptions } from './action.ts';
 import { ticketMarkdown } from './ticket.ts';
 
@@ -97,7 +103,7 @@ async function chooseInquiries({ alerts, truncated }: Notification, project: Pro
   return { inquiries, leftOut };
 }
 
-function tryInquiry(incident: Incident, project: Project): Inquiry | UserError {
+function tryInquiry(incident: AlertGroup, project: Project): Inquiry | UserError {
   try {
     return new Inquiry(incident, project);
   } catch (error) {

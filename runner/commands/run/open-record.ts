@@ -1,9 +1,10 @@
 // Connects `runbook run` with the config's `record`: holds scenarios to their recorded ends, or accepts worse ones.
-import type { Io } from '../../cli/io.ts';
-import type { PreparedRuns } from '../../cli/prepare-runs.ts';
+
 import { UserError } from '../../errors.ts';
 import type { RunReport } from '../../model/report.ts';
+import type { PreparedRuns } from '../../project/runs/prepare-runs.ts';
 import type { RunOptions } from '../../run/run.ts';
+import type { Io } from '../../system/io.ts';
 
 export interface OpenedRecord extends Pick<RunOptions, 'recordedEndsOf'> {
   /** Writes the ends that were accepted. */
@@ -26,7 +27,9 @@ export async function openRecord(
   // A part of a page has no end that could be compared.
   if (pattern === undefined || step !== undefined || !plans.some(({ scenario }) => scenario))
     return {};
-  const { acceptWorseEnds, readRecordedEnds } = await import('../../cli/recorded-ends.ts');
+  const { acceptWorseEnds, readRecordedEnds } = await import(
+    '../../project/results/recorded-ends.ts'
+  );
   const place = { root: opened.settings.folder, cwd: io.cwd, env: io.env };
   // A damaged record is reported before anything runs, also if ends are to be accepted.
   const recordedEndsOf = readRecordedEnds(pattern, place);

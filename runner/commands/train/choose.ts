@@ -1,16 +1,16 @@
 // Picks the scenario of an exercise.
 import { relative, resolve } from 'node:path';
-import { isFile } from '../../cli/alert-page.ts';
-import { loadConfig } from '../../cli/config.ts';
-import type { Io } from '../../cli/io.ts';
-import { collectNeededFiles } from '../../cli/load-pages.ts';
-import { type OpenedPages, openPages, type PageOptions } from '../../cli/open-pages.ts';
-import { type Candidate, completeRuns, outlineRuns } from '../../cli/plan-page.ts';
-import { environmentOf, refusePages } from '../../cli/prepare-runs.ts';
-import { meetRequirements } from '../../cli/requirements.ts';
-import { planningOptions } from '../../cli/select-runs.ts';
 import { NothingToDo, UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
+import { isFile } from '../../project/alerts/alert-page.ts';
+import { loadConfig } from '../../project/config/config.ts';
+import { collectNeededFiles } from '../../project/pages/load-pages.ts';
+import { type OpenedPages, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
+import { type Candidate, completeRuns, outlineRuns } from '../../project/runs/plan-page.ts';
+import { environmentOf, refusePages } from '../../project/runs/prepare-runs.ts';
+import { meetRequirements } from '../../project/runs/requirements.ts';
+import { planningOptions } from '../../project/runs/select-runs.ts';
+import type { Io } from '../../system/io.ts';
 
 const hint = 'an exercise needs a scenario with a fixture; see `runbook explain scenarios`';
 

@@ -1,7 +1,7 @@
 // `runbook train …`: arguments and help.
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Io } from '../../cli/io.ts';
 import { parseDuration } from '../../parse/duration.ts';
+import type { Io } from '../../system/io.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import { wholeNumber } from '../options/values.ts';
 import type { TrainOptions } from './action.ts';

@@ -1,5 +1,5 @@
 // A person in the place of the page's steps.
-import type { Io } from '../../cli/io.ts';
+
 import { ownKubeConfig } from '../../execute/kube-config.ts';
 import { createRunFolder, removeRunFolder } from '../../execute/run-folder.ts';
 import { maskStepReport } from '../../mask/mask-report.ts';
@@ -12,6 +12,7 @@ import { NoShell } from '../../run/no-shell.ts';
 import { placeOf } from '../../run/open-session.ts';
 import type { RunState } from '../../run/run-state.ts';
 import { runUnattended } from '../../run/unattended.ts';
+import type { Io } from '../../system/io.ts';
 import { type Leave, openShell } from './shell.ts';
 
 /** Reports one step, `exercise`, and the audit. */

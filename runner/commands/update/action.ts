@@ -1,14 +1,18 @@
 // `runbook update`: runs the pages and replaces samples that no longer match with the observed output.
 
 import { resolve } from 'node:path';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { forgetFailures, forgetPasses } from '../../cli/forget-passes.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import type { Masker } from '../../mask/masker.ts';
 import type { Plan } from '../../model/plan.ts';
 import { type RunbookReport, waitsForPerson } from '../../model/report.ts';
+import { forgetFailures, forgetPasses } from '../../project/results/forget-passes.ts';
+import {
+  type PreparedRuns,
+  type PrepareOptions,
+  prepareRuns,
+} from '../../project/runs/prepare-runs.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
 import { FileUpdate, filesOfPlan } from './file-update.ts';
 import { readPageFile, refuseReadOnly } from './page-file.ts';
 import { formatHandOvers, formatPage, formatTotals, type PageOutcome } from './print-update.ts';

@@ -12,9 +12,9 @@ import {
   stat,
 } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { giveToCaller } from '../../cli/sudo-owner.ts';
 import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
+import { giveToCaller } from '../../system/sudo-owner.ts';
 
 export interface PageFile {
   /** As given by the caller. */

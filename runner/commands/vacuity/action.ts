@@ -1,16 +1,20 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
 // checks for each scenario that its Outcome fails without the page, and that it refuses a hand-over that says nothing.
 
-import { describeEnvironment } from '../../cli/environment.ts';
-import { exitCodes, judgeRun } from '../../cli/exit-code.ts';
-import { forgetFailures } from '../../cli/forget-passes.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { type PreparedRuns, type PrepareOptions, prepareRuns } from '../../cli/prepare-runs.ts';
 import { NothingToDo } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunReport } from '../../model/report.ts';
+import { forgetFailures } from '../../project/results/forget-passes.ts';
+import {
+  type PreparedRuns,
+  type PrepareOptions,
+  prepareRuns,
+} from '../../project/runs/prepare-runs.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
 import { runRunbooks } from '../../run/run.ts';
+import { describeEnvironment } from '../../system/environment.ts';
+import { exitCodes, judgeRun } from '../../system/exit-code.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
 import { hasOutcome } from './control/plan-control.ts';
 import { type ControlOptions, noControls, runControls } from './control/run-controls.ts';
 import { addControls, toDocument, withoutAssertions } from './document.ts';

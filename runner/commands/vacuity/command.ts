@@ -1,6 +1,6 @@
 // `runbook vacuity …`: arguments and help.
 import { type Command, Option } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import {
   addConsent,
   addPlace,

@@ -1,9 +1,9 @@
 // Progress line on a terminal while pages run. It is erased before anything else is printed.
 
 import wrapAnsi from 'wrap-ansi';
-import type { Io } from '../../cli/io.ts';
 import type { RunEvent } from '../../model/event.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import type { Io } from '../../system/io.ts';
 
 const erase = '\r\u001b[2K';
 

@@ -1,14 +1,14 @@
 // `runbook watch`: reruns pages when they change, one round at a time.
 import { relative } from 'node:path';
 import pc from 'picocolors';
-import { collectFiles } from '../../cli/collect-files.ts';
-import { loadConfig } from '../../cli/config.ts';
-import { exitCodes } from '../../cli/exit-code.ts';
-import { type Io, isLive, wantsColor } from '../../cli/io.ts';
-import { openPages } from '../../cli/open-pages.ts';
-import { resolveTarget } from '../../cli/targets.ts';
 import { isUserError } from '../../errors.ts';
+import { loadConfig } from '../../project/config/config.ts';
+import { resolveTarget } from '../../project/config/targets.ts';
+import { collectFiles } from '../../project/pages/collect-files.ts';
+import { openPages } from '../../project/pages/open-pages.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import { exitCodes } from '../../system/exit-code.ts';
+import { type Io, isLive, wantsColor } from '../../system/io.ts';
 import { type ChangeSource, pollFolders, watchFolders } from './folder-watch.ts';
 import { planRound, type RoundOptions } from './round.ts';
 import { Standings } from './standing.ts';

@@ -1,6 +1,6 @@
 // `runbook watch …`: arguments and help.
 import type { Command } from 'commander';
-import type { Io } from '../../cli/io.ts';
+import type { Io } from '../../system/io.ts';
 import { addPlace, branchOption, stepOption, tagOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit, pathsArgument } from '../options/shared.ts';
 import { wholeNumber } from '../options/values.ts';

@@ -1,20 +1,24 @@
 // One round of `runbook watch`: checks the affected pages and runs those without errors.
 
-import { findDiagnosticsSite } from '../../cli/diagnostics-site.ts';
-import { enforcePolicy } from '../../cli/enforce-policy.ts';
-import { describeEnvironment } from '../../cli/environment.ts';
-import { forgetFailures } from '../../cli/forget-passes.ts';
-import { type Io, wantsColor } from '../../cli/io.ts';
-import { filesOf, type LoadedPage } from '../../cli/load-pages.ts';
-import { type OpenedPages, onlyTagged, type PageOptions } from '../../cli/open-pages.ts';
-import { policyGate } from '../../cli/policy-gate.ts';
-import { consentOf, environmentOf } from '../../cli/prepare-runs.ts';
-import { onlyErrors, printDiagnostics, summarize } from '../../cli/print-diagnostics.ts';
-import { reportRun } from '../../cli/report-run.ts';
-import { type PlanningOptions, type SelectionOptions, selectRuns } from '../../cli/select-runs.ts';
-import { resolveTarget } from '../../cli/targets.ts';
 import type { RunReport } from '../../model/report.ts';
+import { findDiagnosticsSite } from '../../project/config/diagnostics-site.ts';
+import { resolveTarget } from '../../project/config/targets.ts';
+import { filesOf, type LoadedPage } from '../../project/pages/load-pages.ts';
+import { type OpenedPages, onlyTagged, type PageOptions } from '../../project/pages/open-pages.ts';
+import { onlyErrors, printDiagnostics, summarize } from '../../project/pages/print-diagnostics.ts';
+import { forgetFailures } from '../../project/results/forget-passes.ts';
+import { reportRun } from '../../project/results/report-run.ts';
+import { enforcePolicy } from '../../project/runs/enforce-policy.ts';
+import { policyGate } from '../../project/runs/policy-gate.ts';
+import { consentOf, environmentOf } from '../../project/runs/prepare-runs.ts';
+import {
+  type PlanningOptions,
+  type SelectionOptions,
+  selectRuns,
+} from '../../project/runs/select-runs.ts';
 import { runRunbooks } from '../../run/run.ts';
+import { describeEnvironment } from '../../system/environment.ts';
+import { type Io, wantsColor } from '../../system/io.ts';
 
 export interface RoundOptions
   extends PageOptions,

@@ -1,15 +1,15 @@
 // Determines the watched pages, their dependencies, and the folders that contain them.
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { collectFiles, collectFolders, type PageFile } from '../../cli/collect-files.ts';
-import { configFileNames } from '../../cli/config.ts';
-import type { OpenedPages } from '../../cli/open-pages.ts';
-import { scenarioFolder } from '../../cli/scenario-folders.ts';
 import { isUserError } from '../../errors.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { type Library, outgoingLinks } from '../../plan/library.ts';
 import { resolveFixture } from '../../plan/resolve-fixture.ts';
 import { foldersUpwards, linkCandidates } from '../../plan/resolve-link.ts';
+import { configFileNames } from '../../project/config/config.ts';
+import { collectFiles, collectFolders, type PageFile } from '../../project/pages/collect-files.ts';
+import type { OpenedPages } from '../../project/pages/open-pages.ts';
+import { scenarioFolder } from '../../project/pages/scenario-folders.ts';
 
 /** By absolute path of a file, the pages and scenarios that depend on it. */
 export type Dependents = ReadonlyMap<string, ReadonlySet<string> | 'all'>;

@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { diagnose } from '../../../ops/commands/doctor/diagnose.ts';
 import type { Facts } from '../../../ops/commands/doctor/facts.ts';
 import {
+  type DiagnosedLook,
   decideNextLook,
   firstLook,
-  type Look,
   type Question,
 } from '../../../ops/commands/doctor/next-look.ts';
 
@@ -23,7 +23,7 @@ const recorded: readonly { name: Name; facts: Facts }[] = readFileSync(
 
 /** The decision after each look. Each takes ten seconds. */
 function replay(question: Question, ...names: readonly Name[]): readonly string[] {
-  const looks: Look[] = [];
+  const looks: DiagnosedLook[] = [];
   let order = firstLook;
   return names.map((name, index) => {
     const facts = recorded.find((one) => one.name === name)?.facts;

@@ -1,7 +1,7 @@
 // The link of an alert leads to its page, whatever publishes the page.
 import { expect, test } from 'vitest';
-import type { AlertsConfig } from '../../../runner/cli/runbook-config.ts';
 import { checkAlerts } from '../../../runner/commands/check/alerts.ts';
+import type { AlertsConfig } from '../../../runner/project/config/runbook-config.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const url = 'https://sre.example/ops/';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readAlertNames } from '../../../runner/cli/alert-rules.ts';
+import { readAlertNames } from '../../../runner/project/alerts/alert-rules.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const group = (alert: string): string =>

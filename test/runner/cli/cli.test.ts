@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { cli } from '../../../runner/cli/cli.ts';
-import { shellEnvironment } from '../../../runner/cli/environment.ts';
-import { judgeRun } from '../../../runner/cli/exit-code.ts';
-import { type Io, wantsColor } from '../../../runner/cli/io.ts';
 import type { RunReport, Totals } from '../../../runner/model/report.ts';
+import { shellEnvironment } from '../../../runner/system/environment.ts';
+import { judgeRun } from '../../../runner/system/exit-code.ts';
+import { type Io, wantsColor } from '../../../runner/system/io.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 function report(outcome: RunReport['outcome'], counted: Partial<Totals>): RunReport {

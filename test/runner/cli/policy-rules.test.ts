@@ -1,14 +1,14 @@
 // Which class a step has, and what a policy decides for it.
 import { expect, test } from 'vitest';
+import type { Step } from '../../../runner/model/runbook.ts';
+import { classOf, describeClass, isChange } from '../../../runner/model/step-class.ts';
 import {
   allowedClasses,
   applyPolicy,
   classesOf,
   decide,
   policyOf,
-} from '../../../runner/cli/policy.ts';
-import type { Step } from '../../../runner/model/runbook.ts';
-import { classOf, describeClass, isChange } from '../../../runner/model/step-class.ts';
+} from '../../../runner/project/config/policy.ts';
 import { sketchPlan, sketchStep } from '../../support/plan-literals.ts';
 
 const step = (facts: Partial<Step>): Step => sketchStep({ code: 'true', ...facts });

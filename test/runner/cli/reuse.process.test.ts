@@ -2,8 +2,8 @@
 import { chmod, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { reporterNames } from '../../../runner/cli/reporter-option.ts';
 import type { RunbookReport } from '../../../runner/index.ts';
+import { reporterNames } from '../../../runner/project/results/reporter-option.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';
 

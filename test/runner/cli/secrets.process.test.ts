@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { reporterNames } from '../../../runner/cli/reporter-option.ts';
+import { reporterNames } from '../../../runner/project/results/reporter-option.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { connect } from '../commands/mcp/assistant.ts';
 import { page, readIfThere, runCli } from './run-cli.ts';

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { type Filter, select, shardFilter, tagFilter } from '../../../runner/cli/select.ts';
 import { NothingToDo } from '../../../runner/errors.ts';
+import {
+  type Filter,
+  select,
+  shardFilter,
+  tagFilter,
+} from '../../../runner/project/pages/select.ts';
 
 const pages = Array.from({ length: 11 }, (_, n) => `page-${n}.md`);
 const whole = (item: string): string => item;

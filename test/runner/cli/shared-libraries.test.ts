@@ -1,8 +1,8 @@
 // Work and memory must not grow with the square of the pages, when they all lead to each other.
 import { expect, test } from 'vitest';
-import { collectFiles } from '../../../runner/cli/collect-files.ts';
-import { loadPages } from '../../../runner/cli/load-pages.ts';
-import { completeRuns, outlineRuns } from '../../../runner/cli/plan-page.ts';
+import { collectFiles } from '../../../runner/project/pages/collect-files.ts';
+import { loadPages } from '../../../runner/project/pages/load-pages.ts';
+import { completeRuns, outlineRuns } from '../../../runner/project/runs/plan-page.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { fence } from './live-page.ts';
 import { page } from './run-cli.ts';

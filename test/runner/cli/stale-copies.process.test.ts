@@ -1,8 +1,8 @@
 // A page whose copy of a shared section lacks steps of its source does not run unattended.
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Io } from '../../../runner/cli/io.ts';
 import { Catalog } from '../../../runner/commands/mcp/catalog.ts';
+import type { Io } from '../../../runner/system/io.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { check, effect, fence } from './live-page.ts';
 import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';

@@ -4,7 +4,7 @@ import { existsSync, lstatSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { writeReport } from '../../../runner/cli/write-report.ts';
+import { writeReport } from '../../../runner/system/write-report.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { cliEnvironment, main, node, noTemplate, page, readIfThere, startCli } from './run-cli.ts';
 

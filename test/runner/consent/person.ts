@@ -1,6 +1,6 @@
 // The command line in this process, with a person at its terminal who answers as the model says. Shells are real.
 import { cli } from '../../../runner/cli/cli.ts';
-import type { Terminal } from '../../../runner/commands/guide/terminal.ts';
+import type { Terminal } from '../../../runner/system/terminal.ts';
 import { cliEnvironment } from '../cli/run-cli.ts';
 import type { World } from './model.ts';
 

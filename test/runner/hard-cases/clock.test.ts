@@ -8,11 +8,11 @@ test('no duration is measured by the clock on the wall', () => {
   const files = readdirSync(runner, { recursive: true, encoding: 'utf8' });
   // The age of a file, of a journal, and of a request that another process answers, is measured by the clock that stamped it.
   const others = new Set([
-    'cli/page-cache.ts',
+    'project/pages/page-cache.ts',
     // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
     'commands/drill/run-drill.ts',
-    'commands/guide/journal-file.ts',
-    'commands/mcp/approvals.ts',
+    'session/journal-file.ts',
+    'session/approvals.ts',
     'commands/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
     'commands/receive/outbox.ts',

@@ -1,7 +1,7 @@
 // CRLF ends a line of output. Any other carriage return could hide text, and is shown.
 import pc from 'picocolors';
 import { expect, test } from 'vitest';
-import { outputLines } from '../../../runner/commands/guide/page/screens.ts';
+import { outputLines } from '../../../runner/present/screens.ts';
 import { safeLines } from '../../../runner/report/safe-lines.ts';
 
 const output = 'role:primary\r\nbad\rgood\r\n';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { refuseLabelsAsCode } from '../../../runner/cli/refuse-labels.ts';
-import type { JournalEntry } from '../../../runner/commands/guide/page/journal-entry.ts';
-import { renameParameters } from '../../../runner/commands/guide/page/renamed-parameters.ts';
-import { readProgress } from '../../../runner/commands/guide/page/resume.ts';
-import { refuseShellSyntax } from '../../../runner/commands/mcp/plain-values.ts';
 import { parseRunbook } from '../../../runner/index.ts';
 import { settleParameters } from '../../../runner/plan/parameters.ts';
+import type { JournalEntry } from '../../../runner/present/journal-entry.ts';
+import { renameParameters } from '../../../runner/present/renamed-parameters.ts';
+import { readProgress } from '../../../runner/present/resume.ts';
+import { refuseShellSyntax } from '../../../runner/project/runs/plain-values.ts';
+import { refuseLabelsAsCode } from '../../../runner/project/runs/refuse-labels.ts';
 import { RunValues } from '../../../runner/run/values.ts';
 import { change, look, page, planPages, table, walkPages } from './walk-pages.ts';
 

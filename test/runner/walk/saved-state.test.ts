@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { applyPatch, createPatch } from '../../../runner/commands/guide/page/patch.ts';
+import { applyPatch, createPatch } from '../../../runner/present/patch.ts';
 import { fitsProgram, mapState } from '../../../runner/walk/saved-state.ts';
 import type { WalkState } from '../../../runner/walk/state.ts';
 import { change, look, loop, page, skipped, table, undo, walkPages } from './walk-pages.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { listStepsAhead } from '../../../runner/walk/steps-ahead.ts';
 import { Program } from '../../../runner/walk/program.ts';
 import { createWalkState } from '../../../runner/walk/state.ts';
+import { listStepsAhead } from '../../../runner/walk/steps-ahead.ts';
 import {
   change,
   fails,

@@ -1,10 +1,11 @@
 // Runs each control that a scenario needs, unless it has a stored verdict.
-import { describeEnvironment } from '../../../cli/environment.ts';
-import { type Io, wantsColor } from '../../../cli/io.ts';
-import { openControlVerdicts } from '../../../cli/open-verdicts.ts';
-import type { PreparedRuns } from '../../../cli/prepare-runs.ts';
+
+import { openControlVerdicts } from '../../../project/results/open-verdicts.ts';
+import type { PreparedRuns } from '../../../project/runs/prepare-runs.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 import { runRunbooks } from '../../../run/run.ts';
+import { describeEnvironment } from '../../../system/environment.ts';
+import { type Io, wantsColor } from '../../../system/io.ts';
 import { Progress } from '../progress.ts';
 import { type ControlVerdict, requireAnswer } from './judge-control.ts';
 import { type ControlKind, type PlannedControl, planControls } from './kinds.ts';

@@ -4,7 +4,7 @@ import {
   checkConvergence,
   hasUnequalCopies,
   judgeConvergence,
-  type Look,
+  type ReadReport,
   watchConvergence,
 } from '../../../../cluster/node/reports/convergence.ts';
 import type { GroupReport, NodeReport } from '../../../../cluster/rpc/messages.ts';
@@ -47,7 +47,11 @@ function report(node: string, applied: number, root: string | null, id = 'alpha'
 function createCluster(...copies: readonly Copy[]) {
   const clock = new FakeClock();
   const counts = { looks: 0, rootsAsked: 0 };
-  const answer = (node: string, copy: Copy, roots: Parameters<Look>[0]['roots']): NodeReport => {
+  const answer = (
+    node: string,
+    copy: Copy,
+    roots: Parameters<ReadReport>[0]['roots'],
+  ): NodeReport => {
     const here = copy.placeAt(clock.monotonicMs());
     if (roots === undefined) return report(node, here, null);
     const wanted = roots.at['alpha'] ?? -1;
@@ -55,7 +59,7 @@ function createCluster(...copies: readonly Copy[]) {
     const sequence = wanted >= here && wanted <= latest ? wanted : latest;
     return report(node, sequence, (copy.rootAt ?? String)(sequence));
   };
-  const look: Look = ({ roots }) => {
+  const look: ReadReport = ({ roots }) => {
     counts.looks += 1;
     clock.advance(1);
     if (roots !== undefined) counts.rootsAsked += 1;

@@ -1,8 +1,8 @@
 // The page that the guide's tests lead through, and the program on its screen.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JournalEntry } from '../../../../runner/commands/guide/page/journal-entry.ts';
-import { readJournal } from '../../../../runner/commands/guide/page/journal-schema.ts';
+import type { JournalEntry } from '../../../../runner/present/journal-entry.ts';
+import { readJournal } from '../../../../runner/present/journal-schema.ts';
 import { openScreen, type Screen } from '../../../support/screen.ts';
 import { cliEnvironment, main, node, page } from '../../cli/run-cli.ts';
 

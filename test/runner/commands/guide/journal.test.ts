@@ -1,18 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type {
-  JournalEntry,
-  NewEntry,
-  Started,
-} from '../../../../runner/commands/guide/page/journal-entry.ts';
-import { journalMarkdown } from '../../../../runner/commands/guide/page/journal-markdown.ts';
-import { readJournal } from '../../../../runner/commands/guide/page/journal-schema.ts';
-import {
-  describeChanges,
-  firstOpenStep,
-  readProgress,
-} from '../../../../runner/commands/guide/page/resume.ts';
-import { shortenOutput } from '../../../../runner/commands/guide/page/shorten.ts';
-import { passesIn, usualDuration } from '../../../../runner/commands/guide/page/usual-duration.ts';
+import type { JournalEntry, NewEntry, Started } from '../../../../runner/present/journal-entry.ts';
+import { journalMarkdown } from '../../../../runner/present/journal-markdown.ts';
+import { readJournal } from '../../../../runner/present/journal-schema.ts';
+import { describeChanges, firstOpenStep, readProgress } from '../../../../runner/present/resume.ts';
+import { shortenOutput } from '../../../../runner/present/shorten.ts';
+import { passesIn, usualDuration } from '../../../../runner/present/usual-duration.ts';
 
 const at = '2026-01-05T03:12:05.000Z';
 const started: Started = {

@@ -1,10 +1,7 @@
 import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
-import {
-  type PageProse,
-  readPageProse,
-} from '../../../../runner/commands/guide/page/page-prose.ts';
 import { parseMarkdown } from '../../../../runner/parse/markdown.ts';
+import { type PageProse, readPageProse } from '../../../../runner/present/page-prose.ts';
 
 /** `@a` on a line of its own is a step, `@!a` one of a branch. */
 function read(page: string): { readonly prose: PageProse; readonly at: (name: string) => number } {

@@ -2,12 +2,9 @@ import * as fc from 'fast-check';
 import pc from 'picocolors';
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import {
-  type Rendered,
-  renderBlocks,
-} from '../../../../runner/commands/guide/page/render-markdown.ts';
 import { escapeControls } from '../../../../runner/model/escape-controls.ts';
 import { parseMarkdown } from '../../../../runner/parse/markdown.ts';
+import { type Rendered, renderBlocks } from '../../../../runner/present/render-markdown.ts';
 
 function render(markdown: string, width = 40, steps: readonly number[] = []): readonly Rendered[] {
   return renderBlocks(parseMarkdown(markdown).children, {

@@ -1,0 +1,82 @@
+// What somebody has to know before agreeing to a step, in `guide` and in `approve`.
+
+import { escapeControls } from '../model/escape-controls.ts';
+import type { Step } from '../model/runbook.ts';
+import { secretMarker } from '../model/secret-formats.ts';
+import type { ShellParts } from '../model/shell-parts.ts';
+import type { StepPlace } from './journal-entry.ts';
+import { describeStanding, type Standing, standingsNear } from './standing.ts';
+import { nameOf } from './step-place.ts';
+
+/** Secrets are masked in all of it. */
+export interface Briefing {
+  /** The variables that the step uses. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The working directory, unless it is the one in which the shell began. */
+  readonly directory?: string | undefined;
+  /** One sentence for each step above that did not hold or did not run. */
+  readonly above: readonly string[];
+  /** Sentences about earlier runs of the step, and about state that is not what the steps above left. */
+  readonly warnings: readonly string[];
+}
+
+export function briefingLines({ values, directory, above, warnings }: Briefing): string[] {
+  return [
+    ...Object.entries(values).map(([name, value]) => `  ${name}=${value === '' ? "''" : value}`),
+    ...(directory === undefined ? [] : [`  in the directory ${directory}`]),
+    ...[...above, ...warnings].map((text) => `! ${text}`),
+  ].map((line) => escapeControls(line).replaceAll('\n', '\\n'));
+}
+
+/** Blocks that the page itself skips are no checks. */
+export function describeAbove(
+  above: readonly Step[],
+  all: ReadonlyMap<string, Standing>,
+  here: StepPlace,
+): readonly string[] {
+  const standings = standingsNear(all, here);
+  const steps = above.filter(({ skipReason }) => skipReason === undefined);
+  const notRun = steps.filter(({ id }) => !standings.has(id)).map(({ id }) => `\`${id}\``);
+  const told = new Set(steps.map(({ id }) => standings.get(id)));
+  // The way here has led through other sections, pages and rounds.
+  const elsewhere = [...all].filter(([name, standing]) => {
+    const isAside = [here, standing.place].some(({ routed, each }) => routed ?? each);
+    return isAside && standing.outcome !== 'pass' && !told.has(standing) && name !== nameOf(here);
+  });
+  return [
+    ...elsewhere.map(([name, one]) => `Earlier in this run, \`${name}\` ${describeStanding(one)}.`),
+    ...(notRun.length === 0 ? [] : [`Above this step, not run: ${notRun.join(', ')}.`]),
+    ...steps.flatMap(({ id }) => {
+      const standing = standings.get(id);
+      if (standing === undefined || standing.outcome === 'pass') return [];
+      return [`Above this step, \`${nameOf(standing.place)}\` ${describeStanding(standing)}.`];
+    }),
+  ];
+}
+
+/** The text of a step by hand, as its reader needs it. A variable without a value keeps its name. */
+export function fillIn(text: string, values: Briefing['values']): string {
+  return text.replaceAll(/\$(?:\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
+    const name = braced ?? bare ?? '';
+    return Object.hasOwn(values, name) ? (values[name] ?? whole) : whole;
+  });
+}
+
+/** Empty if there are no parts. */
+export function describeParts({ variables, functions, directory }: ShellParts): string {
+  return [
+    ...variables.map((name) => `the variable \`${name}\``),
+    ...functions.map((name) => `the function \`${name}\``),
+    ...(directory === undefined ? [] : [`the working directory \`${directory}\``]),
+  ].join(', ');
+}
+
+const secretName =
+  /PASS(?:WORD|WD|PHRASE)?(?:$|_)|PWD$|TOKEN|SECRET(?!S$)|KEY$|CREDENTIAL|AUTH(?:$|_)/i;
+
+/** For variables that the page does not declare: nobody had a reason to list them as secrets. */
+export function hideLikelySecret(name: string, value: string): string {
+  if (value === '' || value.startsWith('[secret')) return value;
+  if (name !== 'PWD' && secretName.test(name)) return secretMarker;
+  return value.replaceAll(/(?<=:\/\/[^\s/:@]*:)(?!\[secret)[^\s/@]+(?=@)/g, secretMarker);
+}

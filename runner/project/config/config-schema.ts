@@ -1,0 +1,164 @@
+// The schema of `export const config` in a config file. Loaded only if there is one.
+
+import * as z from 'zod';
+import { checkCodes } from '../../check/codes.ts';
+import { oneOf } from '../../model/one-of.ts';
+import { pluginRoutes } from '../../model/site.ts';
+import { parseDuration } from '../../parse/duration.ts';
+import type { RunbookConfig } from './runbook-config.ts';
+
+const variableName = z
+  .string()
+  .regex(/^[A-Za-z_]\w*$/, 'expected a variable name of letters, digits and `_`');
+
+/** Name → value. */
+const variables = z.record(variableName, z.string());
+
+const templateSection = z.union(
+  [
+    z.string().min(1),
+    z.strictObject({
+      title: z.string().min(1),
+      contains: z.enum(['table', 'steps']).exactOptional(),
+    }),
+  ],
+  'expected a title, or an object with a `title`',
+);
+
+const decision = z.enum(['run', 'confirm', 'refuse']);
+
+const policy = z.union(
+  [
+    z.enum(['open', 'production']),
+    z.strictObject({
+      unclassed: decision.exactOptional(),
+      mutating: decision.exactOptional(),
+      destructive: decision.exactOptional(),
+    }),
+  ],
+  'expected `open`, `production`, or an object with `unclassed`, `mutating` and `destructive`',
+);
+
+const target = z.strictObject({
+  shell: z.string().min(1).exactOptional(),
+  env: variables.exactOptional(),
+  secrets: z.array(variableName).exactOptional(),
+  policy: policy.exactOptional(),
+  labels: z.record(z.string().min(1), z.string()).exactOptional(),
+});
+
+const time = z
+  .string()
+  .refine((text) => (parseDuration(text) ?? 0) > 0, { error: 'expected a time such as `60s`' });
+const alertPattern = z
+  .string()
+  .regex(/^[\w*]+$/, 'expected the name of an alert, with `*` for any text');
+
+const drill = z.strictObject({
+  within: time.exactOptional(),
+  pager: z.strictObject({ receiver: z.string().min(1), within: time }).exactOptional(),
+  checks: z.array(z.string().min(1)).exactOptional(),
+  endsWithin: z.record(alertPattern, time).exactOptional(),
+  heartbeats: z.array(alertPattern).exactOptional(),
+  alone: z.array(alertPattern).exactOptional(),
+  diagnosed: z.array(alertPattern).exactOptional(),
+});
+
+const move = z.record(z.string(), z.string()).superRefine((moves, context) => {
+  const addresses = pluginRoutes.map((route) => moves[route] ?? route);
+  for (const [from, to] of Object.entries(moves)) {
+    const refuse = (message: string) => context.addIssue({ code: 'custom', path: [from], message });
+    const ending = /\/$|\.\w+$/.exec(from)?.[0] ?? '';
+    if (!pluginRoutes.some((route) => route === from))
+      refuse(`expected ${oneOf(pluginRoutes)} as the key`);
+    else if (!/^(?:\/\w[\w.-]*)+\/?$/.test(to) || !to.endsWith(ending))
+      refuse(`expected a path such as \`/runbooks${from}\``);
+    else if (addresses.filter((address) => address === to).length > 1)
+      refuse('expected an address that the plugin does not use yet');
+  }
+});
+
+/** Unknown keys are errors. */
+export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
+  path: z.array(z.string().min(1)).exactOptional(),
+  env: variables.exactOptional(),
+  folder: z.enum(['caller', 'page', 'new']).exactOptional(),
+  template: z.array(templateSection).exactOptional(),
+  secrets: z.array(variableName).exactOptional(),
+  alerts: z
+    .union([
+      z.array(z.string().min(1)),
+      z.strictObject({
+        rules: z.array(z.string().min(1)).min(1),
+        folder: z.string().min(1),
+        url: z.string().refine((url) => /^https?:\/\/[^?#{]+$/.test(url) && URL.canParse(url), {
+          error: 'expected the address of the folder, such as `https://sre.example/runbooks/`',
+        }),
+        generator: z.enum(['starlight', 'hugo', 'mkdocs', 'docusaurus', 'none']),
+        without: z.array(z.string()).exactOptional(),
+        linkPrefix: z
+          .url({
+            protocol: /^https?$/,
+            error: 'expected an address such as `https://git.example/ops/`',
+          })
+          .exactOptional(),
+        linksGetLabels: z.boolean().exactOptional(),
+      }),
+    ])
+    .exactOptional(),
+  rules: z
+    .record(
+      z.string().refine((code) => Object.hasOwn(checkCodes, code), {
+        error: 'expected a check code, such as `check/sleep`',
+      }),
+      z.enum(['error', 'warning', 'off']),
+    )
+    .exactOptional(),
+  maxChangeLines: z.int().min(1, 'expected at least 1').exactOptional(),
+  docs: z
+    .url({ protocol: /^https?$/, error: 'expected an address such as `https://docs.example`' })
+    .exactOptional(),
+  site: z
+    .strictObject({
+      folder: z.string().min(1),
+      routes: z.array(z.string().startsWith('/')).exactOptional(),
+      base: z
+        .string()
+        .regex(/^\/[^\s?#]*$/, 'expected a path such as `/docs`')
+        .exactOptional(),
+      locales: z
+        .array(z.string().regex(/^[\w-]+$/, 'expected `root`, or a folder such as `de`'))
+        .min(1)
+        .exactOptional(),
+      move: move.exactOptional(),
+      examples: z.boolean().exactOptional(),
+    })
+    .exactOptional(),
+  drill: drill.exactOptional(),
+  reuse: z.boolean().exactOptional(),
+  inputs: z
+    .strictObject({
+      files: z.array(z.string().min(1)).exactOptional(),
+      env: z.array(variableName).exactOptional(),
+    })
+    .exactOptional(),
+  pages: z.array(z.string().min(1)).min(1).exactOptional(),
+  record: z.string().min(1).exactOptional(),
+  whatChanged: z
+    .string()
+    .regex(
+      /^[^#]+#[^#]+$/,
+      'expected a page and the name of a step, such as `docs/unknown.md#list-changes`',
+    )
+    .exactOptional(),
+  defaultTarget: z.string().min(1).exactOptional(),
+  targets: z
+    .record(
+      z.string().regex(/^[A-Za-z][\w.-]*$/, 'expected a name that starts with a letter'),
+      target,
+    )
+    .refine((targets) => !Object.hasOwn(targets, 'local'), {
+      error: 'expected a name other than `local`, which always exists',
+    })
+    .exactOptional(),
+});

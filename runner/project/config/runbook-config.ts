@@ -1,0 +1,133 @@
+// The type of `export const config` in a config file. Plain types, so that a config needs no dependencies.
+import type { WorkingFolder } from '../../model/plan.ts';
+
+/** Unknown keys are errors. */
+export interface RunbookConfig {
+  /** Folders to prepend to `PATH` in every shell, relative to the config file. Default: none. */
+  readonly path?: readonly string[];
+  /** Environment variables of every shell, in addition to the caller's. Default: none. */
+  readonly env?: Readonly<Record<string, string>>;
+  /**
+   * Where the steps begin: in the working directory of the caller, in the folder of the page, or in an empty folder that
+   * is removed after the run, so that pages cannot disturb each other. Default: `caller`.
+   */
+  readonly folder?: WorkingFolder;
+  /** Required sections of every runbook, in order; empty: none. Default: six, from When to use to Success metrics. */
+  readonly template?: readonly (string | TemplateSectionConfig)[];
+  /** Environment variables whose values are masked in all output. Default: none. */
+  readonly secrets?: readonly string[];
+  /** Prometheus rule files or patterns, relative to the config file, with the valid alert names. As an object, it also makes `check` follow the link of every alert. Default: any name. */
+  readonly alerts?: readonly string[] | AlertsConfig;
+  /** Severity of single checks, such as `'check/sleep': 'off'`. A severity also turns on an optional check, such as `check/shellcheck`. Default: that of each check. */
+  readonly rules?: Readonly<Record<string, 'error' | 'warning' | 'off'>>;
+  /** Most lines that `check/long-change` allows in a change, without comments and empty lines. Default: 5. */
+  readonly maxChangeLines?: number;
+  /** Base URL of the diagnostics' documentation, for links `URL/reference/errors/CODE/`. Default: none. */
+  readonly docs?: string;
+  /** The Starlight site that publishes the pages. With it, `check` finds dead links. Default: none. */
+  readonly site?: SiteConfig;
+  /** What `runbook drill` asks of an alert, besides its arrival, its link and its end. Default: nothing. */
+  readonly drill?: DrillConfig;
+  /** Whether `run` reuses the verdict of a run that passed, if nothing that it depends on has changed. Default false. */
+  readonly reuse?: boolean;
+  /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
+  readonly inputs?: InputsConfig;
+  /** Folders in which the page of an alert is looked for, relative to the config file. Default: the working directory. */
+  readonly pages?: readonly string[];
+  /** The file that `runbook record` writes, or a pattern for several. A scenario that ends worse than it did there fails. Default: none. */
+  readonly record?: string;
+  /** `PAGE#STEP`, relative to the config file: a read-only step whose output each diagnosis shows as *What changed*. Default: none. */
+  readonly whatChanged?: string;
+  /** The target that applies without `--target`. Default: `local`. */
+  readonly defaultTarget?: string;
+  /** Environments for `--target`, by name. `local`, which uses the pages' fixtures, always exists. Default: none. */
+  readonly targets?: Readonly<Record<string, TargetConfig>>;
+}
+
+export interface AlertsConfig {
+  /** Prometheus rule files or patterns, relative to the config file. */
+  readonly rules: readonly string[];
+  /** The folder with the site's pages, relative to the config file. */
+  readonly folder: string;
+  /** The address at which that folder is published. */
+  readonly url: string;
+  /** What gives the pages their addresses. `none`: links lead to the Markdown files, as on GitHub. */
+  readonly generator: 'starlight' | 'hugo' | 'mkdocs' | 'docusaurus' | 'none';
+  /** Alerts that need no page in this folder. Default: none. */
+  readonly without?: readonly string[];
+  /** What notifications put before a link that is not a complete URL. Default: such a link is a mistake. */
+  readonly linkPrefix?: string;
+  /** Whether notifications add the alert's labels to its link, so that the rules need not. Default false. */
+  readonly linksGetLabels?: boolean;
+}
+
+export interface SiteConfig {
+  /** The folder with its pages, relative to the config file. */
+  readonly folder: string;
+  /** Addresses that exist without a page or a file in `public/`, such as `/calculator/`, or `/grafana/*` for another application. Default: none. */
+  readonly routes?: readonly string[];
+  /** Astro's `base`, if your links include it. A path outside it may then be another application's. Default: links need no base. */
+  readonly base?: string;
+  /** The keys of Starlight's `locales`, the default one first, such as `['root', 'de']`. Default: one language. */
+  readonly locales?: readonly string[];
+  /** New addresses for those that the plugin adds, such as `{ '/status/': '/runbook-status/' }`. Default: none. */
+  readonly move?: Readonly<Record<string, string>>;
+  /** Whether reports of tests keep the output of steps that pass, so that the site shows it. Default false. */
+  readonly examples?: boolean;
+}
+
+/** In the names of alerts, `*` stands for any text. */
+export interface DrillConfig {
+  /** How long to wait for an alert, and for its end. Default: `15m`. */
+  readonly within?: string;
+  /** The receiver that wakes people. It must get at most one incident for a fault, and in time. Default: none. */
+  readonly pager?: { readonly receiver: string; readonly within: string };
+  /** Modules that export a function `check`, relative to the config file. Default: none. */
+  readonly checks?: readonly string[];
+  /** By alert, when it ends after the fix, if that is too late to wait for. Default: none. */
+  readonly endsWithin?: Readonly<Record<string, string>>;
+  /** Alerts that always fire. Their fixture must wait until they stay away. Default: none. */
+  readonly heartbeats?: readonly string[];
+  /** Alerts that the load of other drills would raise. They run before the others. Default: none. */
+  readonly alone?: readonly string[];
+  /** Alerts whose diagnosis `runbook receive` must post before the page begins. Default: none. */
+  readonly diagnosed?: readonly string[];
+}
+
+export interface InputsConfig {
+  /** Files, folders or patterns, relative to the config file. Each must match a file. Default: none. */
+  readonly files?: readonly string[];
+  /** Names of environment variables. Default: none. */
+  readonly env?: readonly string[];
+}
+
+export interface TemplateSectionConfig {
+  readonly title: string;
+  /** `table`: the section must contain a table. `steps`: any section with steps. Default: only the title is checked. */
+  readonly contains?: 'table' | 'steps';
+}
+
+export interface TargetConfig {
+  /** Command prefix that enters the target, such as `ssh ops@host`, split like in a shell. Default: the local shell. */
+  readonly shell?: string;
+  /** Environment variables of its shell, in addition to those of `env`. Default: none. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Environment variables whose values are masked in all output, in addition to `secrets`. Default: none. */
+  readonly secrets?: readonly string[];
+  /** Which steps may run. `production`: confirm mutating steps, refuse destructive ones. Default: `open`, all. */
+  readonly policy?: 'open' | 'production' | PolicyConfig;
+  /** The labels of the alerts that are about it, such as `{ cluster: 'production' }`. Other alerts are not diagnosed on it. Default: all alerts are. */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
+export interface PolicyConfig {
+  /** Steps without `risk=` in which no change is recognised. Default: `run`. */
+  readonly unclassed?: PolicyDecision;
+  /** Steps that change the target. Default: as `unclassed`. */
+  readonly mutating?: PolicyDecision;
+  /** Steps that destroy something on the target. Never freer than `mutating`, which is the default. */
+  readonly destructive?: PolicyDecision;
+}
+
+/** What happens to steps of a risk class: they run, run after a confirmation, or the whole run is refused. */
+export type PolicyDecision = 'run' | 'confirm' | 'refuse';

@@ -1,0 +1,59 @@
+// `--target NAME`: resolves a target from the config.
+import { UserError } from '../../errors.ts';
+import { splitShellWords } from '../../execute/shell-words.ts';
+import type { PlannedTarget } from '../../model/plan.ts';
+import { closestWord } from '../../parse/closest-word.ts';
+import { type Policy, policyOf } from './policy.ts';
+import type { RunbookConfig } from './runbook-config.ts';
+
+export interface ResolvedTarget extends PlannedTarget {
+  readonly policy: Policy;
+  /** The policy guards changes, and the config does not say what becomes of steps that nobody classed. */
+  readonly trustsByDefault: boolean;
+  /** Environment variables whose values are masked. */
+  readonly secrets: readonly string[];
+}
+
+/** The target that always exists: the local shell, with the pages' fixtures. */
+export const localTarget = 'local';
+
+/** Without a name, the config's `defaultTarget`. Undefined: `local`. */
+export function resolveTarget(
+  given: string | undefined,
+  { targets = {}, defaultTarget }: RunbookConfig,
+): ResolvedTarget | undefined {
+  const name = given ?? defaultTarget;
+  if (name === undefined || name === localTarget) return undefined;
+  const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
+  if (found === undefined) throw unknownTarget(name, Object.keys(targets));
+  const { shell, env = {}, secrets = [], policy } = found;
+  const decisions = policyOf(policy);
+  const isStated = typeof policy === 'object' && policy.unclassed !== undefined;
+  return {
+    name,
+    prefix: splitPrefix(shell, name),
+    env,
+    secrets,
+    policy: decisions,
+    trustsByDefault: !isStated && decisions.destructive !== 'run',
+  };
+}
+
+function splitPrefix(shell: string | undefined, name: string): readonly string[] {
+  if (shell === undefined) return [];
+  const split = splitShellWords(shell);
+  if (split.kind === 'words') return split.words;
+  throw new UserError(
+    `${split.reason}, in \`targets.${name}.shell\` of the config`,
+    'move commands that need a shell to a script, and specify the script here',
+  );
+}
+
+function unknownTarget(name: string, known: readonly string[]): UserError {
+  const all = [localTarget, ...known];
+  const closest = closestWord(name, all);
+  return new UserError(
+    `Unexpected target \`${name}\`, expected ${closest === undefined ? all.map((one) => `\`${one}\``).join(' or ') : `\`${closest}\``}`,
+    'define other targets under `targets` in the config',
+  );
+}

@@ -1,0 +1,31 @@
+// Reads the pages that the links of alerts may lead to.
+
+import { globSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { readSitePage, type SitePage } from '../../alerts/generators.ts';
+import { UserError } from '../../errors.ts';
+import type { SiteLayout } from '../../model/site.ts';
+import { findOriginal } from '../../site/layout.ts';
+import { readPageBytes } from '../../site/page-bytes.ts';
+import type { AlertsConfig } from '../config/runbook-config.ts';
+
+export function publishedPages(
+  { folder, generator }: AlertsConfig,
+  root: string,
+  site?: SiteLayout,
+): readonly SitePage[] {
+  const cwd = resolve(root, folder);
+  const files = globSync('**/*.{md,mdx,markdown}', {
+    cwd,
+    exclude: (path) => path.endsWith('node_modules'),
+  });
+  if (files.length === 0)
+    throw new UserError(
+      `Cannot find a page in \`${folder}\`, which is \`alerts.folder\` in the config`,
+    );
+  return files
+    .filter((file) => !findOriginal(site, join(cwd, file)))
+    .sort()
+    .map((file) => readSitePage(file, readPageBytes(join(cwd, file)).toString(), generator, site))
+    .filter(({ paths }) => paths.length > 0);
+}

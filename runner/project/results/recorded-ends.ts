@@ -1,0 +1,82 @@
+// Reads the ends of scenarios from the records that the config names, and writes the worse ones that a person accepts.
+import { readFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { globSync } from 'glob';
+import { UserError } from '../../errors.ts';
+import type { Plan } from '../../model/plan.ts';
+import { isWorseEnd, type RecordedEnd } from '../../model/recorded-end.ts';
+import { hasFinished, type RunReport } from '../../model/report.ts';
+import { formatRecord, parseRecord, type RecordedRun } from '../../record/format.ts';
+import { type RecordPlace, summarizeRuns } from '../../record/summarize.ts';
+import { writeReport } from '../../system/write-report.ts';
+
+interface RecordFile {
+  readonly path: string;
+  readonly runs: readonly RecordedRun[];
+}
+
+/** Records that do not give their seed were made before it was stored, most likely with the default. */
+const defaultSeed = 1;
+
+/** `pattern` is the config's `record`. It matches nothing until the first record is written. */
+function readRecords(pattern: string, root: string): readonly RecordFile[] {
+  return globSync(pattern, { cwd: root, absolute: true, nodir: true }).map((path) => {
+    const text = readFileSync(path, 'utf8');
+    try {
+      return { path, runs: parseRecord(relative(root, path), text) };
+    } catch (error) {
+      throw new UserError((error as Error).message);
+    }
+  });
+}
+
+/** Returns a function that finds the ends of a plan's scenario. Another seed draws another system, and has none. */
+export function readRecordedEnds(
+  pattern: string,
+  { root, cwd }: Pick<RecordPlace, 'root' | 'cwd'>,
+): (plan: Plan) => readonly RecordedEnd[] {
+  const runs = readRecords(pattern, root).flatMap((record) => record.runs);
+  return ({ scenario, seed }) => {
+    if (scenario === undefined) return [];
+    const file = relative(root, resolve(cwd, scenario.file));
+    return runs
+      .filter((run) => run.scenario?.file === file)
+      .filter((run) => (run.seed ?? defaultSeed) === (seed?.given ?? defaultSeed))
+      .flatMap(({ end, acceptedEnd = end, hosts }) =>
+        acceptedEnd === undefined ? [] : [{ end: acceptedEnd, hosts }],
+      );
+  };
+}
+
+function isSameRun(left: RecordedRun, right: RecordedRun): boolean {
+  return (
+    left.scenario?.file === right.scenario?.file &&
+    left.hosts === right.hosts &&
+    (left.seed ?? defaultSeed) === (right.seed ?? defaultSeed)
+  );
+}
+
+/** Replaces the recorded runs that have a better end than those of the report. Returns one sentence for each. */
+export function acceptWorseEnds(
+  pattern: string,
+  report: RunReport,
+  place: RecordPlace,
+): readonly string[] {
+  const runbooks = report.runbooks.filter((run) => run.scenario && hasFinished(run));
+  const newRuns = summarizeRuns({ ...report, runbooks }, place);
+  const accepted: string[] = [];
+  for (const { path, runs } of readRecords(pattern, place.root)) {
+    const updated = runs.map((recorded) => {
+      const before = recorded.acceptedEnd ?? recorded.end;
+      const run = newRuns.find((each) => isSameRun(each, recorded));
+      if (before === undefined || run?.end === undefined || !isWorseEnd(run.end, before))
+        return recorded;
+      accepted.push(
+        `Accepted \`${run.end}\` in place of \`${before}\` for ${run.scenario?.file}. Commit ${relative(place.cwd, path)} to keep it.`,
+      );
+      return run;
+    });
+    if (updated.some((run, index) => run !== runs[index])) writeReport(path, formatRecord(updated));
+  }
+  return accepted;
+}

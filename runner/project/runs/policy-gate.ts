@@ -1,0 +1,84 @@
+// Applies a target's policy to a remedy when a run reaches it. A remedy is allowed whole, or not begun.
+
+import type { Step } from '../../model/runbook.ts';
+import { classOf, describeClass } from '../../model/step-class.ts';
+import { usedNames } from '../../model/used-names.ts';
+import { hideLikelySecret } from '../../present/briefing.ts';
+import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import type { GateVisit, StepGate } from '../../run/context.ts';
+import type { Io } from '../../system/io.ts';
+import type { Program } from '../../walk/program.ts';
+import { listStepsAhead } from '../../walk/steps-ahead.ts';
+import { classesOf, decide, type JudgedStep } from '../config/policy.ts';
+import type { ResolvedTarget } from '../config/targets.ts';
+import { type Consent, canAsk, listSteps } from './enforce-policy.ts';
+
+export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): StepGate {
+  /** For each run, the steps that the person has agreed to, as they were shown. */
+  const agreed = new WeakMap<Program, Set<string>>();
+  return async (visit) => {
+    const { step, file, isRouted, replaced, walk, values } = visit;
+    if (classOf(step) === 'read-only' || step.isByHand || (!isRouted && replaced.length === 0))
+      return undefined;
+    const steps = [
+      { step, file, isNested: false },
+      ...listStepsAhead(walk.program, walk.state, values),
+    ].map((each) => ({
+      ...each,
+      decision: decide(each.step, target.policy, consent.allow),
+    }));
+    const refused = steps.find(({ decision }) => decision === 'refuse');
+    if (refused !== undefined) return describeRefusal(refused.step, step, target);
+    const open = steps.filter(({ decision }) => decision === 'confirm');
+    if (open[0] === undefined || consent.confirm !== undefined) return undefined;
+    if (!canAsk(io))
+      return `Pass \`--confirm ${target.name}\` to run ${describeStep(open[0].step, step)}`;
+    const direct = open.filter(({ isNested }) => !isNested);
+    const call = JSON.stringify([walk.state.stack.at(-1)?.since, visit.undoes?.change.at]);
+    const texts = await showSteps(
+      visit.undoes ? direct.filter((each) => each.step === step) : direct,
+      visit,
+    );
+    const known = agreed.get(walk.program) ?? new Set();
+    if (texts[0] === undefined || known.has(call + texts[0])) return undefined;
+    const ask = async (): Promise<string | undefined> => {
+      await io.stderr.write(`\n${texts.join('')}Type \`${target.name}\` to run: `);
+      return await io.stdin.readLine(io.signal);
+    };
+    const typed = await (visit.alone?.(ask) ?? ask());
+    if (typed?.trim() !== target.name)
+      return `Nobody confirmed ${describeStep(open[0].step, step)}`;
+    for (const text of texts) agreed.set(walk.program, known.add(call + text));
+    return undefined;
+  };
+}
+
+/** `current`: the step that does not run because of it. */
+function describeRefusal(refused: Step, current: Step, { name, policy }: ResolvedTarget): string {
+  const classes = classesOf(refused).filter((each) => policy[each] === 'refuse');
+  return `The policy of target \`${name}\` refuses ${describeStep(refused, current)}; \`--allow ${classes.join(' --allow ')}\` lets it run`;
+}
+
+function describeStep(step: Step, current: Step): string {
+  const part = step === current ? '' : `, which this remedy needs after \`${current.id}\``;
+  return `the ${describeClass(step)} step \`${step.id}\`${part}`;
+}
+
+/** An answer covers a later step only while its values are those that were shown. */
+async function showSteps(
+  steps: readonly JudgedStep[],
+  { elements, read, mask }: GateVisit,
+): Promise<readonly string[]> {
+  const values = await read([...new Set(steps.flatMap(({ step }) => usedNames(step)))]);
+  const each = Object.entries(elements).map(
+    ([name, value]) => ` for ${name}=${safeLine(mask(value))}`,
+  );
+  return steps.map((judged) => {
+    const own = usedNames(judged.step).flatMap((name) => {
+      const value = values[name] ?? null;
+      return value === null ? [] : `with ${name}=${safeLine(hideLikelySecret(name, mask(value)))}`;
+    });
+    const lines = [...safeLines(mask(judged.step.code)), ...own].map((line) => `    ${line}\n`);
+    return `${listSteps([judged])}${each.join('')}\n${lines.join('')}`;
+  });
+}

@@ -1,0 +1,45 @@
+// Refuses a run before its first step if any step that it can reach would run a label as code.
+
+import { classifyLabel, describeInjection, TaintTracker } from '../../check/taint/tracker.ts';
+import { UserError } from '../../errors.ts';
+import { findValue, listNames } from '../../model/aliases.ts';
+import { readLabel } from '../../model/parameter.ts';
+import type { Plan } from '../../model/plan.ts';
+import { alertVariable } from '../../model/scenario.ts';
+import type { ParameterSources } from '../../plan/parameters.ts';
+import { listPageSteps, listParameters } from '../../run/injection-guard.ts';
+
+/** `untrusted`: those of the given parameters that come from a link or an assistant, not from the operator. */
+export function refuseLabelsAsCode(
+  plan: Plan,
+  { labels = {}, given = {} }: ParameterSources,
+  untrusted: readonly string[] = [],
+): void {
+  const outside = listParameters(plan).flatMap((parameter) => {
+    const { name } = parameter;
+    const stated = findValue(parameter, given);
+    if (stated !== undefined && !listNames(parameter).some((key) => untrusted.includes(key)))
+      return [];
+    const value = stated ?? readLabel(parameter, labels);
+    const origin = value === undefined ? undefined : classifyLabel(parameter, value);
+    return value === undefined || origin === undefined ? [] : [{ name, value, origin }];
+  });
+  if (plan.alertName !== undefined)
+    outside.push({ name: alertVariable, value: plan.alertName, origin: 'label' });
+  if (outside.length === 0) return;
+  const tracker = new TaintTracker();
+  for (const [name, value] of Object.entries({ ...plan.target?.env, ...plan.parameters }))
+    tracker.set(name, value);
+  const main = new Set(plan.phases.flatMap(({ steps }) => steps));
+  const starts = new Set(Object.values(plan.route?.courses ?? {}).map(({ steps }) => steps[0]));
+  for (const [index, step] of listPageSteps(plan).entries()) {
+    // A remedy cannot rely on what another one has done to a value.
+    if (index === 0 || (starts.has(step) && !main.has(step)))
+      for (const { name, value, origin } of outside) tracker.set(name, value, origin);
+    tracker.enterLoops(step);
+    const found = tracker.follow(step);
+    if (found === undefined) continue;
+    const { message, hint } = describeInjection(found, step);
+    throw new UserError(message, hint);
+  }
+}

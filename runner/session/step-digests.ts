@@ -1,0 +1,29 @@
+// Short hashes of each step's commands and expectations, to detect which steps of a page have changed.
+import { createHash } from 'node:crypto';
+import type { Step } from '../model/runbook.ts';
+
+export function stepDigests(steps: readonly Step[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(steps.map((step) => [step.id, digest(step)]));
+}
+
+function digest({
+  code,
+  language,
+  risk,
+  expectations,
+  decision,
+  each,
+  isByHand,
+  undo,
+}: Step): string {
+  // The position on the page does not matter.
+  const sources = expectations.map((expectation) =>
+    'source' in expectation ? [expectation.kind, expectation.source] : expectation.code,
+  );
+  // A step without any of these keeps the digest that older journals have.
+  const flow = [decision?.rows.map(({ cells }) => cells), each, isByHand, undo?.code].filter(
+    Boolean,
+  );
+  const text = JSON.stringify([code, language, risk, sources, ...flow]);
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+}

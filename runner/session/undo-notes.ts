@@ -1,0 +1,70 @@
+// What the lead of a run is told about undos, and about remedies that cannot be finished.
+import type { Change } from '../model/change.ts';
+import type { Step } from '../model/runbook.ts';
+import { classOf, isChange } from '../model/step-class.ts';
+import { nameOf } from '../present/step-place.ts';
+import type { StepTurn } from '../run/step-controller.ts';
+import { canUndo, listLatestChanges } from '../walk/changes.ts';
+import type { Program } from '../walk/program.ts';
+import { listStepsAhead } from '../walk/steps-ahead.ts';
+
+/** Undefined unless the step is an undo. */
+export function describeUndo({ undoes }: StepTurn): string | undefined {
+  if (undoes === undefined) return undefined;
+  const what = `This step undoes \`${undoes.change.step}\`, with the values that it had.`;
+  switch (undoes.cause) {
+    case 'offer':
+      return `The remedy did not end the trouble. ${what} Skip it to keep the change.`;
+    case 'retry':
+    case 'second-try':
+      return `The last try may have changed something, and the next one would save that as the old state. ${what} Skip it to try again on top of the last try.`;
+    case 'row':
+    case 'request':
+      return what;
+  }
+}
+
+/** Whether another try of the step must be preceded by the offer to undo the last one. */
+export function undoesBeforeRetry({ walk, phase, step }: StepTurn): boolean {
+  return step.undo !== undefined && phase.kind === 'steps' && !walk.program.source.undoneSteps;
+}
+
+/** `hasRun`: whether the current step was begun. */
+export function mayRequestUndo(
+  { walk: { program, state }, step, file, undoes }: StepTurn,
+  hasRun: boolean,
+): boolean {
+  if (undoes !== undefined || state.stack.length === 0 || program.source.undoneSteps) return false;
+  const own = hasRun && isChange(step) ? [{ file, step: step.id }] : [];
+  return canUndo(program, [...own, ...listLatestChanges(state)]);
+}
+
+/** One line for each change, newest first. */
+export function describeChanges(program: Program, changes: readonly Change[]): readonly string[] {
+  return changes.toReversed().map((change) => {
+    const { undo, noUndo } = program.findChange(change) ?? {};
+    const page = change.file !== program.source.file && { page: change.file };
+    const name = `• \`${nameOf({ step: change.step, each: change.elements, ...page })}\``;
+    if (undo !== undefined) return name;
+    return `${name} ${noUndo?.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo?.reason ?? 'the page does not say how'}`;
+  });
+}
+
+/** This step, or else a later one of its remedy: a remedy is allowed whole or not begun. */
+export async function findInRemedy(
+  { step, walk, read }: StepTurn,
+  isWanted: (step: Step) => boolean,
+): Promise<Step | undefined> {
+  if (classOf(step) === 'read-only') return undefined;
+  const known = Object.entries(await read([...walk.program.scoped])).flatMap(([name, value]) =>
+    value === null ? [] : [[name, value]],
+  );
+  const ahead = listStepsAhead(walk.program, walk.state, Object.fromEntries(known));
+  return [step, ...ahead.map((each) => each.step)].find(isWanted);
+}
+
+export function describeRefused(refused: Step, current: Step): string {
+  const later =
+    refused === current ? '' : `, such as \`${refused.id}\`, which this remedy needs later`;
+  return `refuses ${classOf(refused)} steps${later}`;
+}
