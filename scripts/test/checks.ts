@@ -19,7 +19,7 @@ interface Check {
   readonly ignores: readonly string[];
 }
 
-const prose = ['content/**/*.md', 'docs/**', '*.md'];
+const prose = ['content/**/*.md', 'cluster/docs/**', '*.md'];
 
 export const checks: readonly Check[] = [
   {
