@@ -69,7 +69,10 @@ async function copyComponents(source: string, target: string): Promise<ReadonlyS
     const text = (await readFile(join(source, name), 'utf8')).replaceAll(
       /(import \{[^}]*\} from ')(\.[^']*)\.ts'/g,
       (_, start, path) => {
-        imported.add(relative(source, join(source, dirname(name), `${path}.ts`)));
+        const module = relative(source, join(source, dirname(name), `${path}.ts`));
+        if (module.startsWith('..'))
+          throw new Error(`${name} imports ${module}: export that from data/from-runner.ts`);
+        imported.add(module);
         return `${start}${path}.js'`;
       },
     );
