@@ -19,7 +19,7 @@ export type Certificate = {
 };
 
 export type Service = {
-  /** `failing`: it has ended with an error, and may be waiting for its next start. */
+  /** A service is `failing` if it has ended with an error. It may be waiting for its next start. */
   readonly state: 'running' | 'failing' | 'stopped' | 'masked' | 'missing';
   readonly startsAtBoot: boolean | null;
   /** Its definition on disk is not the one in effect. */
@@ -30,7 +30,7 @@ export type Service = {
   readonly upMs: number | null;
   /** Its failures since a person last started it, oldest first. */
   readonly exits: readonly Exit[];
-  /** Null: there is no such limit. */
+  /** A limit that the service does not have is null. */
   readonly limits: Readonly<Record<Limit, number | null>>;
   /** Files that change the shipped definition. */
   readonly overrides: readonly string[];
@@ -110,7 +110,7 @@ export type Link = {
   readonly neighbour?: string | undefined;
   readonly limiter?: Limiter | undefined;
   readonly connectMs?: number;
-  /** `small-only`: a small request is answered, and one that fills its packets is not. */
+  /** With `small-only`, a small request is answered, and one that fills its packets is not. */
   readonly tcp: 'answered' | 'connected' | 'untrusted' | 'small-only' | 'blocked' | null;
   readonly udp: boolean | null;
 };

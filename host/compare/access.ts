@@ -99,7 +99,7 @@ function listDifferences(context: Context): readonly Difference[] {
   return [...found.values()];
 }
 
-/** Whether going back could let others read a secret. */
+/** Returns whether going back could let others read a secret. */
 function exposesSecret(context: Context, { path, old, file }: Difference): boolean {
   if (isSecretFile(context, path)) return true;
   const wasClosed = isPublic(old) && !isPublic(file);

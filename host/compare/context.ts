@@ -83,12 +83,12 @@ export function containsAddress(network: string, address: string): boolean {
   return list.check(address, type);
 }
 
-/** Whether the text names a network with one of the peers. */
+/** Returns whether the text names a network with one of the peers. */
 export function coversPeer({ peers }: Pick<Context, 'peers'>, text: string): boolean {
   return findNetworks(text).some((network) => peers.some((peer) => containsAddress(network, peer)));
 }
 
-/** Whether the text names one of the numbers, or a range with one. */
+/** Returns whether the text names one of the numbers, or a range with one. */
 export function coversNumber(numbers: readonly string[], text: string): boolean {
   return [...text.matchAll(numberRange)].some(([, from, to = from]) =>
     numbers.some((one) => Number(from) <= Number(one) && Number(one) <= Number(to)),

@@ -28,7 +28,7 @@ function findLowestLimit(group: EditGroup, side: Edit['edit']): number {
   return Math.min(...listValues(group, side).map(parseLimit));
 }
 
-/** Whether the directive sets a generous limit, or only names things whose failure systemd ignores. */
+/** Returns whether the directive sets a generous limit, or only names things whose failure systemd ignores. */
 function isMild({ now }: Context, name: string, group: EditGroup): boolean {
   const { ample } = findFamily(name);
   const limit = findLowestLimit(group, 'added');

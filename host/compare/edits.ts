@@ -18,7 +18,7 @@ const opaqueDirective = /^(?:Exec(?!Start$)|SetCred)/;
 // The _size of pool_size, but all of max_connections stays
 const nameSuffix = /(?<!max|min|enable)[_-].*/;
 
-/** Whether systemd acts on the setting itself, and does not just hand it to the service. */
+/** Returns whether systemd acts on the setting itself, and does not just hand it to the service. */
 export function isDirective({ section, name }: Edit): boolean {
   return systemdSections.includes(section) && name !== 'Environment';
 }

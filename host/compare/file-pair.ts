@@ -20,7 +20,7 @@ export function describePair({ old, file }: Pair): string {
   return file ? 'changed' : 'deleted';
 }
 
-/** Whether both states have looked at the content of a file that both list. */
+/** Returns whether both states have looked at the content of a file that both list. */
 function isReadInBoth(context: Context, path: string): boolean {
   const hasRoleInBoth = (role: string) =>
     [context.before, context.now].every((one) => listFacts(one, role).includes(path));

@@ -35,13 +35,13 @@ function listDirections({ hook, chain }: RulesetLine): readonly Packet['directio
   return hookDirections[hook || namedHook] ?? ['in', 'out'];
 }
 
-/** Whether packets may fare worse with this new clause, or without this removed one. Other chains count by their names. */
+/** Returns whether packets may fare worse with this new clause, or without this removed one. Other chains count by their names. */
 function mayHinder({ action, target, isLimited }: Clause, isNew: boolean): boolean {
   if (!isNew) return action === 'accept' || /accept/i.test(target);
   return hinderingActions.includes(action) || isLimited || /drop|reject|limit/i.test(target);
 }
 
-/** Whether the conditions that the parser does not understand name only other ports or networks. */
+/** Returns whether the conditions that the parser does not understand name only other ports or networks. */
 function namesOnlyOthers(context: Context, unread: string): boolean {
   const [, not, ports] = unreadPorts.exec(unread) ?? [];
   if (ports && coversNumber(context.ports, ports) === Boolean(not)) return true;

@@ -56,7 +56,7 @@ function judgeForeignFile(context: Context, path: string, added: readonly string
   return isJob(path) ? verdict : { ...verdict, tie: Math.min(verdict.tie, ties.possible) };
 }
 
-/** Whether the file could be one service's settings, and not a job, a unit, or a file of the whole host. */
+/** Returns whether the file could be one service's settings, and not a job, a unit, or a file of the whole host. */
 function mayBeSettings(path: string): boolean {
   return !isJob(path) && !isSystemdFile(path) && ![...commonFiles, ...nameFiles].includes(path);
 }

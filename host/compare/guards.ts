@@ -47,7 +47,7 @@ const sharedUnitFile =
 /** Whether systemd applies the file to more than one service. */
 export const isSharedUnitFile = (path: string): boolean => sharedUnitFile.test(path);
 
-/** How far the addresses in these settings reach: only this host, some networks, or all. */
+/** Returns how far the addresses in these settings reach: only this host, some networks, or all. */
 function measureExposure(lines: readonly string[]): number | undefined {
   const binds = lines.filter((line) => bindSetting.test(line.replace(/[= ].*/, '')));
   if (binds.length === 0) return undefined;
@@ -61,12 +61,12 @@ function wouldListenWider(removed: readonly string[], added: readonly string[]):
   return present !== undefined && (measureExposure(removed) ?? 2) > present;
 }
 
-/** Whether a setting, variable or option of this name may decide who has access. */
+/** Returns whether a setting, variable or option of this name may decide who has access. */
 export function guardsAccess(name: string): boolean {
   return accessStem.test(name) || accessWord.test(name);
 }
 
-/** Whether a setting, variable or option of this name may decide where data lies, or whether it is kept. */
+/** Returns whether a setting, variable or option of this name may decide where data lies, or whether it is kept. */
 export function decidesData(name: string): boolean {
   return dataPlace.test(name) || dataSafety.test(name);
 }
@@ -103,7 +103,7 @@ function expandSide(
 
 const countHttps = (lines: readonly string[]): number => lines.join().split('https:').length - 1;
 
-/** Whether the old place is still there, and the service cannot have written to the new one. */
+/** Returns whether the old place is still there, and the service cannot have written to the new one. */
 function isMistypedPath(context: Context, from: readonly string[], to: readonly string[]): boolean {
   const { now } = context;
   const isUnused = (path: string) =>

@@ -47,7 +47,7 @@ function restoreNames(old: string, present: string, names: readonly string[]): s
   return kept.replace(/[^\n]$/, '$&\n') + missing.join('');
 }
 
-/** Whether the name is that of a surveyed host which has moved, and the file has followed it. */
+/** Returns whether the name is that of a surveyed host which has moved, and the file has followed it. */
 function isCorrected({ surveys }: Context, name: string, from: string, to: string): boolean {
   const addresses = resolveName(to, name);
   return surveys.some(({ host, now }) => {
@@ -61,7 +61,7 @@ function isCorrected({ surveys }: Context, name: string, from: string, to: strin
   });
 }
 
-/** Whether the name is that of one of the service's hosts, or stands before a port in its settings. */
+/** Returns whether the name is that of one of the service's hosts, or stands before a port in its settings. */
 function isLookedUp({ hosts, now, settings }: Context, name: string): boolean {
   if (hosts.includes(name) || listFacts(now, 'hostname').includes(name)) return true;
   return settings.includes(`${name}:`) && mentions(settings, name);

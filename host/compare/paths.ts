@@ -29,7 +29,7 @@ export const isSystemdFile = (path: string): boolean => path.includes('/systemd/
 export const isGenerated = (path: string): boolean =>
   derivedFile.test(path) || recorderFile.test(path);
 
-/** Whether the service, or systemd for it, reads the file. That includes drop-ins that systemd has not loaded yet. */
+/** Returns whether the service, or systemd for it, reads the file. That includes drop-ins that systemd has not loaded yet. */
 export function isOwnSettings({ config, unit, now }: Context, path: string): boolean {
   if (config.includes(path)) return true;
   const name = configuredUnit.exec(path)?.[1];
@@ -37,14 +37,14 @@ export function isOwnSettings({ config, unit, now }: Context, path: string): boo
   return name !== undefined && applying.includes(name);
 }
 
-/** Whether the path is the service's program, or lies beside one that has a folder of its own below /opt. */
+/** Returns whether the path is the service's program, or lies beside one that has a folder of its own below /opt. */
 export function isInRelease({ program }: Pick<Context, 'program'>, path: string): boolean {
   return program.some(
     (one) => one === path || (/^\/opt\/.+\//.test(one) && isBelow(path, findParent(one))),
   );
 }
 
-/** Whether the path leads through a link. Such a file is recorded by its real path too, and compared there. */
+/** Returns whether the path leads through a link. Such a file is recorded by its real path too, and compared there. */
 export function isBehindLink(context: Context, path: string): boolean {
   const parent = findParent(path);
   if (parent === '' || parent === path) return false;
@@ -52,7 +52,7 @@ export function isBehindLink(context: Context, path: string): boolean {
   return isLink || isBehindLink(context, parent);
 }
 
-/** Whether the path is the service's program, or a folder or link on the way to it. */
+/** Returns whether the path is the service's program, or a folder or link on the way to it. */
 export function leadsToProgram({ program }: Context, path: string): boolean {
   return program.some((one) => isBelow(one, path));
 }

@@ -58,7 +58,7 @@ function planReturn(kind: Kind, fact: string): Step {
   return { ...step, run: step.undo, undo: step.run };
 }
 
-/** Whether the line of a script makes this route, rule or neighbour. `ip` accepts `ro`, `ru` and `ne` for them. */
+/** Returns whether the line of a script makes this route, rule or neighbour. `ip` accepts `ro`, `ru` and `ne` for them. */
 function isSavedAs(kind: Kind, fact: string, saved: string): boolean {
   return (
     new RegExp(`\\bip (?:-\\S+ )*${kind.slice(0, 2)}`).test(saved) &&
@@ -68,7 +68,7 @@ function isSavedAs(kind: Kind, fact: string, saved: string): boolean {
   );
 }
 
-/** Whether it is for more than the service's peers, and leads somewhere that other programs may need. */
+/** Returns whether it is for more than the service's peers, and leads somewhere that other programs may need. */
 function carriesOthers(context: Context, kind: Kind, fact: string): boolean {
   if (kind === 'rule')
     return !context.peers.includes(readOption(fact, 'to') ?? '') && !/port |uidrange/.test(fact);

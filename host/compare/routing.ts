@@ -10,7 +10,7 @@ const mostPeers = 50;
 /** Facts about routes and rules begin with the option for their family, such as `-4`. */
 const nameFamily = (address: string): string => `-${isIP(address)} `;
 
-/** Whether a routing rule selects the service's packets to a peer. */
+/** Returns whether a routing rule selects the service's packets to a peer. */
 function selectsPeer(context: Context, rule: string, peer: string): boolean {
   if (!rule.startsWith(nameFamily(peer))) return false;
   const from = readOption(rule, 'from') ?? 'all';

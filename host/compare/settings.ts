@@ -29,7 +29,7 @@ type EditedFile = {
   readonly path: string;
   /** All statements of both versions, in order. */
   readonly edits: readonly Edit[];
-  /** Those edits that change its meaning. */
+  /** These are the edits that change the file's meaning. */
   readonly changed: readonly Edit[];
 };
 
@@ -62,12 +62,12 @@ function listLineClues({ path, edits }: EditedFile, group: EditGroup): readonly 
   return clues;
 }
 
-/** Whether the file is a beginning of what it was, as after a write to a full disk. */
+/** Returns whether the file is a beginning of what it was, as after a write to a full disk. */
 function isCutOff(old: FileEntry, file: FileEntry | undefined): boolean {
   return file?.text !== undefined && old.text?.startsWith(file.text) === true;
 }
 
-/** Whether so many settings are gone that it was no edit of single ones. */
+/** Returns whether so many settings are gone that it was no edit of single ones. */
 function hasLostSettings(
   before: readonly Statement[],
   now: readonly Statement[],
@@ -117,7 +117,7 @@ function describeDamage(context: Context, edited: EditedFile, old: FileEntry): C
   };
 }
 
-/** Whether the service rejects the file at a misspelt name. Then the line guards nothing, and no value changes. */
+/** Returns whether the service rejects the file at a misspelt name. Then the line guards nothing, and no value changes. */
 function isRejectedTypo({ error }: Context, edited: EditedFile, group: EditGroup): boolean {
   return (
     isGarbled(group[0], edited.changed) &&

@@ -35,7 +35,7 @@ function parseQueues(facts: readonly string[]): readonly RecordedQueue[] {
   });
 }
 
-/** Whether the match is for the address of a peer, or has one of the service's ports as its source or destination. */
+/** Returns whether the match is for the address of a peer, or has one of the service's ports as its source or destination. */
 function namesService({ peers, ports }: Context, { value }: Match): boolean {
   return (
     peers.some((peer) => isIPv4(peer) && encodeAddress(peer) === value) ||

@@ -43,7 +43,7 @@ function locateFolder(snapshot: Snapshot, folder: string): string {
     .join();
 }
 
-/** Whether a data folder of the sick service is gone, or now lies on another file system. */
+/** Returns whether a data folder of the sick service is gone, or now lies on another file system. */
 function hasLostData({ before, now, data }: Context): boolean {
   const isInPlace = (folder: string) =>
     now.files.has(folder) && locateFolder(before, folder) === locateFolder(now, folder);

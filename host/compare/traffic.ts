@@ -66,7 +66,7 @@ export function listTraffic(context: Context): Traffic {
   return { kinds: listKinds(context), ends: listEnds(context) };
 }
 
-/** Whether some packet of the service in this direction may pass all conditions. */
+/** Returns whether some packet of the service in this direction may pass all conditions. */
 export function canMatch(
   traffic: Traffic,
   direction: Packet['direction'],

@@ -24,7 +24,7 @@ export type Reversal = {
   readonly subject: string;
   /** Default: the latest edit of the subject. */
   readonly id?: string | undefined;
-  /** Null if the subject has changed since. */
+  /** Returns the text without the edit, or null if its subject has changed since. */
   apply(before: string, after: string, current: string): string | null;
 };
 

@@ -2,7 +2,7 @@
 import { ChangesError } from '../model/error.ts';
 import { type Login, readFile, replaceFile } from './transfer.ts';
 
-/** `begun`: the command may have been interrupted before it wrote the file. */
+/** An edit that is only `begun` may have been interrupted before it wrote the file. */
 const states = ['begun', 'made', 'reverted'] as const;
 
 export type PastEdit = {
@@ -10,7 +10,7 @@ export type PastEdit = {
   /** The key; empty for a line. */
   readonly subject: string;
   readonly id: string;
-  /** Null: there was no file. */
+  /** The text before the edit, or null if there was no file. */
   readonly before: string | null;
   readonly after: string;
   readonly hadFolder: boolean;
@@ -36,7 +36,7 @@ function isPastEdit(value: unknown): value is PastEdit {
   );
 }
 
-/** Null if the text is no history. */
+/** Returns null if the text is no history. */
 function parseEdits(text: string): readonly PastEdit[] | null {
   try {
     const { edits } = JSON.parse(text);

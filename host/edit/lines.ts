@@ -4,7 +4,7 @@ import { diffArrays } from 'diff';
 /** Why a text cannot be edited. The message continues "FILE on NODE". */
 export class EditConflict extends Error {}
 
-/** With their line breaks. */
+/** Returns the lines with their line breaks. */
 function splitLines(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+/g) ?? [];
 }
@@ -47,14 +47,14 @@ function compareLines(from: string, to: string) {
   });
 }
 
-/** Only the changed lines: their neighbours may hold secrets. */
+/** Returns only the changed lines, because their neighbours may hold secrets. */
 export function listChangedLines(from: string, to: string): readonly string[] {
   return compareLines(from, to).flatMap(({ added, removed, value }) =>
     added || removed ? value.map((line) => `${added ? '+' : '-'}${trimBreak(line)}`) : [],
   );
 }
 
-/** For each line of `from`, its index in `to`, or -1. */
+/** Returns for each line of `from` its index in `to`, or -1. */
 function traceLines(from: string, to: string): readonly number[] {
   let at = 0;
   return compareLines(from, to).flatMap(({ added, removed, value }) => {
@@ -63,7 +63,7 @@ function traceLines(from: string, to: string): readonly number[] {
   });
 }
 
-/** The text of lines that return, to be put below `above`. */
+/** Returns the text of lines that come back, ready to be put below `above`. */
 function formatReturning(lines: readonly string[], above: string, text: string): string {
   const lineBreak = /[^\n]$/.test(above) ? '\n' : '';
   return matchBreaks(text, `${lineBreak}${lines.map(trimBreak).join('\n')}\n`);
@@ -104,7 +104,7 @@ export function revertLines(
   return slots.join('');
 }
 
-/** The comment at the top of a file that says that a tool writes it. */
+/** Returns the comment at the top of a file that says that a tool writes it. */
 export function findManagedHeader(text: string): string | undefined {
   const sign =
     /\b(puppet|chef|ansible|salt(stack)?|cloud-init|managed by|do not (edit|modify))(\b|_)/i;

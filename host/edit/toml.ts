@@ -10,7 +10,7 @@ function parse(text: string): AST.TOMLProgram {
   return loadParser().parseTOML(`${text.replace(/^\uFEFF/, ' ')}\n`, { tomlVersion: '1.1' });
 }
 
-/** Null for valid TOML. */
+/** Returns null for valid TOML. */
 export function findSyntaxError(text: string): string | null {
   try {
     parse(text);
@@ -46,7 +46,7 @@ function findPair(text: string, key: string): AST.TOMLKeyValue | undefined {
   return indexText(text).pairs.find((pair) => pair.key === key)?.node;
 }
 
-/** By dotted key, in the order of the text. */
+/** Returns the values by their dotted keys, in the order of the text. */
 export function readValues(text: string): ReadonlyMap<string, unknown> {
   return new Map(
     indexText(text).pairs.map(({ key, node }) => [
@@ -56,13 +56,13 @@ export function readValues(text: string): ReadonlyMap<string, unknown> {
   );
 }
 
-/** The value as it is written. */
+/** Returns the value as it is written. */
 export function readSource(text: string, key: string): string | undefined {
   const pair = findPair(text, key);
   return pair && text.slice(...pair.value.range);
 }
 
-/** What an operator typed, as TOML: a string, unless it is exactly one TOML value other than a date. */
+/** Writes what an operator has typed as TOML. It becomes a string, unless it is exactly one TOML value other than a date. */
 export function formatValue(typed: string): string {
   const line = `value = ${typed}`;
   const isToml = findSyntaxError(line) === null && readSource(line, 'value') === typed;
@@ -125,7 +125,7 @@ function removeItem(text: string, [from, to]: AST.Range): string {
   return removeRange(text, from, to + separator[0].length);
 }
 
-/** `source`: the value as TOML. An equal value keeps its spelling. */
+/** Sets a key to `source`, which is a value in TOML. An equal value keeps its spelling. */
 export function setKey(text: string, key: string, source: string): string {
   const pair = findPair(text, key);
   if (pair === undefined) return insertKey(text, key, source);
@@ -151,7 +151,7 @@ function insertKey(text: string, key: string, source: string): string {
   return above === undefined ? `${line}${eol}${text}` : insertLineBelow(text, above.range, line);
 }
 
-/** Also removes the header of an empty table of this name. */
+/** Removes a key, or the header of an empty table of this name. */
 export function unsetKey(text: string, key: string): string {
   const pair = findPair(text, key);
   if (pair !== undefined) return removeItem(text, pair.range);

@@ -22,14 +22,14 @@ export type Login = {
 };
 
 export type HostFile = {
-  /** Null if there is no such file. */
+  /** The content, or null if there is no such file. */
   readonly bytes: Buffer | null;
   readonly hasFolder: boolean;
 };
 
-/** Those of login.sh and replace.sh. */
+/** These are the exit codes of login.sh and replace.sh. */
 const exitCodes = { noFile: 44, noFolder: 45, hasChanged: 46 } as const;
-/** Of a new folder and a new file. */
+/** These are the modes of a new folder and a new file. */
 const privateModes = '700 600';
 const publicModes = '755 644';
 

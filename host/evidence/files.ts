@@ -32,7 +32,7 @@ function describeFile(
   return `${quoteBytes(path)} has the owner ${user}:${group} and the mode ${mode}, and last changed at ${formatClock(changedAt, now)}`;
 }
 
-/** The file that an error about access names, or the folder above it that shuts the service out. */
+/** Finds the file that an error about access names, or the folder above it that shuts the service out. */
 function findNamedFiles({ host, now }: Scene, { lastError = '' }: HostState): readonly Lead[] {
   if (!/EACCES|EPERM|permission|not permitted/i.test(lastError)) return [];
   const paths = findPaths(lastError).filter((path) => now.files.has(path));
@@ -87,7 +87,7 @@ function findStrays({ host, now, records, context }: Scene): readonly Lead[] {
   });
 }
 
-/** A file system that holds a file of the service on all peers, and that this host does not have. */
+/** Finds a file system that holds a file of the service on all peers, and that this host does not have. */
 function findMissingMounts(scene: Scene, scenes: readonly Scene[]): readonly Lead[] {
   const listMounts = ({ now }: Scene) =>
     listFacts(now, 'mount').map((line) => line.replace(/ .*/, ''));
@@ -114,7 +114,7 @@ function findMissingMounts(scene: Scene, scenes: readonly Scene[]): readonly Lea
     }));
 }
 
-/** The service's settings by name, without the host's own name and addresses. Limits in units differ with the hardware. */
+/** Returns the service's settings by name, without the host's own name and addresses. Limits in units differ with the hardware. */
 function readSettings({
   host,
   now,

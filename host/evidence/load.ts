@@ -86,7 +86,7 @@ export function listLoadLeads(scene: Scene, entries: readonly Entry[]): readonly
   ];
 }
 
-/** For each resource with a name, the unit that uses the most of it, unless that is too little to matter. */
+/** Returns for each resource with a name the unit that uses the most of it, unless that is too little to matter. */
 export function listLargestUsers(scene: Scene): readonly { resource: string; unit: string }[] {
   return resources.flatMap(({ name, measure, least }) => {
     const [unit] = listOtherUnits(scene)

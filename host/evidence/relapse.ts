@@ -61,7 +61,7 @@ function wasSignalled({ events }: Scene, end: number): boolean {
   return last >= 0 && !before?.text.startsWith('Stopping ');
 }
 
-/** The job was at work when the service ended, and is still running or scheduled. */
+/** Returns whether the job was at work when the service ended, and is still running or scheduled. */
 function willRepeat(job: Job, end: number, scene: Scene): boolean {
   const ranJustBefore = job.runs.some((at) => at > end - reactionSeconds && at <= end + 1);
   const ranAllAlong = job.processes.some(({ ageSeconds }) => scene.now.at - ageSeconds < end);

@@ -131,7 +131,7 @@ function describeFolder(
   };
 }
 
-/** The settings that are named after a folder of the service, as `wal_archive_keep` is after `wal-archive`. */
+/** Returns the settings that are named after a folder of the service, as `wal_archive_keep` is after `wal-archive`. */
 function listSettings({ path }: Folder, { context, now }: Scene): readonly string[] {
   if (!context.data.some((data) => data !== path && isBelow(path, data))) return [];
   const simplify = (name: string) => name.toLowerCase().replace(/[^a-z]|s$/g, '');

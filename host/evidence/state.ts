@@ -69,7 +69,7 @@ export function listStarts(scene: Scene): readonly number[] {
   return listRecent(scene, /^Started /);
 }
 
-/** The times at which the service has ended, for whatever reason. */
+/** Returns the times at which the service has ended, for whatever reason. */
 export function listEnds(scene: Scene): readonly number[] {
   return listRecent(scene, /^Stopping |Main process exited|Deactivated successfully/);
 }

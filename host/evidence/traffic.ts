@@ -66,7 +66,7 @@ function findPortHolders(scene: Scene): readonly Lead[] {
     }));
 }
 
-/** The jobs of this host that call the service, here or elsewhere. Short calls leave no connection, so scripts count too. */
+/** Finds the jobs of this host that call the service, here or elsewhere. Short calls leave no connection, so scripts count too. */
 function findLocalClients(scene: Scene, entries: readonly Entry[]): readonly Lead[] {
   const own = entries.filter(({ findings }) => findings.some(({ host }) => host === scene.host));
   const calls = scene.activity.connections.filter(

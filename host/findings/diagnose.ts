@@ -74,7 +74,7 @@ function showProbe({ from, link }: Pair): string {
   );
 }
 
-/** The last resort: a service that does not respond always has a finding. */
+/** This is the last resort, so that a service that does not respond always has a finding. */
 function reportSilence(host: ExaminedHost): Finding {
   const ports = formatList(host.ports.map(({ port }) => String(port)));
   const listens = host.network?.listeners.some(({ isOwn }) => isOwn);

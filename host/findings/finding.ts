@@ -1,7 +1,7 @@
 // A finding: one cause, the host on which to mend it, and its evidence.
 import type { HostCode } from './codes.ts';
 
-/** `critical`: a host or the fleet does not serve as it should. `warning`: it still does. `notice`: planned work, or a difference without a symptom. */
+/** A finding is `critical` if a host or the fleet does not serve as it should, and a `warning` if it still does. A `notice` is planned work, or a difference without a symptom. */
 export type Severity = 'critical' | 'warning' | 'notice';
 
 /** The one thing that is meant. Teams accept notices by its name, so that must not contain counters or times. */

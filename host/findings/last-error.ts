@@ -13,7 +13,7 @@ const lifecycle =
 const recentMs = 15 * 60_000;
 const longestQuote = 400;
 
-/** Whether a line is what systemd says about every start and end, or the tail of an error. */
+/** Returns whether a line is what systemd says about every start and end, or the tail of an error. */
 function isRoutine(text: string, unit: string): boolean {
   const prefix = `${unit}.service: `;
   return (

@@ -23,7 +23,7 @@ export type Connections = {
   readonly port: number;
   /** The address of the other end, or the one that a listener is bound to. */
   readonly address: string;
-  /** Empty for connections that no process holds any more. */
+  /** The unit is empty for connections that no process holds any more. */
   readonly unit: string;
   readonly program: string;
   readonly unread: number;
@@ -82,7 +82,7 @@ export type Activity = {
   readonly folders: readonly Folder[];
   /** The files that define this site's units, cron jobs and hooks. */
   readonly jobFiles: readonly string[];
-  /** Those files, and the scripts and settings that they name, by path. */
+  /** This has those files by path, and the scripts and settings that they name. */
   readonly scripts: Readonly<Record<string, Script>>;
   /** What programs other than the service have logged, oldest first. */
   readonly journal: readonly JournalEntry[];

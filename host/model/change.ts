@@ -108,7 +108,7 @@ export type Verdict = Pick<Change, 'tie' | 'why' | 'clues' | 'isReadAtStart'>;
 /** These only edit what a program reads. */
 const fileCommand = /^(?:write_file|restore_file|set_link) /;
 
-/** Whether these commands of a revert or an undo change how the running service behaves, without a restart. */
+/** Returns whether these commands of a revert or an undo change how the running service behaves, without a restart. */
 export function actsAtOnce(commands: readonly string[], needsRestart: boolean): boolean {
   return commands.some((command) => {
     if (!fileCommand.test(command)) return true;
@@ -189,7 +189,7 @@ export function escapePattern(text: string): string {
   return text.replace(/\W/g, '\\$&');
 }
 
-/** Whether the text has this as a whole word, name, address or path. */
+/** Returns whether the text has this as a whole word, name, address or path. */
 export function mentions(text: string, word: string): boolean {
   if (word === '' || !text.includes(word)) return false;
   return new RegExp(`(?<!\\w)${escapePattern(word)}(?![\\w-])`).test(text);

@@ -12,7 +12,7 @@ export function isFull(bytes: Room): boolean {
   return bytes.free < Math.min(fullBytes, bytes.size * 0.05);
 }
 
-/** The deepest places that still matter: not a directory of which one entry is a large part, nor what is in those taken. */
+/** Returns the deepest places that still matter. It leaves out a directory of which one entry is a large part, and what lies in a place that it has taken. */
 export function largestOf<Place extends { readonly path: string; readonly amount: number }>(
   all: readonly Place[],
 ): readonly Place[] {
@@ -24,7 +24,7 @@ export function largestOf<Place extends { readonly path: string; readonly amount
   return spread.filter((one) => !spread.some((outer) => isIn(one, outer))).slice(0, 3);
 }
 
-/** `figures`: the output of `stat -f -c '%S %b %a %c %d %f'`. */
+/** Reads the output of `stat -f -c '%S %b %a %c %d %f'`. */
 export function readRoom(figures: string): { readonly bytes: Room; readonly inodes: Room } {
   const [block = 0, blocks = 0, free = 0, inodes = 0, freeInodes = 0, unused = free] = figures
     .split(' ')

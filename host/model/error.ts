@@ -15,7 +15,7 @@ export class ChangesError extends Error {
   }
 }
 
-/** For `catch`, where one host must not stop the others. */
+/** Returns an expected error and throws any other. It is for `catch`, where one host must not stop the others. */
 export function keepExpected(error: unknown): ChangesError {
   if (error instanceof ChangesError) return error;
   throw error;

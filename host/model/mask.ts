@@ -73,7 +73,7 @@ export function shieldQuote(text: string): string {
   return resultPhrases.some((phrase) => words.includes(phrase)) ? `┆ ${text}` : text;
 }
 
-/** For text of a survey. */
+/** Decodes and quotes text from a survey. */
 export function quoteBytes(bytes: string): string {
   return quoteText(Buffer.from(bytes, 'latin1').toString());
 }

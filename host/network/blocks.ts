@@ -78,7 +78,7 @@ export function listFlows(own: End, peer: End, device: string): readonly Flow[] 
   return flows;
 }
 
-/** `isDeadEnd`: whether the target of a forward is a port of this host on which nothing listens. */
+/** Finds what keeps the packet from its goal. `isDeadEnd` says whether a forward leads to a port of this host on which nothing listens. */
 export function findBlocks(
   chains: readonly Chain[],
   flows: readonly Flow[],
@@ -129,7 +129,7 @@ type Walk = {
   readonly known: Map<Chain, readonly Outcome[]>;
 };
 
-/** All that may happen to the packet. The kernel allows no loops between chains. */
+/** Returns all that may happen to the packet. The kernel allows no loops between chains. */
 function walkChain(chain: Chain, walk: Walk): readonly Outcome[] {
   const outcomes = new Set<Outcome>();
   for (const rule of chain.rules) {

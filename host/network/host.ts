@@ -41,7 +41,7 @@ export const firewallCommands = {
 /** Prints the section `login`. It must run before sudo, which drops the variable. */
 export const reportLogin = 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0';
 
-/** `sections`: those above, and `sockets` from `ss -Hlntu`. A node with several TCP ports has an end for each. */
+/** Reads the sections above, and `sockets` from `ss -Hlntu`. A node with several TCP ports has an end for each. */
 export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[], usual: UsualEnd) {
   const interfaces = linesOf(sections, 'addresses').flatMap((line) => interfaceOf(line, sections));
   const listeners = linesOf(sections, 'sockets').flatMap(listenerOf);
@@ -52,7 +52,7 @@ export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[], u
 
 export type OwnEnd = End & { readonly device: string };
 
-/** The node's address, or behind NAT the one at which the login arrived. */
+/** Finds the node's address, or behind NAT the one at which the login arrived. */
 function findOwnEnd(
   sections: Sections,
   interfaces: readonly Interface[],

@@ -8,7 +8,7 @@ export type Section = { readonly lines: readonly string[]; readonly code: number
 /** Only those that have ended in time. */
 export type Sections = ReadonlyMap<string, Section>;
 
-/** Of `timeout`, and of its two signals. */
+/** These are the exit codes of `timeout`, and of its two signals. */
 const timedOut = [124, 137, 143];
 
 /**
@@ -44,7 +44,7 @@ export function readSections(output: string): Sections {
   return ended;
 }
 
-/** The lines of a command that has succeeded; otherwise none. */
+/** Returns the lines of a command that has succeeded, and otherwise none. */
 export function linesOf(sections: Sections, name: string): readonly string[] {
   const section = sections.get(name);
   return section?.code === 0 ? section.lines : [];

@@ -31,7 +31,7 @@ export function runOverSsh(
 const patienceMs = 7_000;
 const patienceFactor = 3;
 
-/** For commands that only read, and that start together. It gives up on a host that hangs while the others answer. */
+/** Returns a runner for commands that only read, and that start together. It gives up on a host that hangs while the others answer. */
 export function runSideBySide(): Fleet['run'] {
   const start = performance.now();
   const giveUp = new AbortController();

@@ -3,9 +3,9 @@
 import { unescape as decode } from 'node:querystring';
 import type { Violation } from '../check/rule.ts';
 import { listNames } from '../model/aliases.ts';
+import { closestWord } from '../model/closest-word.ts';
 import { oneOf } from '../model/one-of.ts';
 import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
-import { closestWord } from '../parse/closest-word.ts';
 import { nameKey, pageName } from './alert-name.ts';
 import { AlertSections } from './alert-sections.ts';
 import type { SitePage } from './generators.ts';

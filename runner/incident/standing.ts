@@ -18,7 +18,7 @@ interface Snapshot {
 }
 
 export interface Standing extends Snapshot {
-  /** Undefined at the end, and after a halt. */
+  /** The next step. There is none at the end, or after a halt. */
   readonly position: Position | undefined;
   /** The state is then the one before it, so that the reader can still go on. */
   readonly halt?: Halt;
@@ -103,7 +103,7 @@ export function moveTo(
   );
 }
 
-/** Null removes it. */
+/** Sets a variable, or removes it if the value is null. */
 export function setVariable(standing: Standing, name: string, value: string | null): Standing {
   const assign = ({ program, state, variables }: Snapshot): Snapshot => ({
     program,

@@ -1,5 +1,6 @@
 // Parses the attributes after the language of a step.
 
+import { closestWord } from '../model/closest-word.ts';
 import type { Loop } from '../model/decision.ts';
 import type { Condition, Expectation } from '../model/expectation.ts';
 import { oneOf } from '../model/one-of.ts';
@@ -17,7 +18,6 @@ import {
   readDurationLimit,
   readNoUndo,
 } from './attribute-table.ts';
-import { closestWord } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import { parseWait } from './duration.ts';
 import type { Fence } from './fence.ts';

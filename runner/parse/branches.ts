@@ -1,5 +1,5 @@
 // Validates branches: they leave the main path at a step and run separately.
-import { closestWord } from './closest-word.ts';
+import { closestWord } from '../model/closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import type { PlacedStep } from './placed-step.ts';
 

@@ -1,9 +1,9 @@
 // The parts of a page that only a drill has: regions between `<!-- drill -->` and `<!-- /drill -->`, and the section Drill.
 import type { Parents, Root, RootContent } from 'mdast';
+import { editDistance } from '../model/closest-word.ts';
 import { isDrill } from '../model/run-order.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { listBlocks } from './blocks.ts';
-import { editDistance } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import { parseMarkdown } from './markdown.ts';
 import { spanInLine, toLines } from './source-text.ts';

@@ -1,7 +1,8 @@
 // Parses blocks with the word `expect`, and selects their matcher and stream.
+
+import { closestWord } from '../model/closest-word.ts';
 import type { Expectation, JsonPattern, OutputStream } from '../model/expectation.ts';
 import { readAbsentLines } from './absent-lines.ts';
-import { closestWord } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import type { Fence } from './fence.ts';
 import { readFilters, readRegex } from './filters.ts';

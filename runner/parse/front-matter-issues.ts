@@ -1,8 +1,8 @@
 // Converts schema errors in the front matter to diagnostics with positions.
 
 import type { z } from 'zod';
+import { closestWord } from '../model/closest-word.ts';
 import { oneOf } from '../model/one-of.ts';
-import { closestWord } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import { fixtureKeys, runbookKeys } from './front-matter.ts';
 import type { FrontMatterYaml } from './front-matter-yaml.ts';

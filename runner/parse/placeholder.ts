@@ -1,8 +1,9 @@
 // Parses placeholders in text and JSON samples: `<[NAME] [type] [condition]>` and `<$NAME>`.
+
+import { closestWord } from '../model/closest-word.ts';
 import type { Placeholder, ValueType } from '../model/expectation.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import { valueTypes } from '../model/value-type.ts';
-import { closestWord } from './closest-word.ts';
 import type { ParseCode } from './codes.ts';
 import { conditionWords, readCondition } from './condition.ts';
 

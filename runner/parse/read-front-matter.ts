@@ -1,9 +1,9 @@
 // Parses the front matter and reports all problems with line and column.
 import { isScalar, type YAMLMap } from 'yaml';
 import type { ZodType } from 'zod';
+import { editDistance } from '../model/closest-word.ts';
 import type { FixtureFacts, RunbookFacts, ScenarioFacts } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
-import { editDistance } from './closest-word.ts';
 import type { Report } from './diagnostics.ts';
 import { fixtureFactsSchema, runbookFactsSchema } from './front-matter.ts';
 import { type FrontMatterKey, reportIssue } from './front-matter-issues.ts';

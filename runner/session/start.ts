@@ -1,9 +1,9 @@
 // Determines the target and the first step of a guided run, and whether it may start.
 
 import { UserError } from '../errors.ts';
+import { closestWord } from '../model/closest-word.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
-import { closestWord } from '../parse/closest-word.ts';
 import { firstOpenStep } from '../present/resume.ts';
 import { decide } from '../project/config/policy.ts';
 import type { ResolvedTarget } from '../project/config/targets.ts';

@@ -16,7 +16,7 @@ export function mapBindings(bindings: Bindings, map: ValueMap): Bindings {
   );
 }
 
-/** Without `changes`. `mapList` gets the elements of a loop as JSON. */
+/** Maps all values of a state, except those in `changes`. `mapList` gets the elements of a loop as JSON. */
 export function mapState(state: WalkState, map: ValueMap, mapList: ValueMap): WalkState {
   const mapFrame = (frame: CallFrame): CallFrame => ({
     ...frame,

@@ -47,7 +47,7 @@ const filters: Readonly<Record<string, { readonly letters: string; readonly own:
 export function certainlyOnlyReads(code: string): boolean {
   const commands = readCommands(code);
   // A loop or a background job may never end.
-  const mayNotEnd = /\b(?:while|until|for)\b|(?<![&>|])&(?![&>])/.test(code);
+  const mayNotEnd = /(?<![\w-])(?:while|until|for)\b|(?<![&>|])&(?![&>])/.test(code);
   return commands.length > 0 && !mayNotEnd && !secretName.test(code) && commands.every(isSafe);
 }
 

@@ -1,5 +1,5 @@
 // Finds calls of kubectl that cannot work on any cluster.
-import { closestWord } from '../../parse/closest-word.ts';
+import { closestWord } from '../../model/closest-word.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { type Program, programOf } from '../shell/program.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pc from 'picocolors';
 import { UserError } from '../../errors.ts';
-import { closestWord } from '../../parse/closest-word.ts';
+import { closestWord } from '../../model/closest-word.ts';
 import { parseMarkdown } from '../../parse/markdown.ts';
 import { renderBlocks } from '../../present/render-markdown.ts';
 import { exitCodes } from '../../system/exit-code.ts';

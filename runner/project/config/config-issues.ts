@@ -1,8 +1,8 @@
 // Converts schema errors of a config to sentences that name the key.
 
 import type { z } from 'zod';
+import { closestWord } from '../../model/closest-word.ts';
 import { oneOf } from '../../model/one-of.ts';
-import { closestWord } from '../../parse/closest-word.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
 const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {

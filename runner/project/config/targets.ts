@@ -1,8 +1,8 @@
 // `--target NAME`: resolves a target from the config.
 import { UserError } from '../../errors.ts';
 import { splitShellWords } from '../../execute/shell-words.ts';
+import { closestWord } from '../../model/closest-word.ts';
 import type { PlannedTarget } from '../../model/plan.ts';
-import { closestWord } from '../../parse/closest-word.ts';
 import { type Policy, policyOf } from './policy.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 

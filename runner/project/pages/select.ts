@@ -1,6 +1,6 @@
 // Applies filters to the pages. If nothing is left, the error says which filter removed what.
 import { NothingToDo } from '../../errors.ts';
-import { closestWord } from '../../parse/closest-word.ts';
+import { closestWord } from '../../model/closest-word.ts';
 
 export interface Filter<T> {
   /** The option as the caller typed it, such as `--tag disk`. */

@@ -1,10 +1,10 @@
 // `--step NAME`: runs a page up to this step, including everything before it and the teardown.
 import { UserError } from '../../errors.ts';
+import { closestWord } from '../../model/closest-word.ts';
 import { allSteps, stepsBelow } from '../../model/outline.ts';
 import type { Plan, PlannedPhase } from '../../model/plan.ts';
 import { type Route, stepKey, type Transition } from '../../model/route.ts';
 import type { Heading, Runbook, Step } from '../../model/runbook.ts';
-import { closestWord } from '../../parse/closest-word.ts';
 
 /** Among the runs of one page, returns the first that contains the step, without the steps after it. */
 export function limitToStep(plans: readonly Plan[], name: string): Plan {

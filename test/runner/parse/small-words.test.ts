@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { closestWord, editDistance } from '../../../runner/model/closest-word.ts';
 import { alertSlug, runbookUrlPath } from '../../../runner/parse/alert-slug.ts';
-import { closestWord, editDistance } from '../../../runner/parse/closest-word.ts';
 import { parseDuration, parseWait } from '../../../runner/parse/duration.ts';
 
 describe('alertSlug', () => {

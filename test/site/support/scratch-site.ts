@@ -1,6 +1,14 @@
 // A copy of the site's own sources with other pages, in a folder of its own: what the site does with a report or with
 // a mistake can then be tested without depending on what is published or on what has run.
-import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 
@@ -42,6 +50,9 @@ export function layOutSite(name: string, files: Readonly<Record<string, string>>
   // The pages that the real messages and phrases lead to are not here.
   writeFileSync(join(root, 'src/messages.ts'), 'export const programMessages = () => ({});\n');
   writeFileSync(join(root, 'src/search-phrases.yaml'), '{}\n');
+  // Nor is the page of the recorded incident.
+  const options = join(root, 'src/site-options.ts');
+  writeFileSync(options, readFileSync(options, 'utf8').replace(/^ {2}demo: .*\n/m, ''));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);

@@ -7,7 +7,7 @@ import { drainedSince, isDrained, isInMaintenance, isStarting, responds } from '
 /** As in the alert. */
 export const staleSeconds = 450;
 
-/** The last resort: a node that does not answer always has a finding. */
+/** This is the last resort, so that a node that does not answer always has a finding. */
 export function silence(node: NodeFacts): readonly Finding[] {
   const { failure } = node.api;
   if (failure === null) return [];

@@ -10,7 +10,7 @@ const retriedMs = 5 * 60_000;
 /** A rebalance goes on with its other moves for about this long after one has failed. */
 const lastMovesMs = 60_000;
 
-/** `explained`: nodes with a finding that says why they are missing. */
+/** Finds what is wrong with the cluster as a whole. `explained` has the nodes with a finding that says why they are missing. */
 export function clusterFindings(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
   return [
     ...majority(facts),

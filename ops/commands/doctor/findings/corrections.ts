@@ -114,7 +114,7 @@ function correctBind(key: string, node: NodeFacts, peers: readonly NodeFacts[]):
   return { key, suggestion: peers[0] && address && `set ${key}=${address}` };
 }
 
-/** Only if no seed is a running member. */
+/** Suggests a seed, but only if no present seed is a running member. */
 function correctSeeds(node: NodeFacts, peers: readonly NodeFacts[]): Correction | undefined {
   const seeds = node.api.configuration?.[seedsKey]?.split(',');
   const members = peers.flatMap((peer) => {
@@ -126,7 +126,7 @@ function correctSeeds(node: NodeFacts, peers: readonly NodeFacts[]): Correction 
   return { key: seedsKey, suggestion: `add the seed ${members[0]}` };
 }
 
-/** The host's name and its data agree, so the file is another host's. */
+/** Corrects the node's id if the host's name and its data agree, because the file is then another host's. */
 function correctIdentity(node: NodeFacts): Correction | undefined {
   if (node.host?.data?.node !== node.id) return undefined;
   const address = findOwnAddress(node, settingsOf(node)?.swimPort);
@@ -134,7 +134,7 @@ function correctIdentity(node: NodeFacts): Correction | undefined {
   return { key, suggestion: address && `set ${key}=${node.id} ${advertiseKey}=${address}` };
 }
 
-/** The one address of the interface that leads to the other nodes. */
+/** Returns the address of the interface that leads to the other nodes, if there is exactly one. */
 function findOwnAddress({ host }: NodeFacts, port = 0): string | undefined {
   const { interfaces = [], links = [] } = host?.network ?? {};
   const usable = interfaces.filter(

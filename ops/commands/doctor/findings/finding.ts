@@ -16,7 +16,7 @@ export {
 
 export type Finding = HostFinding<Code>;
 
-/** A notice whose code would be a finding if there were a symptom. */
+/** Returns whether this is a notice whose code would be a finding if there were a symptom. */
 export function isDifference({ code, severity }: Finding): boolean {
   return severity === 'notice' && !meanings[code].notice;
 }

@@ -5,7 +5,7 @@ import type { Facts, NodeFacts } from '../facts.ts';
 import { type Finding, finding } from './finding.ts';
 import { isInMaintenance, isSettling, ownLink } from './situation.ts';
 
-/** `explained`: nodes with a finding that says why they fail the monitoring too. */
+/** Finds what is wrong with the monitoring. `explained` has the nodes with a finding that also says why they fail it. */
 export function monitoringFindings(
   facts: Facts,
   explained: ReadonlySet<string>,

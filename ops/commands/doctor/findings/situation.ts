@@ -41,12 +41,12 @@ export function viewUnit(node: NodeFacts): UnitView {
   };
 }
 
-/** For what keeps a node from starting: a node that responds is safe until its next start. */
+/** Rates something that keeps a node from starting. A node that responds is safe until its next start. */
 export function untilRestart(node: NodeFacts): Severity {
   return rateUntilRestart(viewUnit(node));
 }
 
-/** The exit that explains why the node is not there, also if its next attempt has just begun. */
+/** Returns the exit that explains why the node is not there, even if its next attempt has just begun. */
 export function currentFailure(node: NodeFacts): Exit | undefined {
   return findCurrentFailure(viewUnit(node));
 }
@@ -58,7 +58,7 @@ export function isStarting({ api, host }: NodeFacts): boolean {
   );
 }
 
-/** What the process uses; if it does not say, what it would use. */
+/** Returns the settings that the process uses. If it does not say, they are those that it would use. */
 export function settingsOf({ api, host }: NodeFacts): NodeSettings | null {
   return api.settings ?? host?.configuration?.settings ?? null;
 }
@@ -95,7 +95,7 @@ export function startedAt(node: NodeFacts, { at }: Facts): number | null {
   return own ?? (upMs === null ? null : at - upMs);
 }
 
-/** In maintenance, or just back. */
+/** Returns whether the node is in maintenance, or has only just come back. */
 export function isSettling(node: NodeFacts, facts: Facts): boolean {
   const started = startedAt(node, facts);
   return isInMaintenance(node, facts) || (started !== null && facts.at - started < settlingMs);
@@ -116,7 +116,7 @@ export function isRemoved(node: NodeFacts, { nodes }: Facts): boolean {
   return isQuiet && !runs(node) && views.length > 0 && !isCounted && (isIdKnown || isAccounted);
 }
 
-/** The nodes that count on this one, and do not hear from it. */
+/** Returns the nodes that count on this one, and do not hear from it. */
 export function missedBy(node: NodeFacts, { nodes }: Facts): readonly string[] {
   return nodes
     .filter(({ api }) =>

@@ -16,7 +16,7 @@ import type { NodeView } from './view.ts';
 /** A replica that is this far behind shows that a limit on its traffic hurts. */
 const lagSeconds = 1;
 
-/** `explained`: nodes that have a cause already, which would also keep packets from them. */
+/** Finds where packets are lost. `explained` has the nodes with a known cause that would also keep packets from them. */
 export function trafficFindings(
   views: readonly NodeView[],
   facts: Facts,
@@ -52,7 +52,7 @@ function findLostGossip(view: NodeView, facts: Facts): Finding | undefined {
   return reportRule(view, block, [`It is a member, but cannot be reached by ${list(by)}`]);
 }
 
-/** The other nodes get through, and the operator does not. */
+/** Reports a node that the other nodes can reach, while the operator cannot. */
 function findShutOutOperator(view: NodeView): Finding | undefined {
   const { node, network, responds } = view;
   const { failure, certificate } = node.api;

@@ -28,7 +28,7 @@ export const traits: Traits = {
 /** A name that the node does not know may be misspelled, so in it a part of a word counts. */
 const guardedPart = /key|secr|secur|allow|bind|limit|conf|data|dir/i;
 
-/** Whether an option or a key may decide who has access, or which data the node has. */
+/** Returns whether an option or a key may decide who has access, or which data the node has. */
 export function isGuarded(name: string): boolean {
   return guardsAccess(name) || decidesData(name) || guardedPart.test(name);
 }

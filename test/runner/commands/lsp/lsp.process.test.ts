@@ -14,7 +14,7 @@ import { scratchFolder } from '../../../support/scratch.ts';
 import { cliEnvironment, main, node, noTemplate, page, runCli } from '../../cli/run-cli.ts';
 
 const text = page(
-  '## Steps\n\n```bash name=look\necho 41\n```\n\n```text expect\n<integer above 41>\n```\n\n```bash timout=5s\ndate\n```\n',
+  '## Steps\n\n```bash name=look\necho 41\n```\n\n```text expect\n<integer above 41>\n```\n\n```bash timout=5s\necho ready\n```\n',
 );
 
 async function openEditor(folder: string) {
