@@ -122,10 +122,11 @@ test('every block that says what must come out stands below its command with its
     'Standard error',
     'Regular expression that the standard error matches',
   ]);
-  await expect(page.locator('.facts .value label')).toHaveText(['NODE', 'CODE', 'TOKEN']);
+  // A field that has a default comes last.
+  await expect(page.locator('.facts .value label')).toHaveText(['NODE', 'TOKEN', 'CODE']);
   await expect(page.locator('.value-about code:last-child')).toHaveText([
     'node-1',
-    '007',
     'abcdef',
+    '007',
   ]);
 });

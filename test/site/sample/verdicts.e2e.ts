@@ -5,7 +5,7 @@ import { test } from '../support/reader.ts';
 
 const allPass = '/operations/node-care/all-pass/';
 
-const when = 'on 23 Nov 2026, against a test system.';
+const when = 'on 23 Nov 2026, against a stand-in for Engram.';
 const pages = [
   [allPass, `This page passed its tests ${when}`],
   ['/operations/node-care/one-fails/', `This page failed a test ${when}`],

@@ -42,7 +42,7 @@ export class Operator {
 
   async paste(output: string): Promise<void> {
     const step = await this.#pinStep();
-    const box = step.getByLabel('Your output');
+    const box = step.locator('textarea');
     if (await box.isHidden()) await step.getByText('Paste what you got').click();
     const before = await this.countEntries('output pasted');
     await this.page.evaluate((text) => navigator.clipboard.writeText(text), output);
