@@ -1,6 +1,7 @@
 // Parses the condition of a placeholder: `below 0.20`, `between 3 and 5`, `other than node-1`.
 import type { Condition, Operand, ValueType } from '../model/expectation.ts';
-import { hasOrder, isOfType } from '../model/value-type.ts';
+import { hasOrder } from '../model/quantity.ts';
+import { isOfType } from '../model/value-type.ts';
 
 type ReadCondition =
   | { readonly type: ValueType; readonly condition: Condition }

@@ -6,7 +6,6 @@ import { startCommand } from './command.ts';
 import { all, element } from './dom.ts';
 import { parametersOf, startFields } from './fields.ts';
 import { startFolds } from './folds.ts';
-import { startInlineCommands } from './inline-commands.ts';
 import { type RunbookPage, t, type ValueSource } from './page.ts';
 import { takeFiredAlert } from './storage.ts';
 import { chooseTabs, startTabs } from './tabs.ts';
@@ -49,11 +48,9 @@ export function startRunbookPage(root: HTMLElement): RunbookPage {
   };
   startFields(page);
   for (const step of all(root, '[data-needs]')) startCommand(step, page);
-  startInlineCommands(page);
   startTabs(page);
   startFolds();
   fillInAlert(root, link);
-  startDashboardLinks(page);
   if (alert) showOnlyAlert(root, alert);
   else if (!isContinued && !location.search && !location.hash && root.querySelector('.is-asked'))
     showAsProcedure(root);
@@ -107,18 +104,6 @@ function createSource(
       refresh();
     },
   };
-}
-
-function startDashboardLinks(page: RunbookPage): void {
-  for (const link of all<HTMLAnchorElement>(page.root, 'a[data-fill]')) {
-    const { href } = link;
-    page.watch(() => {
-      const [url, values] = [new URL(href), page.source.read()];
-      for (const [key, name] of JSON.parse(link.dataset['fill'] ?? ''))
-        if (values[name]) url.searchParams.set(key, values[name]);
-      link.href = url.href;
-    });
-  }
 }
 
 /** Planned work begins with its values and prerequisites, also on a page that an alert can lead to. */

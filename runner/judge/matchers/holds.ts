@@ -8,7 +8,7 @@ import {
   parseDecimal,
 } from '../../model/decimal.ts';
 import type { Condition, ValueType } from '../../model/expectation.ts';
-import { quantityOf } from '../../model/value-type.ts';
+import { quantityOf } from '../../model/quantity.ts';
 
 /** `operands` are resolved. If a value or an operand has no numeric value, only `other than` can hold. */
 export function holds(

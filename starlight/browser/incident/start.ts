@@ -24,6 +24,11 @@ export async function startIncident(
 ): Promise<void> {
   const [first] = pages;
   if (first === undefined) return;
+  // The first command does not need these, so the first script leaves them to this one.
+  for (const page of pages) {
+    startInlineCommands(page);
+    startDashboardLinks(page);
+  }
   const session = new Session(new SiteLibrary(published), pages);
   // A row of an older page may mean something else by now.
   if (!first.root.querySelector(`[data-version="${session.library.getPage(first.file).sha256}"]`))
