@@ -1,7 +1,9 @@
 // Puts the pages of a document under the runner's state machine.
 import { incidentFragment, listAwaited, SiteLibrary } from '../../../runner/incident/index.ts';
 import { fillInAlert } from '../alert.ts';
+import { startDashboardLinks } from '../dashboard-links.ts';
 import { all } from '../dom.ts';
+import { startInlineCommands } from '../inline-commands.ts';
 import type { RunbookPage, StepValues, ValueSource } from '../page.ts';
 import { withDefaults } from '../values.ts';
 import { startAnswers } from './answers.ts';
