@@ -125,4 +125,10 @@ export const groups: readonly Group[] = [
 ];
 
 /** Files that only the groups with `all` read. */
-export const readByNoOther = ['*.md', 'cluster/docs/**', 'examples/{README.md,etcd/**}', '.ci/**', '.github/**'];
+export const readByNoOther = [
+  '*.md',
+  'cluster/docs/**',
+  'examples/{README.md,etcd/**}',
+  '.ci/**',
+  '.github/**',
+];
