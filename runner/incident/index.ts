@@ -1,7 +1,7 @@
 // The entry point for following an incident in a browser. It is large, so a page loads it after it has been shown.
 
 export { findJudgedLines } from '../judge/judged-lines.ts';
-export { describeWhen } from '../model/decision.ts';
+export { type DecisionRow, describeWhen } from '../model/decision.ts';
 export { fillVariables } from '../model/instruction.ts';
 export { findHeading, stepsBelow } from '../model/outline.ts';
 export type { PlacedStep } from '../walk/position.ts';

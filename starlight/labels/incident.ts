@@ -9,6 +9,7 @@ export const incidentLabels = {
   'answer.hint': 'or choose a row below',
   'answer.again': 'You have just run this. Choose the row for the same output.',
   'answer.ask': 'Enter this from your output:',
+  'answer.whichCause': 'Which cause does your output name?',
   'answer.continue': 'Continue',
   'answer.read': 'Just read it',
   'answer.confirm': 'It is the right output. Go on',

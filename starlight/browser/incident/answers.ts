@@ -10,6 +10,7 @@ import {
 import { all, element } from '../dom.ts';
 import { openFolds } from '../folds.ts';
 import type { Values } from '../values.ts';
+import { createCauseChoice, listSharedCauses } from './cause-choice.ts';
 import { goToNext, opensTab } from './navigation.ts';
 import { createPaste, demandList } from './paste.ts';
 import { createQuestions } from './question.ts';
@@ -68,13 +69,37 @@ function takeRow(view: StepView, index: number, event: MouseEvent): void {
   event.preventDefault();
   if (event.detail > 1) return;
   if (isChosen) void goToNext(view.session);
-  else takeClick(view, row?.lastElementChild ?? view.group, index);
+  else chooseRow(view, row?.lastElementChild ?? view.group, index);
+}
+
+/** A row that stands for a shared table asks for the cause, and then leads straight to its fix, as a paste does. */
+function chooseRow(view: StepView, place: Element, index: number): void {
+  const causes = listSharedCauses(view.steps.at(-1)?.decision?.rows ?? [], index);
+  if (causes.length === 0) {
+    takeClick(view, place, index);
+    return;
+  }
+  const form = createCauseChoice(causes, (row) => takeClick(view, place, row));
+  showQuestion(form, place);
+}
+
+/** Shows one question at a time, with a way to follow the row's link without answering. */
+function showQuestion(form: HTMLFormElement, place: Element): void {
+  removeQuestions();
+  const href = place.querySelector('a')?.href;
+  if (href) form.append(' ', element('a', { href }, t('answer.read')));
+  place.append(form);
+  form.querySelector<HTMLElement>('input, select')?.focus();
+}
+
+function removeQuestions(): void {
+  for (const old of all(document, ':is(td, .answer) > .question')) old.remove();
 }
 
 function takeClick(view: StepView, place: Element, row: number | undefined): void {
   if (demandList(view)) return;
   const { session, page, file, steps } = view;
-  for (const old of all(document, ':is(td, .answer) > .question')) old.remove();
+  removeQuestions();
   const record = (captured: Values): void => {
     view.remarks = [];
     view.objection = '';
@@ -95,9 +120,6 @@ function takeClick(view: StepView, place: Element, row: number | undefined): voi
     return;
   }
   const form = createQuestions(questions, record);
-  const href = place.querySelector('a')?.href;
   form.prepend(t('answer.ask'));
-  if (href) form.append(' ', element('a', { href }, t('answer.read')));
-  place.append(form);
-  form.querySelector('input')?.focus();
+  showQuestion(form, place);
 }

@@ -91,7 +91,8 @@ class Terminal {
   async returnOutput({ step, observation, verdict }: AttemptedStep): Promise<void> {
     setCode(step, this.#code);
     if (this.#isAnswered || verdict.outcome !== 'pass') return;
-    if (this.#habit === 'clicking') return this.#operator.click(verdict.row, verdict.captured);
+    const via = step.decision?.rows[verdict.row ?? -1]?.via;
+    if (this.#habit === 'clicking') return this.#operator.click(verdict.row, verdict.captured, via);
     const output = Buffer.concat([observation.stderr, observation.stdout]).toString().trimEnd();
     const prompt = 'ops@operator:~$ ';
     await this.#operator.paste([prompt + this.#command, output, prompt].filter(Boolean).join('\n'));

@@ -62,15 +62,23 @@ export class Operator {
     if (said.includes('choose Done')) await this.click();
   }
 
-  /** `row`: from 0. `values`: those that the person reads in the output. */
-  async click(row?: number, values: Record<string, string> = {}): Promise<void> {
+  /** `row`: from 0. `values`: those that the person reads in the output. `via`: the row that stands for a shared one. */
+  async click(row?: number, values: Record<string, string> = {}, via?: number): Promise<void> {
     const step = await this.#pinStep();
     const rows = step.locator('xpath=following::table[1]/tbody/tr');
     const control =
       row === undefined
         ? step.getByRole('button', { name: /^Done/ })
-        : rows.nth(row).getByRole('link').last();
+        : rows
+            .nth(via ?? row)
+            .getByRole('link')
+            .last();
     await control.click();
+    if (via !== undefined) {
+      const choice = this.page.locator('form', { hasText: 'Which cause does your output name?' });
+      await choice.getByRole('combobox').selectOption(String(row));
+      await choice.getByRole('button').click();
+    }
     const form = this.page.locator('form', { hasText: 'Enter this from your output' });
     for (const [name, value] of Object.entries(values))
       await form.getByLabel(name, { exact: true }).fill(value);
