@@ -30,6 +30,7 @@ import { connect } from '../../connect/connect.ts';
 
 export type AlertCheckOptions = ConnectOptions & {
   readonly within?: string;
+  readonly before?: string;
   readonly prometheus?: string;
 };
 
@@ -45,6 +46,8 @@ type Report = {
 };
 
 const exitCodes = { over: 0, wrong: 1, unknown: 3 } as const;
+/** A node that has just restarted lags for a moment, so one worse measurement does not prove harm. */
+const worseInARow = 2;
 
 export async function alertCheck(
   words: readonly string[],
@@ -53,15 +56,19 @@ export async function alertCheck(
   const names = [...new Set(words.flatMap((word) => word.split(',')))];
   for (const name of names) requireAlert(name);
   const timeoutMs = options.within === undefined ? 0 : parseDuration(options.within, '--within');
+  const before = parseSymptomCount(options.before);
   const isMonitoring = listKinds(names).every((kind) => kind === 'monitoring');
   let connection: Connection | undefined;
   let measured = nothing;
+  let timesWorse = 0;
   const isSettled = async (): Promise<boolean> => {
     // Each time, because members and their addresses may change.
     if (!isMonitoring || !options.prometheus) connection = await connect(options);
     const prometheus = findPrometheus(options.prometheus, connection);
     const proof = chooseNextProof(measured.symptoms);
     measured = await measureConditions(connection, { names, prometheus, proof });
+    timesWorse = dropRepeats(measured.symptoms).length > before ? timesWorse + 1 : 0;
+    if (timesWorse >= worseInARow) return true;
     return judgeState(measured) === 'over' || (isMonitoring && prometheus === undefined);
   };
   try {
@@ -71,10 +78,21 @@ export async function alertCheck(
     process.stderr.write(describeFailure(error));
     measured = { ...nothing, gaps: [error.message] };
   }
+  if (timesWorse > 0) {
+    const warning = `it has become worse than before your change, when the count was ${before}`;
+    measured = { ...measured, warnings: [...measured.warnings, warning] };
+  }
   const report = await buildReport(names, measured, connection);
   if (options.json) printJson(report);
   else print(describeReport(report));
   return exitCodes[report.state];
+}
+
+/** Without a count, no number of symptoms is worse. */
+function parseSymptomCount(text: string | undefined): number {
+  if (text === undefined) return Number.POSITIVE_INFINITY;
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new Failure('usage', `Unexpected --before \`${text}\`, expected a number of symptoms`);
 }
 
 async function buildReport(

@@ -27,6 +27,19 @@ test('a stopped node is still wrong, and what only it knows cannot be measured',
   expect((await check('constructor')).code).toBe(2);
 });
 
+test('the wait after a change ends early if the change has made things worse', async () => {
+  const { ops, check } = await startCluster();
+  await ops.run(['node', 'stop', 'node-2']);
+  const same = await check('EngramNodeDown --within 5s --before 1');
+  expect(same).toMatchObject(saying(1, 'Still wrong: 1 symptom\n'));
+  expect(same.out).not.toContain('worse');
+  await ops.run(['node', 'stop', 'node-3']);
+  const worse = await check('EngramNodeDown --within 1h --before 1');
+  expect(worse).toMatchObject(saying(1, 'WARNING: it has become worse than before your change'));
+  expect(worse.out).toContain('Still wrong: 2 symptoms\n');
+  expect((await check('EngramNodeDown --before many')).code).toBe(2);
+});
+
 test('Prometheus evaluates the condition of every alert', {
   ...needsPrograms('prometheus', 'prometheus-alertmanager', 'prometheus-blackbox-exporter'),
   tags: 'full',
