@@ -1,4 +1,4 @@
-// What is not known because a command has failed or has taken too long. Pure.
+// What is not known because a command has failed or has taken too long. The functions are pure.
 import type { Sections } from '../shell/sections.ts';
 
 export type Gap = { readonly what: string; readonly why: string };

@@ -1,4 +1,4 @@
-// Learns from the surveys which ports a service has, and by which addresses and names its hosts reach each other. Pure.
+// Learns from the surveys which ports a service has, and by which addresses and names its hosts reach each other. The functions are pure.
 import { isIP } from 'node:net';
 import { containsAddress, listAddresses, listCodeLines } from '../compare/context.ts';
 import type { ServicePort } from '../findings/view.ts';

@@ -1,4 +1,4 @@
-// Learns from the surveys what to look at on a host, and turns that into commands. Pure.
+// Learns from the surveys what to look at on a host, and turns that into commands. The functions are pure.
 import { isBelow } from '../compare/context.ts';
 import type { ServicePort } from '../findings/view.ts';
 import { quoteWords } from '../model/change.ts';

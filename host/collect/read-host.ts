@@ -1,4 +1,4 @@
-// From the output of the commands of a plan to all that the findings need of a host. Pure.
+// From the output of the commands of a plan to all that the findings need of a host. The functions are pure.
 import { X509Certificate } from 'node:crypto';
 import {
   type CertificateUse,

@@ -1,4 +1,4 @@
-// From the journal to a service's log and its failures. Pure.
+// From the journal to a service's log and its failures. The functions are pure.
 import { maskLikelySecrets } from '../model/mask.ts';
 import { linesOf, type Sections } from '../shell/sections.ts';
 import type { Exit } from './facts.ts';

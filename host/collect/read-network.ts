@@ -1,4 +1,4 @@
-// From the output of shell/network.sh to the facts of a host's network. Pure.
+// From the output of shell/network.sh to the facts of a host's network. The functions are pure.
 import { type End, listFlows } from '../network/blocks.ts';
 import { type OwnEnd, readHostNetwork, type UsualEnd } from '../network/host.ts';
 import { findRoute } from '../network/routes.ts';

@@ -1,4 +1,4 @@
-// From the output of shell/storage.sh to the facts of a data folder, its volume and a certificate. Pure.
+// From the output of shell/storage.sh to the facts of a data folder, its volume and a certificate. The functions are pure.
 import { X509Certificate } from 'node:crypto';
 import { largestOf, readRoom } from '../model/disk-usage.ts';
 import { linesOf, type Sections } from '../shell/sections.ts';

@@ -1,4 +1,4 @@
-// From what systemd says to the facts of a service. Pure.
+// Reads the facts of a service from what systemd says about it. Nothing here has a side effect.
 import type { Limit } from '../model/directives.ts';
 import { maskLikelySecrets } from '../model/mask.ts';
 import { linesOf, type Sections } from '../shell/sections.ts';
@@ -16,12 +16,19 @@ const states: Readonly<Record<string, Service['state']>> = {
   failed: 'failing',
 };
 
+// Ssl  5231, which is what ps prints for a process's state and its age in seconds
+const processLine = /^\s*(\S+)\s+(\d+)$/;
+// 500ms, which is the CPU time that the unit may use in each second
+const cpuQuota = /^([\d.]+)(ms|s)$/;
+// /etc/systemd/system/web.service MemoryMax MemoryMax=1G
+const directiveLine = /^(\/\S+) (\S+) ?(.*)$/;
+
 /** A process is at its limit once it has this share of the files open. */
 const mostFilesShare = 0.9;
 /** A process is at its quota if it is throttled in more than this share of the periods. */
 const mostThrottledShare = 0.1;
 
-/** Returns null on a host without systemd. */
+/** Returns the properties that `systemctl show` printed, or null on a host without systemd. */
 export function readProperties(sections: Sections): Properties | null {
   const pairs = linesOf(sections, 'unit').map((line) => /^(\w+)=(.*)$/.exec(line)?.slice(1) ?? []);
   const unit: Properties = Object.fromEntries(pairs);
@@ -33,18 +40,16 @@ export function readService(sections: Sections, now: number, format: LogFormat):
   const unit = readProperties(sections) ?? {};
   const state = readState(unit, sections.get('active')?.lines[0]);
   if (state === undefined) return null;
-  const [, status = '', seconds] =
-    /^\s*(\S+)\s+(\d+)$/.exec(linesOf(sections, 'process')[0] ?? '') ?? [];
+  const [, status = '', seconds] = processLine.exec(linesOf(sections, 'process')[0] ?? '') ?? [];
   const limits = readLimits(unit);
   const failures = (readNumber(unit, 'NRestarts') ?? 0) + (state === 'failing' ? 1 : 0);
   return {
     state,
-    startsAtBoot: unit['UnitFileState']
-      ? !/^(disabled|.*-runtime)$/.test(linesOf(sections, 'enabled')[0] ?? unit['UnitFileState'])
-      : null,
+    startsAtBoot: readStartsAtBoot(unit, sections),
     outdated: unit['NeedDaemonReload'] === 'yes',
     user: unit['LoadState'] === 'loaded' ? unit['User'] || 'root' : null,
     pid: readNumber(unit, 'MainPID') || null,
+    // ps shows a process that a signal or a debugger has stopped as T or t.
     frozen: /^[Tt]/.test(status) || unit['FreezerState'] === 'frozen',
     upMs: seconds === undefined ? null : Number(seconds) * 1_000,
     exits: failures === 0 ? [] : readExits(sections, now, format).slice(-failures),
@@ -55,6 +60,14 @@ export function readService(sections: Sections, now: number, format: LogFormat):
   };
 }
 
+/** Returns null for a unit without a file. A unit that is enabled only below /run is forgotten at the next boot. */
+function readStartsAtBoot(unit: Properties, sections: Sections): boolean | null {
+  if (!unit['UnitFileState']) return null;
+  const enabled = linesOf(sections, 'enabled')[0] ?? unit['UnitFileState'];
+  return enabled !== 'disabled' && !enabled.endsWith('-runtime');
+}
+
+/** Returns the state of the service. One that waits for its next automatic restart counts as failing. */
 function readState(unit: Properties, active: string | undefined): Service['state'] | undefined {
   if (unit['LoadState'] === 'masked') return 'masked';
   if (unit['LoadState'] === 'not-found') return 'missing';
@@ -63,13 +76,14 @@ function readState(unit: Properties, active: string | undefined): Service['state
   return states[unit['ActiveState'] ?? active ?? ''];
 }
 
+/** Returns null for a property that is missing, or that is `infinity`. */
 function readNumber(unit: Properties, name: string): number | null {
   return /^\d+$/.test(unit[name] ?? '') ? Number(unit[name]) : null;
 }
 
 function readLimits(unit: Properties): Service['limits'] {
   const memory = ['MemoryMax', 'MemoryHigh'].flatMap((name) => readNumber(unit, name) ?? []);
-  const [, quota, quotaUnit] = /^([\d.]+)(ms|s)$/.exec(unit['CPUQuotaPerSecUSec'] ?? '') ?? [];
+  const [, quota, quotaUnit] = cpuQuota.exec(unit['CPUQuotaPerSecUSec'] ?? '') ?? [];
   const perSecond = quotaUnit === 'ms' ? 1_000 : 1;
   return {
     openFiles: readNumber(unit, 'LimitNOFILESoft'),
@@ -83,19 +97,20 @@ function readLimits(unit: Properties): Service['limits'] {
 
 function readDirectives(sections: Sections): readonly Directive[] {
   return linesOf(sections, 'directives').flatMap((text) => {
-    const [, file, name = '', line = ''] = /^(\/\S+) (\S+) ?(.*)$/.exec(text) ?? [];
+    const [, file, name = '', line = ''] = directiveLine.exec(text) ?? [];
+    // A line that is continued, or that holds a secret, cannot be quoted in a suggestion.
     const isWhole = line !== '' && !line.endsWith('\\') && maskLikelySecrets(line) === line;
     return file === undefined ? [] : [{ file, name, line: isWhole ? line : null }];
   });
 }
 
+/** Returns the limits that hold the process back now, by the counters of its control group. */
 export function readReachedLimits(sections: Sections, openFiles: number | null): readonly Limit[] {
   const counters = Object.fromEntries(linesOf(sections, 'usage').map((line) => line.split(' ')));
   const count = (name: string) => Number(counters[name] ?? 0);
-  const signs = [
-    ['openFiles', count('files') >= mostFilesShare * (openFiles ?? Infinity)],
-    ['cpus', count('nr_throttled') > mostThrottledShare * count('nr_periods')],
-    ['memory', count('high') > 0],
-  ] as const;
-  return signs.flatMap(([limit, isReached]) => (isReached ? [limit] : []));
+  const reached: Limit[] = [];
+  if (openFiles !== null && count('files') >= mostFilesShare * openFiles) reached.push('openFiles');
+  if (count('nr_throttled') > mostThrottledShare * count('nr_periods')) reached.push('cpus');
+  if (count('high') > 0) reached.push('memory');
+  return reached;
 }

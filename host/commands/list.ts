@@ -42,7 +42,10 @@ const mostEntries = 10;
 const mostBriefEntries = 2;
 const mostBriefDiffLines = 3;
 
-/** Only the built-in profile of a caller shows that the name is right although no host knows it. */
+/**
+ * Refuses a unit that no host knows, which is probably misspelled. A caller with a built-in profile is sure of the
+ * name.
+ */
 function requireKnownUnit({ unit, profile }: Inquiry, surveys: readonly Survey[]): void {
   const knowsUnit = ({ now, records }: Survey) =>
     records.length > 0 || readProperty(now, 'LoadState') !== 'not-found';
@@ -54,6 +57,7 @@ function requireKnownUnit({ unit, profile }: Inquiry, surveys: readonly Survey[]
   );
 }
 
+/** Keeps the changes that one host has, in the order that all hosts have decided. */
 function narrowToHost(entries: readonly Entry[], node: string): readonly Entry[] {
   return entries.flatMap((entry): readonly Entry[] => {
     const own = entry.findings.find(({ host }) => host === node);
@@ -70,6 +74,7 @@ export async function examineHosts(inquiry: Inquiry): Promise<Examination> {
   );
   const surveys = answers.filter((one) => 'now' in one);
   const failures = answers.filter((one) => one instanceof ChangesError);
+  // The chosen host was asked first. Without one, the first error stands for all if no host has answered.
   const [first] = answers;
   const isFirstNeeded = node !== undefined || surveys.length === 0;
   if (isFirstNeeded && first instanceof ChangesError && first.kind !== 'unsupported') throw first;
@@ -83,6 +88,7 @@ export async function examineHosts(inquiry: Inquiry): Promise<Examination> {
   };
 }
 
+/** Describes a host for `--json`: its health, its last record, and what was taken back on it during the last day. */
 function showHost({ host, now, records }: Survey) {
   const error = isHealthy(now) ? undefined : pickLastError(listErrors(now));
   return {
@@ -131,6 +137,7 @@ function formatBriefDetails(entry: Entry): readonly string[] {
   return [formatOrigin(change), ...lines].map((line) => formatDetail(line, '  '));
 }
 
+/** Formats the few lines of a chat message: the likeliest changes, and what weakens the answer. */
 function formatBrief(
   { entries, failures }: Examination,
   hosts: readonly ShownHost[],
@@ -179,6 +186,7 @@ function formatResult({ worthTrying, askAbout }: Choice): string {
   return `Ask the owner: ${shieldQuote(`${object} on ${hosts.join(' ')} (${what}; ${reason})`)}`;
 }
 
+/** Formats the whole answer for a terminal. A change that the last line names is shown, however low it ranks. */
 function formatList(
   inquiry: Inquiry,
   { entries, failures }: Examination,
@@ -194,18 +202,15 @@ function formatList(
     inquiry.doctor !== undefined &&
     hosts.some(({ healthy }) => !healthy) &&
     choice.worthTrying.length === 0;
-  return [
-    ...hosts.flatMap(formatHost),
-    ...formatFailures(failures),
-    ...shown.flatMap((entry) => ['', ...formatChange(showChange(entry))]),
-    '',
-    ...(leftOut > 0 ? [`${leftOut} more, less likely; --json lists all`] : []),
-    ...formatConfigHint(inquiry, entries[0]),
-    ...(isUnexplained
-      ? [`hint: \`${inquiry.doctor}\` also looks at full disks, load and jobs`]
-      : []),
-    formatResult(choice),
-  ];
+  const lines = [...hosts.flatMap(formatHost), ...formatFailures(failures)];
+  for (const entry of shown) lines.push('', ...formatChange(showChange(entry)));
+  lines.push('');
+  if (leftOut > 0) lines.push(`${leftOut} more, less likely; --json lists all`);
+  lines.push(...formatConfigHint(inquiry, entries[0]));
+  if (isUnexplained)
+    lines.push(`hint: \`${inquiry.doctor}\` also looks at full disks, load and jobs`);
+  lines.push(formatResult(choice));
+  return lines;
 }
 
 export async function listChanges(inquiry: Inquiry): Promise<Report> {

@@ -61,7 +61,7 @@ function isDown(surveys: readonly Survey[], host: string): boolean {
   );
 }
 
-/** The host keeps a description beside the undo, for `undo` and for its history. */
+/** Writes the call that makes the revert on the host, which keeps a description beside the undo for its history. */
 function writeRevertCall(
   change: TracedChange,
   { steps, needsRestart }: Plan,
@@ -85,6 +85,9 @@ function formatResult(object: string, isDryRun: boolean, needsRestart: boolean):
   return `would revert ${shieldQuote(object)} (restart: ${needsRestart ? 'yes' : 'no'})`;
 }
 
+/**
+ * Takes a change back on the chosen host, or shows what that would do. A change that has gone already is no error.
+ */
 export async function revertChange(
   inquiry: Inquiry,
   id: string,
@@ -111,17 +114,16 @@ export async function revertChange(
   const plan = requirePlan(first);
   const needsRestart = plan.needsRestart || isDown(surveys, first.host);
   const commands = plan.steps.map(({ run }) => run);
+  // A revert that needs no restart can cut the node off at once, so the cluster must be able to spare it.
   if (inquiry.node !== undefined && actsAtOnce(commands, plan.needsRestart))
     await inquiry.requireSpare?.(first.host);
+  // The receipt lets an undo prove that it means this revert, and not a colleague's.
   const receipt = isDryRun ? null : randomBytes(4).toString('hex');
-  const answer =
-    receipt === null
-      ? ''
-      : await callHost(
-          inquiry,
-          first.host,
-          writeRevertCall(first, { ...plan, needsRestart }, receipt),
-        );
+  let answer = '';
+  if (receipt !== null) {
+    const call = writeRevertCall(first, { ...plan, needsRestart }, receipt);
+    answer = await callHost(inquiry, first.host, call);
+  }
 
   const object = formatObject(first);
   const hosts = findings

@@ -49,6 +49,7 @@ function readRights({ before }: Context, { user, group, mode }: FileEntry): numb
   const [name, ...groups]: readonly string[] =
     listFacts(before, 'account')[0]?.match(/(?<=\()[^)]+/g) ?? [];
   const bits = Number.parseInt(mode, 8);
+  // root may read and write everything, and run whatever anybody may run.
   if (name === 'root') return bits & 0o111 ? allRights : read | write;
   if (user === name) return (bits >> 6) & allRights;
   return (groups.includes(group) ? bits >> 3 : bits) & allRights;
@@ -69,6 +70,7 @@ function findNeededRights(context: Context, { path, file }: Difference): number 
   return context.used.includes(path) ? allRights : execute;
 }
 
+/** Returns whether the service's account has lost a right that it needs. */
 function locksOut(context: Context, difference: Difference): boolean {
   const lost = readRights(context, difference.old) & ~readRights(context, difference.file);
   return (lost & findNeededRights(context, difference)) !== 0;
@@ -85,6 +87,10 @@ function guessFormerEntry(
   return { ...file, user: parent.old.user, group: parent.old.group };
 }
 
+/**
+ * Returns the paths whose owner, group or mode has changed. Folders come first, so that their new files can follow
+ * them.
+ */
 function listDifferences(context: Context): readonly Difference[] {
   const found = new Map<string, Difference>();
   const foldersFirst = [...context.now.files].sort(([left], [right]) => left.length - right.length);
@@ -106,7 +112,7 @@ function exposesSecret(context: Context, { path, old, file }: Difference): boole
   return wasClosed && listCodeLines(file.text).some((line) => maskLine(line) !== line);
 }
 
-/** After a change of the account's number, the recorded owners mean something else. */
+/** Returns whether the account has kept its number. If it has not, the recorded owners mean something else now. */
 function hasSameAccount(context: Context): boolean {
   const [present] = listFacts(context.now, 'account');
   return diffFacts(context, 'account').removed.every((line) =>
@@ -123,6 +129,7 @@ function listAccessClues(context: Context, group: Group): readonly (string | Reg
   return context.used.includes(first.path) ? [tooOpenError, ...named] : named;
 }
 
+/** Plans to restore the access only where the service is locked out, and no secret would be exposed by it. */
 function planAccess(context: Context, group: Group): Change['remedy'] {
   const [first] = group;
   if (locksOut(context, first) && hasSameAccount(context) && !exposesSecret(context, first)) {
@@ -170,7 +177,10 @@ export function compareAccess(context: Context): readonly Change[] {
   return [...groups.values()].map((group) => describeAccess(context, group));
 }
 
-/** Somebody made these files immutable on purpose, perhaps to preserve them, so that is never taken back. */
+/**
+ * Reports files that were made immutable. Somebody did that on purpose, perhaps to preserve them, so it is never
+ * taken back.
+ */
 export function compareAttributes(context: Context): readonly Change[] {
   // i /var/lib/db/log
   const marked = diffFacts(context, 'attribute').added.map((line) => ({

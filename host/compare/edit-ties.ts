@@ -36,9 +36,13 @@ function isMild({ now }: Context, name: string, group: EditGroup): boolean {
     name !== 'CPUQuota' && listValues(group, 'added').some((value) => value.endsWith('%'));
   if (ample && (limit >= ample || (isShare && limit >= amplePercent))) return true;
   const isRead = (path: string) => name === 'EnvironmentFile' && now.files.has(path);
+  // A leading minus makes systemd ignore a failure, but an environment file that exists is read all the same.
   return group.every(({ value }) => value.startsWith('-') && !isRead(value.slice(1)));
 }
 
+/**
+ * Returns the usual tie of a directive, raised if it hides a path that the service needs, and lowered if it is mild.
+ */
 function findDirectiveTie(context: Context, name: string, group: EditGroup): number {
   const family = findFamily(name);
   const needed = name === 'ReadOnlyPaths' ? context.data : context.used;
@@ -52,6 +56,7 @@ function findDirectiveTie(context: Context, name: string, group: EditGroup): num
   return isMild(context, name, group) ? Math.min(family.tie, ties.remote) : family.tie;
 }
 
+/** Judges edits of a systemd directive. A limit that was raised can hardly be the cause of trouble. */
 function judgeDirective(context: Context, group: EditGroup): EditVerdict {
   const name = group[0].name.replace(/^Default/, '');
   const family = findFamily(name);
@@ -83,7 +88,7 @@ function listQuotableWords(edit: Edit): readonly string[] {
   return [...names, ...values];
 }
 
-/** An error calls the variable DB_POOL_SIZE `--pool-size`. */
+/** Returns the option that an error would name for a variable, such as `--pool-size` for DB_POOL_SIZE. */
 function nameOption(variable: string): string {
   return variable
     .toLowerCase()
@@ -91,6 +96,7 @@ function nameOption(variable: string): string {
     .replaceAll('_', '-');
 }
 
+/** Judges edits of the service's own settings. A variable only counts if something is known to read it. */
 function judgeSetting({ unit, settings, now }: Context, group: EditGroup): EditVerdict {
   const variables = group.flatMap(listVariables);
   const isExpanded = (name: string) => new RegExp(`\\$\\{?${name}\\b`).test(settings);

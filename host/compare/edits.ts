@@ -17,6 +17,12 @@ const listDirective = /Paths$|^Exec(?!Start$)/;
 const opaqueDirective = /^(?:Exec(?!Start$)|SetCred)/;
 // The _size of pool_size, but all of max_connections stays
 const nameSuffix = /(?<!max|min|enable)[_-].*/;
+// port = 80, or port: 80
+const assignment = /^[^ ]+(?: ?=|: )/;
+// The A and the B of Environment=A=1 "B=2"
+const assignedVariable = /(?<=^|[ "'])\w+(?==)/g;
+// LOG_LEVEL, as a line of an environment file names it
+const variableName = /^[A-Z][A-Z\d_]+$/;
 
 /** Returns whether systemd acts on the setting itself, and does not just hand it to the service. */
 export function isDirective({ section, name }: Edit): boolean {
@@ -25,10 +31,11 @@ export function isDirective({ section, name }: Edit): boolean {
 
 /** Returns the environment variables that an edit sets. */
 export function listVariables({ section, name, value }: Edit): readonly string[] {
-  if (name === 'Environment') return value.match(/(?<=^|[ "'])\w+(?==)/g) ?? [];
-  return section === '' && /^[A-Z][A-Z\d_]+$/.test(name) ? [name] : [];
+  if (name === 'Environment') return value.match(assignedVariable) ?? [];
+  return section === '' && variableName.test(name) ? [name] : [];
 }
 
+/** Returns what the list of changes calls an edit: its variables, its directive, or its key with its section. */
 export function nameEdit(edit: Edit): string {
   if (edit.kind === 'other') return 'text';
   const variables = listVariables(edit);
@@ -36,16 +43,28 @@ export function nameEdit(edit: Edit): string {
   return isDirective(edit) && edit.name !== '' ? edit.name : keyOf(edit);
 }
 
-/** A misspelt name or header, or a line that is no longer a setting, must come back together with what it was. */
+/**
+ * Returns whether an edit is half of a misspelt name or header, or of a line that is no longer a setting. Both
+ * halves must be taken back together.
+ */
 export function isGarbled(edit: Edit, all: readonly Edit[]): boolean {
   if (edit.kind === 'other') return true;
-  const isAlone = (one: Edit) =>
-    !all.some((other) => other.edit !== one.edit && keyOf(other) === keyOf(one));
-  const isAlike = (other: Edit) =>
-    other.kind === 'other'
-      ? other.value.includes(edit.name) || edit.value.includes(other.value)
-      : other.value === edit.value && isAlone(other) && !isDirective(edit);
-  return isAlone(edit) && all.some((other) => other.edit !== edit.edit && isAlike(other));
+  if (hasCounterpart(edit, all)) return false;
+  return all.some((other) => other.edit !== edit.edit && looksLike(edit, other, all));
+}
+
+/** Returns whether the same key was both removed and added, which is an ordinary change of its value. */
+function hasCounterpart(edit: Edit, all: readonly Edit[]): boolean {
+  return all.some((other) => other.edit !== edit.edit && keyOf(other) === keyOf(edit));
+}
+
+/** Returns whether `other` may be what has become of a setting: text that contains it, or its value by another name. */
+function looksLike(edit: Edit, other: Edit, all: readonly Edit[]): boolean {
+  if (other.kind === 'other')
+    return other.value.includes(edit.name) || edit.value.includes(other.value);
+  // Unrelated directives often have the same value, such as `yes`.
+  if (isDirective(edit)) return false;
+  return other.value === edit.value && !hasCounterpart(other, all);
 }
 
 function nameDirectiveGroup(edit: Edit, all: readonly Edit[]): string {
@@ -56,6 +75,7 @@ function nameDirectiveGroup(edit: Edit, all: readonly Edit[]): string {
   return isNewItem ? edit.text : edit.name;
 }
 
+/** Returns a name that an edit shares with those that cannot be taken back without it. */
 function nameGroup(edit: Edit, all: readonly Edit[]): string {
   if (isGarbled(edit, all)) return garbledGroup;
   if (isDirective(edit)) return nameDirectiveGroup(edit, all);
@@ -75,11 +95,15 @@ export function showEdit(edit: Edit, unit: string, isPrivateTable: boolean): str
   const line = stripComments(edit.text)
     .replace(/[ \t\r\n]+/g, ' ')
     .trim();
-  const isUnknown =
-    edit.kind === 'other' ||
-    (isPrivateTable && edit.kind === 'setting' && !/^[^ ]+(?: ?=|: )/.test(line)) ||
-    opaqueDirective.test(edit.name) ||
-    listVariables(edit).some((name) => !isReadVariable(name, unit));
   const sign = edit.edit === 'added' ? '+' : '-';
-  return `${sign} ${isUnknown ? maskForeignLine(line, unit) : maskLine(line)}`;
+  const isBareWords = edit.kind === 'setting' && !assignment.test(line);
+  if (isOpaque(edit, unit) || (isPrivateTable && isBareWords))
+    return `${sign} ${maskForeignLine(line, unit)}`;
+  return `${sign} ${maskLine(line)}`;
+}
+
+/** Returns whether we cannot tell what a line's values mean, so that any of them may be a secret. */
+function isOpaque(edit: Edit, unit: string): boolean {
+  if (edit.kind === 'other' || opaqueDirective.test(edit.name)) return true;
+  return listVariables(edit).some((name) => !isReadVariable(name, unit));
 }

@@ -27,16 +27,27 @@ function isReadInBoth(context: Context, path: string): boolean {
   return watched.test(path) || isInRelease(context, path) || ['config', 'job'].some(hasRoleInBoth);
 }
 
-/** Outside the watched folders a file is only looked for while the service names it, so its absence says nothing. */
+/**
+ * Returns whether a difference between the two states is real. Outside the watched folders, a file is only looked
+ * for while the service names it, so its absence says nothing.
+ */
 function isComparable(context: Context, { path, old, file }: Pair): boolean {
   const { before, now, used } = context;
-  if (old && file) return old.type !== file.type || old.type === 'l' || isReadInBoth(context, path);
+  if (old && file) {
+    // The type of a file and the target of a link are recorded everywhere.
+    if (old.type !== file.type || old.type === 'l') return true;
+    return isReadInBoth(context, path);
+  }
+  // A file that the service needs has gone. Temporary files come and go by themselves.
   if (old && used.includes(path)) return !temporary.test(path) || watched.test(path);
   if (old && isInRelease({ program: listFacts(now, 'program') }, path)) return true;
+  // systemd names the service's drop-ins, wherever they are.
   if (isSystemdFile(path) && isOwnSettings(context, path) && path.endsWith('.conf')) return true;
   // The record did not know that the service reads this file, and it has not been touched since.
   if (file && tooDeep.test(path) && file.changedAt < before.at) return false;
-  return watched.test(path) && ![before, now].some((one) => readProperty(one, 'Truncated'));
+  // A record that has reached its size limit lacks files that did exist.
+  const isTruncated = [before, now].some((one) => readProperty(one, 'Truncated'));
+  return watched.test(path) && !isTruncated;
 }
 
 /** Returns the files, links and folders whose content somebody has changed. */

@@ -41,12 +41,13 @@ function findLinkGuard(context: Context, pair: Pair, isUsed: boolean): string | 
   const hasRun =
     file && (isHealthy(context.now) || lastRecord?.files.get(path)?.content === readTarget(file));
   if (hasRun) return 'the new release may have changed the data, so it needs a planned rollback';
-  const wasLink = old?.type === 'l';
   const isReplacedByFile = file !== undefined && file.type !== 'l';
-  const hasTarget = wasLink && context.now.files.has(posix.resolve(path, '..', old.content));
+  const hasTarget =
+    old?.type === 'l' && context.now.files.has(posix.resolve(path, '..', old.content));
   return hasTarget && !isReplacedByFile ? undefined : 'what it pointed to is gone';
 }
 
+/** Describes a link that was created, removed or pointed elsewhere, and how to point it back if that is safe. */
 function compareLink(context: Context, pair: Pair): Change {
   const { path } = pair;
   const from = readTarget(pair.old);
@@ -95,6 +96,7 @@ function describeWhole(
 const writeListCommand = (path: string): string =>
   `sudo ${quoteWords('ls', '-l', posix.dirname(path))}`;
 
+/** Describes a changed secret. It is never shown or taken back, because the old one may have been revoked. */
 function compareSecret(context: Context, pair: Pair): Change {
   // Keys come and go while all is well.
   const tie = isHealthy(context.now) ? ties.possible : ties.applied;
@@ -104,7 +106,7 @@ function compareSecret(context: Context, pair: Pair): Change {
   return describeWhole(context, pair, verdict, remedy);
 }
 
-/** The first line of a script looks like a comment, but selects its interpreter. */
+/** Returns whether only comments differ. The first line of a script looks like one, but selects its interpreter. */
 function differsOnlyInComments({ old, file }: Pair): boolean {
   if (!old?.text || !file?.text) return false;
   return (
@@ -120,6 +122,7 @@ function compareWhole(context: Context, pair: Pair): readonly Change[] {
   if (differsOnlyInComments(pair)) return [];
   const isProgram = isInRelease(context, path);
   const verdict = { tie: ties.likely, why: usedByService, isReadAtStart: isProgram };
+  // A release's scripts are small enough to be recorded, so a broken one can be written back.
   if (old?.text && isProgram && !isHealthy(context.now)) {
     const steps = [planWrite(path, file, old, old.text)];
     return [describeWhole(context, pair, verdict, { steps, needsRestart: true })];
@@ -128,6 +131,7 @@ function compareWhole(context: Context, pair: Pair): readonly Change[] {
   return [describeWhole(context, pair, verdict, { reason, command: writeListCommand(path) })];
 }
 
+/** Compares one of the service's own files setting by setting, or as a whole if its text was not recorded. */
 function compareOwnFile(context: Context, pair: Pair): readonly Change[] {
   const { path, old, file } = pair;
   // A file without text may have got a key, unless the service calls it damaged.
@@ -137,6 +141,7 @@ function compareOwnFile(context: Context, pair: Pair): readonly Change[] {
   return isKnown ? compareSettings(context, path) : compareWhole(context, pair);
 }
 
+/** Compares a file that resolves names, such as /etc/hosts. Only the entries that concern the service count. */
 function compareNameFile(context: Context, pair: Pair): readonly Change[] {
   const { path, old, file } = pair;
   if (old?.text === undefined || (file && file.text === undefined))
@@ -148,12 +153,14 @@ function compareNameFile(context: Context, pair: Pair): readonly Change[] {
   return path === resolvedServers ? changes.map((change) => ({ ...change, remedy })) : changes;
 }
 
+/** Hands a changed path to the comparison for its kind. */
 function comparePair(context: Context, pair: Pair): readonly Change[] {
   const { path, old, file } = pair;
   if (old?.type === 'l' || file?.type === 'l') {
     // The state of the unit covers its mask and the links that enable it.
     return path.endsWith(`/${context.unit}.service`) ? [] : [compareLink(context, pair)];
   }
+  // A folder only counts if the service uses it. Its files are compared one by one.
   if ((old ?? file)?.type === 'd')
     return old && context.used.includes(path) ? compareWhole(context, pair) : [];
   if (isSecretFile(context, path) || isInRelease(context, path)) return compareWhole(context, pair);

@@ -31,6 +31,7 @@ const mostStatementLines = 100;
 export const keyOf = ({ section, name }: Statement): string =>
   [section, name].filter(Boolean).join('.');
 
+/** Removes each comment that follows a value. A `#` inside quotes is no comment. */
 export function stripComments(text: string): string {
   return text.replace(new RegExp(`(${quoted.source})|[ \\t]#.*`, 'g'), '$1');
 }
@@ -50,6 +51,9 @@ function countLines(lines: readonly string[]): number {
   return 1;
 }
 
+/**
+ * Reads one statement, which may have several lines. What is neither a header nor a setting is of the kind `other`.
+ */
 function parseStatement(text: string, section: string, hasTrailingComments: boolean): Statement {
   const code = (hasTrailingComments ? stripComments(text) : text)
     .replace(/[ \t\r\n]+/g, ' ')
@@ -63,7 +67,10 @@ function parseStatement(text: string, section: string, hasTrailingComments: bool
   return { kind: 'other', section, name: '', value: code, text };
 }
 
-/** `hasTrailingComments` is false for systemd and INI, which take them as part of the value, and have comments after `;`. */
+/**
+ * Splits a file into statements. `hasTrailingComments` is false for systemd and INI, which take such a comment as
+ * part of the value, and also begin comments with `;`.
+ */
 export function parseStatements(file: string, hasTrailingComments: boolean): readonly Statement[] {
   const lines = file.match(/[^\n]*\n|[^\n]+/g) ?? [];
   const comment = hasTrailingComments ? /^[ \t\r\n]*(?:#|$)/ : /^\s*(?:[#;]|$)/;
@@ -100,6 +107,7 @@ export function listEdits(
   before: readonly Statement[],
   now: readonly Statement[],
 ): readonly Edit[] {
+  // The diff only has the identities, so each part takes its statements from the front of these two queues.
   const old = [...before];
   const present = [...now];
   const parts = diffArrays(before.map(identify), now.map(identify));

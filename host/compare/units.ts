@@ -33,6 +33,7 @@ function findMask({ now }: Context, name: string): State | undefined {
   return { what: 'masked', tie: ties.blocking, remedy };
 }
 
+/** Describes a service that systemd has frozen or a signal has stopped, with the matching way to wake it. */
 function findPause({ now }: Context, name: string): State | undefined {
   const isFrozen = readProperty(now, 'FreezerState') === 'frozen';
   const isSignalled = readProperty(now, 'State').startsWith('T');
@@ -45,6 +46,7 @@ function findPause({ now }: Context, name: string): State | undefined {
   return { what: 'paused', tie: ties.blocking, remedy: { steps: [step], needsRestart: false } };
 }
 
+/** Describes a service that was stopped or disabled. A start that systemd has skipped is nobody's stop. */
 function findStop({ before, now, error }: Context, name: string): State | undefined {
   const steps: Step[] = [...before.files]
     .filter(([path]) => path.endsWith(`.wants/${name}`) && !now.files.has(path))
@@ -68,6 +70,7 @@ function findStop({ before, now, error }: Context, name: string): State | undefi
   };
 }
 
+/** Reports the one state that keeps the service itself from running. */
 export function compareOwnUnit(context: Context): readonly Change[] {
   const unit = `${context.unit}.service`;
   const state = findMask(context, unit) ?? findPause(context, unit) ?? findStop(context, unit);
@@ -76,6 +79,7 @@ export function compareOwnUnit(context: Context): readonly Change[] {
   return [{ ...state, subject: 'unit', object: `unit:${unit}`, unit, diff: [], why }];
 }
 
+/** Ties a new unit to the service by what its files say, or by what it uses up. */
 function judgeStartedUnit(context: Context, unit: string, files: readonly string[]): Verdict {
   const lines = files.flatMap((path) => listCodeLines(context.now.files.get(path)?.text));
   const verdict = judgeForeignLines(context, lines);
@@ -133,6 +137,10 @@ export function compareOtherUnits(context: Context): readonly Change[] {
   ];
 }
 
+/**
+ * Reports ports that other programs have opened. One of the service's own ports blocks it, and others are only
+ * listed.
+ */
 export function compareListeners(context: Context): readonly Change[] {
   const own = listFacts(context.before, 'port');
   return diffFacts(context, 'listener').added.flatMap((line): readonly Change[] => {

@@ -7,9 +7,9 @@ import { EditConflict, findManagedHeader, listChangedLines } from './lines.ts';
 import { type Login, readFile, removeEmptyFolderOf, replaceFile } from './transfer.ts';
 
 export type Edit = {
-  /** The key; empty for a line. */
+  /** The key that is edited. It is empty for the edit of a line. */
   readonly subject: string;
-  /** Equal for the very same edit. */
+  /** Two edits have the same id only if they do the very same thing. */
   readonly id: string;
   readonly mayCreate?: boolean;
   /** Returns the same text if there is nothing to do. May throw an EditConflict. */
@@ -22,7 +22,7 @@ export type Edit = {
 
 export type Reversal = {
   readonly subject: string;
-  /** Default: the latest edit of the subject. */
+  /** Without an id, the latest edit of the subject is reverted. */
   readonly id?: string | undefined;
   /** Returns the text without the edit, or null if its subject has changed since. */
   apply(before: string, after: string, current: string): string | null;
@@ -39,6 +39,7 @@ const unchanged: Edited = { changed: false, diff: [], warnings: [] };
 const dayMs = 86_400_000;
 const bytesMax = 2 ** 20;
 
+/** Reads a file as text, with its earlier edits. `write` keeps the file's encoding, and removes the file for null. */
 async function openFile(login: Login, path: string) {
   const [{ bytes, hasFolder }, history] = await Promise.all([
     readFile(login, path),
@@ -56,17 +57,16 @@ async function openFile(login: Login, path: string) {
   const whole = bytes?.toString(encoding);
   const byteOrderMark = whole?.startsWith('\uFEFF') ? '\uFEFF' : '';
   const text = whole?.slice(byteOrderMark.length) ?? null;
+  // An edit that was begun, and has left the file as it was, never happened.
   const edits = history.edits.filter(({ state, before }) => state !== 'begun' || before !== text);
-  const write = (next: string | null) =>
-    replaceFile(
-      login,
-      path,
-      bytes,
-      next === null ? null : Buffer.from(byteOrderMark + next, encoding),
-    );
+  const write = (next: string | null) => {
+    const nextBytes = next === null ? null : Buffer.from(byteOrderMark + next, encoding);
+    return replaceFile(login, path, bytes, nextBytes);
+  };
   return { name, text, hasFolder, history, edits, write };
 }
 
+/** Returns the edited text, or the conflict that keeps the edit from applying. */
 function tryEdit(edit: Edit, text: string): string | EditConflict {
   try {
     return edit.apply(text);
@@ -88,10 +88,9 @@ function refusePutBack(name: string, edit: Edit, text: string, edits: readonly P
   const same = made.findLast(({ id }) => id === edit.id);
   if (same === undefined || edit.isSame?.(same.before ?? '', text) === false) return;
   const isIn = (version: string) => tryEdit(edit, version) === version;
-  if (
-    made.slice(made.indexOf(same)).some(({ before, after }) => isIn(before ?? '') && !isIn(after))
-  )
-    return;
+  const later = made.slice(made.indexOf(same));
+  const isUndoneByUs = later.some(({ before, after }) => isIn(before ?? '') && !isIn(after));
+  if (isUndoneByUs) return;
   throw new ChangesError(
     'put back',
     `${name} got this edit at ${same.at}, and has the old text again`,
@@ -100,6 +99,7 @@ function refusePutBack(name: string, edit: Edit, text: string, edits: readonly P
   );
 }
 
+/** Returns a warning if the file's header says that configuration management will overwrite it. */
 function warnIfManaged(name: string, text: string): readonly string[] {
   const header = findManagedHeader(text);
   return header === undefined
@@ -107,6 +107,7 @@ function warnIfManaged(name: string, text: string): readonly string[] {
     : [`${name} is managed by a tool, so make the change at its source too: ${header}`];
 }
 
+/** Makes an edit and records it for `revertFile`. A file that has the edit already is left as it is. */
 export async function editFile(
   login: Login,
   path: string,
@@ -150,6 +151,7 @@ export async function editFile(
     ...((await edit.validate?.(before, after)) ?? []),
   ];
   if (!options.dryRun) {
+    // The earlier text is saved first, so that an interrupted edit can still be reverted.
     await record('begun');
     await write(after);
     await record('made');
@@ -157,6 +159,7 @@ export async function editFile(
   return { changed: true, diff: listChangedLines(before, after), warnings };
 }
 
+/** Takes back one recorded edit, and keeps whatever else has changed in the file since. */
 export async function revertFile(
   login: Login,
   path: string,
@@ -178,7 +181,9 @@ export async function revertFile(
       `find out who changed it; the earlier text is in ${history.path}`,
       listChangedLines(last.before ?? '', last.after),
     );
-  const next = reverted === '' && (last.before === null || text === null) ? null : reverted;
+  // A file that the edit has created, or that has gone since, is not left behind empty.
+  const wasAbsent = last.before === null || text === null;
+  const next = reverted === '' && wasAbsent ? null : reverted;
   const result = {
     changed: next !== text,
     diff: listChangedLines(text ?? '', reverted),

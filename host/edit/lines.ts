@@ -1,4 +1,4 @@
-// Changes one line of a text, and takes a change back while keeping later ones. Pure functions.
+// Changes one line of a text, and takes a change back while keeping later ones. The functions are pure.
 import { diffArrays } from 'diff';
 
 /** Why a text cannot be edited. The message continues "FILE on NODE". */
@@ -13,19 +13,23 @@ function trimBreak(line: string): string {
   return line.replace(/\r?\n$/, '');
 }
 
+/** Returns whether the text has these whole lines in a row, whatever its line breaks are. */
 function hasLines(text: string, lines: string): boolean {
   return `\n${text.replaceAll('\r\n', '\n')}\n`.includes(`\n${lines}\n`);
 }
 
+/** Gives new lines the line breaks that the text has. */
 function matchBreaks(text: string, lines: string): string {
   return lines.replace(/\r?\n/g, /\r?\n/.exec(text)?.[0] ?? '\n');
 }
 
+/** Replaces a line that occurs exactly once. A text that has the replacement already is left as it is. */
 export function replaceLine(text: string, line: string, replacement: string): string {
   const lines = splitLines(text);
   const found = lines.flatMap((one, at) => (trimBreak(one) === line ? [at + 1] : []));
-  if (hasLines(text, replacement) && (found.length === 0 || hasLines(replacement, line)))
-    return text;
+  // A replacement may contain the line itself, which must not be replaced a second time.
+  const isLineGone = found.length === 0 || hasLines(replacement, line);
+  if (isLineGone && hasLines(text, replacement)) return text;
   if (found.length === 0) throw new EditConflict(`has no line ${JSON.stringify(line)}`);
   if (found.length > 1)
     throw new EditConflict(`has that line ${found.length} times: lines ${found.join(', ')}`);
@@ -70,9 +74,10 @@ function formatReturning(lines: readonly string[], above: string, text: string):
 }
 
 /**
- * `current` without the change from `before` to `after`. Null if a line of that change has changed since.
- * `ifPlaceIsTaken`: what to do if the change has only removed lines somewhere, and new ones stand there now, which may
- * be their successors.
+ * Returns `current` without the change from `before` to `after`, or null if a line of that change has changed since.
+ *
+ * `ifPlaceIsTaken` says what to do if the change has only removed lines somewhere, and new ones stand there now, which
+ * may be their successors.
  */
 export function revertLines(
   before: string,
@@ -85,7 +90,9 @@ export function revertLines(
   const lines = splitLines(current);
   // Slot 0 is for what goes above the first line.
   const slots = ['', ...lines];
-  let [at, slot] = [0, 0];
+  // `at` counts the lines of `after`, and `slot` is the last place of `current` that one of them has.
+  let at = 0;
+  let slot = 0;
   let isReplacing = false;
   for (const { added, removed, value } of compareLines(after, before)) {
     if (added) {
@@ -98,8 +105,10 @@ export function revertLines(
     at += value.length;
     isReplacing = removed;
     if (removed && own.includes(-1)) return null;
-    for (const place of removed ? own : []) slots[place + 1] = '';
-    slot = own.reduce((last, place) => Math.max(last, place + 1), slot);
+    for (const place of own) {
+      if (removed) slots[place + 1] = '';
+      slot = Math.max(slot, place + 1);
+    }
   }
   return slots.join('');
 }

@@ -1,4 +1,4 @@
-// Changes one key of a TOML text, and no other byte. Pure functions; they throw the parser's error for invalid TOML.
+// Changes one key of a TOML text, and no other byte. The functions are pure, and throw the parser's error for invalid TOML.
 import type { AST } from 'toml-eslint-parser';
 import { loadParser } from './toml-parser.cjs';
 
@@ -22,7 +22,10 @@ export function findSyntaxError(text: string): string | null {
   }
 }
 
-/** The key of a table ends with a dot, or is empty. */
+/**
+ * Lists all pairs and tables by their dotted keys. The key of a table ends with a dot, or is empty for the top
+ * level.
+ */
 function indexText(text: string) {
   const pairs: Keyed<AST.TOMLKeyValue>[] = [];
   const tables: Keyed<Table>[] = [];
@@ -73,7 +76,7 @@ function splice(text: string, from: number, to: number, inserted = ''): string {
   return text.slice(0, from) + inserted + text.slice(to);
 }
 
-/** `end` is before the line break, `next` after it. */
+/** Returns the offsets of the line around `at`. `end` is before its line break, and `next` is after it. */
 function findLine(text: string, at: number) {
   const start = text.slice(0, at).lastIndexOf('\n') + 1;
   const end = at + text.slice(at).search(/\r?\n|$/);
@@ -84,6 +87,7 @@ function detectLineBreak(text: string): string {
   return /\r?\n/.exec(text)?.[0] ?? '\n';
 }
 
+/** Inserts a line below a range, with the indentation of the range's first line. */
 function insertLineBelow(text: string, [from, to]: AST.Range, line: string): string {
   const indent = /^[ \t]*/.exec(text.slice(findLine(text, from).start))?.[0];
   const { end } = findLine(text, to);
@@ -95,13 +99,16 @@ function findCommaAfter(text: string, at: number): AST.Range | undefined {
   return token?.value === ',' ? token.range : undefined;
 }
 
+/**
+ * Adds an item to a list in the list's own style: on the same line, or on a new one, with or without a last comma.
+ */
 function appendItem(text: string, list: AST.TOMLArray | AST.TOMLInlineTable, item: string): string {
   const last = (list.type === 'TOMLArray' ? list.elements : list.body).at(-1);
   if (last === undefined) return splice(text, list.range[0] + 1, list.range[0] + 1, item);
   const [from, to] = last.range;
   const comma = findCommaAfter(text, to);
-  if (findLine(text, comma?.[1] ?? to).end >= list.range[1])
-    return splice(text, to, to, `, ${item}`);
+  const endsOnThatLine = findLine(text, comma?.[1] ?? to).end >= list.range[1];
+  if (endsOnThatLine) return splice(text, to, to, `, ${item}`);
   if (comma !== undefined) return insertLineBelow(text, [from, comma[1]], `${item},`);
   return splice(insertLineBelow(text, last.range, item), to, to, ',');
 }
@@ -114,6 +121,7 @@ function removeRange(text: string, from: number, to: number): string {
   return isAlone ? splice(text, start, next) : splice(text, from, to);
 }
 
+/** Removes an item of a list together with one comma: the one after it, or for the last item the one before it. */
 function removeItem(text: string, [from, to]: AST.Range): string {
   const comma = findCommaAfter(text, to);
   if (comma === undefined) {
@@ -134,15 +142,18 @@ export function setKey(text: string, key: string, source: string): string {
   return old === wanted ? text : changed;
 }
 
+/** Adds a key in a new table at the end of the text, or to the table that it belongs to if that exists. */
 function insertKey(text: string, key: string, source: string): string {
   const parent = key.slice(0, key.lastIndexOf('.') + 1);
   const eol = detectLineBreak(text);
-  const section = `${text}${/[^\n]$/.test(text) ? eol : ''}${eol}[${parent.slice(0, -1)}]${eol}${key.slice(parent.length)} = ${source}${eol}`;
+  const ended = /[^\n]$/.test(text) ? text + eol : text;
+  const header = `[${parent.slice(0, -1)}]`;
+  const withNewTable = [ended, header, `${key.slice(parent.length)} = ${source}`, ''].join(eol);
   const [nearest] = indexText(text)
     .tables.filter((table) => key.startsWith(table.key))
     .sort((left, right) => right.key.length - left.key.length);
   // A table that exists already, by a header, dotted keys or braces, cannot get another header.
-  if (nearest === undefined || findSyntaxError(section) === null) return section;
+  if (nearest === undefined || findSyntaxError(withNewTable) === null) return withNewTable;
   const { node } = nearest;
   const line = `${key.slice(nearest.key.length)} = ${source}`;
   if (node.type === 'TOMLInlineTable') return appendItem(text, node, line);

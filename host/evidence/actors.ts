@@ -24,8 +24,11 @@ const writing =
 /** `ip route replace`, `iptables -A`, `nft add` or `tc qdisc`. */
 const networking =
   /\b(?:ip (?:-\S+ )*(?:r|a|l|n|x)\w* (?:\w+ )?(?:add|del|replace|set|flush)|ip6?tables|ipset|nft|ufw|conntrack|tc (?:qdisc|class)|ss -K)\b/;
+/** A job that differs from its copies on other hosts ranks just above them. */
+const changedJobPoints = 5;
 const networkSubjects: readonly string[] = ['route', 'interface', 'shaping', 'firewall'];
 
+/** Returns a lead for each job of the host that signals the service, works on its files, or changes the network. */
 export function listActorLeads(
   scene: Scene,
   entries: readonly Entry[],
@@ -43,6 +46,7 @@ export function listActorLeads(
   });
 }
 
+/** Returns whether a job's code stops, restarts or throttles the service. */
 export function isSignalling({ code }: Job, { context: { unit } }: Scene): boolean {
   const isNamed = code.some((line) => mentions(line, unit));
   // A script that loops over services names this one in another line than the command.
@@ -56,6 +60,10 @@ function findSignal(job: Job, scene: Scene): readonly Act[] {
   return [{ text: 'stops or signals the service', isSeen }];
 }
 
+/**
+ * Finds a path that the job writes to, and that is the service's or has changed. One with a visible effect comes
+ * first.
+ */
 function findWrites({ code, files }: Job, scene: Scene, entries: readonly Entry[]): readonly Act[] {
   const { used, data, error } = scene.context;
   // Each line of these files is an order to create, change or delete its path.
@@ -76,7 +84,9 @@ function findWrites({ code, files }: Job, scene: Scene, entries: readonly Entry[
   return path === undefined ? [] : [{ text: `works on ${quoteText(path)}`, isSeen: isHit(path) }];
 }
 
-/** Many hosts have a job that sets up their network, so it is a lead only if the service's traffic has changed. */
+/**
+ * Finds a job that changes the network. Many hosts have one, so it only counts if the service's traffic has changed.
+ */
 function findNetworking(job: Job, scene: Scene, entries: readonly Entry[]): readonly Act[] {
   const isChanged = entries.some(
     ({ score, findings }) =>
@@ -91,13 +101,17 @@ function findNetworking(job: Job, scene: Scene, entries: readonly Entry[]): read
 /** A service notices a lost link within this time. */
 const noticeSeconds = 10;
 
-/** What a job has changed may be back by now. Then only its log shows that it acted just before the service complained. */
+/**
+ * Returns whether the job logged something just before the service complained. What it changed may be back by now,
+ * and then nothing else shows its effect.
+ */
 function precedesComplaint({ runs }: Job, { activity: { complaints, journal } }: Scene): boolean {
   return journal
     .filter(({ at, source }) => runs.includes(at) && source !== 'systemd' && source !== 'CRON')
     .some((said) => complaints.some(({ at }) => at >= said.at && at < said.at + noticeSeconds));
 }
 
+/** Turns a job and its acts into a lead, whose strength grows with the signs that it really was at work. */
 function describeActor(
   job: Job,
   acts: readonly Act[],
@@ -129,36 +143,46 @@ function describeActor(
   };
 }
 
-/** The same job often runs on all hosts. Where its files differ, the host with the newer ones has changed. */
+/**
+ * Adds how the job differs from its older copy on another host. The host with the newer files is the one that
+ * changed.
+ */
 function addDifferences(lead: Lead, { files }: Job, scene: Scene, scenes: readonly Scene[]): Lead {
-  const differences = files.flatMap((path) => {
-    const own = scene.activity.scripts[path];
-    const older = scenes.flatMap(({ host, activity }) => {
-      const theirs = activity.scripts[path];
-      if (own === undefined || theirs === undefined || theirs.modifiedAt >= own.modifiedAt)
-        return [];
-      const lines = listCodeLines(subtract(own.lines, theirs.lines).join('\n'));
-      return lines.length === 0 ? [] : [{ host, lines }];
-    });
-    return older.slice(0, 1).map(({ host, lines }) => {
-      const shown = lines.map((line) => maskForeignLine(line, scene.context.unit));
-      return quoteText(`${path} is newer than on ${host}, and differs in: ${shown.join('; ')}`);
-    });
-  });
+  const differences = files.flatMap((path) => describeNewerScript(path, scene, scenes) ?? []);
   if (differences.length === 0) return lead;
   return {
     ...lead,
     identity: `${lead.object}, changed`,
     details: [...differences, ...lead.details],
-    strength: lead.strength + 5,
+    strength: lead.strength + changedJobPoints,
   };
 }
 
+/** Says which lines a script has here, and lacks on the first host that has an older version of it. */
+function describeNewerScript(
+  path: string,
+  scene: Scene,
+  scenes: readonly Scene[],
+): string | undefined {
+  const own = scene.activity.scripts[path];
+  if (own === undefined) return undefined;
+  for (const { host, activity } of scenes) {
+    const theirs = activity.scripts[path];
+    if (theirs === undefined || theirs.modifiedAt >= own.modifiedAt) continue;
+    const lines = listCodeLines(subtract(own.lines, theirs.lines).join('\n'));
+    if (lines.length === 0) continue;
+    const shown = lines.map((line) => maskForeignLine(line, scene.context.unit));
+    return quoteText(`${path} is newer than on ${host}, and differs in: ${shown.join('; ')}`);
+  }
+  return undefined;
+}
+
+/** Returns the changes to the job's own files. */
 export function listEdits({ files }: Job, entries: readonly Entry[]): readonly Entry[] {
   return entries.filter(({ findings }) => files.includes(findings[0].object));
 }
 
-/** A file that is new as a whole needs no list of its lines. */
+/** Says how the job has changed lately. A file that is new as a whole needs no list of its lines. */
 export function describeEdits(
   { name, files }: Job,
   edits: readonly Entry[],

@@ -38,6 +38,7 @@ function isUnfinishedPackage({ subject, diff }: TracedChange): boolean {
 /** An option or a variable, as in `--force-fips` or `NODE_OPTIONS`. */
 const distinctWord = /--[a-z][\w-]{3,}|\b[A-Z]+(?:_[A-Z\d]+)+\b/g;
 
+/** Returns whether the service's error quotes an option or a variable that the change has added. */
 function isQuotedInError({ diff, subject }: TracedChange, { context }: Scene): boolean {
   const added = diff.filter((line) => line.startsWith('+')).join(' ');
   const words: readonly string[] =
@@ -45,6 +46,9 @@ function isQuotedInError({ diff, subject }: TracedChange, { context }: Scene): b
   return words.some((word) => mentions(context.error, word));
 }
 
+/**
+ * Returns the strength of a change as a lead. That is its score, except where a person would judge it differently.
+ */
 function rateEntry({ findings: [change], score }: Entry, scene: Scene): number {
   if (isQuotedInError(change, scene)) return Math.max(score, strengths.direct);
   if (isOtherUnit(change) || isUnfinishedPackage(change))
@@ -70,24 +74,25 @@ function listAdmissions({ subject }: TracedChange, { now, ports }: Scene): reado
   return rules.length === 0 ? [] : [quoteBytes(`Accept rules: ${rules.join('; ')}`)];
 }
 
+/** Turns a change into a lead: when it was made, to what, by whom, and its diff. */
 function describeEntry(entry: Entry, scene: Scene): Lead {
   const [change] = entry.findings;
   const { object, what, hosts, diff, who, owner } = showChange(entry);
   const name = object.replace(/^unit:/, '');
   const time = change.at === undefined ? '' : `${formatClock(change.at, scene.now.at)} `;
   const author = findLoggedAuthor(change, scene) ?? who;
-  const notes = [
-    author === null ? '' : `, by ${author}`.replace('by perhaps', 'perhaps by'),
-    owner === null ? '' : ` (owner: ${owner})`,
-    change.savedIn?.[0] === undefined || name.includes('.service')
-      ? ''
-      : `, saved in ${quoteText(change.savedIn[0])}`,
-  ];
+  let text = `${time}${name}: ${what}`;
+  if (author !== null) text += `, by ${author}`.replace('by perhaps', 'perhaps by');
+  if (owner !== null) text += ` (owner: ${owner})`;
+  // The name of a service already says which file defines it.
+  const savedIn = change.savedIn?.[0];
+  if (savedIn !== undefined && !name.includes('.service'))
+    text += `, saved in ${quoteText(savedIn)}`;
   return {
     hosts,
     label: 'Changed',
     object: name,
-    text: `${time}${name}: ${what}${notes.join('')}`,
+    text,
     details: [
       ...putNewFirst(change.subject === 'other-file' ? diff.filter(isReadable) : diff),
       ...listAdmissions(change, scene),
@@ -126,6 +131,7 @@ function findLoggedAuthor({ at, object }: TracedChange, scene: Scene): string | 
   const reports = journal.filter(
     ({ source, unit }) => source === 'systemd' && unit !== scene.ownUnit,
   );
+  // A one-shot unit is `Starting` for as long as it runs, and a lasting one says `Started` at once.
   const run = reports.findLast(({ unit, text, at: begun }) => {
     if (begun > at || !text.startsWith('Starting ')) return false;
     const end = reports.find((later) => later.unit === unit && later.at > begun);

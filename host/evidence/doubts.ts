@@ -1,4 +1,4 @@
-// Decides whether a finding explains the evidence. One that does not is only a lead, and gets no link to a fix. Pure.
+// Decides whether a finding explains the evidence. One that does not is only a lead, and gets no link to a fix. The functions are pure.
 
 import type { HostCode } from '../findings/codes.ts';
 import { createFinding, type Finding, readDetails } from '../findings/finding.ts';

@@ -1,4 +1,4 @@
-// From the inspections of some hosts to the state of the service on each, and the leads that an operator should see. Pure.
+// From the inspections of some hosts to the state of the service on each, and the leads that an operator should see. The functions are pure.
 import type { Subject } from '../compare/context.ts';
 import { rankChanges } from '../compare/rank.ts';
 import { readProperty } from '../model/snapshot.ts';

@@ -1,4 +1,4 @@
-// From the hosts of any service to their findings, the likeliest cause first. Pure.
+// From the hosts of any service to their findings, the likeliest cause first. The functions are pure.
 import { type CertificateUse, checkCertificate } from './certificates.ts';
 import { checkClocks } from './clocks.ts';
 import { hostMeanings } from './codes.ts';

@@ -4,38 +4,40 @@ import type { Directive, Exit, Service } from '../collect/facts.ts';
 import { listSuspects } from '../model/directives.ts';
 import type { Blame, Traits } from './view.ts';
 
-/** The last one is in effect. */
+/** Returns the last directive of that name, which is the one in effect. */
 export function findDirective({ directives = [] }: Service, name: string): Directive | undefined {
   return directives.findLast((one) => one.name === name);
 }
 
-/** A file that other services share, or that a package owns, gets no suggestion. */
+/** Names a directive, with its correction. A file that other services share, or that a package owns, gets none. */
 export function blameDirective(
   unit: string,
   kind: 'limit' | 'directive',
   { file, name, line }: Directive,
   replacement: string | undefined,
 ): Blame {
+  const object = { kind, name: `${name} in ${file}` };
   const isOwnFile = /^\/(etc|run)\//.test(file) && file.includes(unit);
-  const isEditable = isOwnFile && line && replacement && line !== replacement;
-  return {
-    object: { kind, name: `${name} in ${file}` },
-    ...(isEditable && { suggestion: `in ${file} replace [${line}] with [${replacement}]` }),
-  };
+  if (!isOwnFile || !line || !replacement || line === replacement) return { object };
+  return { object, suggestion: `in ${file} replace [${line}] with [${replacement}]` };
 }
 
+/** Names what explains an exit. systemd's own status comes first, and then what is known about the program. */
 export function blameExit(traits: Traits, service: Service, exit: Exit): Blame {
   const blame = exit.outOfMemory ? undefined : blameSystemd(traits, service, exit);
   return blame ?? traits.blameProgram?.(service, exit) ?? {};
 }
 
+/** Finds the directive that systemd's result points to, such as `User=` for status 217. */
 function blameSystemd(traits: Traits, service: Service, exit: Exit): Blame | undefined {
   const suspects = listSuspects(`${exit.result} ${exit.status}`).filter(
     ({ awaitsNotification }) => traits.neverNotifies || !awaitsNotification,
   );
   for (const { name, wrong, right } of suspects) {
     const directive = findDirective(service, name);
-    if (directive === undefined || wrong?.test(directive.line ?? '') === false) continue;
+    if (directive === undefined) continue;
+    // Some directives only cause this exit with certain values.
+    if (wrong && !wrong.test(directive.line ?? '')) continue;
     // What the package ships, such as a test of the configuration before each start, only reports the fault.
     if (/^\/(?:usr|lib)\//.test(directive.file)) continue;
     return blameDirective(traits.unit, 'directive', directive, right && `${name}=${right}`);

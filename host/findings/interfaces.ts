@@ -13,7 +13,10 @@ export function isThrottled({ link }: Pair): boolean {
   return link.limiter?.isHolding ?? false;
 }
 
-/** `cut` has the throttled links that let nothing through in time, and `lagging` the hosts that fall behind. */
+/**
+ * Reports each queueing discipline that limits the traffic to other hosts. `cut` has the throttled links that let
+ * nothing through in time, and `lagging` has the hosts that fall behind.
+ */
 export function checkShaping(
   hosts: readonly HostView[],
   cut: readonly Pair[],
@@ -48,7 +51,10 @@ export function checkShaping(
 
 const readMtu = (host: HostView) => findOwnInterface(host)?.mtu;
 
-/** TCP keeps to the smaller MTU of its two ends, so only one below both can help. */
+/**
+ * Returns an MTU to try on a link that loses large packets. TCP keeps to the smaller MTU of its two ends, so only
+ * one below both can help.
+ */
 export function findSmallerMtu(
   { from, to, link }: Pair,
   hosts: readonly HostView[],
@@ -58,7 +64,10 @@ export function findSmallerMtu(
   return [ethernetMtu, ...hosts.flatMap((host) => readMtu(host) ?? [])].find((mtu) => mtu < used);
 }
 
-/** `oversized` has the links for which there is a smaller MTU to try. */
+/**
+ * Reports hosts that lose large packets, or else those whose MTU merely differs. `oversized` has the links for which
+ * there is a smaller MTU to try.
+ */
 export function checkMtu(
   hosts: readonly HostView[],
   oversized: readonly Pair[],
@@ -89,7 +98,7 @@ export function checkMtu(
   });
 }
 
-/** Pages read this line, and add a route to each address. */
+/** Names the route that may carry less than the interface sends, and the peers that are reached by it. */
 function describeWay(host: HostView, peers: readonly string[], mtu: number): string | undefined {
   const ways = (host.network?.links ?? []).flatMap(({ to, address, route }) => {
     const way = route?.table === 'main' && !route.isSingle ? readWay(route.text) : undefined;

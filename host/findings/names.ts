@@ -17,22 +17,29 @@ function listOwnAddresses({ network }: HostView): readonly string[] {
     .filter((address) => !isLoopback(address));
 }
 
-/** Pages read this line. Of several addresses, only one that the other hosts know is certain. */
+/**
+ * Says which address a name should have. Of a host's several addresses, only one that the other hosts know is
+ * certain. Pages read this line, so its wording must stay.
+ */
 function adviseAddress(
   name: string,
   owner: HostView,
   hosts: readonly HostView[],
   restarts = false,
-) {
+): string | undefined {
   const own = listOwnAddresses(owner);
   const known = hosts.flatMap(({ network }) => network?.names[name] ?? []);
-  const address = [owner.address, ...known, ...(own.length === 1 ? own : [])].find((one) =>
-    own.includes(one ?? ''),
-  );
-  return address && `The name ${name} should be ${address} (restart: ${restarts ? 'yes' : 'no'})`;
+  const candidates = [owner.address, ...known];
+  if (own.length === 1) candidates.push(...own);
+  const address = candidates.find((one) => one !== undefined && own.includes(one));
+  if (address === undefined) return undefined;
+  return `The name ${name} should be ${address} (restart: ${restarts ? 'yes' : 'no'})`;
 }
 
-/** Behind NAT, a service advertises an address that its host does not have, and is reached all the same. */
+/**
+ * Returns whether no other host reaches this one. Behind NAT, a service advertises an address that its host does not
+ * have, and is reached all the same.
+ */
 function isOutOfReach(host: HostView, hosts: readonly HostView[]): boolean {
   const isReached = hosts
     .filter((other) => other !== host)
@@ -41,9 +48,11 @@ function isOutOfReach(host: HostView, hosts: readonly HostView[]): boolean {
   return !isReached && (host.responds || (host.isMissed && host.service?.state === 'failing'));
 }
 
+/** Checks the name or the address that the service gives the others for itself. */
 function checkAdvertised(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
   const name = host.advertised;
   if (name === null || hosts.length < 2) return [];
+  // An empty list means that the lookup failed, and no list that none was made.
   const [resolved] = isIP(name) ? [name] : (host.network?.names[name] ?? [null]);
   if (resolved !== undefined) return checkAdvertisedAddress(host, hosts, name, resolved);
   return [
@@ -72,7 +81,9 @@ function checkAdvertisedAddress(
   if (address === null || !isIP(address) || own.length === 0) return [];
   const isAlien = (one: string | null) => one !== null && !own.includes(one);
   const isLost = isOutOfReach(host, hosts);
-  if (!isIP(name) && isAlien(resolved) && (isLoopback(resolved ?? '') || isLost)) {
+  // An address that is not the host's own may be that of a NAT gateway, but a loopback address never is.
+  const isHarmful = isLoopback(resolved ?? '') || isLost;
+  if (!isIP(name) && isAlien(resolved) && isHarmful) {
     const evidence = [
       `On its host, ${name} is ${resolved}; the host has ${formatList(own)}`,
       adviseAddress(name, host, hosts, isAlien(address)),
@@ -95,7 +106,7 @@ type PeerName = {
   readonly peer: HostView;
 };
 
-/** Only names of the hosts count: settings may well name one that has gone, or is still to come. */
+/** Returns the names that lead to other hosts. Settings may well name one that has gone, or is still to come. */
 function listPeerNames(host: HostView, hosts: readonly HostView[]): readonly PeerName[] {
   return Object.entries(host.network?.names ?? {}).flatMap(([name, addresses]) => {
     const peer = hosts.find((other) => other !== host && other.aliases.includes(name));
@@ -103,12 +114,14 @@ function listPeerNames(host: HostView, hosts: readonly HostView[]): readonly Pee
   });
 }
 
+/** Returns whether a peer's name resolves, but to none of that peer's addresses. */
 function leadsElsewhere({ addresses, peer }: PeerName): boolean {
   const own = listOwnAddresses(peer);
   const isRight = (address: string) => own.includes(address) || address === peer.address;
   return addresses.length > 0 && own.length > 0 && !addresses.some(isRight);
 }
 
+/** Checks that the host resolves the names of its peers, and to their real addresses. */
 function checkPeerNames(host: HostView, hosts: readonly HostView[]): readonly Finding[] {
   const { peerTerm = 'peer' } = host.traits;
   const report = (code: HostCode, entries: readonly PeerName[], lines: readonly string[]) => {

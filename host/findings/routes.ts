@@ -5,7 +5,10 @@ import { listGroups } from './groups.ts';
 import { listOtherEnds, type Pair } from './links.ts';
 import { findOwnInterface } from './view.ts';
 
-/** A host may have several networks, so this is a cause only if nothing gets through. */
+/**
+ * Says how a route leaves the service's network. A host may have several, so this is only a cause if nothing gets
+ * through.
+ */
 export function describeDetour({ from, link: { device, route } }: Pair): string | null {
   const own = findOwnInterface(from)?.name;
   if (!device || !own || route?.alternative === null) return null;
@@ -17,6 +20,7 @@ export function describeDetour({ from, link: { device, route } }: Pair): string 
     : null;
 }
 
+/** Reports one finding for each route that keeps a host from its peers. */
 export function reportRoutes(unrouted: readonly Pair[]): readonly Finding[] {
   const nameRoute = ({ link: { route } }: Pair) =>
     route && (route.table === 'main' ? route.text : `table ${route.table}`);
@@ -46,7 +50,7 @@ function describeObstacle(pair: Pair): string {
   return `No route to ${to} at ${address}: ${noRoute ?? describeDetour(pair)}`;
 }
 
-/** Pages choose the remedy by these words. */
+/** Says whether the wrong route concerns only the peers, or hides a way that would reach them. */
 function describeReach(pairs: readonly Pair[]): string | undefined {
   const route = pairs[0]?.link.route;
   if (!route?.alternative) return undefined;
@@ -58,7 +62,7 @@ function describeReach(pairs: readonly Pair[]): string | undefined {
   return `The way ${route.alternative} would reach ${addresses} but for ${obstacle}`;
 }
 
-/** The entry has a hardware address that the other host does not have. */
+/** Returns whether a static neighbour entry has a hardware address that the other host does not have. */
 export function hasStaleNeighbour({ link, to }: Pair): boolean {
   const real = findOwnInterface(to)?.hardware;
   return Boolean(real && link.neighbour && !link.neighbour.includes(real));

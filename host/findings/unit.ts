@@ -20,6 +20,7 @@ export function checkUnit(host: UnitView): readonly Finding[] {
   ];
 }
 
+/** Reports a service that does not run although nothing has failed: it is missing, masked, stopped or suspended. */
 function checkState(host: UnitView, service: Service): readonly Finding[] {
   const { unit } = host.traits;
   const command = formatCommand(host, 'systemctl', 'status', unit, '--no-pager');
@@ -41,6 +42,9 @@ function checkState(host: UnitView, service: Service): readonly Finding[] {
   ];
 }
 
+/**
+ * Returns the exit that explains the service's trouble. That may be an earlier one, if it runs between two crashes.
+ */
 function findLastFailure(host: UnitView, service: Service): Exit | undefined {
   const crashes = service.exits.filter(({ crashed }) => crashed);
   // What systemd has ended because of a limit or a watchdog, it will end again.
@@ -50,6 +54,7 @@ function findLastFailure(host: UnitView, service: Service): Exit | undefined {
   return findCurrentFailure(host) ?? (isRelapsing ? crashes.at(-1) : undefined);
 }
 
+/** Reports a service that has failed or keeps crashing, with its last error. */
 function checkFailures(host: UnitView, service: Service): readonly Finding[] {
   const last = findLastFailure(host, service);
   if (last === undefined && service.state !== 'failing') return [];
@@ -71,6 +76,7 @@ function checkFailures(host: UnitView, service: Service): readonly Finding[] {
   ];
 }
 
+/** Names the directive that caused a failure. A lack of memory is blamed on the limit that was reached. */
 function blameFailure({ traits }: UnitView, service: Service, failure: Exit): Blame {
   const named = blameExit(traits, service, failure);
   if (named.object || !failure.outOfMemory) return named;
@@ -78,6 +84,7 @@ function blameFailure({ traits }: UnitView, service: Service, failure: Exit): Bl
   return blameLimit(traits.unit, service, limit, failure);
 }
 
+/** Checks the unit itself: its limits, its start at boot, and whether systemd has read its present text. */
 function checkDefinition(host: UnitView, service: Service): readonly Finding[] {
   if (service.state === 'missing' || service.state === 'masked') return [];
   const { unit } = host.traits;

@@ -1,4 +1,4 @@
-// When a volume is short of room, and which places fill it. Pure.
+// When a volume is short of room, and which places fill it. The functions are pure.
 
 type Room = { readonly size: number; readonly free: number };
 

@@ -1,4 +1,4 @@
-// Addresses as `ss` and URLs write them. Pure.
+// Addresses as `ss` and URLs write them. The functions are pure.
 
 export function isLoopback(address: string): boolean {
   // For example 127.0.0.1, [::1], or [::ffff:127.0.0.1] for an IPv6 socket.

@@ -1,4 +1,4 @@
-// Follows the cluster's packets through the rules of one host, and finds the rule that stops each. Pure.
+// Follows the cluster's packets through the rules of one host, and finds the rule that stops each. The functions are pure.
 import { isIPv6 } from 'node:net';
 import { parseIptables } from './iptables.ts';
 import { parseNftables } from './nftables.ts';
@@ -78,7 +78,10 @@ export function listFlows(own: End, peer: End, device: string): readonly Flow[] 
   return flows;
 }
 
-/** Finds what keeps the packet from its goal. `isDeadEnd` says whether a forward leads to a port of this host on which nothing listens. */
+/**
+ * Finds the rules that keep the flows from their goal. `isDeadEnd` says whether a forward leads to a port of this
+ * host on which nothing listens.
+ */
 export function findBlocks(
   chains: readonly Chain[],
   flows: readonly Flow[],
@@ -106,7 +109,7 @@ export function findBlocks(
   });
 }
 
-/** A packet must pass every chain on its hooks, so several can stop it. */
+/** Returns the rules that may stop a packet. It must pass every chain on its hooks, so there can be several. */
 function tracePacket(chains: readonly Chain[], packet: Packet) {
   const isOfFamily = ({ table }: Chain) =>
     table.startsWith('inet ') || table.startsWith('ip6 ') === isIPv6(packet.saddr);
@@ -133,10 +136,12 @@ type Walk = {
 function walkChain(chain: Chain, walk: Walk): readonly Outcome[] {
   const outcomes = new Set<Outcome>();
   for (const rule of chain.rules) {
+    // A test answers null if we cannot judge it. The rule may then apply or not, so the walk follows both ways.
     const answers = rule.tests.map((test) => test(walk.packet));
     if (answers.includes(false)) continue;
     if (rule.verdict === 'forward' && walk.packet.state !== 'new') continue;
     const results = applyRule(chain, rule, walk);
+    // A return from a chain that was jumped to goes on with the next rule here.
     const final = results.filter((one) => one !== 'return' || rule.verdict !== 'jump');
     for (const one of final) outcomes.add(one);
     if (final.length === results.length && !answers.includes(null)) return [...outcomes];
@@ -144,6 +149,7 @@ function walkChain(chain: Chain, walk: Walk): readonly Outcome[] {
   return [...outcomes, 'return'];
 }
 
+/** Returns what a matching rule does with the packet. The outcomes of a chain that it jumps to are remembered. */
 function applyRule(chain: Chain, rule: Rule, walk: Walk): readonly Outcome[] {
   const { verdict, target } = rule;
   if (verdict === 'accept' || verdict === 'return') return [verdict];

@@ -1,4 +1,4 @@
-// The addresses and ports of a host, and the packets of the cluster that its rules stop. Pure.
+// The addresses and ports of a host, and the packets of the cluster that its rules stop. The functions are pure.
 import { isIP } from 'node:net';
 import { linesOf, type Sections } from '../shell/sections.ts';
 import { type Block, type End, findBlocks, listFlows, parseChains } from './blocks.ts';
@@ -8,7 +8,7 @@ export type Interface = {
   readonly address: string;
   readonly hardware?: string | undefined;
   readonly mtu: number | null;
-  /** A queueing discipline that delays, drops or throttles. */
+  /** The queueing discipline that delays, drops or throttles its packets, if it has one. */
   readonly shaping: string | null;
 };
 
@@ -18,7 +18,7 @@ export type Listener = {
   readonly port: number;
   readonly process: string | null;
   readonly pid: number | null;
-  /** It belongs to the node's service. */
+  /** Whether the socket belongs to the node's service. */
   readonly isOwn: boolean;
 };
 
@@ -31,20 +31,31 @@ export type UsualEnd = {
   readonly swim?: number;
 };
 
-/** For root. */
+/** These commands print the sections about addresses and rules. They must run as root. */
 export const firewallCommands = {
   addresses: 'ip -o address',
   nftables: '! command -v nft >/dev/null || nft list ruleset',
   iptables: '! command -v iptables-save >/dev/null || iptables-save',
 } as const;
 
+// 2: eth0    inet 10.0.0.5/24 brd 10.0.0.255 scope global eth0
+const addressLine = /^\d+: (\S+)\s+inet6? ([\da-f.:]+)/;
+// tcp   LISTEN 0  511  0.0.0.0:80  0.0.0.0:*
+const socketLine = /^(tcp|udp)\s+\S+\s+\d+\s+\d+\s+(\S+):(\d+)\s/;
+// users:(("nginx",pid=812,fd=6))
+const socketOwner = /users:\(\("(.*?)",pid=(\d+)/;
+// 10.0.0.5:8080, [::1]:8080, or :8080 for a redirect on this host
+const forwardTarget = /^\[?(.*?)\]?:(\d+)$/;
+
 /** Prints the section `login`. It must run before sudo, which drops the variable. */
 export const reportLogin = 'echo; echo "login $SSH_CONNECTION"; echo login @exit 0';
 
 /** Reads the sections above, and `sockets` from `ss -Hlntu`. A node with several TCP ports has an end for each. */
 export function readHostNetwork(sections: Sections, nodes: readonly NodeEnd[], usual: UsualEnd) {
-  const interfaces = linesOf(sections, 'addresses').flatMap((line) => interfaceOf(line, sections));
-  const listeners = linesOf(sections, 'sockets').flatMap(listenerOf);
+  const interfaces = linesOf(sections, 'addresses').flatMap((line) =>
+    parseInterface(line, sections),
+  );
+  const listeners = linesOf(sections, 'sockets').flatMap(parseListener);
   const own = findOwnEnd(sections, interfaces, nodes, usual);
   const blocks = own && readBlocks(sections, interfaces, listeners, { own, peers: nodes });
   return { interfaces, listeners, own, blocks };
@@ -61,12 +72,17 @@ function findOwnEnd(
 ): OwnEnd | undefined {
   const [, , address = usual.address ?? ''] = linesOf(sections, 'login')[0]?.split(' ') ?? [];
   const { port = usual.http, swimPort = usual.swim } = peers[0] ?? {};
-  return [...peers, { address, port, swimPort }].flatMap((end) => {
+  for (const end of [...peers, { address, port, swimPort }]) {
     const device = interfaces.find((one) => one.address === end.address)?.name;
-    return device === undefined || device === 'lo' ? [] : [{ ...end, device }];
-  })[0];
+    if (device !== undefined && device !== 'lo') return { ...end, device };
+  }
+  return undefined;
 }
 
+/**
+ * Traces the traffic with each peer, and with the operator, through the rules. Returns undefined if none could be
+ * read.
+ */
 function readBlocks(
   sections: Sections,
   interfaces: readonly Interface[],
@@ -78,7 +94,7 @@ function readBlocks(
   const isLocal = (address: string) =>
     address.startsWith('127.') || interfaces.some((one) => one.address === address);
   const isDeadEnd = (target: string, protocol: string) => {
-    const [, address, port] = /^\[?(.*?)\]?:(\d+)$/.exec(target) ?? [];
+    const [, address, port] = forwardTarget.exec(target) ?? [];
     if (address === undefined || (address !== '' && !isLocal(address))) return false;
     return !listeners.some((one) => one.protocol === protocol && one.port === Number(port));
   };
@@ -98,8 +114,8 @@ function readBlocks(
     );
 }
 
-function interfaceOf(line: string, sections: Sections): readonly Interface[] {
-  const [, name, address] = /^\d+: (\S+)\s+inet6? ([\da-f.:]+)/.exec(line) ?? [];
+function parseInterface(line: string, sections: Sections): readonly Interface[] {
+  const [, name, address] = addressLine.exec(line) ?? [];
   if (name === undefined || address === undefined || address.startsWith('fe80:')) return [];
   const device = linesOf(sections, 'devices').find(
     (other) => /^\d+: ([^:@]+)/.exec(other)?.[1] === name,
@@ -119,10 +135,9 @@ function interfaceOf(line: string, sections: Sections): readonly Interface[] {
   ];
 }
 
-function listenerOf(line: string): readonly Listener[] {
-  const [, protocol, address = '', port] =
-    /^(tcp|udp)\s+\S+\s+\d+\s+\d+\s+(\S+):(\d+)\s/.exec(line) ?? [];
-  const [, process, pid] = /users:\(\("(.*?)",pid=(\d+)/.exec(line) ?? [];
+function parseListener(line: string): readonly Listener[] {
+  const [, protocol, address = '', port] = socketLine.exec(line) ?? [];
+  const [, process, pid] = socketOwner.exec(line) ?? [];
   if (protocol === undefined) return [];
   return [
     {

@@ -1,4 +1,4 @@
-// Reads the output of `nft list ruleset`. What it does not know becomes a test without an answer. Pure.
+// Reads the output of `nft list ruleset`. What it does not know becomes a test without an answer. The functions are pure.
 import {
   type Chain,
   type Clause,

@@ -1,4 +1,4 @@
-// A packet, and the tests that rules of any packet filter apply to it. Pure.
+// A packet, and the tests that rules of any packet filter apply to it. The functions are pure.
 import { BlockList, isIP } from 'node:net';
 
 export type Packet = {

@@ -1,4 +1,4 @@
-// Reads the lines of `ip route`, and finds the route that the packets to one address take. Pure.
+// Reads the lines of `ip route`, and finds the route that the packets to one address take. The functions are pure.
 
 /** One line of `ip route show`. */
 export type RouteLine = {

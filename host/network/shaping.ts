@@ -1,4 +1,4 @@
-// Finds the qdisc or class that limits a packet, in the output of `tc -s`. Pure.
+// Finds the qdisc or class that limits a packet, in the output of `tc -s`. The functions are pure.
 import { isIPv4 } from 'node:net';
 import { type Packet, protocolNumbers } from './packet.ts';
 import { readOption } from './routes.ts';

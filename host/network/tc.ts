@@ -1,4 +1,4 @@
-// Reads the qdiscs, classes and filters that `tc show` prints. Of filters, it understands u32. Pure.
+// Reads the qdiscs, classes and filters that `tc show` prints. Of filters, it understands u32. The functions are pure.
 import { readOption } from './routes.ts';
 
 /** A qdisc or a class. */

@@ -17,7 +17,8 @@ const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => 
 const equivalentCollectors: Record<string, readonly string[]> = {
   // The collectors have only gained facts since. Recordings with the third digest have no evidence, and so test only
   // the findings. Before the first digest, an alert that only Prometheus still found was measured once, without waiting.
-  '779e0990d3d7a8fa': [
+  '905f7fec91788186': [
+    '779e0990d3d7a8fa',
     'd50b4f9a87ae7809',
     '3673d1688f68d922',
     '4084edc6cef5d987',

@@ -1,4 +1,4 @@
-// What `doctor` prints: the same report as text and as JSON. Pure functions.
+// What `doctor` prints: the same report as text and as JSON. The functions are pure.
 import { visibleText } from '../../../cluster/contract/functions.ts';
 import { formatFinding, groupShared } from '../../../host/index.ts';
 import { dim, green, red, yellow } from '../../cli/output.ts';

@@ -1,5 +1,5 @@
 // Puts the report and the evidence together, as text and as JSON. The first screen of an incident says what is wrong,
-// shows the evidence, and ends with the conclusion. Pure.
+// shows the evidence, and ends with the conclusion. The functions are pure.
 import { visibleText } from '../../../cluster/contract/functions.ts';
 import {
   describeBestLead,

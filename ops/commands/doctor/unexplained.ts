@@ -1,4 +1,4 @@
-// Finding no cause does not mean that nothing is wrong, so a measurement of the service has the last word. Pure.
+// Finding no cause does not mean that nothing is wrong, so a measurement of the service has the last word. The functions are pure.
 import { quoteLastError } from '../../../host/index.ts';
 import { describeOutlier, type Outlier } from '../../checks/comparison/outliers.ts';
 import { findSuspect } from '../../checks/comparison/suspect.ts';

@@ -1,4 +1,4 @@
-// The symptoms that a rolling upgrade explains. Pure.
+// The symptoms that a rolling upgrade explains. The functions are pure.
 import { conditions } from '../../checks/condition/alerts.ts';
 import { findGauges } from '../../checks/condition/gauges.ts';
 import type { Look } from '../../checks/condition/look.ts';

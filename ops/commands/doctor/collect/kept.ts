@@ -1,5 +1,5 @@
 // What a look takes over from the one before: the costly checks that a host has passed. The state of its service and its
-// secrets are cheap to read, and always read again. Pure.
+// secrets are cheap to read, and always read again. The functions are pure.
 
 import { linesOf, type Section, type Sections } from '../../../../host/index.ts';
 import type { LookOrder } from '../next-look.ts';

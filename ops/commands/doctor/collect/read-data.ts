@@ -1,4 +1,4 @@
-// From the output of a host's commands to the facts of its data directory. Pure functions.
+// From the output of a host's commands to the facts of its data directory. The functions are pure.
 import * as z from 'zod';
 import { linesOf, readDenied, type Sections } from '../../../../host/index.ts';
 import type { Data } from '../facts.ts';

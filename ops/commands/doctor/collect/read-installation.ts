@@ -1,4 +1,4 @@
-// From the output of a host's commands to the facts of its program and configuration. Pure functions.
+// From the output of a host's commands to the facts of its program and configuration. The functions are pure.
 
 import {
   linesOf,

@@ -1,4 +1,4 @@
-// From the output of a host's commands to the facts of its network, with the answers to its pings. Pure functions.
+// From the output of a host's commands to the facts of its network, with the answers to its pings. The functions are pure.
 import { linesOf, type Network, readNetwork, type Sections } from '../../../../host/index.ts';
 import { ports } from '../../../client/ports.ts';
 import type { Peer } from './scripts.ts';

@@ -1,4 +1,4 @@
-// From what systemd and its journal say to the facts of a node's service. Pure functions.
+// From what systemd and its journal say to the facts of a node's service. The functions are pure.
 import { readService, type Sections, type Service } from '../../../../host/index.ts';
 import { unit } from '../findings/traits.ts';
 

@@ -1,4 +1,4 @@
-// Adds what only Engram knows to the evidence of its hosts or pods: heavy clients, growing spaces and slow disks. Pure.
+// Adds what only Engram knows to the evidence of its hosts or pods: heavy clients, growing spaces and slow disks. The functions are pure.
 import {
   type Evidence,
   gatherEvidence,

@@ -1,4 +1,4 @@
-// The first lines of the screen: whether the alert is still true, and what clients notice. Pure.
+// The first lines of the screen: whether the alert is still true, and what clients notice. The functions are pure.
 import { joinNames } from '../../../../host/index.ts';
 import { findGauges } from '../../../checks/condition/gauges.ts';
 import type { Look } from '../../../checks/condition/look.ts';

@@ -1,4 +1,4 @@
-// Trouble that comes and goes. A healthy moment is no all-clear while the trouble is due again. Pure.
+// Trouble that comes and goes. A healthy moment is no all-clear while the trouble is due again. The functions are pure.
 import {
   type Evidence,
   type Inspected,

@@ -4,10 +4,10 @@ import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list, showHealth, showLog } from './finding.ts';
 import { drainedSince, isDrained, isInMaintenance, isStarting, responds } from './situation.ts';
 
-/** As in the alert. */
+/** The alert about consolidation fires at the same age. */
 export const staleSeconds = 450;
 
-/** This is the last resort, so that a node that does not answer always has a finding. */
+/** Reports a node that does not answer. This is the last resort, so that such a node always has a finding. */
 export function silence(node: NodeFacts): readonly Finding[] {
   const { failure } = node.api;
   if (failure === null) return [];
@@ -35,6 +35,7 @@ export function silence(node: NodeFacts): readonly Finding[] {
       showLog(node),
       'The process has started, but is not serving yet',
     );
+  // A host that refuses the connection is up, whatever keeps ssh out.
   if (node.loginFailure?.kind === 'unreachable' && failure.text !== 'connection refused')
     return report(
       'host-unreachable',
@@ -49,21 +50,25 @@ export function silence(node: NodeFacts): readonly Finding[] {
 
 export function answerFindings(facts: Facts): readonly Finding[] {
   return [
-    ...facts.nodes.flatMap((node) => [...orders(node, facts), ...ownReport(node)]),
-    ...keyRefusals(facts),
-    ...membership(facts),
+    ...facts.nodes.flatMap((node) => [
+      ...checkReadOnlyOrder(node),
+      ...checkDrain(node, facts),
+      ...checkConsolidation(node),
+    ]),
+    ...checkOperatorKey(facts),
+    ...checkMembership(facts),
   ];
 }
 
-function orders(node: NodeFacts, facts: Facts): readonly Finding[] {
-  const found: Finding[] = [];
-  if (node.api.partition?.forced) {
-    const evidence = ['An operator has ordered it to refuse writes'];
-    found.push(
-      finding('read-only-forced', 'critical', node, { evidence, command: showHealth(node) }),
-    );
-  }
-  if (!isDrained(node, facts)) return found;
+function checkReadOnlyOrder(node: NodeFacts): readonly Finding[] {
+  if (!node.api.partition?.forced) return [];
+  const evidence = ['An operator has ordered it to refuse writes'];
+  return [finding('read-only-forced', 'critical', node, { evidence, command: showHealth(node) })];
+}
+
+/** Reports a drain as a notice while it is planned work, and as a warning once it seems forgotten. */
+function checkDrain(node: NodeFacts, facts: Facts): readonly Finding[] {
+  if (!isDrained(node, facts)) return [];
   const since = drainedSince(node);
   const time =
     since === null ? 'It is drained' : `It has been drained for ${duration(facts.at - since)}`;
@@ -72,11 +77,11 @@ function orders(node: NodeFacts, facts: Facts): readonly Finding[] {
     command: `engram-ops node show ${quoteWord(node.id)}`,
   };
   return isInMaintenance(node, facts)
-    ? [...found, finding('node-drained', 'notice', node, details)]
-    : [...found, finding('drain-forgotten', 'warning', node, details)];
+    ? [finding('node-drained', 'notice', node, details)]
+    : [finding('drain-forgotten', 'warning', node, details)];
 }
 
-function ownReport(node: NodeFacts): readonly Finding[] {
+function checkConsolidation(node: NodeFacts): readonly Finding[] {
   const age = node.api.metrics['engram_consolidation_freshness_seconds'] ?? 0;
   if (age <= staleSeconds) return [];
   const interval = node.api.configuration?.['consolidation.interval'];
@@ -91,7 +96,8 @@ function ownReport(node: NodeFacts): readonly Finding[] {
   ];
 }
 
-function keyRefusals({ nodes }: Facts): readonly Finding[] {
+/** Reports nodes that refuse the operator's key. If all do, the key is at fault, and there is one finding. */
+function checkOperatorKey({ nodes }: Facts): readonly Finding[] {
   const refusing = nodes.filter(({ api }) => api.keyRefusal !== null);
   const [first] = refusing;
   if (first === undefined) return [];
@@ -106,7 +112,8 @@ function keyRefusals({ nodes }: Facts): readonly Finding[] {
   return isEverywhere ? [report(null, first)] : refusing.map((node) => report(node, node));
 }
 
-function membership({ nodes }: Facts): readonly Finding[] {
+/** Reports running nodes that belong to no cluster, or that there is no cluster at all. */
+function checkMembership({ nodes }: Facts): readonly Finding[] {
   const answering = nodes.filter(({ api }) => api.health !== null);
   const outside = answering.filter(({ api }) => !api.health?.initialized);
   const [first] = outside;

@@ -15,29 +15,39 @@ import { ownLink, settingsOf } from './situation.ts';
 import type { NodeView } from './view.ts';
 
 export function certificateFindings(views: readonly NodeView[], at: number): readonly Finding[] {
-  const own = views.flatMap(({ node }) => {
-    const served = node.api.certificate;
-    const inFile = node.host?.configuration?.certificate ?? null;
-    const now = served === null ? [] : judge(node, served, at, 'The node’s certificate');
-    if (now.length > 0 || inFile === null || inFile.fingerprint === served?.fingerprint) return now;
-    const next = judge(node, inFile, at, 'The certificate on its host');
-    return served === null ? next : next.map((one) => ({ ...one, severity: 'warning' as const }));
-  });
+  const own = views.flatMap(({ node }) => checkOwnCertificate(node, at));
   const explained = own.filter(({ severity }) => severity === 'critical').map(({ node }) => node);
-  return [...own, ...distrust(views, explained)];
+  return [...own, ...checkTrust(views, explained)];
 }
 
-function judge(node: NodeFacts, certificate: Certificate, now: number, title: string) {
+/** Checks the certificate that the node serves. If that is fine, it checks the one that the next start will read. */
+function checkOwnCertificate(node: NodeFacts, at: number): readonly Finding[] {
+  const served = node.api.certificate;
+  if (served !== null) {
+    const found = judgeCertificate(node, served, at, 'The node’s certificate');
+    if (found.length > 0) return found;
+  }
+  const inFile = node.host?.configuration?.certificate;
+  if (!inFile || inFile.fingerprint === served?.fingerprint) return [];
+  const found = judgeCertificate(node, inFile, at, 'The certificate on its host');
+  if (served === null) return found;
+  // The node is safe until it restarts.
+  return found.map((one) => ({ ...one, severity: 'warning' }));
+}
+
+/** Checks the dates of a certificate, and that it is valid for the names by which the node is called. */
+function judgeCertificate(node: NodeFacts, certificate: Certificate, now: number, title: string) {
   // Other nodes use its address; the operator may use a name.
   const address = ownLink(node)?.address ?? '';
   const names = [
     node.pod?.serverName ?? new URL(node.url).hostname.replace(/^\[|\]$/g, ''),
     ...(isIP(address) ? [address] : []),
   ];
-  return checkCertificate(node, { certificate, title, names, command: show(node) }, now);
+  return checkCertificate(node, { certificate, title, names, command: showCertificate(node) }, now);
 }
 
-function show(node: NodeFacts): string {
+/** Returns a command that prints the certificate: from the running node, or else from its file. */
+function showCertificate(node: NodeFacts): string {
   const file = settingsOf(node)?.certificateFile;
   if (node.api.certificate === null && file) return formatCertificateCommand(node, file);
   const { hostname, port } = new URL(node.url);
@@ -45,7 +55,11 @@ function show(node: NodeFacts): string {
   return `openssl s_client -connect ${address} </dev/null 2>/dev/null | openssl x509 ${certificateFields.join(' ')}`;
 }
 
-function distrust(
+/**
+ * Reports nodes that others do not trust, or that do not trust the others. `explained` has the nodes whose
+ * certificate has a known fault, which would be distrusted anyway.
+ */
+function checkTrust(
   views: readonly NodeView[],
   explained: readonly (string | null)[],
 ): readonly Finding[] {
@@ -73,7 +87,7 @@ function distrust(
             ? `Issuer of its certificate: ${node.api.certificate.issuer}`
             : undefined,
         ],
-        command: show(node),
+        command: showCertificate(node),
         affects: [...by, ...of],
       }),
     ];

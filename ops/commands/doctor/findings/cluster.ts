@@ -3,7 +3,9 @@ import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list } from './finding.ts';
 import { isInMaintenance, isSettling, missedBy, startedAt } from './situation.ts';
 
-/** Above what a busy replica has for a moment. */
+type MissingCopy = NonNullable<Facts['cluster']['missingCopies']>[number];
+
+/** A busy replica lags for a moment, but not by this much. */
 const lagSeconds = 5;
 /** The cluster tries a failed move again within this time if it is still needed. */
 const retriedMs = 5 * 60_000;
@@ -13,15 +15,17 @@ const lastMovesMs = 60_000;
 /** Finds what is wrong with the cluster as a whole. `explained` has the nodes with a finding that says why they are missing. */
 export function clusterFindings(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
   return [
-    ...majority(facts),
-    ...facts.nodes.flatMap((node) => (explained.has(node.id) ? [] : missing(node, facts))),
-    ...copies(facts),
-    ...lag(facts, explained),
-    ...rebalance(facts),
+    ...checkMajority(facts),
+    ...facts.nodes.flatMap((node) => (explained.has(node.id) ? [] : checkMissed(node, facts))),
+    ...checkMissingCopies(facts),
+    ...checkDifferingCopies(facts),
+    ...checkLag(facts, explained),
+    ...checkRebalance(facts),
   ];
 }
 
-function majority({ nodes }: Facts): readonly Finding[] {
+/** Reports that no group of nodes has a majority, or else that some spaces have lost theirs. */
+function checkMajority({ nodes }: Facts): readonly Finding[] {
   const members = nodes.filter(({ api }) => api.health?.initialized && api.partition !== null);
   if (members.length === 0) return [];
   const command = 'engram-ops partition status';
@@ -34,6 +38,7 @@ function majority({ nodes }: Facts): readonly Finding[] {
     });
     return [finding('majority-lost', 'critical', null, { evidence, command })];
   }
+  // A space only counts if every node of the majority has lost it.
   const spaces = Math.min(
     ...leading.map(({ api }) => api.metrics['engram_cluster_spaces_without_quorum'] ?? 0),
   );
@@ -48,7 +53,8 @@ function majority({ nodes }: Facts): readonly Finding[] {
   ];
 }
 
-function missing(node: NodeFacts, facts: Facts): readonly Finding[] {
+/** Reports a member that the majority has given up, when nothing else explains it. */
+function checkMissed(node: NodeFacts, facts: Facts): readonly Finding[] {
   // A suspicion is part of everyday life, and a node with trouble of its own misses everyone.
   const by = missedBy(node, facts).filter((id) => {
     const { partition } = facts.nodes.find((other) => other.id === id)?.api ?? {};
@@ -65,43 +71,46 @@ function missing(node: NodeFacts, facts: Facts): readonly Finding[] {
   ];
 }
 
-function copies(facts: Facts): readonly Finding[] {
-  const { missingCopies, differing } = facts.cluster;
-  const lost = (missingCopies ?? []).filter(({ node: id, reason }) => {
-    const node = facts.nodes.find((other) => other.id === id);
-    if (reason === 'lagging') return false;
-    if (node === undefined) return true;
-    return !isInMaintenance(node, facts) && (node.api.health === null || !isSettling(node, facts));
-  });
-  const found: Finding[] = [];
-  if (lost.length > 0) {
-    const holders = lost.flatMap(({ node }) => node ?? []);
-    const evidence = [
-      `Too few copies of ${list(lost.map(({ space }) => space))}`,
-      holders.length > 0
-        ? `Out of reach: those on ${list(holders)}`
-        : 'There are too few nodes for them',
-    ];
-    const command = 'engram-ops replication status';
-    found.push(
-      finding('copies-missing', 'warning', null, {
-        evidence,
-        command,
-        details: { hosts: [...new Set(holders)] },
-      }),
-    );
-  }
-  if (differing.length > 0) {
-    const evidence = [
-      `Copies of ${list(differing)} have applied the same writes, and hold different content`,
-    ];
-    const command = 'engram-ops divergence list';
-    found.push(finding('copies-differ', 'critical', null, { evidence, command }));
-  }
-  return found;
+/** Returns whether a copy's absence is a fault. A lagging copy has a finding of its own, and planned work is excused. */
+function isLost({ node: id, reason }: MissingCopy, facts: Facts): boolean {
+  if (reason === 'lagging') return false;
+  const node = facts.nodes.find((other) => other.id === id);
+  if (node === undefined) return true;
+  if (isInMaintenance(node, facts)) return false;
+  return node.api.health === null || !isSettling(node, facts);
 }
 
-function lag(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
+function checkMissingCopies(facts: Facts): readonly Finding[] {
+  const lost = (facts.cluster.missingCopies ?? []).filter((copy) => isLost(copy, facts));
+  if (lost.length === 0) return [];
+  const holders = lost.flatMap(({ node }) => node ?? []);
+  const why =
+    holders.length > 0
+      ? `Out of reach: those on ${list(holders)}`
+      : 'There are too few nodes for them';
+  return [
+    finding('copies-missing', 'warning', null, {
+      evidence: [`Too few copies of ${list(lost.map(({ space }) => space))}`, why],
+      command: 'engram-ops replication status',
+      details: { hosts: [...new Set(holders)] },
+    }),
+  ];
+}
+
+function checkDifferingCopies({ cluster: { differing } }: Facts): readonly Finding[] {
+  if (differing.length === 0) return [];
+  return [
+    finding('copies-differ', 'critical', null, {
+      evidence: [
+        `Copies of ${list(differing)} have applied the same writes, and hold different content`,
+      ],
+      command: 'engram-ops divergence list',
+    }),
+  ];
+}
+
+/** Reports each node whose copies are far behind, unless it is catching up or has a known cause. */
+function checkLag(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
   return facts.nodes.flatMap((node) => {
     const late = facts.cluster.lag.filter(
       (one) => one.node === node.id && one.seconds > lagSeconds,
@@ -119,7 +128,8 @@ function lag(facts: Facts, explained: ReadonlySet<string>): readonly Finding[] {
   });
 }
 
-function rebalance(facts: Facts): readonly Finding[] {
+/** Reports moves that are under way, stuck, or have failed lately for no reason that is known. */
+function checkRebalance(facts: Facts): readonly Finding[] {
   const { state, moves = [], finishedAt } = facts.cluster.rebalance ?? {};
   const details = (text: string, shown: typeof moves) => ({
     evidence: [

@@ -8,27 +8,26 @@ import { missedBy, ownLink, responds, untilRestart } from './situation.ts';
 export function configurationFindings(facts: Facts): readonly Finding[] {
   return [
     ...facts.nodes.flatMap((node) => [
-      ...refusal(node),
-      ...notTried(node),
-      ...notInEffect(node, facts),
+      ...checkRefusal(node),
+      ...checkCorrectedFiles(node),
+      ...checkRunningSettings(node, facts),
     ]),
-    ...secrets(facts),
+    ...compareSecrets(facts),
+    ...compareKeys(facts),
   ];
 }
 
-function refusal(node: NodeFacts): readonly Finding[] {
+/** Reports a configuration with which the node would not start, in the words of its own check. */
+function checkRefusal(node: NodeFacts): readonly Finding[] {
   const { refusal: text, path = '' } = node.host?.configuration ?? {};
+  if (!text) return [];
   // The dates of certificates have findings of their own.
-  if (
-    !text ||
-    matchesError('certificate-expired', text) ||
-    matchesError('certificate-not-yet-valid', text)
-  )
-    return [];
+  if (matchesError('certificate-expired', text)) return [];
+  if (matchesError('certificate-not-yet-valid', text)) return [];
   const user = node.host?.service.user ?? 'root';
   const command = on(node, 'sudo', '-u', user, 'engram', 'config', 'check', '--config', path);
   return [
-    finding(codeOf(text), untilRestart(node), node, {
+    finding(classifyRefusal(text), untilRestart(node), node, {
       evidence: [text],
       command,
       details: { error: text },
@@ -36,13 +35,13 @@ function refusal(node: NodeFacts): readonly Finding[] {
   ];
 }
 
-function codeOf(refusal: string): Finding['code'] {
+function classifyRefusal(refusal: string): Finding['code'] {
   if (matchesError('certificate-key-mismatch', refusal)) return 'certificate-key-mismatch';
   return matchesError('secret-file-unusable', refusal) ? 'secret-file-unusable' : 'config-invalid';
 }
 
-/** Someone has corrected a file of a node that failed, and no start has read it yet. */
-function notTried(node: NodeFacts): readonly Finding[] {
+/** Reports a failed node whose files somebody has corrected, and which no start has read yet. */
+function checkCorrectedFiles(node: NodeFacts): readonly Finding[] {
   const { refusal: text, changed = [] } = node.host?.configuration ?? {};
   if (node.host?.service.state !== 'failing' || text || changed.length === 0) return [];
   return [
@@ -57,23 +56,28 @@ function showChanges(node: NodeFacts, files: readonly string[]): string {
   return on(node, 'sudo', 'ls', '-lc', '--full-time', ...files);
 }
 
-/** The process does not accept what its host's file has now. */
+/** Returns whether the process still uses an earlier secret: it ignores a ping with the one that its host has now. */
 export function hasStaleSecret(node: NodeFacts): boolean {
   const { settings, changed = [] } = node.host?.configuration ?? {};
   const isChanged = changed.includes(settings?.secretFile ?? '');
   return isChanged && responds(node) && ownLink(node)?.udp === false;
 }
 
-function notInEffect(node: NodeFacts, facts: Facts): readonly Finding[] {
+/** Returns the files that have changed since the process read them, in a way that matters to it. */
+function listUnreadFiles(node: NodeFacts): readonly string[] {
   const { path = '', settings, certificate, changed = [] } = node.host?.configuration ?? {};
   const { settings: used, certificate: served } = node.api;
-  const isEdited = settings && used && changed.includes(path) && !isSame(settings, used);
+  const files: string[] = [];
+  if (settings && used && !isSame(settings, used)) files.push(path);
+  if (settings?.secretFile && hasStaleSecret(node)) files.push(settings.secretFile);
   const isRenewed = certificate && served && certificate.fingerprint !== served.fingerprint;
-  const files = [
-    isEdited ? path : null,
-    hasStaleSecret(node) ? settings?.secretFile : null,
-    isRenewed ? settings?.certificateFile : null,
-  ].flatMap((file) => (file && changed.includes(file) ? [file] : []));
+  if (settings?.certificateFile && isRenewed) files.push(settings.certificateFile);
+  return files.filter((file) => changed.includes(file));
+}
+
+/** Reports a process that needs a restart. That is critical once an old secret keeps it out of the cluster. */
+function checkRunningSettings(node: NodeFacts, facts: Facts): readonly Finding[] {
+  const files = listUnreadFiles(node);
   if (files.length === 0) return [];
   const isShutOut = hasStaleSecret(node) && missedBy(node, facts).length > 0;
   return [
@@ -86,44 +90,47 @@ function notInEffect(node: NodeFacts, facts: Facts): readonly Finding[] {
   ];
 }
 
-/** Seeds do not count: a running node has no use for them. */
+/** Returns whether the process uses the settings that its file has. */
 function isSame(inFile: NodeSettings, used: NodeSettings): boolean {
-  return Object.entries(inFile).every(
-    ([key, value]) =>
-      key === 'seeds' ||
-      value === used[key as keyof NodeSettings] ||
-      (value === null && (key === 'id' || key === 'advertised')),
-  );
+  return Object.entries(inFile).every(([key, value]) => {
+    // A running node has no use for its seeds.
+    if (key === 'seeds') return true;
+    // A node works these two out by itself if the file leaves them out.
+    if (value === null && (key === 'id' || key === 'advertised')) return true;
+    return value === used[key as keyof NodeSettings];
+  });
 }
 
-function secrets({ nodes }: Facts): readonly Finding[] {
-  const secret = findOddOnes(nodes, ({ host }) => host?.configuration?.secretChecksum).map(
-    ({ node, others }) => {
-      const path = node.host?.configuration?.settings?.secretFile ?? '';
-      return finding(
-        'cluster-secret-differs',
-        hasStaleSecret(node) ? 'warning' : 'critical',
-        node,
-        {
-          evidence: [`${path} has a different checksum than on ${list(others)}`],
-          command: on(node, 'sudo', 'sha256sum', path),
-        },
-      );
-    },
-  );
-  const namesOn = (id: string | undefined) =>
-    list(nodes.find((node) => node.id === id)?.host?.configuration?.keyNames ?? []) || 'none';
-  const keys = findOddOnes(nodes, ({ host }) => host?.configuration?.keysChecksum).map(
-    ({ node, others }) => {
-      const path = node.host?.configuration?.settings?.keysFile ?? '';
-      return finding('api-keys-differ', 'critical', node, {
-        evidence: [
-          `${path} has a different checksum than on ${list(others)}`,
-          `Keys here: ${namesOn(node.id)}; on ${others[0]}: ${namesOn(others[0])}`,
-        ],
-        command: on(node, 'sudo', 'engram', 'key', 'list', '--file', path),
-      });
-    },
-  );
-  return [...secret, ...keys];
+/** Reports each node whose cluster secret is not the one that most nodes have. */
+function compareSecrets({ nodes }: Facts): readonly Finding[] {
+  const odd = findOddOnes(nodes, ({ host }) => host?.configuration?.secretChecksum);
+  return odd.map(({ node, others }) => {
+    const path = node.host?.configuration?.settings?.secretFile ?? '';
+    // A process that has not read the new file yet still talks to the others.
+    const severity = hasStaleSecret(node) ? 'warning' : 'critical';
+    return finding('cluster-secret-differs', severity, node, {
+      evidence: [`${path} has a different checksum than on ${list(others)}`],
+      command: on(node, 'sudo', 'sha256sum', path),
+    });
+  });
+}
+
+/** Reports each node whose API keys are not those that most nodes have, with the names of the keys. */
+function compareKeys({ nodes }: Facts): readonly Finding[] {
+  const odd = findOddOnes(nodes, ({ host }) => host?.configuration?.keysChecksum);
+  return odd.map(({ node, others }) => {
+    const path = node.host?.configuration?.settings?.keysFile ?? '';
+    const peer = nodes.find(({ id }) => id === others[0]);
+    return finding('api-keys-differ', 'critical', node, {
+      evidence: [
+        `${path} has a different checksum than on ${list(others)}`,
+        `Keys here: ${listKeyNames(node)}; on ${others[0]}: ${listKeyNames(peer)}`,
+      ],
+      command: on(node, 'sudo', 'engram', 'key', 'list', '--file', path),
+    });
+  });
+}
+
+function listKeyNames(node: NodeFacts | undefined): string {
+  return list(node?.host?.configuration?.keyNames ?? []) || 'none';
 }

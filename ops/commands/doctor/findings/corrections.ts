@@ -17,9 +17,17 @@ type Correction = { readonly key: string; readonly suggestion?: string | undefin
 const advertiseKey = 'cluster.network.advertise_addr';
 const swimKey = 'cluster.network.swim_bind';
 const seedsKey = 'cluster.discovery.seed_nodes';
-/** With their defaults, a node is as safe as before. */
+/** These keys only tune a node, so it is as safe with their defaults as it was before. */
 const tuning = /^(router|consolidation|log|cluster\.(swim|gossip|rebalance))\./;
+/** These keys say where the data is, who the node is, or how many copies it keeps. */
+const vitalKey = /root|path|file|node_id|enabled|factor|ack_/;
+// Unexpected key `cluster.swim.intervall`, or: Unexpected value for `log.level`
+const refusedKey = /Unexpected (key|value for) `([\w.-]+)`/;
 
+/**
+ * Adds the key that a finding is about, and a suggestion for it if that is safe to follow. The nodes that have
+ * joined the cluster show what is usual.
+ */
 export function addCorrection(one: Finding, views: readonly NodeView[]): Finding {
   const view = views.find(({ id }) => id === one.node);
   if (!view?.node.host || one.severity === 'notice') return one;
@@ -29,25 +37,23 @@ export function addCorrection(one: Finding, views: readonly NodeView[]): Finding
     .filter((other) => other !== node && other.api.health?.initialized);
   const { key, suggestion } = findCorrection(one, view, peers) ?? {};
   if (key === undefined) return one;
+  const named: Finding = { ...one, object: { kind: 'key', name: key } };
   const isSafe = one.code === 'config-differs' || !lacksMore(node, peers);
-  return {
-    ...one,
-    object: { kind: 'key', name: key },
-    ...(isSafe && suggestion && { suggestion }),
-  };
+  if (!isSafe || !suggestion) return named;
+  return { ...named, suggestion };
 }
 
-/** One corrected key would start it on its data without API keys, or outside its cluster. */
+/** Returns whether one corrected key would start the node without API keys, or outside its cluster. */
 function lacksMore(node: NodeFacts, peers: readonly NodeFacts[]): boolean {
   const own = settingsOf(node);
-  return peers
-    .map(settingsOf)
-    .some(
-      (peer) =>
-        (peer?.keysFile && own?.keysFile === null) || (peer?.clustered && own?.clustered === false),
-    );
+  for (const peer of peers.map(settingsOf)) {
+    if (peer?.keysFile && own?.keysFile === null) return true;
+    if (peer?.clustered && own?.clustered === false) return true;
+  }
+  return false;
 }
 
+/** Returns the key that causes a finding. Most codes are not about a key, and have none. */
 function findCorrection(
   one: Finding,
   view: NodeView,
@@ -77,41 +83,54 @@ function findCorrection(
   }
 }
 
+/** Reads the key from a node's refusal to start, and suggests removing it where nothing is lost by that. */
 function correctRefusal(text: string): Correction | undefined {
-  const [, kind, key] = /Unexpected (key|value for) `([\w.-]+)`/.exec(text) ?? [];
+  const [, kind, key] = refusedKey.exec(text) ?? [];
   if (key === undefined) return undefined;
-  // A key may also be misspelled, or in the wrong table.
-  const isVital = isGuarded(key) || /root|path|file|node_id|enabled|factor|ack_/.test(key);
-  const isAlien = kind === 'key' && !text.includes('did you mean');
-  return {
-    key,
-    suggestion: !isVital && (isAlien || tuning.test(key)) ? `unset ${key}` : undefined,
-  };
+  if (isGuarded(key) || vitalKey.test(key)) return { key };
+  // A key that is only misspelled, or in the wrong table, has a value that somebody wants.
+  const isUnknown = kind === 'key' && !text.includes('did you mean');
+  if (isUnknown || tuning.test(key)) return { key, suggestion: `unset ${key}` };
+  return { key };
 }
 
+/** Suggests the value that the other nodes have, for the few keys where theirs is certainly right. */
 function correctDifference(key: string, node: NodeFacts, peers: readonly NodeFacts[]): Correction {
   const own = settingsOf(node);
   if (key === 'security.auth_mode' && own?.keysFile === null)
     return { key, suggestion: `set ${key}=api_key` };
   if (key === 'cluster.enabled' && own?.clustered === false && own.seeds.length > 0)
     return { key, suggestion: `set ${key}=true` };
-  const port = findOnly(peers.map((peer) => settingsOf(peer)?.swimPort));
-  if (key !== swimKey || port === undefined) return { key };
-  const moved = [swimKey, advertiseKey].flatMap((name) => {
-    const value = node.api.configuration?.[name];
-    return value === undefined ? [] : `${name}=${value.replace(/\d+$/, `${port}`)}`;
-  });
-  return correctSeeds(node, peers) ?? { key, suggestion: moved[0] && `set ${moved.join(' ')}` };
+  if (key === swimKey) return correctGossipPort(node, peers);
+  return { key };
 }
 
-/** On all addresses only if every other node does that too. */
+/** Moves a node to the gossip port that all others use. If none of its seeds is a member, they come first. */
+function correctGossipPort(node: NodeFacts, peers: readonly NodeFacts[]): Correction {
+  const port = findOnly(peers.map((peer) => settingsOf(peer)?.swimPort));
+  if (port === undefined) return { key: swimKey };
+  const seeds = correctSeeds(node, peers);
+  if (seeds !== undefined) return seeds;
+
+  const assignments: string[] = [];
+  for (const name of [swimKey, advertiseKey]) {
+    const address = node.api.configuration?.[name];
+    if (address !== undefined) assignments.push(`${name}=${address.replace(/\d+$/, `${port}`)}`);
+  }
+  if (assignments.length === 0) return { key: swimKey };
+  return { key: swimKey, suggestion: `set ${assignments.join(' ')}` };
+}
+
+/** Suggests an address to listen on. That is every address only if all other nodes listen on every address too. */
 function correctBind(key: string, node: NodeFacts, peers: readonly NodeFacts[]): Correction {
   const own = settingsOf(node);
+  // A node that has lost its API keys must not be opened to the network.
   if (own?.keysFile === null && peers.some((peer) => settingsOf(peer)?.keysFile)) return { key };
   const port = key === swimKey ? own?.swimPort : own?.httpPort;
   const usual = findOnly(peers.map(({ api }) => api.configuration?.[key]));
   const address = usual === `0.0.0.0:${port}` ? usual : findOwnAddress(node, port);
-  return { key, suggestion: peers[0] && address && `set ${key}=${address}` };
+  if (peers.length === 0 || address === undefined) return { key };
+  return { key, suggestion: `set ${key}=${address}` };
 }
 
 /** Suggests a seed, but only if no present seed is a running member. */
@@ -138,17 +157,20 @@ function correctIdentity(node: NodeFacts): Correction | undefined {
 function findOwnAddress({ host }: NodeFacts, port = 0): string | undefined {
   const { interfaces = [], links = [] } = host?.network ?? {};
   const usable = interfaces.filter(
-    ({ address }) => !isLoopback(address) && !/^fe80:/.test(address),
+    ({ address }) => !isLoopback(address) && !address.startsWith('fe80:'),
   );
   const used = usable.filter(({ name, address }) =>
-    links.some(
-      (link) => link.device === name && link.address.includes(':') === address.includes(':'),
-    ),
+    links.some((link) => link.device === name && isIPv6(link.address) === isIPv6(address)),
   );
   const address = findOnly((used.length > 0 ? used : usable).map((one) => one.address));
   return address && withPort(address, port);
 }
 
+function isIPv6(address: string): boolean {
+  return address.includes(':');
+}
+
+/** Returns the value that all elements have, or undefined if they differ. */
 function findOnly<Value>(values: readonly Value[]): Value | undefined {
   return new Set(values).size === 1 ? values[0] : undefined;
 }

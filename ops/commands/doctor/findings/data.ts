@@ -5,7 +5,7 @@ import type { Data, Facts, NodeFacts } from '../facts.ts';
 import { type Finding, finding, on, showLog } from './finding.ts';
 import { currentFailure, isSettling, viewUnit } from './situation.ts';
 
-/** A sync that is both this slow and `slowerThanOthers` times slower than on other nodes. */
+/** A disk counts as slow if a sync takes this long, and `slowerThanOthers` times as long as on another node. */
 const slowSyncMs = 250;
 const slowerThanOthers = 5;
 
@@ -13,11 +13,16 @@ export function dataFindings(facts: Facts): readonly Finding[] {
   return facts.nodes.flatMap((node) => {
     const { data = null, volume = null } = node.host ?? {};
     const folder = { path: data?.path ?? null, volume, denied: data?.denied ?? [] };
-    return [...checkFolder(viewUnit(node), folder), ...content(node, data), ...speed(node, facts)];
+    return [
+      ...checkFolder(viewUnit(node), folder),
+      ...checkContent(node, data),
+      ...checkSpeed(node, facts),
+    ];
   });
 }
 
-function content(node: NodeFacts, data: Data | null): readonly Finding[] {
+/** Reports data that the node refuses, because it is another node's or its log is damaged. */
+function checkContent(node: NodeFacts, data: Data | null): readonly Finding[] {
   const own = node.host?.configuration?.settings?.id ?? null;
   if (data?.node && own !== null && data.node !== own) {
     return [
@@ -30,7 +35,9 @@ function content(node: NodeFacts, data: Data | null): readonly Finding[] {
     ];
   }
   const error = currentFailure(node)?.error ?? '';
-  if (!matchesError('log-damaged', error) || /EACCES|EPERM|EMFILE/.test(error)) return [];
+  if (!matchesError('log-damaged', error)) return [];
+  // A log that the node may not open is not damaged, and must not lead to a rebuild.
+  if (/EACCES|EPERM|EMFILE/.test(error)) return [];
   return [
     finding('log-damaged', 'critical', node, {
       evidence: [error],
@@ -40,7 +47,8 @@ function content(node: NodeFacts, data: Data | null): readonly Finding[] {
   ];
 }
 
-function speed(node: NodeFacts, facts: Facts): readonly Finding[] {
+/** Compares the node's disk with the fastest other one. A node that is catching up is excused. */
+function checkSpeed(node: NodeFacts, facts: Facts): readonly Finding[] {
   if (isSettling(node, facts)) return [];
   const own = node.api.syncMs;
   const others = facts.nodes.flatMap((other) => (other === node ? [] : (other.api.syncMs ?? [])));

@@ -20,18 +20,18 @@ export function monitoringFindings(
       }),
     ];
   }
-  return facts.nodes.flatMap((node) =>
-    isInMaintenance(node, facts)
-      ? []
-      : ofNode(node, monitoring, explained.has(node.id) || isSettling(node, facts)),
-  );
+  const found: Finding[] = [];
+  for (const node of facts.nodes) {
+    if (isInMaintenance(node, facts)) continue;
+    const mayFail = explained.has(node.id) || isSettling(node, facts);
+    found.push(...checkTargets(node, monitoring, mayFail));
+  }
+  return found;
 }
 
-function ofNode(
-  node: NodeFacts,
-  monitoring: MonitoringFacts,
-  mayFail: boolean,
-): readonly Finding[] {
+/** Returns whether an `instance` of Prometheus, such as `db-a.example:7432`, is this node by any name or address. */
+function isInstanceOf(node: NodeFacts, instance: string, monitoring: MonitoringFacts): boolean {
+  const host = instance.replace(/:\d+$/, '');
   const names = [
     node.id,
     new URL(node.url).hostname,
@@ -39,47 +39,48 @@ function ofNode(
     ...(node.host?.network?.interfaces ?? []).map(({ address }) => address),
     ...(monitoring.addresses?.[node.id] ?? []),
   ];
-  const isOwn = ({ instance }: { readonly instance: string }) => {
-    const host = instance.replace(/:\d+$/, '');
-    return names.includes(host) || host.startsWith(`${node.id}.`);
-  };
-  const report = (code: Finding['code'], query: string, text: string, status?: number) =>
-    finding(code, code.startsWith('probe') ? 'critical' : 'warning', node, {
+  return names.includes(host) || host.startsWith(`${node.id}.`);
+}
+
+/** Checks the scrapes and the probes of one node. With `mayFail`, only what its own trouble cannot explain counts. */
+function checkTargets(
+  node: NodeFacts,
+  monitoring: MonitoringFacts,
+  mayFail: boolean,
+): readonly Finding[] {
+  const isOwn = ({ instance }: { readonly instance: string }) =>
+    isInstanceOf(node, instance, monitoring);
+  const ask = (query: string) =>
+    `curl -sS ${quoteWord(`${monitoring.url}/api/v1/query?query=${query}`)}`;
+  const reportScrape = (code: Finding['code'], text: string) =>
+    finding(code, 'warning', node, { evidence: [text], command: ask('up') });
+  const reportProbe = (code: Finding['code'], text: string, status?: number) =>
+    finding(code, 'critical', node, {
       evidence: [text],
-      command: `curl -sS ${quoteWord(`${monitoring.url}/api/v1/query?query=${query}`)}`,
+      command: ask('probe_http_status_code'),
       details: { status },
     });
+
   const scrapes = monitoring.scrapes.filter(isOwn);
-  if (scrapes.length === 0)
-    return [
-      report(
-        'node-not-monitored',
-        'up',
-        'It is not a target of the job `engram`, so no alert covers it',
-      ),
-    ];
+  if (scrapes.length === 0) {
+    const text = 'It is not a target of the job `engram`, so no alert covers it';
+    return [reportScrape('node-not-monitored', text)];
+  }
   const statuses = monitoring.probes.filter(isOwn).map(({ status }) => status);
   const refusal = statuses.find((status) => status === 401 || status === 403);
   if (refusal !== undefined)
-    return [
-      report(
-        'probe-key-refused',
-        'probe_http_status_code',
-        `It answers the probes with ${refusal}`,
-      ),
-    ];
+    return [reportProbe('probe-key-refused', `It answers the probes with ${refusal}`)];
+
   const error = scrapes.find((scrape) => scrape.error !== null)?.error;
   // No restart explains a wrong path.
   if (mayFail && !error?.includes('HTTP status 404')) return [];
-  const answer = (status: number) => (status === 0 ? 'no HTTP answer' : `status ${status}`);
-  return [
-    ...statuses
-      .slice(0, 1)
-      .map((status) =>
-        report('probe-failing', 'probe_http_status_code', `A probe gets ${answer(status)}`, status),
-      ),
-    ...(error
-      ? [report('scrape-failing', 'up', `Prometheus cannot read its metrics: ${error}`)]
-      : []),
-  ];
+  const found: Finding[] = [];
+  const [status] = statuses;
+  if (status !== undefined) {
+    const answer = status === 0 ? 'no HTTP answer' : `status ${status}`;
+    found.push(reportProbe('probe-failing', `A probe gets ${answer}`, status));
+  }
+  if (error)
+    found.push(reportScrape('scrape-failing', `Prometheus cannot read its metrics: ${error}`));
+  return found;
 }

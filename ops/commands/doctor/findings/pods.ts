@@ -7,14 +7,16 @@ import type { Code } from '../codes.ts';
 import { matchesError } from '../codes.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import type { PodFacts } from '../pod-facts.ts';
-import { type Finding, finding, list, on, showLog, size } from './finding.ts';
-import { isInMaintenance, missedBy, untilRestart } from './situation.ts';
+import { type Finding, finding, on, showLog, size } from './finding.ts';
+import { checkPodNetwork } from './pod-network.ts';
+import { isInMaintenance, untilRestart } from './situation.ts';
 
 /** A container that has run for this long is over its crashes. */
 const recoveredMs = 5 * 60_000;
-/** Until then, a container may not have opened its port. */
+/** A container may need this long to open its port. */
 const startMs = 30_000;
 
+/** In these states, Kubernetes itself says why the pod does not run. */
 const codes: Readonly<Partial<Record<PodFacts['state'], Code>>> = {
   absent: 'pod-absent',
   unscheduled: 'pod-unschedulable',
@@ -24,34 +26,23 @@ const codes: Readonly<Partial<Record<PodFacts['state'], Code>>> = {
 };
 
 export function podFindings(facts: Facts): readonly Finding[] {
-  const closed = [...new Set(facts.nodes.flatMap(({ pod }) => pod?.closed ?? []))];
-  const dropped = gossip(facts);
-  const policy = finding('pod-policy-blocks', dropped.length > 0 ? 'critical' : 'warning', null, {
-    evidence: [...closed, `Closed directions: ${listDirections(closed).join(' ')}`],
-    command: 'kubectl describe networkpolicy',
-  });
-  return [
-    ...facts.nodes.flatMap((node) =>
-      node.pod ? [...ofPod(node, node.pod, facts), ...room(node, node.pod)] : [],
-    ),
-    ...(closed.length > 0 ? [policy] : []),
-    ...dropped,
-  ];
+  const found: Finding[] = [];
+  for (const node of facts.nodes) {
+    if (node.pod) found.push(...checkPod(node, node.pod, facts), ...checkRoom(node, node.pod));
+  }
+  return [...found, ...checkPodNetwork(facts)];
 }
 
-function listDirections(closed: readonly string[]): readonly string[] {
-  return ['ingress', 'egress'].filter((direction) =>
-    closed.some((sentence) => sentence.startsWith(`No ${direction} `)),
-  );
-}
-
-function ofPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[] {
+/**
+ * Returns the one finding that says best why a pod does not serve. What Kubernetes knows comes before our own probe.
+ */
+function checkPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[] {
   const report = (code: Code, text: string, command = `kubectl describe pod ${node.id}`) => [
     finding(code, untilRestart(node), node, { evidence: [text], command }),
   ];
   const { failure, certificate } = node.api;
   const code = codes[pod.state];
-  if (code === 'pod-absent') return [absence(node, pod, facts)];
+  if (code === 'pod-absent') return [reportAbsence(node, pod, facts)];
   if (code !== undefined && failure !== null) return report(code, pod.why);
   if (pod.eviction !== null)
     return report(
@@ -59,7 +50,8 @@ function ofPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[]
       pod.eviction,
       'kubectl get events --field-selector reason=Evicted',
     );
-  if (isCrashing(node, pod)) return [crash(node, pod)];
+  if (isCrashing(node, pod)) return [reportCrash(node, pod)];
+  // A foreign answer and an untrusted certificate have the same findings as on a host.
   if (failure === null || failure.kind === 'foreign' || certificate?.distrust) return [];
   if (failure.kind !== 'starting' && pod.state === 'running' && (pod.upMs ?? 0) >= startMs)
     return report(
@@ -70,7 +62,8 @@ function ofPod(node: NodeFacts, pod: PodFacts, facts: Facts): readonly Finding[]
   return report('node-starting', pod.why || 'The process has started, but is not serving yet');
 }
 
-function absence(node: NodeFacts, { why, replicas }: PodFacts, { nodes }: Facts): Finding {
+/** Reports a member that has no pod, and how many pods the StatefulSet needs to have them all. */
+function reportAbsence(node: NodeFacts, { why, replicas }: PodFacts, { nodes }: Facts): Finding {
   // A StatefulSet numbers its pods from 0, and cannot leave one out.
   const needed = Math.max(...nodes.map(({ id }) => Number(id.split('-').at(-1)) + 1));
   return finding('pod-absent', untilRestart(node), node, {
@@ -90,6 +83,7 @@ function suggestRoom({ claimSize }: PodFacts): string | undefined {
   return larger && `grow the claim from ${claimSize} to ${larger}`;
 }
 
+/** Returns whether the container has ended and not come back, or has crashed several times lately. */
 function isCrashing({ api }: NodeFacts, { state, exit, restarts, upMs }: PodFacts): boolean {
   if (state === 'ended') return api.health === null;
   if (state !== 'running' || exit === null || (upMs ?? 0) >= recoveredMs) return false;
@@ -97,18 +91,18 @@ function isCrashing({ api }: NodeFacts, { state, exit, restarts, upMs }: PodFact
   return restarts >= 2 && exit.code > 1;
 }
 
-function crash(node: NodeFacts, pod: PodFacts): Finding {
+/** Reports a crash by its cause: too little memory, a full volume, or something that only the log explains. */
+function reportCrash(node: NodeFacts, pod: PodFacts): Finding {
   const { exit, restarts, log, why, memoryLimit } = pod;
   const error = findLastError(log) ?? why;
+  const end =
+    exit === null
+      ? 'Its container cannot be started'
+      : `Its container ended with exit code ${exit.code}; restarts: ${restarts}`;
+  const lastError = error === '' ? undefined : `Last error: ${error.slice(0, 400)}`;
   const report = (code: Code, suggestion?: string, more?: string) =>
     finding(code, untilRestart(node), node, {
-      evidence: [
-        exit === null
-          ? 'Its container cannot be started'
-          : `Its container ended with exit code ${exit.code}; restarts: ${restarts}`,
-        error === '' ? undefined : `Last error: ${error.slice(0, 400)}`,
-        more,
-      ],
+      evidence: [end, lastError, more],
       command: showLog(node),
       suggestion,
     });
@@ -118,7 +112,8 @@ function crash(node: NodeFacts, pod: PodFacts): Finding {
   return report('pod-crashing');
 }
 
-function room(node: NodeFacts, pod: PodFacts): readonly Finding[] {
+/** Warns about a volume that is short of room while its node still runs. */
+function checkRoom(node: NodeFacts, pod: PodFacts): readonly Finding[] {
   const { engram_disk_free_bytes: free = 0, engram_disk_size_bytes: all = 0 } = node.api.metrics;
   if (free >= all * shortShare) return [];
   const evidence = [`${size(free)} of ${size(all)} are free`];
@@ -127,28 +122,6 @@ function room(node: NodeFacts, pod: PodFacts): readonly Finding[] {
       evidence,
       command: on(node, 'du', '-hd', 2, '/var/lib/engram'),
       suggestion: suggestRoom(pod),
-    }),
-  ];
-}
-
-/** Names the node that reaches the fewest others. One lost ping is no finding, unless a node is missed as well. */
-function gossip(facts: Facts): readonly Finding[] {
-  const unreached = ({ pod }: NodeFacts) => pod?.unreached ?? [];
-  const isCut = (node: NodeFacts) =>
-    missedBy(node, facts).length > 0 ||
-    facts.nodes.some((other) => unreached(other).includes(node.id));
-  const [worst] = facts.nodes
-    .filter((node) => unreached(node).length > 0 && isCut(node))
-    .sort((a, b) => unreached(b).length - unreached(a).length);
-  const peer = worst && facts.nodes.find(({ id }) => unreached(worst).includes(id));
-  if (worst === undefined || peer === undefined) return [];
-  return [
-    finding('pod-gossip-dropped', 'critical', worst, {
-      evidence: [
-        `From its host ${worst.pod?.host}, it gets no answer over UDP from ${list(unreached(worst))}`,
-      ],
-      command: on(worst, 'engram', 'ping', new URL(peer.url).hostname),
-      affects: unreached(worst),
     }),
   ];
 }

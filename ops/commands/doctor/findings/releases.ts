@@ -10,58 +10,58 @@ import { currentFailure, plannedMs, startedAt, untilRestart, viewUnit } from './
 
 export function releaseFindings(facts: Facts): readonly Finding[] {
   return [
-    ...facts.nodes.flatMap((node) => [...program(node), ...incompatible(node, facts)]),
-    ...builds(facts),
-    ...mixed(facts),
+    ...facts.nodes.flatMap((node) => [
+      ...checkFiles(node),
+      ...checkRunnable(node),
+      ...checkCompatible(node, facts),
+    ]),
+    ...compareBuilds(facts),
+    ...checkMixedReleases(facts),
   ];
 }
 
-/** It has failed, and not with one of its own messages about its host. */
+/** Returns whether the node has failed, and not with one of its own messages about its host. */
 function hasFaultyCode(node: NodeFacts): boolean {
   const failure = currentFailure(node);
-  if (failure === undefined || /9\/KILL/.test(failure.status)) return false;
+  if (failure === undefined || failure.status.includes('9/KILL')) return false;
+  // An exception, such as `TypeError: …`, is not a message that the node meant to print.
   return failure.error === null || /^\w*Error\b|this is a bug/.test(failure.error);
 }
 
-function program(node: NodeFacts): readonly Finding[] {
-  const { path, version, failure, altered } = node.host?.program ?? {};
-  if (path === undefined) return [];
-  const found: Finding[] = [];
-  if (altered !== undefined && altered.length > 0) {
-    const evidence = [`Missing, or not as released: ${list(altered)}`];
-    const folder = dirname(path);
-    const command = on(
-      node,
-      'env',
-      '-C',
-      `${folder}/..`,
-      'sha256sum',
-      '--check',
-      '--quiet',
-      `${folder}/SHA256SUMS`,
-    );
-    // A change that lets the program run explains nothing yet. A truncated script exits with 0, and prints nothing.
-    const isBroken = failure || version === null || hasFaultyCode(node);
-    const severity = isBroken ? untilRestart(node) : 'notice';
-    const object = { kind: 'file', name: list(altered) } as const;
-    found.push(finding('release-damaged', severity, node, { object, evidence, command }));
-  }
-  if (failure) {
-    const user = node.host?.service.user ?? 'root';
-    const command = on(node, 'sudo', '-u', user, 'env', path, '--version');
-    found.push(reportUnrunnable(viewUnit(node), { path, failure, command }));
-  }
-  return found;
+/** Reports files of the release that are missing or altered. */
+function checkFiles(node: NodeFacts): readonly Finding[] {
+  const { path, version, failure, altered = [] } = node.host?.program ?? {};
+  if (path === undefined || altered.length === 0) return [];
+  const folder = dirname(path);
+  const verify = ['sha256sum', '--check', '--quiet', `${folder}/SHA256SUMS`];
+  // A change that lets the program run explains nothing yet. A truncated script exits with 0, and prints nothing.
+  const isBroken = failure || version === null || hasFaultyCode(node);
+  return [
+    finding('release-damaged', isBroken ? untilRestart(node) : 'notice', node, {
+      object: { kind: 'file', name: list(altered) },
+      evidence: [`Missing, or not as released: ${list(altered)}`],
+      command: on(node, 'env', '-C', `${folder}/..`, ...verify),
+    }),
+  ];
 }
 
-function incompatible(node: NodeFacts, { cluster }: Facts): readonly Finding[] {
+/** Reports a program that the service's account cannot run. */
+function checkRunnable(node: NodeFacts): readonly Finding[] {
+  const { path, failure } = node.host?.program ?? {};
+  if (path === undefined || !failure) return [];
+  const user = node.host?.service.user ?? 'root';
+  const command = on(node, 'sudo', '-u', user, 'env', path, '--version');
+  return [reportUnrunnable(viewUnit(node), { path, failure, command })];
+}
+
+/** Reports a release that cannot run in this cluster. The node's own words come first, if it has tried. */
+function checkCompatible(node: NodeFacts, { cluster }: Facts): readonly Finding[] {
   const { version: installed = null, path = 'engram' } = node.host?.program ?? {};
   const command = on(node, path, '--version');
   const error = currentFailure(node)?.error ?? '';
-  const said = matchesError('release-incompatible', error) ? error : null;
-  const why =
-    said ??
-    (installed === null || cluster.version === null ? null : whyNot(installed, cluster.version));
+  const why = matchesError('release-incompatible', error)
+    ? error
+    : explainMismatch(installed, cluster.version);
   if (why === null) return [];
   return [
     finding('release-incompatible', untilRestart(node), node, {
@@ -72,45 +72,56 @@ function incompatible(node: NodeFacts, { cluster }: Facts): readonly Finding[] {
   ];
 }
 
-/** Says nothing about releases that are newer than this program. */
-function whyNot(installed: string, agreed: string): string | null {
+/**
+ * Returns why a release does not fit the cluster's. It says nothing about releases that this program does not know.
+ */
+function explainMismatch(installed: string | null, agreed: string | null): string | null {
+  if (installed === null || agreed === null) return null;
   if (findRelease(installed) === null || findRelease(agreed) === null) return null;
   if (installed.localeCompare(agreed, 'en', { numeric: true }) < 0)
     return `Release ${installed} is installed, and the cluster is finalized at ${agreed}`;
   return whyIncompatible(installed, agreed);
 }
 
-function builds({ nodes }: Facts): readonly Finding[] {
-  const kindOf = ({ host }: NodeFacts) =>
-    host?.program?.version ? `${host.program.version} ${host.program.architecture}` : null;
-  return [...new Set(nodes.map(kindOf))].flatMap((kind) =>
-    findOddOnes(
-      nodes.filter((node) => kind !== null && kindOf(node) === kind),
-      ({ host }) => host?.program?.checksum,
-    ).map(({ node, others }) =>
-      finding('release-differs', hasFaultyCode(node) ? 'warning' : 'notice', node, {
-        evidence: [
-          `Its release ${node.host?.program?.version} has different checksums than the one on ${list(others)}`,
-        ],
-        command: on(
-          node,
-          'sha256sum',
-          node.host?.program?.path.replace(/[^/]*$/, 'SHA256SUMS') ?? '',
-        ),
-      }),
-    ),
-  );
+/** Returns what two hosts must have in common for their programs to be the same, byte for byte. */
+function nameBuild({ host }: NodeFacts): string | undefined {
+  if (!host?.program?.version) return undefined;
+  return `${host.program.version} ${host.program.architecture}`;
 }
 
-function mixed(facts: Facts): readonly Finding[] {
+/** Reports a program that has the same version as the others, and other content. */
+function compareBuilds({ nodes }: Facts): readonly Finding[] {
+  const found: Finding[] = [];
+  for (const [build, group] of Map.groupBy(nodes, nameBuild)) {
+    if (build === undefined) continue;
+    for (const { node, others } of findOddOnes(group, ({ host }) => host?.program?.checksum)) {
+      const { version, path = '' } = node.host?.program ?? {};
+      found.push(
+        finding('release-differs', hasFaultyCode(node) ? 'warning' : 'notice', node, {
+          evidence: [
+            `Its release ${version} has different checksums than the one on ${list(others)}`,
+          ],
+          command: on(node, 'sha256sum', `${dirname(path)}/SHA256SUMS`),
+        }),
+      );
+    }
+  }
+  return found;
+}
+
+/** Reports that the nodes run different releases, which is a notice for as long as an upgrade may take. */
+function checkMixedReleases(facts: Facts): readonly Finding[] {
   const versions = [...new Set(facts.nodes.flatMap(({ api }) => api.health?.version ?? []))].sort();
   if (versions.length < 2) return [];
   const groups = versions.map((version) => ({
     version,
     nodes: facts.nodes.filter(({ api }) => api.health?.version === version),
   }));
+  // The releases have been mixed since the last of them started on its first node.
   const since = Math.max(
-    ...groups.map(({ nodes }) => Math.min(...nodes.map((n) => startedAt(n, facts) ?? facts.at))),
+    ...groups.map(({ nodes }) =>
+      Math.min(...nodes.map((node) => startedAt(node, facts) ?? facts.at)),
+    ),
   );
   const details = {
     evidence: [

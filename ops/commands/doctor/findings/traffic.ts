@@ -33,6 +33,9 @@ export function trafficFindings(
   });
 }
 
+/**
+ * Returns the command that repeats a failed probe by hand. If only large packets are lost, it sends a large request.
+ */
 function showProbe({ from, to, link }: Pair<NodeView>, protocol: Protocol): string {
   const { address, port, swimPort = ports.swim } = link;
   if (protocol === 'udp') return on(from, 'sudo', 'engram', 'ping', withPort(address, swimPort));
@@ -42,7 +45,7 @@ function showProbe({ from, to, link }: Pair<NodeView>, protocol: Protocol): stri
   return `printf 'X-Padding: %09000d' 0 | ${on(from, ...curl, '-H', '@-')}`;
 }
 
-/** A rule on the source port lets the pings of `doctor` through, which come from another. */
+/** Reports a rule that drops only real gossip. The pings of `doctor` pass it, because they come from another port. */
 function findLostGossip(view: NodeView, facts: Facts): Finding | undefined {
   const by = missedBy(view.node, facts);
   const block = view.network?.blocks?.find(
