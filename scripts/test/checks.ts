@@ -56,7 +56,7 @@ export const checks: readonly Check[] = [
     command: [
       'depcruise',
       '--config',
-      '.dependency-cruiser.mjs',
+      'scripts/config/dependency-cruiser.config.mjs',
       '--output-type',
       'err-long',
       'runner',
@@ -73,7 +73,12 @@ export const checks: readonly Check[] = [
     ignores: prose,
     isIndependent: true,
   },
-  { name: 'dead code', command: ['knip'], fix: 'delete it, or use it', ignores: prose },
+  {
+    name: 'dead code',
+    command: ['knip', '--config', 'scripts/config/knip.json'],
+    fix: 'delete it, or use it',
+    ignores: prose,
+  },
   {
     name: 'shell scripts',
     command: ['node', 'scripts/check-shell.ts'],

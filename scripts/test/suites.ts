@@ -106,14 +106,23 @@ export async function runBrowser(files: readonly string[], suite: SuiteRun): Pro
 export function measureCoverage(names: readonly string[], suite: SuiteRun): Promise<Count> {
   const run = createStarter({ ...suite, isFull: false });
   return runEach(names, suite, async (name) =>
-    countTool(name, await run('vitest', ['run', '--config', 'vitest.coverage.config.ts'])),
+    countTool(
+      name,
+      await run('vitest', ['run', '--config', 'scripts/config/vitest.coverage.config.ts']),
+    ),
   );
 }
 
 export function runMutants(areas: readonly string[], suite: SuiteRun): Promise<Count> {
   const run = createStarter({ ...suite, isFull: false });
   return runEach(areas, suite, async (area) =>
-    countTool(area, await run({ env: { MUTATION_AREA: area } })('stryker', ['run'])),
+    countTool(
+      area,
+      await run({ env: { MUTATION_AREA: area } })('stryker', [
+        'run',
+        'scripts/config/stryker.config.mjs',
+      ]),
+    ),
   );
 }
 

@@ -21,7 +21,13 @@ interface Cruise {
 async function cruise(folder: string, folders: readonly string[]): Promise<Cruise['summary']> {
   const { stdout } = await execa({ cwd: folder, preferLocal: true, localDir: root, reject: false })(
     'depcruise',
-    ['--config', '.dependency-cruiser.mjs', '--output-type', 'json', ...folders],
+    [
+      '--config',
+      join(root, 'scripts/config/dependency-cruiser.config.mjs'),
+      '--output-type',
+      'json',
+      ...folders,
+    ],
   );
   return (JSON.parse(stdout) as Cruise).summary;
 }
@@ -49,7 +55,6 @@ async function plant(files: Readonly<Record<string, string>>): Promise<string> {
     'test/support.ts': 'export const support = 1;\n',
     ...files,
   });
-  await copyFile(join(root, '.dependency-cruiser.mjs'), join(folder, '.dependency-cruiser.mjs'));
   await copyFile(join(root, 'tsconfig.json'), join(folder, 'tsconfig.json'));
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'));
   return folder;

@@ -1,6 +1,6 @@
 // The unit tests that Stryker runs for one area; see stryker.config.mjs.
 import { defineConfig } from 'vitest/config';
-import { chosenArea } from './scripts/test/mutation-areas.ts';
+import { chosenArea } from '../test/mutation-areas.ts';
 
 const largePackages = [
   'diff',

@@ -1,6 +1,7 @@
-// Mutation testing of one area: `MUTATION_AREA=policy npx stryker run`. `npm run test:full` runs all of them.
+// Mutation testing of one area: `MUTATION_AREA=policy npx stryker run scripts/config/stryker.config.mjs`.
+// `npm run test:full` runs all of them.
 import { resolve } from 'node:path';
-import { chosenArea } from './scripts/test/mutation-areas.ts';
+import { chosenArea } from '../test/mutation-areas.ts';
 
 const { name, sources, minimumPercent } = chosenArea();
 
@@ -9,7 +10,7 @@ process.env.NODE_COMPILE_CACHE = resolve('.cache/mutation/compiled');
 
 export default {
   testRunner: 'vitest',
-  vitest: { configFile: 'vitest.mutation.config.ts', related: false },
+  vitest: { configFile: 'scripts/config/vitest.mutation.config.ts', related: false },
   mutate: [...sources],
   // The sandbox gets only what these tests import.
   ignorePatterns: [
