@@ -53,6 +53,11 @@ jobs:
       # For the programs of Kubernetes and Compose.
       - uses: mamba-org/setup-micromamba@v3
         if: contains(matrix.choice, 'kubernetes') || contains(matrix.choice, 'proof')
+      - uses: mamba-org/setup-micromamba@v3
+        if: contains(matrix.choice, 'process')
+        with: { environment-name: logcli, create-args: -c conda-forge loki-logcli=3.5.8 }
+      - run: ln -s "$MAMBA_ROOT_PREFIX/envs/logcli/bin/logcli" /usr/local/bin/
+        if: contains(matrix.choice, 'process')
       # On the step, because a job that reaches its limit counts as cancelled, not as failed.
       - run: npm run test:full -- --strict --seed new ${{ matrix.choice }}
         timeout-minutes: 90

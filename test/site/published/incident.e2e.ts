@@ -266,3 +266,19 @@ test('the first command needs neither the script nor the data of the incident, w
   await expect.poll(() => sizes.length).toBe(2);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(250_000);
 });
+
+test('the row for another known cause asks for that cause, and leads to its fix', async ({
+  page: reader,
+}) => {
+  await reader.goto(`${page}?node=db-a`);
+  const operator = new Operator(reader);
+  await operator.copyNext();
+  await reader.getByRole('row', { name: 'another known cause' }).getByRole('link').click();
+  await reader.getByLabel('Which cause does your output name?').selectOption('port-taken');
+  await expectNoViolation(reader);
+  await reader.getByRole('button', { name: 'Continue' }).click();
+  await reader.locator('.question').getByLabel('NODE').fill('db-a');
+  await reader.getByRole('button', { name: 'Continue' }).click();
+  await reader.waitForURL(/crash-loop/);
+  await expect(operator.bar).toContainText('Free the port');
+});
