@@ -49,7 +49,8 @@ function startGroup(panels: readonly HTMLElement[], page: RunbookPage): void {
     ];
     const button = element('button', { type: 'button', role: 'tab' }, label);
     button.addEventListener('click', () => {
-      write(key, choice);
+      // A platform stays the same, but a yes or a no is decided anew each time.
+      if (choice !== 'true' && choice !== 'false') write(key, choice);
       revealed = undefined;
       page.source.write(name, choice, true);
     });

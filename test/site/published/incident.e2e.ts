@@ -282,3 +282,19 @@ test('the row for another known cause asks for that cause, and leads to its fix'
   await reader.waitForURL(/crash-loop/);
   await expect(operator.bar).toContainText('Free the port');
 });
+
+test('the choice to finalize one upgrade is not remembered for the next', async ({
+  page: reader,
+  context,
+}) => {
+  const upgrade = '/operations/rolling-upgrades/rolling-upgrade/';
+  await reader.goto(upgrade);
+  await reader.getByRole('tab', { name: 'Now', exact: true }).click();
+  await expect(reader.locator('#step-finalize')).toBeVisible();
+  const later = await context.newPage();
+  await later.goto(upgrade);
+  await expect(later.getByRole('tab', { name: 'Not yet' })).toHaveAttribute(
+    'aria-selected',
+    'true',
+  );
+});

@@ -17,6 +17,13 @@ export class Operator {
     await this.page.goto(url);
     await expect(this.page.getByText('Continue an incident')).toBeVisible();
     for (const [name, value] of Object.entries(values)) {
+      const tabs = this.page.getByRole('tablist', { name, exact: true }).first();
+      if ((await tabs.count()) > 0) {
+        const panel = this.page.locator(`[data-tab="${name}"][data-choice="${value}"]`).first();
+        const label = (await panel.getAttribute('aria-label')) ?? '';
+        await tabs.getByRole('tab', { name: label, exact: true }).click();
+        continue;
+      }
       const field = this.page.getByLabel(name, { exact: true }).first();
       if (await field.isHidden()) await this.page.getByText('Change the defaults').click();
       await field.fill(value);
