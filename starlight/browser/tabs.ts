@@ -11,7 +11,10 @@ export function chooseTabs(root: ParentNode, defaults: Values): Values {
   const chosen = [
     ...panels.toReversed(),
     ...panels.filter(({ dataset: { tab = '', choice } }) => defaults[tab] === choice),
-    ...panels.filter(({ dataset: { tab, choice } }) => read(`runbook:tab:${tab}`) === choice),
+    // A platform stays the same, but a yes is decided anew each time.
+    ...panels.filter(
+      ({ dataset: { tab, choice } }) => choice !== 'true' && read(`runbook:tab:${tab}`) === choice,
+    ),
     ...panels.filter((panel) => target && panel.contains(target)),
   ];
   return Object.fromEntries(chosen.map(({ dataset: { tab, choice } }) => [tab, choice]));
@@ -49,8 +52,7 @@ function startGroup(panels: readonly HTMLElement[], page: RunbookPage): void {
     ];
     const button = element('button', { type: 'button', role: 'tab' }, label);
     button.addEventListener('click', () => {
-      // A platform stays the same, but a yes or a no is decided anew each time.
-      if (choice !== 'true' && choice !== 'false') write(key, choice);
+      write(key, choice);
       revealed = undefined;
       page.source.write(name, choice, true);
     });
