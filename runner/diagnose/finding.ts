@@ -29,8 +29,11 @@ interface Clue {
   readonly paragraph: string;
 }
 
+/** A paragraph of evidence has this many lines at most, and at least `linesAbove` before the deciding one if it can. */
 const mostLines = 8;
+const linesAbove = 3;
 
+/** Returns what a message says about the cause: a headline, the output that supports it, and the first screen. */
 export function pickFinding(diagnosis: Diagnosis): PostedFinding {
   const { run } = diagnosis;
   const clues = run.steps
@@ -38,7 +41,9 @@ export function pickFinding(diagnosis: Diagnosis): PostedFinding {
     .map((report) => readClue(report, diagnosis))
     .filter(({ line }) => line !== '');
   const turns = run.outcome === 'pass' ? [] : clues.filter(leavesMainPath);
+  // A row that matches any output names no cause, so the headline comes from one that has matched a line.
   const main = turns.find(({ row }) => row?.when.kind === 'lines');
+  // The second clue is where the diagnosis has ended. If that is the main one, it is where the page first turned off.
   const last = clues.at(-1);
   const first = main ?? turns[0];
   const second = main === last ? turns[0] : last;
@@ -93,6 +98,7 @@ function describeSilence(diagnosis: Diagnosis): string {
   return isPartial ? 'No cause named yet' : 'The page names no cause';
 }
 
+/** Finds the line of a step's output that has decided, and the paragraph around it. */
 function readClue(report: StepReport, diagnosis: Diagnosis): Clue {
   const row = report.row && findStep(report, diagnosis).decision?.rows[report.row.index];
   const lines = safeLines(`${report.stdout?.trimEnd() ?? ''}\n${report.stderr ?? ''}`.trim());
@@ -101,16 +107,18 @@ function readClue(report: StepReport, diagnosis: Diagnosis): Clue {
   const isMatch = (line: string): boolean =>
     patterns.some((pattern) => findRowInLine(pattern, line, variables).kind === 'found');
   const at = Math.max(0, lines.findIndex(isMatch));
+  return { row, line: lines[at] ?? '', paragraph: cutParagraph(lines, at) };
+}
+
+/** Returns the paragraph around a line, or as much of it as a message has room for. */
+function cutParagraph(lines: readonly string[], at: number): string {
   const start = lines.lastIndexOf('', at) + 1;
-  const end = [...lines, ''].indexOf('', at);
+  const blank = lines.indexOf('', at);
+  const end = blank < 0 ? lines.length : blank;
   // In a log, the cause often stands just before the line that a row looks for.
-  const from = Math.max(start, Math.min(at - 3, end - mostLines));
-  const kept = lines
-    .slice(from, Math.min(end, from + mostLines))
-    .map((line) => shortenLine(line, 200));
-  return {
-    row,
-    line: lines[at] ?? '',
-    paragraph: [...kept, ...(from + mostLines < end ? ['…'] : [])].join('\n'),
-  };
+  const from = Math.max(start, Math.min(at - linesAbove, end - mostLines));
+  const to = Math.min(end, from + mostLines);
+  const kept = lines.slice(from, to).map((line) => shortenLine(line, 200));
+  if (to < end) kept.push('…');
+  return kept.join('\n');
 }

@@ -41,6 +41,7 @@ export function sortAlerts(
     const incidents = splitBySubject(page, alerts, { given, placeLabels }).toSorted(
       (left, right) => rankSeverity(left) - rankSeverity(right),
     );
+    // The place within the page counts double, so severity only decides among groups with the same place.
     for (const [place, incident] of incidents.entries())
       ranked.push({ incident, rank: 2 * place + rankSeverity(incident) });
   }
@@ -58,6 +59,7 @@ function rankSeverity({ alerts }: AlertGroup): number {
   return alerts.some(({ labels }) => labels['severity'] === 'critical') ? 0 : 1;
 }
 
+/** Returns the page of an alert, or the error that says why it has none. */
 function lookUpPage(
   name: string | undefined,
   { opened, find }: AlertPages,
@@ -82,13 +84,11 @@ function splitBySubject(
   all: readonly Alert[],
   { given, placeLabels }: { readonly given: Values; readonly placeLabels: readonly string[] },
 ): readonly AlertGroup[] {
-  const used = new Set(
-    [page.runbook, ...(page.library?.pages.values() ?? [])]
-      .flatMap(({ runbook }) => runbook?.parameters ?? [])
-      .flatMap((parameter) =>
-        findValue(parameter, given) === undefined ? (parameter.label ?? []) : [],
-      ),
-  );
+  const pages = [page.runbook, ...(page.library?.pages.values() ?? [])];
+  const parameters = pages.flatMap(({ runbook }) => runbook?.parameters ?? []);
+  const open = parameters.filter((parameter) => findValue(parameter, given) === undefined);
+  const used = new Set(open.map(({ label }) => label));
+  // The subject is written as JSON, so that equal ones are the same key of a map.
   const pickSubject = ({ labels }: Alert) =>
     JSON.stringify(
       Object.entries(labels)
@@ -102,6 +102,7 @@ function splitBySubject(
   }));
 }
 
+/** Returns the names of the alerts, each once, as in `NodeDown, DiskFull`. */
 export function nameAlerts(alerts: readonly Alert[]): string {
   return [...new Set(alerts.map(({ labels }) => labels['alertname'] ?? 'unnamed'))].join(', ');
 }

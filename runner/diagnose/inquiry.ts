@@ -8,13 +8,13 @@ import type { RunEvent } from '../model/event.ts';
 import { allSteps } from '../model/outline.ts';
 import { isTeardown, type Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
-import type { Runbook, Step } from '../model/runbook.ts';
+import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
 import { exportedNames } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 import { type PlanOptions, planRun, planRuns } from '../plan/plan-run.ts';
 import { agreedLabels } from '../project/alerts/alert-values.ts';
-import { filesOf } from '../project/pages/load-pages.ts';
+import { filesOf, type LoadedPage } from '../project/pages/load-pages.ts';
 import { findPageUrl } from '../project/pages/page-url.ts';
 import { refuseShellSyntax } from '../project/runs/plain-values.ts';
 import { refuseLabelsAsCode } from '../project/runs/refuse-labels.ts';
@@ -57,20 +57,7 @@ export class Inquiry {
   /** Throws a `UserError` if the page cannot run with these labels. */
   constructor(incident: AlertGroup, project: Project, { hidesAlertName = false } = {}) {
     const { runbook, library } = incident.page;
-    const files = filesOf(incident.page);
-    const wrong = project.opened.diagnostics.find(
-      ({ file, severity }) => severity === 'error' && files.includes(file),
-    );
-    if (wrong)
-      throw new UserError(
-        `\`${wrong.file}\` has a mistake: ${wrong.message}`,
-        '`runbook check` shows it',
-      );
-    if (runbook.runbook === undefined || allSteps(runbook).length === 0)
-      throw new UserError(
-        `\`${runbook.file}\` has no steps to run`,
-        describeReading(runbook, project),
-      );
+    refuseUnusablePage(incident.page, project);
     refuseOtherSystem(incident, project);
     const labels = incident.alerts.map((alert) => alert.labels);
     this.planning = {
@@ -94,7 +81,7 @@ export class Inquiry {
     this.#masker = maskerOf(this.plan, project.env);
   }
 
-  /** Is asked before each step. It returns the reason to stop there, or undefined if the step may run. */
+  /** The runner asks this before each step. It returns the reason to stop there, or undefined if the step may run. */
   readonly gate: StepGate = async ({ phase, step, values, read }) => {
     this.#next = {
       values,
@@ -157,6 +144,7 @@ export class Inquiry {
     return { plan, library, run, labels, values, next, missing: this.#missing, mask, isPartial };
   }
 
+  /** Returns a report of the finished steps, in which the step that is still running is the next one. */
   #reportSoFar(): RunbookReport {
     const at = this.#running;
     const steps = [...this.#finished, ...(at ? [at] : [])];
@@ -173,8 +161,23 @@ export class Inquiry {
   }
 }
 
-function describeReading(page: Runbook, { opened, cwd }: Project): string {
-  return `read ${findPageUrl(page, opened, cwd)?.href ?? 'it'}`;
+/** Throws if the page, or one that it links to, has a mistake, or if it has nothing to run. */
+function refuseUnusablePage(page: LoadedPage, { opened, cwd }: Project): void {
+  const files = filesOf(page);
+  const wrong = opened.diagnostics.find(
+    ({ file, severity }) => severity === 'error' && files.includes(file),
+  );
+  if (wrong)
+    throw new UserError(
+      `\`${wrong.file}\` has a mistake: ${wrong.message}`,
+      '`runbook check` shows it',
+    );
+  const { runbook } = page;
+  if (runbook.runbook === undefined || allSteps(runbook).length === 0)
+    throw new UserError(
+      `\`${runbook.file}\` has no steps to run`,
+      `read ${findPageUrl(runbook, opened, cwd)?.href ?? 'it'}`,
+    );
 }
 
 /** Throws if the alert is about another system. A diagnosis of this target would look like one of the alert's system, and so would its command. */

@@ -11,34 +11,51 @@ import type { Values } from './diagnosis.ts';
 import { type AlertGroup, nameAlerts } from './incidents.ts';
 import type { Project } from './project.ts';
 
-/** Variables such as `TLS_KEY` often name a file. */
+/** Matches the start of a path, such as `/etc/tls/` or `~/keys/`. Variables such as `TLS_KEY` often name a file. */
 const path = /^[~.]?\/[\w.-]+\//;
 
+/** Masking a shorter value would blank out ordinary words. One that is only guessed to be a secret must be longer. */
+const shortestSecret = 4;
+const shortestLikelySecret = 8;
+/** An alert's sender chooses how long its labels are, so only this much of one is looked at. */
+const charactersMax = 8_000;
+
 /** Returns a masker for the declared secrets, and for the variables and labels that have the name of one. */
-export function createMasker({ env, planning, secrets, opened }: Project, labels: Values): Masker {
+export function createMasker(project: Project, labels: Values): Masker {
+  const { env, planning, secrets } = project;
   const masker = new Masker();
-  const declared = opened.pages
-    .flatMap(({ runbook }) => runbook.runbook?.parameters ?? [])
-    .flatMap((parameter) => (parameter.type === 'secret' ? [parameter.name, parameter.label] : []))
-    .concat(planning.secrets);
-  const variables = [env, planning.target?.env ?? {}, planning.given ?? {}, labels].flatMap(
-    (each) => Object.entries(each),
-  );
-  for (const [key, value] of variables) {
-    const isLikely =
-      value.length >= 8 &&
-      !path.test(value) &&
-      !key.endsWith('PWD') &&
-      hideLikelySecret(key, 'x') !== 'x';
-    if (isLikely || (value.length >= 4 && declared.includes(key)))
-      masker.add(key, value.slice(0, 8_000));
+  const declared = listDeclaredSecrets(project);
+  for (const variables of [env, planning.target?.env, planning.given, labels]) {
+    for (const [name, value] of Object.entries(variables ?? {})) {
+      const isDeclared = declared.includes(name) && value.length >= shortestSecret;
+      if (isDeclared || isLikelySecret(name, value))
+        masker.add(name, value.slice(0, charactersMax));
+    }
   }
   for (const value of secrets) masker.add('', value);
   return masker;
 }
 
+/** Returns the names of all variables and labels that the config or any page declares to be secret. */
+function listDeclaredSecrets({ opened, planning }: Project): readonly string[] {
+  const names = [...(planning.secrets ?? [])];
+  for (const { runbook: page } of opened.pages) {
+    for (const { type, name, label = name } of page.runbook?.parameters ?? []) {
+      if (type === 'secret') names.push(name, label);
+    }
+  }
+  return names;
+}
+
+/** Returns whether a variable has the name of a secret. `PWD` and `OLDPWD` are directories, and no passwords. */
+function isLikelySecret(name: string, value: string): boolean {
+  if (value.length < shortestLikelySecret || path.test(value) || name.endsWith('PWD')) return false;
+  return hideLikelySecret(name, 'x') !== 'x';
+}
+
+/** Masks text that does not come from a step, such as a title or an error. */
 export function maskText(text: string, project: Project, labels: Values): string {
-  return maskLikelySecrets(createMasker(project, labels).mask(text.slice(0, 8_000)));
+  return maskLikelySecrets(createMasker(project, labels).mask(text.slice(0, charactersMax)));
 }
 
 /** Returns the masked report. Those of `values` that a step has printed as a secret are added to `masker` first. */
@@ -49,9 +66,11 @@ export function maskOutputs(
 ): RunbookReport {
   const printed = report.steps.flatMap(({ stdout, stderr }) => [stdout, stderr]).join('\n');
   const left = maskLikelySecrets(printed);
-  for (const value of values)
-    if (value.length >= 4 && printed.includes(value) && !left.includes(value))
-      masker.add('', value);
+  for (const value of values) {
+    const wasMasked = printed.includes(value) && !left.includes(value);
+    if (wasMasked && value.length >= shortestSecret) masker.add('', value);
+  }
+  // Parsing visits every field of the report, however deeply it is nested.
   return JSON.parse(JSON.stringify(maskRunbookReport(report, masker)), (key, value) =>
     ['stdout', 'stderr', 'reason'].includes(key) ? maskLikelySecrets(value) : value,
   );

@@ -22,7 +22,7 @@ export interface Summary {
   readonly finding: PostedFinding;
   readonly changes?: string | undefined;
   readonly next?: NextStep | undefined;
-  /** Why there is no next step. */
+  /** This says why there is no next step. */
   readonly reason?: string | undefined;
   readonly link?: string | undefined;
 }
@@ -41,7 +41,6 @@ export async function summarizeDiagnosis(
 ): Promise<Summary> {
   const { run, plan, labels, mask } = diagnosis;
   const next = describeNextStep(diagnosis, project.opened.sources);
-  const failed = run.steps.find(({ outcome }) => outcome === 'fail' || outcome === 'error');
   return {
     title: mask(nameIncident(incident, project)),
     alert: mask(nameAlerts(incident.alerts)),
@@ -58,11 +57,16 @@ export async function summarizeDiagnosis(
     finding: pickFinding(diagnosis),
     changes: changes && mask(changes),
     next,
-    reason: next
-      ? undefined
-      : (run.handOver?.reason ?? (failed ? `Step \`${failed.id}\`: ${failed.reason}` : run.reason)),
+    reason: next ? undefined : explainEnd(diagnosis),
     link: await linkDiagnosis(diagnosis, project),
   };
+}
+
+/** Says why a diagnosis has ended without a next step. */
+function explainEnd({ run }: Diagnosis): string | undefined {
+  if (run.handOver) return run.handOver.reason;
+  const failed = run.steps.find(({ outcome }) => outcome === 'fail' || outcome === 'error');
+  return failed ? `Step \`${failed.id}\`: ${failed.reason}` : run.reason;
 }
 
 function findState({ run: { outcome, handOver }, isPartial }: Diagnosis): Summary['state'] {

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { isUserError, UserError } from '../errors.ts';
 import { allSteps } from '../model/outline.ts';
+import type { StepReport } from '../model/report.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { alertVariable } from '../model/scenario.ts';
 import { usedNames } from '../model/used-names.ts';
@@ -53,17 +54,7 @@ export type ChangesReader = (incident: AlertGroup) => Promise<string> | undefine
 
 /** Returns a reader for one notification. Alerts that give the step the same values share one run of it. */
 export function createChangesReader(project: Project, signal: AbortSignal): ChangesReader {
-  const { planning, env } = project;
-  const { target } = planning;
-  const hint = { RUNBOOK_BRIEF: '1' };
-  const brief = {
-    ...project,
-    env: { ...env, ...hint },
-    planning: {
-      ...planning,
-      ...(target && { target: { ...target, env: { ...target.env, ...hint } } }),
-    },
-  };
+  const brief = askForBriefOutput(project);
   const answers = new Map<string, Promise<string>>();
   return (incident) => {
     const explain = async ({ message }: Error) =>
@@ -84,25 +75,31 @@ export function createChangesReader(project: Project, signal: AbortSignal): Chan
   };
 }
 
+/** Sets `RUNBOOK_BRIEF`, by which a command can tell that its output goes into a message. */
+function askForBriefOutput(project: Project): Project {
+  const hint = { RUNBOOK_BRIEF: '1' };
+  const { env, planning } = project;
+  const { target } = planning;
+  const hinted = { ...project, env: { ...env, ...hint } };
+  if (target === undefined) return hinted;
+  const hintedTarget = { ...target, env: { ...target.env, ...hint } };
+  return { ...hinted, planning: { ...planning, target: hintedTarget } };
+}
+
+/** Runs the step, and returns its output. If the step has failed, the reason stands above it. */
 async function readAnswer(inquiry: Inquiry, signal: AbortSignal): Promise<string> {
   const { run } = await inquiry.run(signal);
-  const {
-    stdout = '',
-    stderr = '',
-    outcome,
-    reason = 'It has not started',
-    mismatches = [],
-  } = run.steps[0] ?? {};
-  // A table without a row for this output says nothing against the output.
-  const isAnswer =
-    outcome === 'pass' ||
-    (stdout !== '' &&
-      mismatches.length > 0 &&
-      mismatches.every(({ expectation }) => expectation === 'decision'));
-  return (
-    [isAnswer ? '' : `Not known: ${reason}`, stdout, stderr]
-      .map((text) => text.trimEnd())
-      .filter(Boolean)
-      .join('\n') || 'The step printed nothing'
-  );
+  const [step] = run.steps;
+  const texts = [step?.stdout, step?.stderr];
+  if (step === undefined || !hasAnswered(step))
+    texts.unshift(`Not known: ${step?.reason ?? 'It has not started'}`);
+  const shown = texts.map((text) => text?.trimEnd()).filter(Boolean);
+  return shown.length > 0 ? shown.join('\n') : 'The step printed nothing';
+}
+
+/** A table without a row for the output says nothing against the output. */
+function hasAnswered({ outcome, stdout, mismatches }: StepReport): boolean {
+  if (outcome === 'pass') return true;
+  if (!stdout || mismatches.length === 0) return false;
+  return mismatches.every(({ expectation }) => expectation === 'decision');
 }

@@ -7,6 +7,7 @@ import { describeWhen } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { secretNames } from '../plan/secrets.ts';
+import type { PlacedStep } from '../walk/position.ts';
 import type { Values } from '../walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import { findDoubt } from './doubt.ts';
@@ -14,6 +15,7 @@ import { offerStep } from './offer.ts';
 import { isOnlyCommand, outputIn } from './pasted-output.ts';
 import { type EntryOf, shortenOutput } from './record.ts';
 import { Replay } from './replay.ts';
+import type { Visit } from './visit.ts';
 
 /** A block of code on a page is one step, or all steps of a transcript. */
 export interface Block {
@@ -35,6 +37,8 @@ export interface Answer {
 
 /** Judging a longer paste would block the page. */
 const charactersMax = 1_000_000;
+/** A banner or a warning above the real output has fewer lines than this. */
+const noteLinesMax = 20;
 
 /** Judges pasted output as the runner would, and returns the entries that record the result. */
 export async function answerWithOutput(
@@ -49,43 +53,51 @@ export async function answerWithOutput(
   const lines = command.text.split('\n');
   if (isOnlyCommand(pasted, lines))
     return { entries: [], problems: [], secrets: [], isCommand: true };
+
   const output = outputIn(pasted, lines);
-  const isJudged = steps.length === 1 && canJudgePasted(step);
-  const { problems, row, ...verdict } = await judgePasted(
-    isJudged ? step : { expectations: [], ...(step.refusals && { refusals: step.refusals }) },
-    output,
-    values,
-  );
-  const cleaned =
-    isJudged && problems.length > 0 ? await judgeWithoutNotes(step, output, values) : undefined;
-  const { captured } = cleaned ?? verdict;
+  const { problems, row, captured, ...verdict } = await judgeBlock(block, output, values);
   const doubt = findDoubt(replay, { file, step, row, captured, variables: standing.variables });
-  // Output that fits only without its first lines needs the reader's judgment, just as doubtful output does.
-  let outcome: Result['outcome'] = 'pass';
-  if (problems.length > 0 && cleaned === undefined) outcome = 'fail';
-  else if (!isJudged || doubt || cleaned) outcome = 'unjudged';
+  const outcome = verdict.outcome === 'pass' && doubt ? 'unjudged' : verdict.outcome;
+
+  // Output is not stored if the block prints a secret or uses one.
   const secrets = secretNames(replay.library.getPage(file), undefined, []);
   const isSecret =
     steps.flatMap(listPlaceholders).some(({ type }) => type === 'secret') ||
     needs.some(({ name }) => secrets.includes(name));
-  const open = Object.fromEntries(
+  const storedOutput = isSecret ? withheldOutput : shortenOutput(maskLikelySecrets(output));
+  const storedValues = Object.fromEntries(
     Object.entries(captured).filter(([name]) => !secrets.includes(name)),
   );
-  const entries = answerWithClick(replay, block, row, open)
+
+  // A paste answers only the first step of a transcript.
+  const entries = answerWithClick(replay, block, row, storedValues)
     .slice(0, 1)
-    .map(
-      (entry): Result => ({
-        ...entry,
-        source: 'paste',
-        outcome,
-        output: isSecret ? withheldOutput : shortenOutput(maskLikelySecrets(output)),
-      }),
-    );
+    .map((entry): Result => ({ ...entry, source: 'paste', outcome, output: storedOutput }));
   return {
     entries: [...entries, ...(await reuseOutput(replay, entries, pasted))],
     problems: problems.map((problem) => fillPlaceholders(problem, isSecret ? {} : values)),
     secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
   };
+}
+
+/** Judges output as far as a browser can. The outcome `unjudged` leaves the decision to the reader. */
+async function judgeBlock(
+  { steps }: Block,
+  output: string,
+  values: Values,
+): Promise<PastedVerdict & { readonly outcome: Result['outcome'] }> {
+  const [step] = steps;
+  if (steps.length > 1 || !canJudgePasted(step)) {
+    // All that can be recognized then is a command that has refused to act.
+    const onlyRefusals = { expectations: [], ...(step.refusals && { refusals: step.refusals }) };
+    const verdict = await judgePasted(onlyRefusals, output, values);
+    return { ...verdict, outcome: verdict.problems.length > 0 ? 'fail' : 'unjudged' };
+  }
+  const verdict = await judgePasted(step, output, values);
+  if (verdict.problems.length === 0) return { ...verdict, outcome: 'pass' };
+  const cleaned = await judgeWithoutNotes(step, output, values);
+  if (cleaned === undefined) return { ...verdict, outcome: 'fail' };
+  return { ...verdict, captured: cleaned.captured, outcome: 'unjudged' };
 }
 
 /** The reader has confirmed pasted output that was in doubt. `pasted` is the entry that has logged it. */
@@ -124,7 +136,10 @@ function fillPlaceholders(message: string, values: Values): string {
   );
 }
 
-/** Judges the output without its first lines. A terminal also shows standard error, such as a login banner. Only the reader can tell that from wrong output. */
+/**
+ * Judges the output without its first lines, and returns the verdict if it then passes. A terminal also shows
+ * standard error, such as a login banner, and only the reader can tell that from wrong output.
+ */
 async function judgeWithoutNotes(
   step: Step,
   output: string,
@@ -132,7 +147,7 @@ async function judgeWithoutNotes(
 ): Promise<PastedVerdict | undefined> {
   if (step.decision || step.expectations.some(({ kind }) => kind === 'absent')) return undefined;
   const lines = output.split('\n');
-  for (let count = 1; count < Math.min(lines.length, 20); count++) {
+  for (let count = 1; count < Math.min(lines.length, noteLinesMax); count++) {
     const verdict = await judgePasted(step, lines.slice(count).join('\n'), values);
     if (verdict.problems.length === 0) return verdict;
   }
@@ -182,15 +197,22 @@ export function findRepetition(replay: Replay): Block | undefined {
   if (position === undefined || last?.entry.kind !== 'result' || last.row === undefined)
     return undefined;
   const { file, step } = position;
+  if (step.decision === undefined || step.stays) return undefined;
+  if (classOf(step) !== 'read-only' || classOf(last.step) !== 'read-only') return undefined;
+
   // A diagnosis that comes back after its remedy must look again.
-  const isNew =
-    !replay.standing.state.stack.at(-1)?.findings.length &&
-    !(last.file === file && last.step.id === step.id);
-  const onlyReads = [step, last.step].every((each) => classOf(each) === 'read-only') && !step.stays;
-  const isSame =
-    offerStep(replay, file, [step]).command.text ===
-    offerStep(replay, last.file, [last.step], last.before).command.text;
-  const isAccepted = step.reuse !== undefined && last.step.code.startsWith(step.reuse);
-  const isAnswered = isAccepted || (isSame && step.code === last.step.code);
-  return isNew && onlyReads && isAnswered && step.decision ? { file, steps: [step] } : undefined;
+  const hasFindings = Boolean(replay.standing.state.stack.at(-1)?.findings.length);
+  const isSameStep = last.file === file && last.step.id === step.id;
+  if (hasFindings || isSameStep) return undefined;
+
+  return isAnsweredBy(last, replay, position) ? { file, steps: [step] } : undefined;
+}
+
+/** Returns whether a visit has run the step's command with the same values, or one that the step's `reuse` accepts. */
+function isAnsweredBy(visit: Visit, replay: Replay, { file, step }: PlacedStep): boolean {
+  if (step.reuse !== undefined && visit.step.code.startsWith(step.reuse)) return true;
+  if (step.code !== visit.step.code) return false;
+  const now = offerStep(replay, file, [step]);
+  const before = offerStep(replay, visit.file, [visit.step], visit.before);
+  return now.command.text === before.command.text;
 }

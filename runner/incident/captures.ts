@@ -3,6 +3,7 @@ import type { Placeholder } from '../model/expectation.ts';
 import { wantedInstead } from '../model/parameter-value.ts';
 import { placeholdersOf } from '../model/placeholders.ts';
 import type { Step } from '../model/runbook.ts';
+import type { Values } from '../walk/state.ts';
 
 /** Returns the placeholders of a step's expectations and of all its rows. */
 export function listPlaceholders({ expectations, decision }: Step): readonly Placeholder[] {
@@ -22,4 +23,13 @@ export function refuseCapture(step: Step, name: string, value: string): string |
   if (types.includes('secret')) return 'set in your shell, because it is a secret';
   const wanted = types.map((type) => wantedInstead({ type }, value));
   return wanted.includes(undefined) ? undefined : wanted[0];
+}
+
+/** Returns those of the values that have one of these names, and that the step could have captured. */
+export function pickCaptures(step: Step, names: readonly string[], values: Values): Values {
+  return Object.fromEntries(
+    Object.entries(values).filter(
+      ([name, value]) => names.includes(name) && refuseCapture(step, name, value) === undefined,
+    ),
+  );
 }

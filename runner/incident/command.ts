@@ -1,9 +1,9 @@
 // Composes the text that a reader copies. It has a step's code below its values, so that it works in any new shell.
 
-/** A variable of a step that does not come from the reader's environment. */
+/** A need is a variable of a step that does not come from the reader's environment. */
 export interface Need {
   readonly name: string;
-  /** A secret, or something that an earlier command assigns: the value in the reader's shell comes first. */
+  /** It is a secret, or an earlier command assigns it, so the value in the reader's shell comes first. */
   readonly isSetInShell?: true;
   /** The command has no use for it, but the check of its output has. */
   readonly isForCheck?: true;
@@ -18,13 +18,16 @@ export interface Need {
 type Values = Readonly<Record<string, string>>;
 
 export interface Command {
+  /** These lines stand above and below the step's own code. */
   readonly above: readonly string[];
   readonly below: readonly string[];
-  /** The values that the reader must supply first. */
+  /** The reader must supply these values first. */
   readonly missing: readonly string[];
+  /** This is what the Copy button puts into the clipboard. */
   readonly text: string;
 }
 
+/** Puts a step's values above its code. While one is missing, the text only prints which. */
 export function composeCommand(
   code: string,
   needs: readonly Need[],
@@ -53,6 +56,7 @@ export function composeCommand(
   return { above, below, missing, text };
 }
 
+/** Returns the line that gives a variable its value, or nothing if the reader's shell must have it. */
 function assignValue(need: Need, value: string | undefined): readonly string[] {
   const { name, isSetInShell, isOptional, isExported } = need;
   // The shell may still have the value of an earlier incident.

@@ -20,18 +20,21 @@ interface Judged {
   readonly step: Step;
   readonly row: number | undefined;
   readonly captured: Values;
-  /** Those from before the step. */
+  /** These are the values from before the step. */
   readonly variables: Values;
 }
 
+/** Returns the reason to ask the reader about output that has passed, if there is one. */
 export function findDoubt(
   { library, incident }: Replay,
   { file, step, row, captured, variables }: Judged,
 ): Doubt | undefined {
   if (acceptsAnything(step, row)) return { kind: 'unrecognized' };
+  // A parameter that takes a label says what the incident is about.
   const subjects = (library.getPage(file).runbook?.parameters ?? []).filter(({ label }) => label);
   for (const { name, default: usual } of subjects) {
-    const [found, expected] = [captured[name], variables[name]];
+    const found = captured[name];
+    const expected = variables[name];
     if (found === undefined || expected === undefined || expected === usual) continue;
     if (found !== expected && found !== incident.values[name])
       return { kind: 'other-subject', name, found, expected };
@@ -39,6 +42,7 @@ export function findDoubt(
   return undefined;
 }
 
+/** Returns whether the step would have ended in this way for almost any output. */
 function acceptsAnything({ decision, expectations }: Step, row: number | undefined): boolean {
   if (decision !== undefined) return decision.rows[row ?? -1]?.when.kind === 'anything';
   const ofOutput = expectations.filter((each) => 'stream' in each);
@@ -50,6 +54,7 @@ export function listUnmentioned(step: Step, output: string, values: Values): Val
   const names = listPlaceholders(step).flatMap(({ equals }) =>
     equals === undefined || equals.kind === 'literal' ? [] : equals.name,
   );
+  // An address such as `db-a:7432/health` is one word, but the full stop after it is not part of it.
   const words = output.split(/[^\w.:/@-]+/).map((word) => word.replace(/[.:]+$/, ''));
   const isMissing = (value: string) => /^[\w.-]+$/.test(value) && !words.includes(value);
   return Object.fromEntries(

@@ -18,7 +18,7 @@ export { findDoubt, listUnmentioned } from './doubt.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
 export { writeLog } from './log.ts';
-export { findResult, isDone, type Offer, offerStep } from './offer.ts';
+export { findResult, type Offer, offerStep } from './offer.ts';
 export { findCleanup, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export {
   type Entry,
@@ -28,4 +28,5 @@ export {
   parseIncident,
   type SharedIncident,
 } from './record.ts';
-export { Replay, type Visit } from './replay.ts';
+export { Replay } from './replay.ts';
+export { isDone, type Visit } from './visit.ts';

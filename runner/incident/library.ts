@@ -13,35 +13,23 @@ import { listDeclaredNames } from './needs.ts';
 
 export interface PublishedPage extends Runbook {
   readonly url: string;
-  /** By link of a row, the file that it means. */
+  /** This maps each link of a row to the file that it means. */
   readonly links: Readonly<Record<string, string>>;
 }
 
 export class SiteLibrary implements Library {
   readonly pages: ReadonlyMap<string, PublishedPage>;
   readonly links: ReadonlyMap<string, string>;
-  /** The variables that an incident may hold. */
+  /** An incident may hold these variables. Secrets are not among them. */
   readonly names: ReadonlySet<string>;
   readonly #programs = new Map<string, Program>();
   readonly #extended = new Map<Program, Map<string, Program>>();
 
   constructor(pages: readonly PublishedPage[]) {
-    this.links = new Map(
-      pages.flatMap(({ file, links }) =>
-        Object.entries(links).map(([link, target]) => [linkKey(file, link), target] as const),
-      ),
-    );
+    this.links = indexLinks(pages);
     const written = { pages: new Map(pages.map((page) => [page.file, page])), links: this.links };
     this.pages = new Map(pages.map((page) => [page.file, withSharedRows(page, written)]));
-    this.names = new Set(
-      pages.flatMap((page) => {
-        const secrets = secretNames(page, undefined, []);
-        return [
-          ...listDeclaredNames(page),
-          ...(page.runbook?.parameters ?? []).flatMap(listNames),
-        ].filter((name) => !secrets.includes(name));
-      }),
-    );
+    this.names = new Set(pages.flatMap(listOpenNames));
   }
 
   getPage(file: string): PublishedPage {
@@ -85,26 +73,53 @@ export class SiteLibrary implements Library {
     const known = byFile.get(file);
     if (known) return known;
     const page = this.getPage(file);
-    const routes: readonly Partial<Route>[] = [
+    const route = mergeRoutes([
       { courses: Object.fromEntries(allSteps(page).map((step) => findCourse(page, step))) },
-      planRoute(page, allSteps(page), this) ?? {},
-      this.getProgram(file).source.route ?? {},
-      program.source.route ?? {},
-    ];
-    const merge = <Key extends keyof Route>(key: Key): Route[Key] =>
-      Object.assign({}, ...routes.map((route) => route[key]));
-    const route = { ways: merge('ways'), courses: merge('courses'), pages: merge('pages') };
+      planRoute(page, allSteps(page), this),
+      this.getProgram(file).source.route,
+      program.source.route,
+    ]);
     const extended = new Program({ ...program.source, route });
     this.#extended.set(program, byFile.set(file, extended));
+    // Extending the result by the same page changes nothing.
     this.#extended.set(extended, new Map([[file, extended]]));
     return extended;
   }
 
+  /** Returns what the walk needs to know in order to go to a step. */
   findDestination(file: string, step: Step): Destination {
     return { file, step: step.id, course: findCourse(this.getPage(file), step)[0] };
   }
 }
 
+function indexLinks(pages: readonly PublishedPage[]): ReadonlyMap<string, string> {
+  const targets = new Map<string, string>();
+  for (const { file, links } of pages) {
+    for (const [link, target] of Object.entries(links)) targets.set(linkKey(file, link), target);
+  }
+  return targets;
+}
+
+/** Returns the variables of a page, with the aliases of its parameters and without its secrets. */
+function listOpenNames(page: Runbook): readonly string[] {
+  const secrets = secretNames(page, undefined, []);
+  const parameters = page.runbook?.parameters ?? [];
+  const names = [...listDeclaredNames(page), ...parameters.flatMap(listNames)];
+  return names.filter((name) => !secrets.includes(name));
+}
+
+/** Joins routes into one. Where two have the same key, the later one counts. */
+function mergeRoutes(routes: readonly (Partial<Route> | undefined)[]): Route {
+  const merged = { ways: {}, courses: {}, pages: {} };
+  for (const route of routes) {
+    Object.assign(merged.ways, route?.ways);
+    Object.assign(merged.courses, route?.courses);
+    Object.assign(merged.pages, route?.pages);
+  }
+  return merged;
+}
+
+/** Returns the steps that a reader takes if no row leads elsewhere, beginning with those of Setup. */
 function listMainPath(page: Runbook): readonly Step[] {
   const setup = page.sections.flatMap(({ role, steps }) => (role === 'setup' ? steps : []));
   return [...setup, ...ownCourse(page).body];

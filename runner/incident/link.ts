@@ -5,11 +5,13 @@ export const incidentFragment = '#incident=';
 
 /** Chat programs cut off longer links. */
 const charactersWanted = 2400;
+/** Each output is cut to these lengths, one after the other, until the link is short enough. */
+const outputLengths = [1000, 200, 0];
 
 /** Shortens the output until the link fits. Rows and values always stay. */
 export async function encodeIncident(incident: SharedIncident): Promise<string> {
   let encoded = await compressText(JSON.stringify(incident));
-  for (const most of [1000, 200, 0]) {
+  for (const most of outputLengths) {
     if (encoded.length <= charactersWanted) break;
     const entries = incident.entries.map((entry) => ({
       ...entry,
@@ -21,6 +23,7 @@ export async function encodeIncident(incident: SharedIncident): Promise<string> 
   return incidentFragment + encoded;
 }
 
+/** Reads the incident in a fragment. Throws an error whose message is for the reader. */
 export async function decodeIncident(fragment: string): Promise<SharedIncident> {
   const text = await expandText(fragment.slice(incidentFragment.length)).catch((cause: unknown) => {
     throw new Error('The link is incomplete. Ask for it again, or for the file.', { cause });
@@ -29,6 +32,7 @@ export async function decodeIncident(fragment: string): Promise<SharedIncident> 
   return parseIncident(text);
 }
 
+/** Returns the deflated text in the form of Base64 that needs no escaping in a URL. */
 async function compressText(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());

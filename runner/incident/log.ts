@@ -3,7 +3,9 @@ import { maskLikelySecrets } from '../mask/secrets.ts';
 import { describeWhen } from '../model/decision.ts';
 import { offerStep } from './offer.ts';
 import type { Entry, EntryOf } from './record.ts';
-import type { Replay, Visit } from './replay.ts';
+import type { Replay } from './replay.ts';
+import type { Standing } from './standing.ts';
+import type { Visit } from './visit.ts';
 
 /** Returns the whole log. `origin` completes the addresses of pages. */
 export function writeLog(replay: Replay, origin: string): string {
@@ -11,19 +13,26 @@ export function writeLog(replay: Replay, origin: string): string {
   const { title, url } = library.getPage(incident.file);
   const given = listValues({ ...incident.labels, ...incident.values });
   const cause = incident.alert === undefined ? 'Started' : `Alert ${quoteCode(incident.alert)}`;
-  const { position, halt } = standing;
-  const next = position && `Next: ${position.step.title} (${quoteCode(position.step.id)})`;
+  const entries = incident.entries.map((entry, index) => {
+    const text = describeEntry(replay, entry, incident.entries[index - 1], origin);
+    return `- ${formatTime(entry.at)} ${text}`;
+  });
   return [
     `## [${title}](${origin}${url})\n`,
     `- ${formatTime(incident.startedAt)} ${cause}${given && `: ${given}`}`,
-    ...incident.entries.map(
-      (entry, index) =>
-        `- ${formatTime(entry.at)} ${describeEntry(replay, entry, incident.entries[index - 1], origin)}`,
-    ),
-    `\n${next ?? (halt ? `Stopped: ${quoteCode(halt.reason)}` : 'Reached the end of the runbook.')}\n`,
+    ...entries,
+    `\n${describeStanding(standing)}\n`,
   ].join('\n');
 }
 
+/** Returns the last line of the log, which says where the incident stands. */
+function describeStanding({ position, halt }: Standing): string {
+  if (position) return `Next: ${position.step.title} (${quoteCode(position.step.id)})`;
+  if (halt) return `Stopped: ${quoteCode(halt.reason)}`;
+  return 'Reached the end of the runbook.';
+}
+
+/** These entries have no step and no value, so their text is always the same. */
 const events = {
   back: 'Withdrew the last result',
   import: 'Continued from a link or a file. The entries above came with it',
@@ -31,6 +40,7 @@ const events = {
   resume: 'Returned to the incident',
 };
 
+/** Says what has happened in one entry, with its command and its output if it has them. */
 function describeEntry(
   replay: Replay,
   entry: Entry,
@@ -77,6 +87,7 @@ function hasSameCommand(entry: EntryOf<'result'>, previous: Entry | undefined): 
   return previous.step === entry.step && previous.command === entry.command;
 }
 
+/** Says how a step has ended and who has judged that, as in “as expected, output pasted”. */
 function describeResult({ source, outcome, row }: EntryOf<'result'>): string {
   const how = {
     paste: 'output pasted',
@@ -101,17 +112,19 @@ function listValues(values: Readonly<Record<string, string>>): string {
 
 /** Returns more backticks than the text has in a row, so that it cannot end its own code. */
 function findFence(text: string, least: number): string {
-  return '`'.repeat(
-    (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length + 1), least),
-  );
+  let length = least;
+  for (const [run] of text.matchAll(/`+/g)) length = Math.max(length, run.length + 1);
+  return '`'.repeat(length);
 }
 
+/** Returns text as inline code on one line. */
 function quoteCode(text: string): string {
   const fence = findFence(text, 1);
   const space = fence.length > 1 || text === '' ? ' ' : '';
   return `${fence}${space}${text.replaceAll(/\p{Cc}/gu, ' ')}${space}${fence}`;
 }
 
+/** Returns text as a code block inside a list item, without control characters other than tabs and line breaks. */
 function quoteBlock(language: string, text: string | undefined): string {
   if (!text) return '';
   const fence = findFence(text, 3);

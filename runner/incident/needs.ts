@@ -1,5 +1,6 @@
 // Works out which values a step needs from its page or its reader.
 import { allSteps, includeUndos } from '../model/outline.ts';
+import type { Parameter } from '../model/parameter.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../model/used-names.ts';
@@ -19,6 +20,10 @@ export function listDeclaredNames(page: Runbook): readonly string[] {
   ];
 }
 
+export function findParameter(page: Runbook | undefined, name: string): Parameter | undefined {
+  return page?.runbook?.parameters.find((parameter) => parameter.name === name);
+}
+
 /** Returns what one step, or the steps of a transcript, need. `others` has the names that a linking page supplies. */
 export function listNeeds(
   steps: readonly [Step, ...Step[]],
@@ -26,42 +31,71 @@ export function listNeeds(
   others: readonly string[] = [],
 ): readonly Need[] {
   const [first] = steps;
-  const all = includeUndos(allSteps(page));
-  const { each = [], remedy } = all.find(({ undo }) => undo?.id === first.id) ?? first;
-  const index = all.findIndex(({ id }) => id === first.id);
-  const before = all
-    .slice(0, index)
-    .filter((step) => step.remedy === undefined || step.remedy === remedy);
+  const { loops, earlier } = readSurroundings(first, page);
   const secrets = secretNames(page, undefined, []);
   const supplied = [...listDeclaredNames(page), ...others];
-  const { decision: _, ...plain } = first;
-  const code = steps.map((step) => step.code).join('\n');
-  const whole = { ...plain, code, each: [], captures: [], isMarkedReadOnly: false };
-  const hasLines = first.language === 'shell' || first.isByHand;
-  const inCode = hasLines ? usedNames(whole) : [];
+  const whole = joinCommands(steps);
+  const hasCommands = first.language === 'shell' || first.isByHand;
+  const inCode = hasCommands ? usedNames(whole) : [];
+  const inExpectations = namesNeededBy({ ...first, code: '', each: [] });
   const required = listRequiredNames(whole);
-  const compared = namesNeededBy({ ...first, code: '', each: [] });
-  return [...new Set([...inCode, ...compared])].flatMap((name): Need | [] => {
-    const list = each.find(({ element, only }) => element === name && !only)?.list;
-    const last = before.findLast(
-      (step) => assigns(step, name) || listCaptures(step).includes(name),
-    );
-    const isAssigned = !list && last !== undefined && !listCaptures(last).includes(name);
-    if (!supplied.includes(name) && !(isAssigned && required.includes(name))) return [];
-    // A run would have captured it, whatever the command does without it.
-    const isCertain =
-      list || required.includes(name) || (last?.captures.includes(name) && !last.each);
-    // A program in the step reads it, as in `os.environ["NAME"]` or jq's `env.NAME`.
-    const isRead = new RegExp(`\\b(?:env|environ|getenv)\\W{1,3}${name}\\b`).test(code);
+
+  return [...new Set([...inCode, ...inExpectations])].flatMap((name): Need | [] => {
+    const list = loops.find(({ element, only }) => element === name && !only)?.list;
+    const source = list ? 'loop' : findSource(name, earlier);
+    const isRequired = required.includes(name);
+    // Any other variable belongs to the reader's environment, as `HOME` does.
+    if (!supplied.includes(name) && !(source === 'assignment' && isRequired)) return [];
+    // A run would have this value, whatever the command does without it.
+    const isCertain = isRequired || source === 'loop' || source === 'capture';
+    const isInCode = inCode.includes(name);
     return {
       name,
       ...(list && { list }),
-      ...((isAssigned || secrets.includes(name)) && { isSetInShell: true }),
-      ...(!inCode.includes(name) && { isForCheck: true }),
-      ...(inCode.includes(name) && !isCertain && { isOptional: true }),
-      ...(isRead && { isExported: true }),
+      ...((source === 'assignment' || secrets.includes(name)) && { isSetInShell: true }),
+      ...(!isInCode && { isForCheck: true }),
+      ...(isInCode && !isCertain && { isOptional: true }),
+      ...(isReadFromEnvironment(name, whole.code) && { isExported: true }),
     };
   });
+}
+
+/** Returns the loops around a step, and the steps that may have run before it. An undo stands where its change does. */
+function readSurroundings(step: Step, page: Runbook) {
+  const all = includeUndos(allSteps(page));
+  const change = all.find(({ undo }) => undo?.id === step.id);
+  const { each = [], remedy } = change ?? step;
+  const index = all.findIndex(({ id }) => id === step.id);
+  const earlier = all
+    .slice(0, index)
+    .filter((other) => other.remedy === undefined || other.remedy === remedy);
+  return { loops: each, earlier };
+}
+
+/** Returns one step that has the commands of all, without the table, loops and captures that may name other variables. */
+function joinCommands(steps: readonly [Step, ...Step[]]): Step {
+  const { decision: _, ...first } = steps[0];
+  const code = steps.map((step) => step.code).join('\n');
+  return { ...first, code, each: [], captures: [], isMarkedReadOnly: false };
+}
+
+/**
+ * Says how the last step that sets a variable does that. A capture is only possible if it belongs to one row of a table,
+ * or to a loop, which may be empty.
+ */
+function findSource(
+  name: string,
+  earlier: readonly Step[],
+): 'assignment' | 'capture' | 'possible-capture' | undefined {
+  const last = earlier.findLast((step) => assigns(step, name) || listCaptures(step).includes(name));
+  if (last === undefined) return undefined;
+  if (!listCaptures(last).includes(name)) return 'assignment';
+  return last.captures.includes(name) && !last.each ? 'capture' : 'possible-capture';
+}
+
+/** Returns whether a program in the code reads the variable, as in `os.environ["NAME"]` or jq's `env.NAME`. */
+function isReadFromEnvironment(name: string, code: string): boolean {
+  return new RegExp(`\\b(?:env|environ|getenv)\\W{1,3}${name}\\b`).test(code);
 }
 
 /** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */

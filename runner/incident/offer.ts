@@ -2,21 +2,23 @@
 import { classifyLabel, TaintTracker } from '../check/taint/tracker.ts';
 import { fillVariables } from '../model/instruction.ts';
 import { allSteps } from '../model/outline.ts';
+import type { Parameter } from '../model/parameter.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { secretNames } from '../plan/secrets.ts';
 import type { Values } from '../walk/state.ts';
 import { refuseCapture } from './captures.ts';
 import { type Command, composeCommand, type Need } from './command.ts';
 import { findFlaw } from './flaw.ts';
-import { findPrelude, listNeeds } from './needs.ts';
-import { haveSameElements, type Replay, type Visit } from './replay.ts';
-import { isAt, type Standing } from './standing.ts';
+import { findParameter, findPrelude, listNeeds } from './needs.ts';
+import type { Replay } from './replay.ts';
+import { haveSameElements, isAt, type Standing } from './standing.ts';
+import { isDone, type Visit } from './visit.ts';
 
 export interface Offer {
   readonly standing: Standing;
   readonly needs: readonly Need[];
   readonly values: Values;
-  /** By name, why a value is not used. */
+  /** This says, for each variable whose value is not used, why not. */
   readonly refusals: Values;
   readonly command: Command;
 }
@@ -37,15 +39,18 @@ export function offerStep(
   const secrets = secretNames(page, undefined, []);
   const values: Record<string, string> = {};
   const refusals: Record<string, string> = {};
-  for (const { name, list } of needs.filter((need) => !secrets.includes(need.name))) {
-    const parameter = page.runbook?.parameters.find((each) => each.name === name);
-    const isOutsideLoop = list !== undefined && standing.position?.elements[name] === undefined;
-    const value = isOutsideLoop ? undefined : (standing.variables[name] ?? parameter?.default);
+  for (const need of needs) {
+    const { name } = need;
+    if (secrets.includes(name)) continue;
+    const parameter = findParameter(page, name);
+    const value = readValue(need, standing, parameter);
     if (value === undefined) continue;
-    const flaw = findFlaw(value, parameter ?? {}) ?? findHazard(replay, page, whole, [name, value]);
+    const flaw =
+      findFlaw(value, parameter ?? {}) ?? findHazard(replay, page, whole, { name, value });
     if (flaw === undefined) values[name] = value;
     else refusals[name] = flaw;
   }
+  // A value that was refused must be corrected, even if the command could do without one.
   const required = needs.map(({ isOptional, ...need }) =>
     isOptional && !(need.name in refusals) ? { ...need, isOptional } : need,
   );
@@ -57,30 +62,37 @@ export function offerStep(
   return { standing, needs: required, values, refusals, command: { ...command, text } };
 }
 
+/** Returns the value of a variable, or its default. The element of a loop has a value only inside that loop. */
+function readValue(
+  { name, list }: Need,
+  { position, variables }: Standing,
+  parameter: Parameter | undefined,
+): string | undefined {
+  if (list !== undefined && position?.elements[name] === undefined) return undefined;
+  return variables[name] ?? parameter?.default;
+}
+
 /** Says why a label or captured output would not stay data in this step. It is the check that the runner makes. */
 function findHazard(
   replay: Replay,
   page: Runbook,
   step: Step,
-  [name, value]: readonly [string, string],
+  { name, value }: { readonly name: string; readonly value: string },
 ): string | undefined {
   if (replay.typed.has(`${name}=${value}`)) return undefined;
-  const parameter = page.runbook?.parameters.find((each) => each.name === name);
-  const isOfLink = !parameter && replay.incident.values[name] === value;
-  const wanted = isOfLink
-    ? allSteps(page).flatMap((each) => refuseCapture(each, name, value) ?? [])
-    : [];
-  if (wanted.length > 0) return `it must be ${wanted[0]}`;
+  const parameter = findParameter(page, name);
+  if (parameter === undefined && replay.incident.values[name] === value) {
+    // A link has brought a value that a step would capture, so it must be of that type.
+    const [wanted] = allSteps(page).flatMap((each) => refuseCapture(each, name, value) ?? []);
+    if (wanted !== undefined) return `it must be ${wanted}`;
+  }
   const isCaptured = replay.visits.some(
     ({ entry }) => entry.kind === 'result' && entry.captured?.[name] === value,
   );
+  const isOutput = parameter === undefined || (isCaptured && !parameter.pattern);
   const tracker = new TaintTracker();
-  tracker.set(
-    name,
-    value,
-    parameter && !(isCaptured && !parameter.pattern) ? classifyLabel(parameter, value) : 'output',
-  );
-  // The reader runs these too.
+  tracker.set(name, value, isOutput ? 'output' : classifyLabel(parameter, value));
+  // A reader also copies the steps that the runner skips or leaves to a person.
   const { skipReason: _, ...copied } = step;
   const found = tracker.follow({ ...copied, isByHand: false });
   return found && `\`${found.reader}\` would read its ${found.hazard} as code`;
@@ -100,6 +112,7 @@ export function findResult(
     (each) => each.step.id === step.id && haveSameElements(each.before, standing),
   );
   if (visit === undefined) return undefined;
+  // The step may have captured the value itself, so the one after the visit counts too.
   const isSame = needs.every(({ name }) =>
     [visit.before.variables[name], visit.variables[name]].includes(standing.variables[name]),
   );
@@ -111,8 +124,4 @@ export function findResult(
     );
   const isDue = isAt(replay.standing, file, step.id) && isDone(visit);
   return isSame && !isUndone && !isDue ? visit : undefined;
-}
-
-export function isDone({ entry }: Visit): boolean {
-  return entry.kind === 'result' && entry.outcome === 'pass';
 }

@@ -1,80 +1,101 @@
 // Says what comes next in an incident, and what a halt or the end leaves to do.
 
 import { findValue } from '../model/aliases.ts';
-import { readLabel } from '../model/parameter.ts';
+import { type Parameter, readLabel } from '../model/parameter.ts';
 import { stepKey } from '../model/route.ts';
 import { splitList } from '../walk/loops.ts';
 import type { PlacedStep } from '../walk/position.ts';
+import type { Values } from '../walk/state.ts';
 import { findFlaw } from './flaw.ts';
-import { isDone } from './offer.ts';
 import type { Replay } from './replay.ts';
 import type { Standing } from './standing.ts';
+import { isDone } from './visit.ts';
 
-/** Returns the variables with which a halted walk would go on, and the page that declares each. */
-export function listAwaited({
-  halt,
-  move,
-  program,
-  variables,
-  state,
-}: Standing): readonly { readonly file: string; readonly name: string }[] {
-  if (halt?.kind !== 'fail') return [];
-  const lists = (halt.step.each ?? []).filter(
-    ({ list }) => !splitList(variables[list] ?? '')?.length,
-  );
-  if (lists.length > 0) return lists.map(({ list }) => ({ file: halt.file, name: list }));
-  const row = move.event.kind === 'result' ? move.event.row : undefined;
-  const way = program.source.route?.ways[stepKey(halt.file, halt.step)]?.[row ?? -1];
-  if (way === undefined || !('course' in way) || way.course === undefined) return [];
-  const { file, parameters } = program.getBody({ procedure: way.course, hasSetup: false });
-  return parameters
-    .filter(({ type }) => type !== 'secret')
-    .flatMap((parameter) => {
-      const value =
-        findValue(parameter, variables) ?? readLabel(parameter, state.labels) ?? parameter.default;
-      return value === undefined || findFlaw(value, parameter)
-        ? { file, name: parameter.name }
-        : [];
-    });
+/** A variable is named together with the page that declares it. */
+interface PlacedName {
+  readonly file: string;
+  readonly name: string;
 }
 
-/** Returns the first step of a Teardown that is still to do, on the pages that were used. */
+/** Returns the variables with which a halted walk would go on: the list of a loop, or the parameters of a linked page. */
+export function listAwaited(standing: Standing): readonly PlacedName[] {
+  const { halt, program, variables, state } = standing;
+  if (halt?.kind !== 'fail') return [];
+  const loops = halt.step.each ?? [];
+  const empty = loops.filter(({ list }) => !splitList(variables[list] ?? '')?.length);
+  if (empty.length > 0) return empty.map(({ list }) => ({ file: halt.file, name: list }));
+
+  const procedure = findCalledProcedure(standing, halt);
+  if (procedure === undefined) return [];
+  const { file, parameters } = program.getBody({ procedure, hasSetup: false });
+  const awaited: PlacedName[] = [];
+  for (const parameter of parameters) {
+    if (parameter.type === 'secret') continue;
+    const value =
+      findValue(parameter, variables) ?? readLabel(parameter, state.labels) ?? parameter.default;
+    if (value === undefined || findFlaw(value, parameter))
+      awaited.push({ file, name: parameter.name });
+  }
+  return awaited;
+}
+
+/** Returns the key of the procedure to which the last result of this step has tried to lead. */
+function findCalledProcedure(
+  { move, program }: Standing,
+  { file, step }: PlacedStep,
+): string | undefined {
+  const { event } = move;
+  if (event.kind !== 'result' || event.row === undefined) return undefined;
+  const transition = program.source.route?.ways[stepKey(file, step)]?.[event.row];
+  return transition && 'course' in transition ? transition.course : undefined;
+}
+
+/** Returns the first step of a Teardown that is still to do. The page that was opened last is cleaned up first. */
 export function findCleanup({ library, visits }: Replay): PlacedStep | undefined {
-  const files = [...new Set(visits.map(({ file }) => file))].toReversed();
-  return files
-    .flatMap((file) =>
-      library
-        .getPage(file)
-        .sections.flatMap(({ role, steps }) =>
-          role === 'teardown' ? steps.map((step) => ({ file, step })) : [],
-        ),
-    )
-    .find(({ step }) => !visits.some((visit) => visit.step === step && isDone(visit)));
+  const files = [...new Set(visits.map(({ file }) => file))];
+  const done = new Set(visits.filter(isDone).map(({ step }) => step));
+  for (const file of files.toReversed()) {
+    const teardowns = library.getPage(file).sections.filter(({ role }) => role === 'teardown');
+    const step = teardowns.flatMap(({ steps }) => steps).find((each) => !done.has(each));
+    if (step) return { file, step };
+  }
+  return undefined;
 }
 
 /** Returns the step that runs again when the procedure at this standing ends. */
 export function findReturn({ state: { stack }, program }: Standing): PlacedStep | undefined {
-  const caller = stack[stack.findLastIndex(({ kind }) => kind === 'remedy') - 1];
-  const step = caller && stack.at(-1)?.kind !== 'stop' ? program.findStep(caller) : undefined;
-  return caller && step && { file: program.getBody(caller).file, step };
+  const remedyDepth = stack.findLastIndex(({ kind }) => kind === 'remedy');
+  const caller = stack[remedyDepth - 1];
+  // A procedure that a row has led to with *Stop* returns nowhere.
+  if (caller === undefined || stack.at(-1)?.kind === 'stop') return undefined;
+  const step = program.findStep(caller);
+  return step && { file: program.getBody(caller).file, step };
 }
+
+/** A heading has room for this many values. */
+const subjectsMax = 2;
 
 /** Returns what the incident is about now: the elements of its loops, or else the values that an alert or the reader gives. */
 export function listSubjects({ library, incident, standing }: Replay): readonly string[] {
   const { position, variables } = standing;
   const elements = Object.values(position?.elements ?? {});
   if (elements.length > 0) return elements;
-  const parameters = [position?.file ?? [], incident.file]
-    .flat()
-    .flatMap((file) => library.getPage(file).runbook?.parameters ?? []);
-  const values = parameters.flatMap((parameter) => {
-    const value = variables[parameter.name];
-    const isSubject = (parameter.label || parameter.default === undefined) && !parameter.choices;
-    return isSubject && value && value !== parameter.default && !findFlaw(value, parameter)
-      ? value
-      : [];
-  });
-  const isChoice = (value: string) => parameters.some(({ choices }) => choices?.includes(value));
-  const ofLink = Object.values(incident.values).filter((value) => !isChoice(value));
-  return [...new Set(values.length > 0 ? values : ofLink)].slice(0, 2);
+
+  const files = position ? [position.file, incident.file] : [incident.file];
+  const parameters = files.flatMap((file) => library.getPage(file).runbook?.parameters ?? []);
+  const subjects = parameters.flatMap((parameter) => readSubject(parameter, variables) ?? []);
+  if (subjects.length > 0) return [...new Set(subjects)].slice(0, subjectsMax);
+
+  const choices = parameters.flatMap((parameter) => parameter.choices ?? []);
+  const ofLink = Object.values(incident.values).filter((value) => !choices.includes(value));
+  return [...new Set(ofLink)].slice(0, subjectsMax);
+}
+
+/** Returns a parameter's value if it names something, such as a node. A choice or a setting with a default does not. */
+function readSubject(parameter: Parameter, variables: Values): string | undefined {
+  const isSetting = !parameter.label && parameter.default !== undefined;
+  if (isSetting || parameter.choices) return undefined;
+  const value = variables[parameter.name];
+  if (!value || value === parameter.default || findFlaw(value, parameter)) return undefined;
+  return value;
 }

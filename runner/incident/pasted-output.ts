@@ -7,39 +7,53 @@
 const nextPrompt =
   /^(?:(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+(?:[: ].*)?(?:[$#]|(?<!\d ?)%)|(?:ba)?sh-[\d.]+[$#]|[a-z][\w.-]*[a-z]%|(?:~\S* ?)?[$%]|.*❯|➜ .*)$/;
 
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a color code begins with the escape character
+const colorCode = /\x1b\[[\d;]*m/g;
+
 /**
  * Returns the output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
  * command must go: `… && echo restarted` would fit the row for `restarted`.
  */
 export function outputIn(pasted: string, command: readonly string[]): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes
-  let rest = pasted.replaceAll(/\x1b\[[\d;]*m/g, '').replaceAll(/\r\n?/g, '\n');
+  let rest = pasted.replaceAll(colorCode, '').replaceAll(/\r\n?/g, '\n');
   let prompt: string | undefined;
   for (const line of command) {
-    // A terminal may wrap a line anywhere.
-    const typed = Array.from(
-      line.replaceAll(/\s/g, ''),
-      (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`,
-    );
-    const echo = new RegExp(
-      `^\\s*((?:[^\\n]*[$#%>❯] )?)\\s*${typed.join('\\s*')}[ \\t]*(?:\\n|$)`,
-      'u',
-    ).exec(rest);
-    if (echo === null || typed.length === 0) continue;
-    prompt ||= echo[1]?.trim();
-    rest = rest.slice(echo[0].length);
+    const echo = findEcho(line, rest);
+    if (echo === undefined) continue;
+    prompt ||= echo.prompt;
+    rest = rest.slice(echo.length);
   }
   const lines = rest.trimEnd().split('\n');
   const last = lines.at(-1) ?? '';
   if (last === prompt || nextPrompt.test(last)) lines.pop();
-  // With a prompt of another form, the command is still there.
+
+  // After a prompt of an unknown form, the command is still there. Only a long line can be told from output then.
   const long = command.map((line) => line.trim()).filter((line) => line.length > 20);
-  return lines
-    .slice(lines.findLastIndex((line) => long.some((each) => line.trimEnd().endsWith(each))) + 1)
-    .join('\n');
+  const lastEcho = lines.findLastIndex((line) =>
+    long.some((each) => line.trimEnd().endsWith(each)),
+  );
+  return lines.slice(lastEcho + 1).join('\n');
 }
 
-/** Returns whether the text is only the command, which is what the clipboard holds after Copy. A command that prints nothing is followed by a prompt. */
+/** Finds a line of the command at the start of the text, where the terminal has shown it after a prompt. */
+function findEcho(line: string, text: string): { prompt?: string; length: number } | undefined {
+  // A terminal may wrap a line anywhere, so the pattern allows white space between any two characters.
+  const characters = Array.from(line.replaceAll(/\s/g, ''), escapeCharacter);
+  if (characters.length === 0) return undefined;
+  const prompt = '(?:[^\\n]*[$#%>❯] )?';
+  const pattern = `^\\s*(${prompt})\\s*${characters.join('\\s*')}[ \\t]*(?:\\n|$)`;
+  const [echo, before = ''] = new RegExp(pattern, 'u').exec(text) ?? [];
+  return echo === undefined ? undefined : { prompt: before.trim(), length: echo.length };
+}
+
+function escapeCharacter(character: string): string {
+  return `\\u{${character.codePointAt(0)?.toString(16)}}`;
+}
+
+/**
+ * Returns whether the text is only the command, which is what the clipboard holds after Copy. A command that has
+ * printed nothing would be followed by a prompt.
+ */
 export function isOnlyCommand(pasted: string, command: readonly string[]): boolean {
   const squeeze = (text: string) => text.replaceAll(/\s/g, '');
   const last = squeeze(command.at(-1) ?? '');

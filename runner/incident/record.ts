@@ -58,7 +58,10 @@ export type Incident = SharedIncident & { readonly file: string };
 export type Entry = z.infer<typeof entrySchema>;
 export type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;
 
-/** Throws an error whose message is for the reader. Values are checked where a command would use them. */
+/**
+ * Reads a stored incident, or throws an error whose message is for the reader. Its values are checked later, where a
+ * command would use them.
+ */
 export function parseIncident(text: string): SharedIncident {
   let data: unknown;
   try {
@@ -79,6 +82,7 @@ export function parseIncident(text: string): SharedIncident {
   );
 }
 
+/** Cuts long output, and says in its last line how much is missing. */
 export function shortenOutput(text: string, most = incidentLimits.outputCharacters): string {
   return text.length <= most
     ? text

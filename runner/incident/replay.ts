@@ -5,35 +5,34 @@ import { isChange } from '../model/step-class.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { settleRow } from '../walk/futility.ts';
 import { listCaptures } from '../walk/program.ts';
-import type { Values } from '../walk/state.ts';
-import { refuseCapture } from './captures.ts';
+import { pickCaptures } from './captures.ts';
+import { addCopiedChanges, forgetChange } from './changes.ts';
 import type { SiteLibrary } from './library.ts';
+import { findParameter } from './needs.ts';
 import type { Entry, EntryOf, Incident } from './record.ts';
-import { beginWalk, isAt, moveTo, type Standing, setVariable, takeEvent } from './standing.ts';
-
-/** A command that was copied, or a result. */
-export interface Visit {
-  readonly entry: EntryOf<'copy' | 'result'>;
-  readonly file: string;
-  readonly step: Step;
-  /** Where the walk stood at this step. */
-  readonly before: Standing;
-  /** The variables afterward, including what the step has captured. */
-  readonly variables: Values;
-  readonly row?: number | undefined;
-  readonly isOutOfOrder: boolean;
-}
+import {
+  beginWalk,
+  haveSameElements,
+  isAt,
+  moveTo,
+  readUndoValues,
+  type Standing,
+  setVariable,
+  takeEvent,
+} from './standing.ts';
+import type { Visit } from './visit.ts';
 
 export class Replay {
   readonly library: SiteLibrary;
   readonly incident: Incident;
   standing: Standing;
-  /** All visits in their order, without results that were withdrawn. */
+  /** These are all visits in their order, without results that were withdrawn. */
   visits: readonly Visit[] = [];
   /** An entry is missing here if the pages no longer have its step. */
   readonly byEntry = new Map<Entry, Visit>();
-  /** What this reader has typed, as `NAME=VALUE`. All other values are checked like labels. */
+  /** This reader has typed these values, which are kept as `NAME=VALUE`. All other values are checked like labels. */
   readonly typed = new Set<string>();
+  /** This is the index of the entry that is being replayed, or the number of entries afterward. */
   #index = 0;
 
   constructor(library: SiteLibrary, incident: Incident) {
@@ -100,6 +99,7 @@ export class Replay {
     }
   }
 
+  /** An entry is ignored if the pages no longer have its step, or if a runner's log leaves the path that they now take. */
   #takeStep(entry: EntryOf<'copy' | 'jump' | 'result'>): void {
     const file = entry.file ?? this.standing.position?.file ?? '';
     const step = this.library.findStep(file, entry.step);
@@ -117,84 +117,35 @@ export class Replay {
     this.byEntry.set(entry, visit);
   }
 
-  #takeResult(visit: Visit, { outcome, ...entry }: EntryOf<'result'>): Visit | undefined {
+  /** Moves the walk on, and returns the completed visit. Returns undefined if the page no longer has the entry's row. */
+  #takeResult(visit: Visit, entry: EntryOf<'result'>): Visit | undefined {
     const { file, step } = visit;
+    const { outcome } = entry;
+    // The walk cannot stand at an undo that no row has asked for.
     if (!isAt(visit.before, file, step.id)) {
-      if (outcome === 'pass') this.#forgetChange(visit);
+      if (outcome === 'pass') this.standing = forgetChange(this.library, this.standing, visit);
       return visit;
     }
-    const before = this.#addCopiedChanges(visit);
+    const before = addCopiedChanges(visit, this.visits);
     this.standing = before;
     if (outcome === 'fail' || outcome === 'unjudged') return visit;
+
     const rows = outcome === 'pass' ? step.decision?.rows : undefined;
     const row = rows?.findIndex((each) => describeWhen(each) === entry.row);
     if (row === -1) return undefined;
     const names = [...step.captures, ...(rows?.[row ?? -1]?.captures ?? [])];
-    const captured = Object.fromEntries(
-      Object.entries(entry.captured ?? {}).filter(
-        ([name, value]) => names.includes(name) && refuseCapture(step, name, value) === undefined,
-      ),
-    );
+    const captured = pickCaptures(step, names, entry.captured ?? {});
     // The old value of a capture that has not arrived would be wrong now.
-    const kept = Object.entries(before.variables).filter(
-      ([name]) => outcome === 'skip' || !names.includes(name),
-    );
+    const outdated = outcome === 'skip' ? [] : names;
+    const kept = Object.entries(before.variables).filter(([name]) => !outdated.includes(name));
     const variables = { ...Object.fromEntries(kept), ...captured };
-    const undoValues = readUndoValues({ ...before, variables });
-    this.standing = takeEvent(
-      { ...before, variables },
-      { kind: 'result', outcome, row, captured, undoValues },
-    );
+    const withCaptures = { ...before, variables };
+    const undoValues = readUndoValues(withCaptures);
+    this.standing = takeEvent(withCaptures, { kind: 'result', outcome, row, captured, undoValues });
     return { ...visit, variables, row: settleRow(before, step, { row, captured }) };
   }
 
-  /** A change that was copied, or has failed, may have taken effect. A row that says *Undo* must offer its undo too. */
-  #addCopiedChanges({ before, step }: Visit): Standing {
-    const since = this.visits.findLastIndex(
-      ({ entry }) => entry.kind === 'result' && entry.outcome === 'pass',
-    );
-    const open = this.visits
-      .slice(since + 1)
-      .filter(
-        (visit) => visit.step !== step && visit.step.undo && haveSameElements(visit.before, before),
-      );
-    const { clock, changes } = before.state;
-    const added = [...new Map(open.map((visit) => [visit.step, visit])).values()]
-      .filter(
-        (visit) =>
-          !changes.some(
-            (each) => each.step === visit.step.id && each.at >= visit.before.state.clock,
-          ),
-      )
-      .map((visit, index) => ({
-        at: clock + index,
-        file: visit.file,
-        step: visit.step.id,
-        elements: visit.before.position?.elements ?? {},
-        values: readUndoValues(visit.before),
-      }));
-    return {
-      ...before,
-      state: { ...before.state, clock: clock + added.length, changes: [...changes, ...added] },
-    };
-  }
-
-  /** After an undo that the reader has chosen, its change is the next step again, unless the walk has left it behind. */
-  #forgetChange({ file, step, before }: Visit): void {
-    const change = this.library.findUndone(file, step.id);
-    const { state, program, position } = this.standing;
-    const undone = state.changes.findLast((each) => each.file === file && each.step === change?.id);
-    const changes = state.changes.filter((each) => each !== undone);
-    const frame = state.stack.at(-1);
-    const body = position && frame && program.getBody(frame);
-    const isAhead =
-      frame &&
-      body?.file === file &&
-      (body.places.get(change?.id ?? '') ?? Infinity) < program.findIndex(frame);
-    const next = isAhead && !state.undo ? before : this.standing;
-    this.standing = { ...next, state: { ...next.state, changes, clock: state.clock } };
-  }
-
+  /** Takes back the last result that the reader has given, and those that were derived from it. */
   #withdraw(): void {
     const last = this.visits.findLast(
       ({ entry }) => entry.kind === 'result' && entry.source !== 'reuse',
@@ -212,6 +163,7 @@ export class Replay {
       if (later.kind === 'value') this.#setValue(later);
   }
 
+  /** Sets a value that the reader has typed, and goes to the step that must be done with it. */
   #takeValue(entry: EntryOf<'value'>): void {
     const { file, name, value } = entry;
     const { library } = this;
@@ -228,21 +180,21 @@ export class Replay {
     this.#setValue(entry);
   }
 
+  /** An empty value brings back the parameter's default, or removes the variable. */
   #setValue({ file, name, value }: EntryOf<'value'>): void {
-    const parameter = this.library.pages
-      .get(file)
-      ?.runbook?.parameters.find((each) => each.name === name);
-    if (this.library.names.has(name))
-      this.standing = setVariable(this.standing, name, value || (parameter?.default ?? null));
+    if (!this.library.names.has(name)) return;
+    const parameter = findParameter(this.library.pages.get(file), name);
+    this.standing = setVariable(this.standing, name, value || (parameter?.default ?? null));
   }
 
-  /** What was done with the old value says nothing about the new one. A new setting does not repeat a change, though. */
+  /**
+   * Returns the first result that has used the old value of a variable. It says nothing about the new value, so the walk
+   * goes back there. A new setting, which is a parameter with a default, never leads back past a change.
+   */
   #findFirstUse({ file, name, value }: EntryOf<'value'>): Visit | undefined {
     const old = this.standing.variables[name];
     if (old === undefined || old === value) return undefined;
-    const parameter = this.library
-      .getPage(file)
-      .runbook?.parameters.find((each) => each.name === name);
+    const parameter = findParameter(this.library.getPage(file), name);
     const results = this.visits.filter(({ entry }) => entry.kind === 'result');
     const since = results.findLastIndex(
       (visit) =>
@@ -254,14 +206,4 @@ export class Replay {
       .slice(since + 1)
       .find((visit) => visit.file === file && namesNeededBy(visit.step).includes(name));
   }
-}
-
-export function haveSameElements(one: Standing, other: Standing): boolean {
-  return JSON.stringify(one.position?.elements) === JSON.stringify(other.position?.elements);
-}
-
-function readUndoValues({ position, variables }: Standing): Record<string, string | null> {
-  return Object.fromEntries(
-    (position?.undoNames ?? []).map((name) => [name, variables[name] ?? null]),
-  );
 }

@@ -17,43 +17,48 @@ interface Snapshot {
   readonly variables: Values;
 }
 
+/** A standing is the state of a walk, with its variables and its next step. */
 export interface Standing extends Snapshot {
-  /** The next step. There is none at the end, or after a halt. */
+  /** This is the next step. There is none at the end, or after a halt. */
   readonly position: Position | undefined;
-  /** The state is then the one before it, so that the reader can still go on. */
+  /** This says why the walk has stopped. The state is then the one from before, so that the reader can still go on. */
   readonly halt?: Halt;
-  /** How it was reached. This is repeated for a value that would have led elsewhere. */
+  /** This move has led here. It is repeated when the reader sets a value that would have led elsewhere. */
   readonly move: { readonly from: Snapshot; readonly event: WalkEvent };
 }
 
+/**
+ * Returns the standing at the first step. A parameter gets the link's value, or else the alert's label, or else its
+ * default.
+ */
 export function beginWalk(library: SiteLibrary, { file, labels, values }: Incident): Standing {
   const program = library.getProgram(file);
   const given = Object.fromEntries(
     Object.entries(values).filter(([name]) => library.names.has(name)),
   );
   const parameters = library.getPage(file).runbook?.parameters ?? [];
-  const own = parameters.flatMap((parameter) => {
+  const variables = { ...given };
+  const defaults: string[] = [];
+  for (const parameter of parameters) {
+    if (parameter.type === 'secret') continue;
     const stated = findValue(parameter, given) ?? readLabel(parameter, labels);
-    const value = parameter.type === 'secret' ? undefined : (stated ?? parameter.default);
-    return value === undefined
-      ? []
-      : { name: parameter.name, value, isDefault: stated === undefined };
-  });
-  const defaults = own.flatMap(({ name, isDefault }) => (isDefault ? name : []));
+    const value = stated ?? parameter.default;
+    if (value === undefined) continue;
+    variables[parameter.name] = value;
+    if (stated === undefined) defaults.push(parameter.name);
+  }
   const state = createWalkState(program.source.steps[0]?.id, { labels, defaults });
-  const variables = {
-    ...given,
-    ...Object.fromEntries(own.map(({ name, value }) => [name, value])),
-  };
   return takeEvent(
     { program, state: { ...state, assigned: Object.keys(given) }, variables },
     { kind: 'start' },
   );
 }
 
+/** Returns the standing after an event. */
 export function takeEvent({ program, state, variables }: Snapshot, event: WalkEvent): Standing {
   let known: Bindings = variables;
   let next = advanceWalk(program, state, event, known);
+  // The runner would ask its shell for the other variables. Here they have no value.
   while ('needs' in next) {
     known = { ...known, ...Object.fromEntries(next.needs.map((name) => [name, null])) };
     next = advanceWalk(program, state, event, known);
@@ -77,6 +82,7 @@ export function takeEvent({ program, state, variables }: Snapshot, event: WalkEv
   };
 }
 
+/** Sets variables, and removes those whose binding is null. */
 export function applyBindings(variables: Values, bindings: Bindings): Values {
   return Object.fromEntries(
     Object.entries({ ...variables, ...bindings }).filter(
@@ -89,6 +95,7 @@ export function isAt({ position }: Standing, file: string, id: string): boolean 
   return position?.file === file && position.step.id === id;
 }
 
+/** Returns the standing at a step that the reader has chosen, on any page. */
 export function moveTo(
   library: SiteLibrary,
   standing: Standing,
@@ -111,21 +118,36 @@ export function setVariable(standing: Standing, name: string, value: string | nu
     variables: applyBindings(variables, { [name]: value }),
   });
   const { halt, position, move } = standing;
-  const steers = halt?.kind === 'fail' || position?.step.each?.some(({ list }) => list === name);
-  if (!steers)
+  const isListOfLoop = position?.step.each?.some(({ list }) => list === name);
+  const mayLeadElsewhere = halt?.kind === 'fail' || isListOfLoop;
+  if (!mayLeadElsewhere)
     return { ...standing, ...assign(standing), move: { ...move, from: assign(move.from) } };
   const repeated = takeEvent(assign(move.from), move.event);
-  const tab = repeated.position?.step.each?.find(
-    ({ list, only }) => list === name && only && only !== value,
+  return switchTab(repeated, name, value);
+}
+
+/** If the next step is in a tab that the new value of its variable does not choose, goes to the tab that it does choose. */
+function switchTab(standing: Standing, name: string, value: string | null): Standing {
+  const loops = standing.position?.step.each ?? [];
+  const isInOtherTab = loops.some(({ list, only }) => list === name && only && only !== value);
+  const frame = standing.state.stack.at(-1);
+  if (!isInOtherTab || frame === undefined) return standing;
+  const { file, steps } = standing.program.getBody(frame);
+  const first = steps.find(({ each = [] }) =>
+    each.some(({ list, only }) => list === name && only === value),
   );
-  const frame = repeated.state.stack.at(-1);
-  const body = tab && frame && repeated.program.getBody(frame);
-  const first = body?.steps.find(({ each }) =>
-    each?.some(({ list, only }) => list === name && only === value),
-  );
-  if (!body || !frame || !first) return repeated;
-  return takeEvent(repeated, {
-    kind: 'seek',
-    to: { file: body.file, step: first.id, course: frame.procedure },
-  });
+  if (first === undefined) return standing;
+  const to = { file, step: first.id, course: frame.procedure };
+  return takeEvent(standing, { kind: 'seek', to });
+}
+
+/** Returns whether two standings are in the same turn of their loops. */
+export function haveSameElements(one: Standing, other: Standing): boolean {
+  return JSON.stringify(one.position?.elements) === JSON.stringify(other.position?.elements);
+}
+
+/** Returns the values that the undo of the next step would need. */
+export function readUndoValues({ position, variables }: Standing): Bindings {
+  const names = position?.undoNames ?? [];
+  return Object.fromEntries(names.map((name) => [name, variables[name] ?? null]));
 }

@@ -84,20 +84,16 @@ interface Argument {
  * Returns a string with the reason if there is no usable value.
  */
 function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argument | string {
-  const { name, label = '' } = parameter;
+  const { name } = parameter;
   const offered = readOffered(draft, parameter, file);
   const conflict = describeConflict(parameter, offered);
   if (conflict !== undefined) return `${conflict} (for \`${file}\`)`;
   const [key = name] = Object.keys(offered);
   const origin = findOrigin(draft, key);
   const given = offered[key] ?? null;
-  const { labels } = draft.state;
-  const labelled = readLabel(parameter, labels);
-  const choose = `; choose with \`--param ${name}=VALUE\``;
-  if (labelled === null && (given === null || origin === 'default'))
-    return `The alerts differ in the label \`${label}\`, which \`${file}\` needs${choose}`;
-  if (origin === 'default' && labelled !== undefined && labelled !== given)
-    return `\`${name}\` has its default, \`${given}\`, but \`${file}\` takes it from the label \`${label}\`, which is \`${labelled}\`${choose}`;
+  const labelled = readLabel(parameter, draft.state.labels);
+  const ambiguity = describeAmbiguity(parameter, file, { given, origin, labelled });
+  if (ambiguity !== undefined) return `${ambiguity}; choose with \`--param ${name}=VALUE\``;
   const value = given ?? labelled ?? parameter.default;
   if (value === undefined) return `\`${file}\` needs a value for \`${name}\``;
   const refused = refuseValue(parameter, value);
@@ -106,6 +102,27 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   if (key !== name) return { name, value, source: origin === 'default' ? origin : 'label' };
   if (given !== null) return { name, value };
   return { name, value, source: labelled === undefined ? 'default' : 'label' };
+}
+
+interface Candidates {
+  /** This is the caller's value, and `origin` says where the caller has it from. */
+  readonly given: string | null;
+  readonly origin: ReturnType<typeof findOrigin>;
+  /** This is the value of the parameter's label. It is null if the alerts differ in it. */
+  readonly labelled: string | null | undefined;
+}
+
+/** Says why only the user can choose the value. A default of the caller's is no choice, so it never overrules a label. */
+function describeAmbiguity(
+  { name, label = '' }: Parameter,
+  file: string,
+  { given, origin, labelled }: Candidates,
+): string | undefined {
+  if (labelled === null && (given === null || origin === 'default'))
+    return `The alerts differ in the label \`${label}\`, which \`${file}\` needs`;
+  if (origin === 'default' && labelled !== undefined && labelled !== given)
+    return `\`${name}\` has its default, \`${given}\`, but \`${file}\` takes it from the label \`${label}\`, which is \`${labelled}\``;
+  return undefined;
 }
 
 /** Returns the caller's values for a parameter, under its name or an alias. Only the nearest ones count. */
@@ -175,6 +192,7 @@ function notePageUse(draft: Draft): void {
   const values = Object.fromEntries(
     Object.entries(draft.readAll(own)).filter(([, value]) => value !== null),
   );
+  // A use with the same inputs as the last one is merged with it, so that Teardown runs only once for them.
   const last = state.pageUses.findLast((use) => use.file === file);
   const same = last && !differs(last, readInputs(draft, page, both)) ? last : undefined;
   const isSetUp = !frame.hasSetup || program.findIndex(frame) >= page.setup.length;

@@ -160,6 +160,7 @@ function decide(draft: Draft, result: StepResult): void {
   const finding = row && createFinding(draft, row, captured, state.clock - 1);
   const before = frame.findings.at(-1);
   const isSame = finding !== undefined && isSameFinding(finding, before);
+  // After an interruption, the suspended procedure goes on unless the step has found something new.
   if (state.suspended && (isSame || finding === undefined || request === 'reenter'))
     reenter(draft, state.suspended);
   else if (finding === undefined) draft.goToNext();
@@ -178,6 +179,7 @@ function takeFinding(draft: Draft, index: number, finding: RowFinding): void {
   const row = step.decision?.rows[index];
   const before = frame.findings.at(-1);
   const isRepeat = isSameFinding(finding, before);
+  // The row `still the same` is only followed once a remedy has had all its tries.
   const isSpent = row?.when.kind === 'same';
   const latest = isSpent ? listVainChanges(state) : listLatestChanges(state);
   const tried = latest.filter(({ at }) => before !== undefined && at > before.at);

@@ -55,10 +55,12 @@ export class Program {
         parameters.flatMap(listNames),
       ),
     );
+    // Without a loop or a table, every step runs, and so every capture has its value.
+    const hasPaths = all.some(({ each, decision }) => each ?? decision);
     this.scoped = new Set([
       ...this.handed,
       ...all.flatMap(({ each = [] }) => each.map(({ element }) => element)),
-      ...(all.some(({ each, decision }) => each ?? decision) ? all.flatMap(listCaptures) : []),
+      ...(hasPaths ? all.flatMap(listCaptures) : []),
     ]);
     this.exported = new Set([
       ...this.scoped,

@@ -7,6 +7,7 @@ import {
   checkCertificate,
   formatCertificateCommand,
   listPairs,
+  type Pair,
 } from '../../../../host/index.ts';
 import { quoteWord } from '../../../cli/shell-quote.ts';
 import type { NodeFacts } from '../facts.ts';
@@ -70,26 +71,35 @@ function checkTrust(
   );
   const blamed = assignBlame(broken, ({ node }) => Boolean(node.api.certificate?.distrust));
   return views.flatMap((view) => {
-    const { node } = view;
     const links = blamed.get(view) ?? [];
-    const why = open.includes(view) ? node.api.certificate?.distrust : null;
-    if (links.length === 0 && !why) return [];
-    const by = links.filter(({ to }) => to === view).map(({ from }) => from.id);
-    const of = links.filter(({ from }) => from === view).map(({ to }) => to.id);
-    const authority = settingsOf(node)?.authorityFile ?? 'the CA certificates of its system';
-    return [
-      finding('certificate-untrusted', 'critical', node, {
-        evidence: [
-          why ? `This host does not trust its certificate (${why}); see ENGRAM_CA_FILE` : undefined,
-          by.length > 0 ? `Its certificate is not trusted on ${list(by)}` : undefined,
-          of.length > 0 ? `With ${authority} it does not trust ${list(of)}` : undefined,
-          node.api.certificate
-            ? `Issuer of its certificate: ${node.api.certificate.issuer}`
-            : undefined,
-        ],
-        command: showCertificate(node),
-        affects: [...by, ...of],
-      }),
-    ];
+    const distrust = open.includes(view) ? view.node.api.certificate?.distrust : null;
+    if (links.length === 0 && !distrust) return [];
+    return [reportDistrust(view, links, distrust)];
+  });
+}
+
+/** `links` are the connections that have failed because of this node, and `distrust` is the operator's own objection. */
+function reportDistrust(
+  view: NodeView,
+  links: readonly Pair<NodeView>[],
+  distrust: string | null | undefined,
+): Finding {
+  const { node } = view;
+  const distrusting = links.filter(({ to }) => to === view).map(({ from }) => from.id);
+  const distrusted = links.filter(({ from }) => from === view).map(({ to }) => to.id);
+  const authority = settingsOf(node)?.authorityFile ?? 'the CA certificates of its system';
+  const evidence: string[] = [];
+  if (distrust)
+    evidence.push(`This host does not trust its certificate (${distrust}); see ENGRAM_CA_FILE`);
+  if (distrusting.length > 0)
+    evidence.push(`Its certificate is not trusted on ${list(distrusting)}`);
+  if (distrusted.length > 0)
+    evidence.push(`With ${authority} it does not trust ${list(distrusted)}`);
+  if (node.api.certificate)
+    evidence.push(`Issuer of its certificate: ${node.api.certificate.issuer}`);
+  return finding('certificate-untrusted', 'critical', node, {
+    evidence,
+    command: showCertificate(node),
+    affects: [...distrusting, ...distrusted],
   });
 }

@@ -4,6 +4,7 @@ import { duration, type Finding, finding, list } from './finding.ts';
 import { isInMaintenance, isSettling, missedBy, startedAt } from './situation.ts';
 
 type MissingCopy = NonNullable<Facts['cluster']['missingCopies']>[number];
+type Move = NonNullable<Facts['cluster']['rebalance']>['moves'][number];
 
 /** A busy replica lags for a moment, but not by this much. */
 const lagSeconds = 5;
@@ -131,27 +132,32 @@ function checkLag(facts: Facts, explained: ReadonlySet<string>): readonly Findin
 /** Reports moves that are under way, stuck, or have failed lately for no reason that is known. */
 function checkRebalance(facts: Facts): readonly Finding[] {
   const { state, moves = [], finishedAt } = facts.cluster.rebalance ?? {};
-  const details = (text: string, shown: typeof moves) => ({
-    evidence: [
-      `${text}: ${shown.length}`,
-      ...shown.slice(0, 3).map(({ space, from, to }) => `${space} from ${from} to ${to}`),
-    ],
-    command: 'engram-ops rebalance status',
-  });
   if (state === 'in_progress')
-    return [finding('rebalance-in-progress', 'notice', null, details('Open moves', moves))];
+    return [finding('rebalance-in-progress', 'notice', null, describeMoves('Open moves', moves))];
   if (state === 'stuck') {
-    const stuck = details('Moves that make no progress', moves);
-    return [finding('rebalance-stuck', 'warning', null, stuck)];
+    const details = describeMoves('Moves that make no progress', moves);
+    return [finding('rebalance-stuck', 'warning', null, details)];
   }
-  if (state !== 'failed' || facts.at - (finishedAt ?? facts.at) > retriedMs) return [];
-  // A move to a node that is then drained or restarted is given up.
-  const wasAway = (node: NodeFacts): boolean =>
-    isSettling(node, facts) ||
-    (startedAt(node, facts) ?? 0) > (finishedAt ?? facts.at) - lastMovesMs;
-  const failed = moves.filter(
-    ({ to }) => !facts.nodes.some((node) => node.id === to && wasAway(node)),
-  );
+  const endedAt = finishedAt ?? facts.at;
+  if (state !== 'failed' || facts.at - endedAt > retriedMs) return [];
+  const failed = moves.filter(({ to }) => !wasAway(to, endedAt - lastMovesMs, facts));
   if (failed.length === 0) return [];
-  return [finding('rebalance-stuck', 'warning', null, details('Moves that have failed', failed))];
+  const details = describeMoves('Moves that have failed', failed);
+  return [finding('rebalance-stuck', 'warning', null, details)];
+}
+
+/** Returns whether a node has been drained or restarted since a time. The cluster gives up a move to such a node. */
+function wasAway(id: string, since: number, facts: Facts): boolean {
+  const node = facts.nodes.find((each) => each.id === id);
+  if (node === undefined) return false;
+  return isSettling(node, facts) || (startedAt(node, facts) ?? 0) > since;
+}
+
+/** Counts the moves, and names the first three. */
+function describeMoves(title: string, moves: readonly Move[]) {
+  const named = moves.slice(0, 3).map(({ space, from, to }) => `${space} from ${from} to ${to}`);
+  return {
+    evidence: [`${title}: ${moves.length}`, ...named],
+    command: 'engram-ops rebalance status',
+  };
 }

@@ -3,19 +3,24 @@
 import type { Facts, NodeFacts } from '../facts.ts';
 import { type Finding, finding, list, on } from './finding.ts';
 
+/** Returns the id of the node's cluster, by its own word or else by its data directory. */
 function readId({ api, host }: NodeFacts): string | null {
   return api.clusterId ?? host?.data?.cluster ?? null;
 }
 
+/** Returns whether the node belongs to another cluster than the expected one. An empty node belongs to none. */
 function isStranger(node: NodeFacts, { expectedCluster }: Facts): boolean {
-  return expectedCluster !== undefined && (readId(node) ?? expectedCluster) !== expectedCluster;
+  const id = readId(node);
+  return expectedCluster !== undefined && id !== null && id !== expectedCluster;
 }
 
 function listMembers({ nodes }: Facts, cluster: string | undefined): string {
   return list(nodes.filter((node) => readId(node) === cluster).map(({ id }) => id));
 }
 
-/** If it is unclear which cluster is meant, any other finding could lead to a change of the wrong one. */
+/**
+ * Reports that it is unclear which cluster is meant. Any other finding could then lead to a change of the wrong one.
+ */
 export function findUnclearIdentity(facts: Facts): Finding | undefined {
   const { nodes, expectedCluster } = facts;
   const ids = [...new Set(nodes.flatMap((node) => readId(node) ?? []))].sort();
@@ -32,7 +37,7 @@ export function findUnclearIdentity(facts: Facts): Finding | undefined {
   });
 }
 
-/** What nodes of another cluster see, and which secrets they have, says nothing about ours. */
+/** Removes what nodes of another cluster see, and which secrets they have, because that says nothing about ours. */
 export function dropStrangersViews(facts: Facts): Facts {
   const nodes = facts.nodes.map((node): NodeFacts => {
     if (!isStranger(node, facts)) return node;
@@ -49,6 +54,7 @@ export function dropStrangersViews(facts: Facts): Facts {
   return { ...facts, nodes };
 }
 
+/** Reports each node whose data belongs to another cluster. */
 export function findStrangers(facts: Facts): readonly Finding[] {
   const { nodes, expectedCluster } = facts;
   const affects = nodes.filter(({ api }) => api.partition?.majority === false).map(({ id }) => id);

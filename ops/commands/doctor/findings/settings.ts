@@ -5,31 +5,32 @@ import { staleSeconds } from './answers.ts';
 import { duration, type Finding, finding, list, on, type Severity } from './finding.ts';
 import { missedBy, settingsOf } from './situation.ts';
 
+interface Essential {
+  readonly key: string;
+  /** A finding calls it by this name. */
+  readonly title: string;
+  isOn(settings: NodeSettings): boolean;
+}
+
 /** Nodes that differ in one of these cannot work together, or do not serve the same clients. */
-const essentials: readonly (readonly [
-  key: string,
-  title: string,
-  isOn: (settings: NodeSettings) => boolean,
-])[] = [
-  ['cluster.enabled', '`cluster.enabled`', ({ clustered }) => clustered],
-  ['server.tls.cert_file', 'TLS', ({ certificateFile }) => certificateFile !== null],
-  ['security.cluster_secret_file', 'The cluster secret', ({ secretFile }) => secretFile !== null],
-  ['security.auth_mode', 'Authentication', ({ keysFile }) => keysFile !== null],
+const essentials: readonly Essential[] = [
+  { key: 'cluster.enabled', title: '`cluster.enabled`', isOn: ({ clustered }) => clustered },
+  {
+    key: 'server.tls.cert_file',
+    title: 'TLS',
+    isOn: ({ certificateFile }) => certificateFile !== null,
+  },
+  {
+    key: 'security.cluster_secret_file',
+    title: 'The cluster secret',
+    isOn: ({ secretFile }) => secretFile !== null,
+  },
+  { key: 'security.auth_mode', title: 'Authentication', isOn: ({ keysFile }) => keysFile !== null },
 ];
 
-/** Keys that describe the cluster, and not one host. */
+/** Matches the keys that describe the cluster and not one host, such as `cluster.swim.interval`. */
 const shared =
   /^(profile$|cluster\.(swim|gossip|replication|partition|rebalance)\.|router\.|consolidation\.|security\.rate_limit)/;
-
-/** By key, the symptom that its value explains on this node, if there is one. */
-const symptoms: Readonly<Record<string, (odd: Odd<NodeFacts, string>) => string | undefined>> = {
-  'consolidation.interval': ({ node, value }) => {
-    const age = node.api.metrics['engram_consolidation_freshness_seconds'] ?? 0;
-    return age > staleSeconds && readSeconds(value) > staleSeconds
-      ? `Its last consolidation was ${duration(age * 1_000)} ago`
-      : undefined;
-  },
-};
 
 const unitSeconds: Readonly<Record<string, number>> = {
   ms: 0.001,
@@ -39,52 +40,69 @@ const unitSeconds: Readonly<Record<string, number>> = {
   d: 86_400,
 };
 
+/** Returns the seconds of a duration such as `1h30m`. */
 function readSeconds(text: string): number {
-  return [...text.matchAll(/([\d.]+)([a-z]+)/g)].reduce(
-    (sum, [, amount, unit = '']) => sum + Number(amount) * (unitSeconds[unit] ?? 0),
-    0,
-  );
+  let seconds = 0;
+  for (const [, amount, unit = ''] of text.matchAll(/([\d.]+)([a-z]+)/g))
+    seconds += Number(amount) * (unitSeconds[unit] ?? 0);
+  return seconds;
 }
 
 export function compareSettings(facts: Facts): readonly Finding[] {
-  const { nodes } = facts;
-  const grave = essentials.flatMap(([key, title, isOn]) =>
-    findOddOnes(nodes, (node) => {
-      const settings = settingsOf(node);
-      return settings && (isOn(settings) ? 'enabled' : 'disabled');
-    }).map((odd) => reportKey(odd.node, key, 'critical', [describeOdd(title, odd)])),
-  );
-  const keys = new Set(nodes.flatMap(({ api }) => Object.keys(api.configuration ?? {})));
-  const slight = [...keys]
-    .filter((key) => shared.test(key))
-    .flatMap((key) =>
-      findOddOnes(nodes, ({ api }) => api.configuration?.[key]).map((odd) => {
-        const symptom = symptoms[key]?.(odd);
-        return reportKey(odd.node, key, symptom ? 'warning' : 'notice', [
-          describeOdd(`\`${key}\``, odd),
-          symptom,
-        ]);
-      }),
-    );
-  return [...grave, ...compareGossipPorts(facts), ...slight];
+  return [
+    ...essentials.flatMap((essential) => compareEssential(essential, facts)),
+    ...compareGossipPorts(facts),
+    ...compareSharedKeys(facts),
+  ];
 }
 
-/** Firewalls know only the usual port. */
+/** Reports each node on which an essential feature is on while most have it off, or the reverse. */
+function compareEssential({ key, title, isOn }: Essential, { nodes }: Facts): readonly Finding[] {
+  const odd = findOddOnes(nodes, (node) => {
+    const settings = settingsOf(node);
+    if (settings === null) return null;
+    return isOn(settings) ? 'enabled' : 'disabled';
+  });
+  return odd.map((one) => reportKey(one.node, key, 'critical', [describeOdd(title, one)]));
+}
+
+/** Reports the other keys that should be the same everywhere. Such a difference is a notice until it has a symptom. */
+function compareSharedKeys({ nodes }: Facts): readonly Finding[] {
+  const keys = new Set(nodes.flatMap(({ api }) => Object.keys(api.configuration ?? {})));
+  const found: Finding[] = [];
+  for (const key of keys) {
+    if (!shared.test(key)) continue;
+    for (const odd of findOddOnes(nodes, ({ api }) => api.configuration?.[key])) {
+      const symptom = findSymptom(key, odd);
+      const evidence = [describeOdd(`\`${key}\``, odd), symptom];
+      found.push(reportKey(odd.node, key, symptom ? 'warning' : 'notice', evidence));
+    }
+  }
+  return found;
+}
+
+/** Returns the symptom that a key's value explains. So far, that is only an interval that lets consolidation go stale. */
+function findSymptom(key: string, { node, value }: Odd<NodeFacts, string>): string | undefined {
+  if (key !== 'consolidation.interval' || readSeconds(value) <= staleSeconds) return undefined;
+  const age = node.api.metrics['engram_consolidation_freshness_seconds'] ?? 0;
+  if (age <= staleSeconds) return undefined;
+  return `Its last consolidation was ${duration(age * 1_000)} ago`;
+}
+
+/** Reports a node that gossips on an unusual port and is not reached, since firewalls know only the usual one. */
 function compareGossipPorts(facts: Facts): readonly Finding[] {
   const links = facts.nodes.flatMap(({ host }) => host?.network?.links ?? []);
-  return findOddOnes(facts.nodes, ({ api }) => api.settings?.swimPort.toString())
-    .filter(({ others }) => others.length > 1)
-    .filter(
-      ({ node }) =>
-        missedBy(node, facts).length > 0 ||
-        links.some(({ to, udp }) => to === node.id && udp === false),
-    )
-    .map((odd) =>
-      reportKey(odd.node, 'cluster.network.swim_bind', 'critical', [
-        describeOdd('The gossip port', odd),
-        'Other nodes do not reach it',
-      ]),
-    );
+  const found: Finding[] = [];
+  for (const odd of findOddOnes(facts.nodes, ({ api }) => api.settings?.swimPort.toString())) {
+    const { node, others } = odd;
+    // One other node does not make a port the usual one.
+    if (others.length < 2) continue;
+    const hasLostPing = links.some(({ to, udp }) => to === node.id && udp === false);
+    if (!hasLostPing && missedBy(node, facts).length === 0) continue;
+    const evidence = [describeOdd('The gossip port', odd), 'Other nodes do not reach it'];
+    found.push(reportKey(node, 'cluster.network.swim_bind', 'critical', evidence));
+  }
+  return found;
 }
 
 function describeOdd(title: string, { value, usual, others }: Odd<NodeFacts, string>): string {
@@ -97,12 +115,8 @@ function reportKey(
   severity: Severity,
   evidence: readonly (string | undefined)[],
 ): Finding {
-  const command = on(
-    node,
-    'sudo',
-    'cat',
-    node.host?.configuration?.path ?? '/etc/engram/engram.toml',
-  );
+  const path = node.host?.configuration?.path ?? '/etc/engram/engram.toml';
+  const command = on(node, 'sudo', 'cat', path);
   return finding('config-differs', severity, node, {
     object: { kind: 'key', name },
     evidence,

@@ -33,10 +33,14 @@ export function isGuarded(name: string): boolean {
   return guardsAccess(name) || decidesData(name) || guardedPart.test(name);
 }
 
+/** A heap below the first size is a mistake, and the second is suggested instead. */
 const leastHeapMiB = 256;
 const enoughHeapMiB = '512';
 
-/** A node that has outgrown a sensible heap needs a decision about the host's memory. */
+/**
+ * Blames the option that limits the heap. Only a tiny one gets a suggestion, because a node that has outgrown a sensible
+ * heap needs a decision about the host's memory.
+ */
 function blameHeap(service: Service, { error }: Exit): Blame {
   const directive = findDirective(service, heapOption);
   if (directive === undefined || !/heap|javascript/i.test(error ?? '')) return {};
@@ -46,14 +50,23 @@ function blameHeap(service: Service, { error }: Exit): Blame {
   return blameDirective(unit, 'limit', directive, raised);
 }
 
+// error: unknown option '--workers'
+const refusedOption = /(?:unknown|unexpected) option .(--[\w-]+)/i;
+
+/** Blames the command line for exit code 2, with which a node refuses its options. */
 function blameOption(service: Service, { status, error }: Exit): Blame {
   const directive = findDirective(service, 'ExecStart');
   if (directive === undefined || !status.startsWith('status=2/')) return {};
-  const option = /(?:unknown|unexpected) option .(--[\w-]+)/i.exec(error ?? '')?.[1];
-  // For example ` --workers=4`, ` --workers 4`, or ` --verbose` before `start`.
+  const [, option] = refusedOption.exec(error ?? '') ?? [];
+  return blameDirective(unit, 'directive', directive, removeOption(directive.line, option));
+}
+
+/** Returns the command line without the option and its value, or undefined if that is not safe to suggest. */
+function removeOption(line: string | null, option: string | undefined): string | undefined {
+  if (line === null || option === undefined || isGuarded(option)) return undefined;
+  // This matches ` --workers=4`, ` --workers 4`, or ` --verbose` before `start`.
   const withValue = new RegExp(` ${option}(=\\S*| (?!start\\b)[\\w/]\\S*)?(?= |$)`);
-  const rest = option && !isGuarded(option) ? directive.line?.replace(withValue, '') : undefined;
+  const rest = line.replace(withValue, '');
   // Without its configuration, a node would serve without keys.
-  const replacement = rest?.includes(' --config') ? rest : undefined;
-  return blameDirective(unit, 'directive', directive, replacement);
+  return rest.includes(' --config') ? rest : undefined;
 }

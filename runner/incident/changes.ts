@@ -1,0 +1,58 @@
+// Corrects the walk's list of changes for what only a reader does: copy a change without giving its result, or undo one
+// without being asked to.
+import type { Change } from '../model/change.ts';
+import type { Step } from '../model/runbook.ts';
+import type { SiteLibrary } from './library.ts';
+import { haveSameElements, readUndoValues, type Standing } from './standing.ts';
+import { isDone, type Visit } from './visit.ts';
+
+/**
+ * Returns the standing of a visit, with the changes that were copied or have failed since the last step that passed. They
+ * may have taken effect, so a row that says *Undo* must offer their undos too.
+ */
+export function addCopiedChanges({ before, step }: Visit, earlier: readonly Visit[]): Standing {
+  const lastVisits = new Map<Step, Visit>();
+  for (const visit of earlier.slice(earlier.findLastIndex(isDone) + 1)) {
+    if (visit.step !== step && visit.step.undo && haveSameElements(visit.before, before))
+      lastVisits.set(visit.step, visit);
+  }
+  const { clock, changes } = before.state;
+  const added = [...lastVisits.values()]
+    .filter((visit) => !isListed(visit, changes))
+    .map((visit, index) => ({
+      at: clock + index,
+      file: visit.file,
+      step: visit.step.id,
+      elements: visit.before.position?.elements ?? {},
+      values: readUndoValues(visit.before),
+    }));
+  return {
+    ...before,
+    state: { ...before.state, clock: clock + added.length, changes: [...changes, ...added] },
+  };
+}
+
+function isListed({ step, before }: Visit, changes: readonly Change[]): boolean {
+  return changes.some((change) => change.step === step.id && change.at >= before.state.clock);
+}
+
+/** Returns the standing after an undo that the reader has chosen. Its change is the next step again, if the walk has just passed it. */
+export function forgetChange(library: SiteLibrary, standing: Standing, undo: Visit): Standing {
+  const { state } = standing;
+  const { file } = undo;
+  const id = library.findUndone(file, undo.step.id)?.id;
+  const undone = state.changes.findLast((change) => change.file === file && change.step === id);
+  const changes = state.changes.filter((change) => change !== undone);
+  const goesBack = id !== undefined && hasPassed(standing, file, id) && !state.undo;
+  const next = goesBack ? undo.before : standing;
+  return { ...next, state: { ...next.state, changes, clock: state.clock } };
+}
+
+/** Returns whether the step stands above the next one, in the procedure that is running. */
+function hasPassed({ state, program, position }: Standing, file: string, id: string): boolean {
+  const frame = state.stack.at(-1);
+  if (position === undefined || frame === undefined) return false;
+  const body = program.getBody(frame);
+  const index = body.places.get(id);
+  return body.file === file && index !== undefined && index < program.findIndex(frame);
+}

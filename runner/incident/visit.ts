@@ -1,0 +1,24 @@
+// A visit is an entry of the log that concerns a step: its command was copied, or its result was given.
+import type { Step } from '../model/runbook.ts';
+import type { Values } from '../walk/state.ts';
+import type { EntryOf } from './record.ts';
+import type { Standing } from './standing.ts';
+
+export interface Visit {
+  readonly entry: EntryOf<'copy' | 'result'>;
+  readonly file: string;
+  readonly step: Step;
+  /** This is where the walk stood at this step. */
+  readonly before: Standing;
+  /** These are the variables afterward, including what the step has captured. */
+  readonly variables: Values;
+  /** This is the index of the row that was followed. */
+  readonly row?: number | undefined;
+  /** The reader has chosen this step, although another one was next. */
+  readonly isOutOfOrder: boolean;
+}
+
+/** Returns whether a visit is a result that has passed. */
+export function isDone({ entry }: Visit): boolean {
+  return entry.kind === 'result' && entry.outcome === 'pass';
+}
