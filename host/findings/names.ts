@@ -108,10 +108,15 @@ type PeerName = {
 
 /** Returns the names that lead to other hosts. Settings may well name one that has gone, or is still to come. */
 function listPeerNames(host: HostView, hosts: readonly HostView[]): readonly PeerName[] {
-  return Object.entries(host.network?.names ?? {}).flatMap(([name, addresses]) => {
-    const peer = hosts.find((other) => other !== host && other.aliases.includes(name));
-    return peer === undefined ? [] : [{ name, addresses, peer }];
-  });
+  const { names = {} } = host.network ?? {};
+  // The lookups end in any order. A page corrects the first name, so that must be the same in every call.
+  return Object.keys(names)
+    .toSorted()
+    .flatMap((name) => {
+      const addresses = names[name] ?? [];
+      const peer = hosts.find((other) => other !== host && other.aliases.includes(name));
+      return peer === undefined ? [] : [{ name, addresses, peer }];
+    });
 }
 
 /** Returns whether a peer's name resolves, but to none of that peer's addresses. */

@@ -280,6 +280,16 @@ test('seeds that do not resolve come before the majority that is lost without th
   expect(reports()).toEqual(['name-unresolved db-a', 'majority-lost cluster']);
 });
 
+test('of several names that do not resolve, the same comes first, whichever lookup has ended first', () => {
+  const { facts, host } = cluster();
+  const findFirstName = (names) => {
+    host('db-a').network.names = names;
+    return diagnose(facts).find(({ code }) => code === 'name-unresolved').object.name;
+  };
+  expect(findFirstName({ 'db-b': [], 'db-c': [] })).toBe('db-b');
+  expect(findFirstName({ 'db-c': [], 'db-b': [] })).toBe('db-b');
+});
+
 test('a failed service has its last error quoted, whoever wrote it', () => {
   const { facts, host, stop } = cluster();
   stop('db-b', 'failing');
