@@ -282,9 +282,9 @@ test('seeds that do not resolve come before the majority that is lost without th
 
 test('of several names that do not resolve, the same comes first, whichever lookup has ended first', () => {
   const { facts, host } = cluster();
-  const findFirstName = (names) => {
+  const findFirstName = (names: Record<string, string[]>) => {
     host('db-a').network.names = names;
-    return diagnose(facts).find(({ code }) => code === 'name-unresolved').object.name;
+    return diagnose(facts).find(({ code }) => code === 'name-unresolved')?.object?.name;
   };
   expect(findFirstName({ 'db-b': [], 'db-c': [] })).toBe('db-b');
   expect(findFirstName({ 'db-c': [], 'db-b': [] })).toBe('db-b');
