@@ -36,7 +36,10 @@ function isListed({ step, before }: Visit, changes: readonly Change[]): boolean 
   return changes.some((change) => change.step === step.id && change.at >= before.state.clock);
 }
 
-/** Returns the standing after an undo that the reader has chosen. Its change is the next step again, if the walk has just passed it. */
+/**
+ * Returns the standing after an undo that the reader has chosen. Its change is the next step again, unless the walk has
+ * left that procedure.
+ */
 export function forgetChange(library: SiteLibrary, standing: Standing, undo: Visit): Standing {
   const { state } = standing;
   const { file } = undo;

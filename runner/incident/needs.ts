@@ -80,8 +80,8 @@ function joinCommands(steps: readonly [Step, ...Step[]]): Step {
 }
 
 /**
- * Says how the last step that sets a variable does that. A capture is only possible if it belongs to one row of a table,
- * or to a loop, which may be empty.
+ * Says how the last step that sets a variable does that. A capture may not happen if it belongs to one row of a table,
+ * or to a loop, which may be empty. It is then a `possible-capture`.
  */
 function findSource(
   name: string,

@@ -72,7 +72,7 @@ export function findReturn({ state: { stack }, program }: Standing): PlacedStep 
   return step && { file: program.getBody(caller).file, step };
 }
 
-/** A heading has room for this many values. */
+/** An incident is named by this many values at most. */
 const subjectsMax = 2;
 
 /** Returns what the incident is about now: the elements of its loops, or else the values that an alert or the reader gives. */

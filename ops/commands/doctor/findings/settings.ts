@@ -81,7 +81,7 @@ function compareSharedKeys({ nodes }: Facts): readonly Finding[] {
   return found;
 }
 
-/** Returns the symptom that a key's value explains. So far, that is only an interval that lets consolidation go stale. */
+/** Returns the symptom that a key's value explains. The only such value is an interval that lets consolidation go stale. */
 function findSymptom(key: string, { node, value }: Odd<NodeFacts, string>): string | undefined {
   if (key !== 'consolidation.interval' || readSeconds(value) <= staleSeconds) return undefined;
   const age = node.api.metrics['engram_consolidation_freshness_seconds'] ?? 0;
