@@ -11,6 +11,11 @@ import type { RunState } from './run-state.ts';
 import { wallClockMs } from './timestamp.ts';
 import type { Executor } from './walk.ts';
 
+/** Whether the name is of the kind that the audit gives its checks: `audit`, or `audit-` and what was checked. */
+export function isAuditCheck({ id }: StepReport): boolean {
+  return id === 'audit' || id.startsWith('audit-');
+}
+
 /** Before a phase that runs. A control run has no page to judge, and in a guided one a person acts. */
 export async function recordBefore(
   run: RunState,

@@ -5,6 +5,7 @@ import type { Plan, PlannedPhase } from '../model/plan.ts';
 import { holdToRecord, type RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
+import { isAuditCheck } from './audited.ts';
 import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
 import { describeStep, reportRow } from './step-report.ts';
@@ -59,6 +60,7 @@ export function reuseVerdict(
     ...(end && { end }),
     ...(firstScreen && { firstScreen }),
     ...(unaudited && { unaudited }),
+    ...(plan.proofs && { proofs: plan.proofs }),
   };
   const report = maskRunbookReport(unmasked, masker);
   emit({ kind: 'runbook-started', plan: maskPlan(plan, masker) });
@@ -66,7 +68,7 @@ export function reuseVerdict(
   return report;
 }
 
-/** Undefined if the plan has no such step. */
+/** Undefined if the plan has no such step. The audit's checks are on no page, so they have no line that could move. */
 function refreshed(kept: StepReport, { phases, route, scenario }: Plan): StepReport | undefined {
   const others: readonly PlannedPhase[] = [
     ...routedSteps(route).map((part) => ({ ...part, kind: 'steps' as const })),
@@ -74,8 +76,10 @@ function refreshed(kept: StepReport, { phases, route, scenario }: Plan): StepRep
   ];
   for (const phase of [...phases, ...others]) {
     const isSame = phase.kind === kept.phase && phase.file === kept.file;
-    const step = isSame ? phase.steps.find(({ id }) => id === kept.id) : undefined;
+    if (!isSame) continue;
+    const withUndos = phase.steps.flatMap((each) => (each.undo ? [each, each.undo] : [each]));
+    const step = withUndos.find(({ id }) => id === kept.id);
     if (step) return { ...kept, ...describeStep(phase, step), ...reportRow(step, kept.row?.index) };
   }
-  return undefined;
+  return isAuditCheck(kept) ? kept : undefined;
 }

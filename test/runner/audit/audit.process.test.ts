@@ -39,13 +39,20 @@ ${change('rm fault; touch note')}
 ## Outcome
 ${change('test ! -e fault && echo gone')}${block('text expect', 'gone')}`;
 
-async function runPage(steps: string, options: string[] = [], isRecorded = true) {
+async function writePage(steps: string, isRecorded = true) {
   const system = await scratchFolder({ 'record.sh': recorder, 'host/own': '' });
-  const folder = await scratchFolder({
+  return scratchFolder({
     '_fixtures/folder.md': fixture(system, isRecorded),
     '_scenarios/fault.md': scenario,
     'page.md': `---\ntitle: Page\nrunbook: { risk: low, duration: 1m, prerequisites: [], rollback: None. }\n---\n## When to use\nNow.\n## Steps\n${steps}## Verification\n${block('bash risk=read-only', 'echo ok')}${block('text expect', 'ok')}## Rollback\nNone.\n`,
   });
+}
+
+async function runPage(steps: string, options: string[] = [], isRecorded = true) {
+  return runIn(await writePage(steps, isRecorded), options);
+}
+
+async function runIn(folder: string, options: string[]) {
   const screen = await atTerminal(
     folder,
     ['run', 'page.md', '--report', 'report.json', ...options],
@@ -136,3 +143,13 @@ test('the summary says that there was no harm only if the audit ran', async () =
   expect((await runPage(change('rm fault'))).screen).toContain('1 fixed, 0 harm');
   expect((await runPage(change('rm fault'), [], false)).screen).toMatch(/1 fixed$/m);
 });
+
+test.for(['--reuse', '--reuse --prove undo', '--reuse --prove reboot'])(
+  'a pass with its audit is not run again by `%s`',
+  async (words) => {
+    const folder = await writePage(change('rm fault saved') + undo('touch fault saved'));
+    const { screen: _, ...first } = await runIn(folder, words.split(' '));
+    expect(first.steps?.map(({ id }) => id)).toContain('audit');
+    expect(await runIn(folder, words.split(' '))).toMatchObject({ ...first, reused: true });
+  },
+);
