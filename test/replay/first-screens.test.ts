@@ -24,13 +24,6 @@ function describeAnswer({ recording }: RecordedIncident, { output }: Replayed): 
   return code === undefined ? 'no finding' : `${code} on ${node} → ${page}${anchor}`;
 }
 
-/** Such a recording tests the findings alone. Recording the incident again adds the evidence. */
-function describeLack({ recording: { doctor } }: RecordedIncident): string {
-  return doctor === undefined || doctor.facts.includes('"surroundings":')
-    ? ''
-    : '; recorded without evidence';
-}
-
 test('the first screen of every incident is the accepted one', async () => {
   const lines: string[] = [];
   const verdicts: Replayed[] = [];
@@ -39,7 +32,7 @@ test('the first screen of every incident is the accepted one', async () => {
     try {
       const replayed = await replayIncident(incident);
       verdicts.push(replayed);
-      const answer = describeAnswer(incident, replayed) + describeLack(incident);
+      const answer = describeAnswer(incident, replayed);
       lines.push(`${name}: ${describeVerdict(replayed)}; ${answer}`);
     } catch (error) {
       expect.soft(`${name}: ${(error as Error).message}`).toBe(`${name}: can be replayed`);

@@ -14,18 +14,7 @@ const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => 
  * If you have changed a collector in a way that cannot change a fact, such as a rename, enter its new digest here with
  * the digests that the recordings have. Otherwise, record the incidents again.
  */
-const equivalentCollectors: Record<string, readonly string[]> = {
-  // The collectors have only gained facts since. Recordings with the third digest have no evidence, and so test only
-  // the findings. Before the first digest, an alert that only Prometheus still found was measured once, without waiting.
-  '905f7fec91788186': [
-    '779e0990d3d7a8fa',
-    'd50b4f9a87ae7809',
-    '3673d1688f68d922',
-    '4084edc6cef5d987',
-    '58cd3e567f560741',
-    '223dcdbb26174c5f',
-  ],
-};
+const equivalentCollectors: Record<string, readonly string[]> = {};
 
 test('every scenario with an alert says what its first screen must show', () => {
   const lacking = scenarioPlans.filter(({ facts }) => facts.alert && !facts.firstScreen);
