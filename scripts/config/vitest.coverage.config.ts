@@ -16,6 +16,8 @@ export default defineConfig({
       'test/runner/walk/*.test.ts',
       `test/cluster/${cluster}/**/*.test.ts`,
       'test/host/**/*.test.ts',
+      // They test the rules in `host/findings/` and `host/evidence/`.
+      'test/ops/doctor/*.test.ts',
     ],
     exclude: [
       // The taint tracker runs in its test's own process, which starts bash only to learn the right answers.
