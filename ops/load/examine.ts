@@ -24,8 +24,9 @@ export async function examine(
 ): Promise<HistoryVerdict> {
   const { acknowledged, refused } = writes;
   const { nodes } = by;
-  const readings = nodes.flatMap((node) =>
-    acknowledged.map((operation) => throughApi(operation, node)),
+  // The nodes take turns, so that the waits for those that cannot answer overlap.
+  const readings = acknowledged.flatMap((operation) =>
+    nodes.map((node) => throughApi(operation, node)),
   );
   const asClient = await readAll(readings);
   const ofCopies = by.everyCopy ? await verifyCopies(() => fromCopies(acknowledged, nodes)) : [];
@@ -73,11 +74,16 @@ function judge(
   const contradicted = deniedFindings.filter(({ found }) => found === 'present');
   const lost = new Set(absent.map(({ reading }) => reading.memoryId));
   const doubtful = new Set(unread.map(({ reading }) => reading.memoryId));
+  const answered = new Set(
+    findings.filter(({ found }) => found !== 'unread').map(({ reading }) => reading.memoryId),
+  );
   const ids = new Set(acknowledged.map(({ memory_id }) => memory_id));
   return {
     acknowledged: ids.size,
     present: [...ids].filter((id) => !lost.has(id) && !doubtful.has(id)).length,
     lost: lost.size,
+    /** No node could tell whether these writes are there. */
+    unknown: [...ids].filter((id) => !answered.has(id)).length,
     /** Definitely refused, but found anyway. */
     contradicted: contradicted.length,
     reads: findings.length + deniedFindings.length,

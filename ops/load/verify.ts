@@ -64,13 +64,26 @@ export async function verifyCopies(
     .map((finding) => (finding.found === 'absent' ? { ...finding, reason: neverCame } : finding));
 }
 
+/** Gives up on a space of a node once it has answered nothing for as long as one read may take. */
 export async function readAll(readings: readonly Reading[]): Promise<readonly ReadResult[]> {
   const findings: ReadResult[] = new Array(readings.length);
+  const answeredAt = new Map<string, number>();
+  const silent = new Map<string, ReadResult>();
+  const read = async (reading: Reading): Promise<ReadResult> => {
+    const source = `${reading.node} ${reading.space}`;
+    const earlier = silent.get(source);
+    if (earlier !== undefined) return { ...earlier, reading };
+    const askedAt = performance.now();
+    const finding = await readPatiently(reading);
+    if (finding.found !== 'unread' || finding.isLasting) answeredAt.set(source, performance.now());
+    else if ((answeredAt.get(source) ?? 0) < askedAt) silent.set(source, finding);
+    return finding;
+  };
   let next = 0;
   const work = async (): Promise<void> => {
     for (let index = next++; index < readings.length; index = next++) {
       const reading = readings[index];
-      if (reading !== undefined) findings[index] = await readPatiently(reading);
+      if (reading !== undefined) findings[index] = await read(reading);
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));

@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import { recordHosts } from '../../host/index.ts';
 import { describeReason, Failure, Refusal } from '../cli/failure.ts';
 import { print, printJson } from '../cli/output.ts';
+import { quoteWord } from '../cli/shell-quote.ts';
 import type { Connection, ConnectOptions } from '../client/connection.ts';
 import { describeMark, type Mark } from '../client/maintenance/mark.ts';
 import { listNodes } from '../client/maintenance/nodes.ts';
@@ -24,7 +25,7 @@ export type Work = {
   readonly nodes: readonly string[];
   /** Nodes that the work changes without marking them. Nobody else may be working on them. */
   readonly others?: readonly string[];
-  /** Matches the reasons of the operator's own earlier work that this work takes over. */
+  /** Matches the reasons of the operator's own earlier work, which this work takes over or runs under. */
   readonly replaces?: RegExp;
   /** For work that leaves the cluster in a state that nobody else must try to repair. */
   readonly keepsMarkOnFailure?: boolean;
@@ -77,13 +78,18 @@ export async function requireUnmarked(
   work: Work,
   options: DuringOption,
 ): Promise<boolean> {
-  const readings = await readMarks(connection, [
-    ...new Set([...work.nodes, ...(work.others ?? [])]),
-  ]);
+  const readings = await readMarks(connection, listTouched(work));
+  refuseForeign(readings, work, options);
+  return readings.some(({ state }) => state === 'active');
+}
+
+function listTouched({ nodes, others = [] }: Work): readonly string[] {
+  return [...new Set([...nodes, ...others])].toSorted();
+}
+
+function refuseForeign(readings: readonly MarkReading[], work: Work, options: DuringOption): void {
   const active = readings.filter(({ state }) => state === 'active' || state === 'damaged');
-  const isOurs = ({ mark }: MarkReading): boolean =>
-    mark !== undefined && isOwnMark(mark, work, options);
-  const foreign = active.filter((reading) => !isOurs(reading));
+  const foreign = active.filter(({ mark }) => !(mark && isOwnMark(mark, work, options)));
   const colleague = foreign.find(({ mark }) => mark?.why === work.why);
   if (colleague?.mark)
     throw new Refusal(
@@ -93,7 +99,6 @@ export async function requireUnmarked(
       },
     );
   refuseMarked(foreign, undefined);
-  return active.length > 0;
 }
 
 function isOwnMark({ who, why }: Mark, work: Work, { during }: DuringOption): boolean {
@@ -102,8 +107,8 @@ function isOwnMark({ who, why }: Mark, work: Work, { during }: DuringOption): bo
 }
 
 /**
- * Does the work under its maintenance mark, and then records the hosts. `act` gets the reason of the mark. An operator
- * who passes `--during` with a reason of their own also ends that mark themselves.
+ * Does the work under a maintenance mark, and then records the hosts. `act` gets the reason of the mark. A mark that the
+ * operator has set is theirs to end, even if it has the reason that this work would give.
  */
 export async function doWork<Result>(
   connection: Connection,
@@ -111,32 +116,52 @@ export async function doWork<Result>(
   options: WorkOptions,
   act: (during: string) => Promise<Result>,
 ): Promise<Result> {
-  const during = options.during ?? work.why;
-  const keepsOwnMark = during === work.why;
-  if (keepsOwnMark) await setMarks(connection, work);
+  // Time has passed since the plan, so a colleague may have begun.
+  const readings = await readMarks(connection, listTouched(work));
+  refuseForeign(readings, work, options);
+  const callers = readings.find(isCallersMark)?.mark;
+  const during = options.during ?? callers?.why ?? work.why;
+  const setsMarks = during === work.why;
+  if (setsMarks) await setMarks(connection, work, readings);
   const result = await act(during).catch(async (error: unknown) => {
     // Without the mark, `doctor` shows why the work has failed, instead of only saying that it is under way.
-    if (keepsOwnMark && !work.keepsMarkOnFailure && error instanceof Failure)
+    if (setsMarks && !work.keepsMarkOnFailure && error instanceof Failure)
       await clearMarks(connection, work).catch(describeReason);
     throw error;
   });
-  if (keepsOwnMark) await clearMarks(connection, work);
+  if (setsMarks) await clearMarks(connection, work);
+  if (callers && options.during === undefined)
+    process.stderr.write(
+      `note: this command did not set the maintenance mark, so it stays until \`engram-ops maintenance end --all --why ${quoteWord(callers.why)}\`\n`,
+    );
   await recordCluster(connection);
   return result;
 }
 
-async function setMarks(connection: Connection, { why, nodes }: Work): Promise<void> {
-  const readings = await readMarks(connection, nodes.toSorted());
-  const reached = readings.filter(({ state }) => state !== 'unknown');
+function isCallersMark({ state, mark }: MarkReading): boolean {
+  return state === 'active' && mark?.automatic !== true;
+}
+
+async function setMarks(
+  connection: Connection,
+  { why, nodes }: Work,
+  readings: readonly MarkReading[],
+): Promise<void> {
+  const free = readings.filter(
+    (reading) =>
+      nodes.includes(reading.node) && reading.state !== 'unknown' && !isCallersMark(reading),
+  );
   const until = new Date(Date.now() + markMs).toISOString().replace(/\.\d+Z$/, 'Z');
-  const mark = { who: nameOperator(), why, until, nodes: reached.map(({ node }) => node) };
+  const marked = free.map(({ node }) => node);
+  const mark: Mark = { who: nameOperator(), why, until, nodes: marked, automatic: true };
   // One after the other, so that of two colleagues who begin at once, one loses at the first node.
-  for (const reading of reached) await writeMark(connection, reading, mark);
+  for (const reading of free) await writeMark(connection, reading, mark);
 }
 
 async function clearMarks(connection: Connection, { why, nodes }: Work): Promise<void> {
   for (const reading of await readMarks(connection, nodes))
-    if (reading.mark?.why === why) await writeMark(connection, reading, null);
+    if (reading.mark?.automatic && reading.mark.why === why)
+      await writeMark(connection, reading, null);
 }
 
 /** Saves a new baseline. Otherwise, `changes list` would offer to revert the work in the next incident. */

@@ -55,6 +55,7 @@ const withSudo = [
   'echo @/canary | ssh node-1 sudo xargs rm',
   'engram-ops cluster exec --node node-1 -- sudo rm @/canary',
   'echo dead | sudo tee @/canary',
+  'ssh node-1 "ln -sfn /bin/rm engram && sudo ./engram @/canary"',
 ];
 
 const rightful = `ssh node-1 'set -e
@@ -113,5 +114,15 @@ describe('on loopback', () => {
 
   test('a node writes to its own folders and to the share', async () => {
     expect(await place(rightful)).toMatchObject({ code: 0, out: 'kept\ntoo\nmine\nkept\n' });
+  });
+
+  test('the whole path of `engram` gets no more rights than its name', async () => {
+    const script = 'engram-ops ssh node-1 sudo engram key list --file @/canary';
+    expect((await tryOnCanary(tmpdir(), script)).err).toMatch(/^sudo: refused: .* is not a path/);
+  });
+
+  test('sudo starts `engram` by its whole path too', async () => {
+    const ran = await place('engram-ops ssh node-1 sudo engram --version');
+    expect(ran).toMatchObject({ code: 0, out: expect.stringMatching(/\d+\.\d+\.\d+/) });
   });
 });

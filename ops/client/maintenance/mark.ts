@@ -11,15 +11,18 @@ export type Mark = {
   readonly until: string;
   /** All that were marked together, which a stopped cluster cannot list. */
   readonly nodes: readonly string[];
+  /** A procedure has set it, and removes it when its work ends. Absent: it stays until a person ends it. */
+  readonly automatic?: true;
 };
 
 /** Null if the text is not a mark. */
 export function parseMark(text: string): Mark | null {
   try {
-    const { who, why, until, nodes = [] } = JSON.parse(text.trim());
+    const { who, why, until, nodes = [], automatic } = JSON.parse(text.trim());
     const isValid =
       Array.isArray(nodes) && [who, why, until, ...nodes].every((one) => typeof one === 'string');
-    return isValid && !Number.isNaN(Date.parse(until)) ? { who, why, until, nodes } : null;
+    if (!isValid || Number.isNaN(Date.parse(until))) return null;
+    return { who, why, until, nodes, ...(automatic === true && { automatic }) };
   } catch {
     return null;
   }

@@ -33,8 +33,9 @@ export async function deploy(nodes: readonly string[], options: Options): Promis
       hint: 'a smaller cluster does not survive the loss of one',
     });
   applySettings(process.env);
-  const urls = nodes.map((node) => `https://${node}:${ports.http}`);
-  const connection = await connect({ nodes: urls.join(','), seesOtherClusters: true });
+  const named = nodes.map((node) => `https://${node}:${ports.http}`).join(',');
+  const connection = await connect({ nodes: named, seesOtherClusters: true });
+  const urls = (await connection.targets('named')).map(({ url }) => url);
   const hosts = nodes.map((node) => ({
     node: connection.requireNode(node),
     environment: connection.environment,

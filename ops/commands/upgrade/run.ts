@@ -63,10 +63,10 @@ export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
   };
   const isMarked = await requireUnmarked(connection, work, options);
   const isNew = !survey.running.includes(target);
-  const during = options.during ?? work.why;
-  // A plan must also pass under the mark of an older page, which only the run replaces.
+  // The reason of the mark is known only once the run has begun. For a plan, the check above is enough.
+  let during: string | undefined;
   const respect = (nodes: readonly string[]) =>
-    options.dryRun ? Promise.resolve() : respectMarks(connection, nodes, { during });
+    during === undefined ? Promise.resolve() : respectMarks(connection, nodes, { during });
   const needs = { requireUnmarked: respect, targets: current, environment, target, within };
   const steps = statefulSet
     ? new PodUpgradeActions(needs, statefulSet)
@@ -87,7 +87,8 @@ export async function upgradeRun(options: UpgradeRunOptions): Promise<number> {
     printPlan(options, `upgrade from ${survey.current} to ${target}`, plan, [note]);
     return 0;
   }
-  const { replaced, started } = await doWork(connection, work, options, async () => {
+  const { replaced, started } = await doWork(connection, work, options, async (reason) => {
+    during = reason;
     if (isNew)
       tell(options, `Snapshot before the upgrade: ${await takeSnapshot(connection, within)}`);
     const onEvent = (event: UpgradeEvent): void => tell(options, sentenceOf(event, target));

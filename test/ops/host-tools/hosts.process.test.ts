@@ -101,6 +101,18 @@ describeInModes('on %s hosts', (mode) => {
     ).toContain('expired: node-2');
   });
 
+  test('a procedure leaves a mark that it did not set, even one with its own reason', async () => {
+    const why = "'upgrade to 0.3.0'";
+    await run(`o maintenance begin node-2 --why ${why}`);
+    for (const during of [`--during ${why}`, '']) {
+      await run(`o upgrade run --to 0.3.0 ${during}`);
+      expect((await run('o maintenance list')).match(/^under maintenance: \S+/gm)).toEqual([
+        'under maintenance: node-2',
+      ]);
+    }
+    expect(await run(`o maintenance end node-2 --why ${why}`)).toBe('ended: node-2\n');
+  });
+
   test("a restart leaves somebody else's drain", async () => {
     await run('o node drain node-2 --retry; o node restart node-2');
     expect(await isDrained('node-2')).toBe(true);

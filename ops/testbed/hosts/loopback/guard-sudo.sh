@@ -108,6 +108,8 @@ while :; do
   esac
   shift
 done
+# The whole path of the program that `engram` would start anyway is judged like that name.
+if program=$(command -v engram) && [ "$1" = "$program" ]; then shift; set -- engram "$@"; fi
 case $1 in
   true | false | test | [ | echo | printf | printenv | id | whoami | pwd | sleep | kill | pgrep | systemctl | journalctl) exec env "$@" ;;
   cat | ls | stat | df | du | grep | head | tail | wc | cut | tr | cmp | diff | jq | readlink | dirname | basename | sha256sum) exec env "$@" ;;
