@@ -18,7 +18,7 @@ const onMachines = [
   'test/content/{false-alarms,healthy-cluster,machines}.process.test.ts',
 ];
 /** The runner uses the whole machine for them, so nothing runs beside. They come early: they find the most. */
-const runbooks = 'test/content/{runbooks,one-scenario}.process.test.ts';
+const runbooks = 'test/content/{runbooks,one-scenario,first-scenarios}.process.test.ts';
 /** One test for each scenario that `npm run test:full` hands them. */
 const scenarios = 'test/scenarios/*.process.test.ts';
 
@@ -110,7 +110,7 @@ export default defineConfig({
           // Namespaces and loopback clusters mostly wait.
           maxConcurrency:
             availableParallelism() *
-            (/^(?:scenarios|interruptions)$/.test(`${process.env['TEST_PART']}`) ? 2 : 3),
+            (/^(?:scenarios|interruptions|released)$/.test(`${process.env['TEST_PART']}`) ? 2 : 3),
         },
       },
     ],

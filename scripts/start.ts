@@ -4,17 +4,8 @@ import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import pc from 'picocolors';
 import { docsPath } from '../ops/cli/docs.ts';
+import { firstScenarios } from './first-scenarios.ts';
 import { runPages } from './run-pages.ts';
-
-const pages = [
-  'planned/cluster-deployed',
-  'planned/node-added',
-  'planned/node-removed',
-  'planned/partition-healed',
-  'planned/mistake-undone',
-  'upgrades/whole-upgrade',
-  'drain/forgotten',
-].map((scenario) => `content/_scenarios/${scenario}.md`);
 
 /** The site keeps showing the earlier verdicts of all other scenarios. */
 const report = '.runbook/report.json';
@@ -78,9 +69,9 @@ async function serveSite(): Promise<string> {
 
 const { fresh } = readOptions();
 const hosts = process.env['ENGRAM_TEST_HOSTS'] ?? (await quickestHosts());
-console.log(pc.bold(`Executing ${pages.length} runbooks, each on its own cluster`));
+console.log(pc.bold(`Executing ${firstScenarios.length} runbooks, each on its own cluster`));
 const code = await runPages(hosts, [
-  ...[...pages, '--reporter', 'brief', '--report', report],
+  ...[...firstScenarios, '--reporter', 'brief', '--report', report],
   ...(fresh ? ['--fresh'] : []),
 ]);
 // A page that fails is shown on the site, but a refused or interrupted run has nothing to show.

@@ -26,6 +26,8 @@ export async function findOutages(
     if ('problem' in answer) return answer.problem;
     const timesByName = parseTimes(answer.stdout);
     if (typeof timesByName === 'string') return timesByName;
+    if (timesByName.size === 0)
+      return 'The command in `served` printed no time, so it is not known whether the page caused an outage';
     const outages = [...timesByName].flatMap(([what, times]) => {
       const outage = findLongestOutage(times, interventions, askedAt);
       return outage === undefined ? [] : [{ ...outage, what }];

@@ -14,6 +14,7 @@ import { invisibleCharacter } from './rules/invisible-character.ts';
 import { kubectlUsage } from './rules/kubectl-usage.ts';
 import { lostFailure } from './rules/lost-failure.ts';
 import { misplacedTeardown } from './rules/misplaced-teardown.ts';
+import { misplacedUnchecked } from './rules/misplaced-unchecked.ts';
 import { noStep } from './rules/no-step.ts';
 import { onlyExitCode } from './rules/only-exit-code.ts';
 import { prompt } from './rules/prompt.ts';
@@ -56,6 +57,7 @@ const rules: readonly Rule[] = [
   unseenBranch,
   fixture,
   scenario,
+  misplacedUnchecked,
   unmatchableRow,
   wait,
   interactive,

@@ -256,7 +256,8 @@ export const checkCodes = {
   },
   'check/scenario-section': {
     severity: 'error',
-    meaning: 'A scenario does not judge its outcome, or has a step that would never run.',
+    meaning:
+      'A scenario does not judge its outcome, or a step stands in a section where it cannot do its job.',
     fix: 'Put the steps below `## Cause`, `## By hand`, `## Outcome` or `## Teardown`, and give the Outcome a step with an `expect` block.',
   },
   'check/unmatchable-row': {

@@ -8,7 +8,7 @@ import { matchOutput, type OutputExpectation } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { regexFlags } from './matchers/regex.ts';
 import { chooseRow, listComplaints } from './no-answer.ts';
-import { findRefusal } from './refusal.ts';
+import { findRefusal, namesRefusal } from './refusal.ts';
 
 export type PastedStep = Pick<Step, 'expectations' | 'refusals'> & {
   readonly decision?: Conditions;
@@ -46,12 +46,11 @@ export async function judgePasted(
       ({ unjudged, mismatches }) => unjudged ?? mismatches?.map(({ message }) => message) ?? [],
     )
     .concat(conflicts, decided?.noAnswer ?? [], results.length === 0 ? listComplaints(text) : []);
-  const isAnswered =
-    problems.length === 0 &&
-    results.length > 0 &&
-    step.decision?.rows[decided?.row ?? -1]?.when.kind !== 'anything';
-  const refusal = isAnswered ? undefined : findRefusal(step.refusals, text);
-  if (refusal !== undefined) return { problems: [refusal], captured: {} };
+  const refusal = findRefusal(step.refusals, text);
+  const row = step.decision?.rows[decided?.row ?? -1];
+  // Pasted text has no exit code, so a refusal counts unless the page has an answer to that very line.
+  if (refusal !== undefined && (problems.length > 0 || !namesRefusal(expectations, row, refusal)))
+    return { problems: [refusal], captured: {} };
   return problems.length > 0
     ? { problems, captured: {} }
     : { problems, captured: values, row: decided?.row };

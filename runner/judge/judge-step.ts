@@ -16,7 +16,7 @@ import { findNegatedMissing } from './negated-program.ts';
 import { chooseRow } from './no-answer.ts';
 import { findPassedOver } from './passed-over.ts';
 import { decode } from './printable.ts';
-import { findRefusal } from './refusal.ts';
+import { findRefusal, namesRefusal } from './refusal.ts';
 import { testInTime } from './timed-regex.ts';
 
 /** Reasons are checked in this order: deadline, interruption, no shell, output limit, and then the expectations. */
@@ -37,14 +37,40 @@ export function judgeStep(step: Step, observation: Observation, variables: Varia
   }
 }
 
-/** A refusal counts unless the page has an answer of its own: an expectation that holds, or a row that names the output. */
-function allowRefusal(step: Step, { stdout, stderr }: Observation, verdict: Verdict): Verdict {
-  const isCatchAll = step.decision?.rows[verdict.row ?? -1]?.when.kind === 'anything';
-  if (step.refusals === undefined || (verdict.outcome !== 'fail' && !isCatchAll)) return verdict;
-  const refusal =
-    findRefusal(step.refusals, decode(stderr)) ?? findRefusal(step.refusals, decode(stdout));
+/**
+ * A refusal counts unless the page has an answer of its own: an expectation that holds, or a row that names the output.
+ * If the step has gone on after the refusal, that answer must be about the refusal itself.
+ */
+function allowRefusal(step: Step, observation: Observation, verdict: Verdict): Verdict {
+  if (step.refusals === undefined) return verdict;
+  const onStderr = findRefusal(step.refusals, decode(observation.stderr));
+  const refusal = onStderr ?? findRefusal(step.refusals, decode(observation.stdout));
   if (refusal === undefined) return verdict;
+  const row = step.decision?.rows[verdict.row ?? -1];
+  const isUnanswered =
+    verdict.outcome === 'fail' ||
+    row?.when.kind === 'anything' ||
+    (hasGoneOn(step, observation, verdict, onStderr !== undefined) &&
+      !namesRefusal(step.expectations, row, refusal));
+  if (!isUnanswered) return verdict;
   return { outcome: 'pass', mismatches: [], assertions: 1, captured: {}, refusal };
+}
+
+/** Whether a later command has hidden the failure of the tool. A log that merely quotes a refusal comes without one. */
+function hasGoneOn(
+  { code }: Step,
+  { ending, failed = [], pipeCodes = [] }: Observation,
+  { outcome, warnings }: Verdict,
+  isOnStderr: boolean,
+): boolean {
+  if (outcome !== 'pass') return false;
+  if (warnings !== undefined || pipeCodes.length > 0) return true;
+  const hasEndedWell = 'exitCode' in ending && ending.exitCode === 0;
+  if (!hasEndedWell || code.includes('$?')) return false;
+  if (failed.length > 0) return true;
+  // Bash reports no failure before `&&`. Before `||` or in a condition, the page has dealt with it.
+  const isHandled = /\|\||\b(?:if|while|until) /.test(code);
+  return (isOnStderr || code.includes('&&')) && !isHandled;
 }
 
 function compare(

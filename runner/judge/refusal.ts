@@ -1,4 +1,6 @@
 // Recognizes the message with which a tool declines to act.
+import type { DecisionRow } from '../model/decision.ts';
+import type { Expectation, TextLine } from '../model/expectation.ts';
 import { renderLines } from './matchers/shown-lines.ts';
 
 /** A message may go on with details and a hint, but a whole log below it is no reason for a hand-over. */
@@ -15,4 +17,27 @@ export function findRefusal(
   if (first < 0) return undefined;
   const message = lines.slice(first, first + linesMax).map((line) => line.trim());
   return message.filter((line) => line !== '').join('; ');
+}
+
+/** Whether an expectation, or the row that has matched, is about the first line of this refusal. */
+export function namesRefusal(
+  expectations: readonly Expectation[],
+  row: Pick<DecisionRow, 'when'> | undefined,
+  refusal: string,
+): boolean {
+  const [first = ''] = refusal.split('; ');
+  const isAboutIt = (line: TextLine): boolean => {
+    const pieces = line.kind === 'pieces' ? line.pieces : [];
+    const words = pieces.filter((piece) => typeof piece === 'string').map((text) => text.trim());
+    return (
+      words.join('') !== '' && words.every((text) => first.includes(text.split('; ')[0] ?? ''))
+    );
+  };
+  if (row?.when.kind === 'lines' && row.when.lines.some(isAboutIt)) return true;
+  const [word = ''] = /\w+/.exec(first) ?? [];
+  return expectations.some((each) =>
+    each.kind === 'text'
+      ? each.lines.some(isAboutIt)
+      : each.kind === 'regex' && each.pattern.includes(word),
+  );
 }

@@ -59,6 +59,8 @@ export interface Plan {
   readonly branch?: string;
   /** Absent: no step of the run has a decision. */
   readonly route?: Route;
+  /** The first step of a Rollback that follows the other steps, even if a row ends them early. Absent: none follows. */
+  readonly rollbackFrom?: string;
   /** The trouble that the page is run against. Absent: none but that of its own drill. */
   readonly scenario?: PlannedScenario;
   /** What the scenario proves besides its Outcome. Absent: nothing. */

@@ -31,6 +31,8 @@ export interface StepReport {
   readonly row?: RowReport;
   /** The message with which its command declined to act. With it comes the output. */
   readonly refusal?: string;
+  /** The check ran, and said that it could not look. Its outcome is `skip`. */
+  readonly unchecked?: true;
   /** What it captured, without secrets. Only in a run that keeps all output, such as the diagnosis of an alert. */
   readonly captured?: Readonly<Record<string, string>>;
   /** It was not executed: a person did it, or the stand-in of a scenario. */
@@ -207,6 +209,16 @@ export function hasFinished({ steps, reason }: RunbookReport): boolean {
   return (
     steps.some(({ outcome }) => outcome !== 'skip') &&
     !reasons.some((text) => text?.startsWith('Interrupted'))
+  );
+}
+
+/** Returns a check for harm that did not pass: a step below *Always*, or one of the audit's. No retry makes up for it. */
+export function findFailedGuard(steps: readonly StepReport[]): StepReport | undefined {
+  return steps.find(
+    ({ id, phase, outcome, attempts }) =>
+      (outcome === 'fail' || outcome === 'error') &&
+      // The audit of an undo stands among the steps of the page, but no shell has run it.
+      (phase === 'always' || (id.startsWith('audit-') && attempts.length === 0)),
   );
 }
 

@@ -92,6 +92,8 @@ export interface Step {
   readonly changes?: readonly string[];
   /** The start of a command. If the step before begins so, a browser takes its output for this one too. */
   readonly reuse?: string;
+  /** Below *Always*: the exit code with which the check says that it could not look. */
+  readonly uncheckedCode?: number;
   /** Contains at least the exit code. */
   readonly expectations: readonly Expectation[];
   /** Shell variables that the expectations capture, in order. */

@@ -46,6 +46,8 @@ export interface Verdict {
   readonly noAnswer?: string | undefined;
   /** The message with which the command has declined to act. The step passes, and a person takes over. */
   readonly refusal?: string | undefined;
+  /** The check has said that it could not look. The outcome is then `skip`, and its words are the reason. */
+  readonly isUnchecked?: true;
   /** The step may have set a secret whose value could not be read, so its output must not be shown. */
   readonly isWithheld?: true;
 }

@@ -46,6 +46,10 @@ export const attributes = {
     expected: 'a number from `0` to `255`, or `failure`',
     choices: ['failure'],
   },
+  unchecked: {
+    accepts: (value) => /^[1-9]\d{0,2}$/.test(value) && Number(value) <= 255,
+    expected: 'an exit code from `1` to `255`',
+  },
   duration: {
     accepts: (value) => readDurationLimit(value) !== undefined,
     expected: 'a limit such as `duration="at most 2s"` or `duration="between 1s and 3s"`',

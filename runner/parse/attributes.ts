@@ -40,6 +40,7 @@ export interface StepAttributes {
   readonly stays?: NonNullable<Step['stays']>;
   readonly background?: NonNullable<Step['background']>;
   readonly exitCode: Extract<Expectation, { kind: 'exit-code' }>['code'];
+  readonly uncheckedCode: Step['uncheckedCode'];
   readonly duration?: Condition;
   readonly skipReason?: string;
   readonly branch?: NonNullable<Step['branch']>;
@@ -77,6 +78,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
     ...(words.has('stays') && { stays: { forMs: ms('stays', 0), everyMs } }),
     ...(isBackground && { background: { readyWithinMs: ms('within', defaultReadyMs) } }),
     exitCode: exit === 'failure' ? exit : Number(exit ?? 0),
+    uncheckedCode: words.has('unchecked') ? Number(text('unchecked')) : undefined,
     ...(duration && { duration }),
     ...(skip !== undefined && { skipReason: skip.trim() }),
     ...(branch !== undefined && {

@@ -225,9 +225,7 @@ export class StepReader {
       ...(skipReason !== undefined && { skipReason }),
       ...(attributes.isByHand && { isByHand: true }),
       ...(attributes.loop && { each: [{ ...attributes.loop, scope: id }] }),
-      ...(attributes.changes && { changes: attributes.changes }),
-      ...(attributes.reuse && { reuse: attributes.reuse }),
-      ...(attributes.noUndo && { noUndo: attributes.noUndo }),
+      ...readNotes(attributes),
       captures: [],
       ...own(id),
     };
@@ -292,4 +290,14 @@ export class StepReader {
       `the first one is on line ${first}`,
     );
   }
+}
+
+/** The attributes that say something about a step, and do not change how it is executed. */
+function readNotes({ changes, uncheckedCode, reuse, noUndo }: StepAttributes): Partial<Step> {
+  return {
+    ...(changes && { changes }),
+    ...(uncheckedCode && { uncheckedCode }),
+    ...(reuse && { reuse }),
+    ...(noUndo && { noUndo }),
+  };
 }

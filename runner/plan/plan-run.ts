@@ -109,6 +109,7 @@ export function planRun(
     timeoutMs: page.runbook.timeoutMs,
     ...(branch === undefined ? {} : { branch }),
     ...(route && { route }),
+    ...findRollbackStart(page, options),
     ...selectAlertValues(page, route, options),
     parameters: {
       ...omitAliases(page.runbook.parameters, givenForLinked(linked, options)),
@@ -125,6 +126,11 @@ export function planRun(
     ...(options.target && { target: options.target }),
   };
   return withSeed(plan, stepsOf(around, ['setup']), options.seed);
+}
+
+function findRollbackStart(page: Runbook, options: PlanOptions): Pick<Plan, 'rollbackFrom'> {
+  const [first] = options.endsWithRollback ? listRollbackPath(page) : [];
+  return first === undefined ? {} : { rollbackFrom: first.id };
 }
 
 /** A test keeps all tabs: its scenario chooses one at run time, and its report lists the others as not proved. */

@@ -44,6 +44,10 @@ const run = z.object({
       isFalseAllClear: z.boolean(),
     })
     .optional(),
+  /** How many tries did not pass before this one did. Absent: it was the first. */
+  retries: z.int().min(1).optional(),
+  /** The checks for harm that could not look. Absent: all could. */
+  unchecked: z.array(z.string()).readonly().optional(),
   seed: z.int().optional(),
   startedAt: z.iso.datetime(),
   commit: z.string().optional(),

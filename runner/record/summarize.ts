@@ -48,6 +48,7 @@ export function summarizeRuns(
   return runbooks.map((run) => {
     const { scenario, branch, outcome, end, startedAt } = run;
     const pages = Object.entries({ [run.file]: run.sha256, ...run.linked });
+    const unchecked = run.steps.filter((step) => step.unchecked).map(({ id }) => id);
     return {
       file: locate(run.file),
       scenario: scenario && {
@@ -60,6 +61,8 @@ export function summarizeRuns(
       end,
       acceptedEnd: run.recordedEnd,
       firstScreen: run.firstScreen,
+      retries: run.flaky?.length,
+      unchecked: unchecked.length > 0 ? unchecked : undefined,
       seed: run.seed,
       startedAt,
       commit: environment['commit']?.slice(0, 8),

@@ -8,7 +8,7 @@ import { type ReportedCase, reportedCases } from './cases.ts';
 import { count, formatDate, formatTime } from './format-time.ts';
 import { fenced, htmlText, markdownText } from './markdown-text.ts';
 import { flakyLines, runbookName } from './name.ts';
-import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
+import { leftOutLines, reusedLines, uncheckedLines, warningLines } from './reservations.ts';
 import { safeLines } from './safe-lines.ts';
 import {
   handOverLines,
@@ -54,6 +54,7 @@ function summary(report: RunReport): string {
     ...runbookTable(report),
     ...lineList('A person takes over', handOverLines(report)),
     ...trailTable(report),
+    ...lineList('Not checked', uncheckedLines(report)),
     ...lineList('Unproved', unprovedLines(report)),
     ...repeatBlock(report),
     ...flakyList(report),

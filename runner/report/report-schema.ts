@@ -87,6 +87,10 @@ const step = z.object({
     .string()
     .describe('The message with which its command declined to act, so that a person took over.')
     .exactOptional(),
+  unchecked: z
+    .literal(true)
+    .describe('Present if the check ran, and said that it could not look. Its outcome is skip.')
+    .exactOptional(),
   captured: z
     .record(z.string(), z.string())
     .describe('What it captured, without secrets. Only in the diagnosis of an alert.')

@@ -12,6 +12,15 @@ export function warningLines({ runbooks }: RunReport): readonly string[] {
   return [...new Set(lines)].map((line) => shortenLine(safeLine(line)));
 }
 
+/** One line for each check that has said that it could not look. */
+export function uncheckedLines({ runbooks }: RunReport): readonly string[] {
+  return runbooks.flatMap(({ file, scenario, steps }) =>
+    steps
+      .filter(({ unchecked }) => unchecked)
+      .map(({ id, reason }) => shortenLine(safeLine(`${scenario?.file ?? file} ${id}: ${reason}`))),
+  );
+}
+
 export function leftOutLines({ runbooks }: RunReport): readonly string[] {
   const lines = runbooks.flatMap(({ file, unmarkedBlocks }) =>
     unmarkedBlocks === undefined

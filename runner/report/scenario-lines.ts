@@ -71,19 +71,20 @@ export function misleadingLines({ runbooks }: RunReport): readonly string[] {
   });
 }
 
-/** `7 fixed, 2 handed over, 0 harm`. Harm is given even if it is 0, provided that a check has looked for it. */
+/** `7 fixed, 2 handed over, 0 harm`. Harm is given even if it is 0, provided that every check for it was able to look. */
 function countEnds(runs: readonly RunbookReport[]): string {
+  const unchecked = runs.filter(({ steps }) => steps.some((step) => step.unchecked)).length;
   const isHarmChecked =
+    unchecked === 0 &&
     !runs.some(({ unaudited }) => unaudited) &&
     runs.some(({ steps }) => steps.some(({ phase }) => phase === 'always'));
-  return runEnds
-    .flatMap((kind) => {
-      const { length } = runs.filter(({ end }) => end === kind);
-      return length > 0 || (kind === 'harm' && isHarmChecked)
-        ? `${length} ${kind.replace('-', ' ')}`
-        : [];
-    })
-    .join(', ');
+  const ends = runEnds.flatMap((kind) => {
+    const { length } = runs.filter(({ end }) => end === kind);
+    return length > 0 || (kind === 'harm' && isHarmChecked)
+      ? `${length} ${kind.replace('-', ' ')}`
+      : [];
+  });
+  return `${ends.join(', ')}${unchecked > 0 ? `; ${unchecked} not fully checked for harm` : ''}`;
 }
 
 /** One line for each page. A single run reaches little, so it has one line for all, as a brief report does. */

@@ -8,7 +8,7 @@ import {
 import type { Outcome } from '../model/verdict.ts';
 import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName, stepId, variantName } from './name.ts';
-import { leftOutLines, reusedLines, warningLines } from './reservations.ts';
+import { leftOutLines, reusedLines, uncheckedLines, warningLines } from './reservations.ts';
 import { safeLine } from './safe-lines.ts';
 import {
   firstScreenLines,
@@ -61,6 +61,7 @@ export function formatSummary(
   return [
     formatLedger(report, paint),
     ...list('scenarios', scenarioLines(report)),
+    ...list('not checked', uncheckedLines(report)),
     ...list('first screen', firstScreenLines(report)),
     ...list('misleading', misleadingLines(report)),
     ...list('unproved', unprovedLines(report, isBrief)),

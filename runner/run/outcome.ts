@@ -74,7 +74,9 @@ export function conclude(
 ): Conclusion {
   const harm = reports.find(({ phase, outcome }) => phase === 'always' && outcome === 'fail');
   const first = harm ?? reports.find(isBad);
-  const worst = worstOutcome(reports.map(({ outcome }) => outcome));
+  // The report names a check that could not look. It says nothing against the page.
+  const judged = reports.filter(({ unchecked }) => !unchecked);
+  const worst = worstOutcome(judged.map(({ outcome }) => outcome));
   if (first !== undefined)
     return {
       outcome: worst,

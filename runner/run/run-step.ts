@@ -85,7 +85,8 @@ export async function runInShell(
   const done = { phase, step, ...last.before(tried), variables, masker };
   const settled: StepResult = (await context.settle?.(done)) ?? { verdict: tried.verdict };
   const { verdict } = settled;
-  const goesOn = settled.goesOn === true || verdict.outcome === 'pass';
+  const isUnchecked = verdict.isUnchecked === true;
+  const goesOn = settled.goesOn === true || verdict.outcome === 'pass' || isUnchecked;
   const execution = { ...tried, verdict };
   const { captured } = verdict;
   values.take(phase, captured);
@@ -111,7 +112,7 @@ export async function runInShell(
     refusal: report.refusal,
     isShellLost: session.isLost,
     goesOn,
-    hasHeld: tried.verdict.outcome === 'pass',
+    hasHeld: tried.verdict.outcome === 'pass' || isUnchecked,
     hasLeaked,
     ...(isJudged && { output: joinStreams(reportExecution(phase, step, execution, masker, true)) }),
   };

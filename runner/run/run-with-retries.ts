@@ -3,7 +3,7 @@
 import { maskPlan } from '../mask/mask-report.ts';
 import type { RunEvent } from '../model/event.ts';
 import { mayChange, type Plan } from '../model/plan.ts';
-import { type RunbookReport, waitsForPerson } from '../model/report.ts';
+import { findFailedGuard, type RunbookReport, waitsForPerson } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
 import { type Outcome, worstOutcome } from '../model/verdict.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
@@ -27,9 +27,9 @@ export async function runWithRetries(
       !waitsForPerson(result.report) &&
       bad.length < retries &&
       !context.signal.aborted;
-    const change = wantsRetry ? lastingChange(plan, result.report) : undefined;
-    const report = change === undefined ? result.report : notRetried(result.report, change);
-    if (wantsRetry && change === undefined) {
+    const objection = wantsRetry ? objectToRetry(plan, result.report) : undefined;
+    const report = objection === undefined ? result.report : notRetried(result.report, objection);
+    if (wantsRetry && objection === undefined) {
       bad.push(report);
       context.emit({ kind: 'runbook-retried', report, retry: bad.length });
       continue;
@@ -38,6 +38,14 @@ export async function runWithRetries(
     context.emit({ kind: 'runbook-finished', report: done.report });
     return done;
   }
+}
+
+/** Completes *not retried, because …*. Undefined if the plan may run again. */
+function objectToRetry(plan: Plan, report: RunbookReport): string | undefined {
+  const guard = findFailedGuard(report.steps);
+  if (guard !== undefined) return `\`${guard.id}\` is a check for harm`;
+  const change = lastingChange(plan, report);
+  return change && `that would repeat the change \`${change}\``;
 }
 
 /** The id of a change that has begun, and that another run would make a second time. */
@@ -53,8 +61,8 @@ function lastingChange(plan: Plan, { steps }: RunbookReport): string | undefined
     .find((step) => begun.has(step.id) && mayChange(step, plan))?.id;
 }
 
-function notRetried(report: RunbookReport, change: string): RunbookReport {
-  const why = `not retried, because that would repeat the change \`${change}\``;
+function notRetried(report: RunbookReport, objection: string): RunbookReport {
+  const why = `not retried, because ${objection}`;
   return { ...report, reason: report.reason === undefined ? why : `${report.reason}; ${why}` };
 }
 

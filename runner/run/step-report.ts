@@ -37,6 +37,7 @@ export function reportExecution(
     attempts,
     ...(warnings && { warnings }),
     ...(refusal !== undefined && { refusal }),
+    ...(verdict.isUnchecked && { unchecked: true as const }),
     ...reportRow(step, verdict.row),
   };
   // The output of a decision is the diagnosis.

@@ -21,8 +21,8 @@ export function countTotals(runbooks: readonly RunbookReport[]): Totals {
 /** The most frequent reason first. */
 export function countSkipReasons(runbooks: readonly RunbookReport[]): RunReport['skipReasons'] {
   const counts = new Map<string, number>();
-  for (const { outcome, reason = '' } of runbooks.flatMap(({ steps }) => steps)) {
-    if (outcome === 'skip') counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  for (const { outcome, reason = '', unchecked } of runbooks.flatMap(({ steps }) => steps)) {
+    if (outcome === 'skip' && !unchecked) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   return [...counts]
     .map(([reason, steps]) => ({ reason, steps }))

@@ -7,6 +7,7 @@ import type { StepExecution } from '../execute/step-execution.ts';
 import { findOtherSecrets } from '../judge/find-secrets.ts';
 import { judgeStep } from '../judge/judge-step.ts';
 import { decode } from '../judge/printable.ts';
+import { judgeUnchecked } from '../judge/unchecked.ts';
 import { maskAttempts, maskVerdict } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
@@ -174,9 +175,10 @@ export class RunValues {
 
   /** Masks secrets in the verdict, except in the captured values. */
   async judge(phase: PlannedPhase, step: Step, observation: Observation): Promise<Verdict> {
+    const unchecked = phase.kind === 'always' ? judgeUnchecked(step, observation) : undefined;
     const judged = refuseShortCapture(
       this.#plan,
-      await judgeStep(step, observation, this.of(phase)),
+      unchecked ?? (await judgeStep(step, observation, this.of(phase))),
     );
     this.#learn(judged.captured);
     const others = findOtherSecrets(step, observation, judged);

@@ -21,13 +21,13 @@ export function createProgram(
 ): Program {
   const declared = (plan.runbook.runbook?.parameters ?? []).map(({ name }) => name);
   const parameters = [...Object.keys(plan.parameters), ...declared];
-  const { route, undoneSteps } = plan;
+  const { route, undoneSteps, rollbackFrom } = plan;
   return new Program({
     file,
     steps,
     parameters,
     offersUndo,
-    ...(kind === 'steps' && { route, undoneSteps }),
+    ...(kind === 'steps' && { route, undoneSteps, rollbackFrom }),
   });
 }
 

@@ -102,7 +102,7 @@ function jump(draft: Draft, target: string | undefined, reason: string): void {
 function skipTo(draft: Draft, target: string | undefined, reason: string): void {
   const { frame, program } = draft;
   const { file, steps, places } = program.getBody(frame);
-  const to = places.get(target ?? '') ?? steps.length;
+  const to = places.get(target ?? '') ?? findEnd(draft);
   const passed = steps
     .slice(program.findIndex(frame) + 1, to)
     .filter((step) => isInChosenTab(draft, step));
@@ -112,4 +112,12 @@ function skipTo(draft: Draft, target: string | undefined, reason: string): void 
   if (passed.length > 0 && frame.kind !== 'remedy')
     draft.omissions.push({ file, steps: passed.map(({ id }) => id), reason });
   draft.goTo(steps[to]?.id);
+}
+
+/** Returns the index after the last step of the current procedure. A Rollback that must follow the page is not skipped. */
+function findEnd({ frame, program }: Draft): number {
+  const { steps, places } = program.getBody(frame);
+  const rollback =
+    frame.kind === 'main' ? places.get(program.source.rollbackFrom ?? '') : undefined;
+  return rollback !== undefined && rollback > program.findIndex(frame) ? rollback : steps.length;
 }

@@ -18,6 +18,8 @@ export interface ProgramSource {
   readonly offersUndo?: boolean;
   /** Secret parameters stay in the reader's shell, and are not handed on. */
   readonly omitsSecrets?: boolean;
+  /** The step at which the main path goes on if a row ends the page above it. */
+  readonly rollbackFrom?: string | undefined;
   /** The main path of an earlier run, whose changes are undone after `steps`. */
   readonly undoneSteps?: readonly Step[] | undefined;
 }

@@ -1,5 +1,6 @@
 // What each group of tests, and each check, depends on. `npm run check` does not run a test file again if it passed here, and
 // neither it nor an input of its group has changed. A file that is named nowhere in this table is an input of everything.
+import { firstScenarios } from '../first-scenarios.ts';
 
 export interface Group {
   readonly name: string;
@@ -85,6 +86,14 @@ export const groups: readonly Group[] = [
       ...fewPages,
       'content/_fixtures/**',
       'test/content/**',
+    ],
+  },
+  {
+    name: 'npm start',
+    tests: ['test/content/first-scenarios.process.test.ts'],
+    inputs: [
+      ...[...runner, ...programs, ...firstScenarios, 'scripts/first-scenarios.ts'],
+      ...['content/_fixtures/**', 'content/operations/**', 'test/content/**'],
     ],
   },
   {

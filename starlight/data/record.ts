@@ -40,6 +40,8 @@ function expandRun(run: RecordedRun, locate: (file: string) => string): ShownRun
     }),
     ...(branch && { branch }),
     ...(end && { end }),
+    ...(run.retries && { wasRetried: true }),
+    ...(run.unchecked && { isUnchecked: true }),
     ...(run.firstScreen && { firstScreen: run.firstScreen }),
     ...(hosts && { facts: { ISOLATION: hosts } }),
     linked: Object.fromEntries(visited.map(([page, { digest }]) => [locate(page), digest])),

@@ -9,6 +9,10 @@ import { inList } from '../text/list.ts';
 export interface ShownRun extends RunbookReport {
   /** It is from the committed record, and did not run for this build. */
   readonly isRecorded?: boolean;
+  /** The record says that it passed only after a retry. A report has `flaky` instead. */
+  readonly wasRetried?: boolean;
+  /** The record says that a check for harm could not look. A report says so at that step. */
+  readonly isUnchecked?: boolean;
 }
 
 export interface Results extends Partial<Pick<RunReport, 'environment'>> {

@@ -36,11 +36,33 @@ export function describePageTests(
       hosts,
     }),
   });
+  return [
+    result,
+    ...describeScenarios(current, file, wording),
+    ...describeDoubts(current, wording),
+  ].join(' ');
+}
+
+function describeScenarios(current: Results, file: string, wording: Wording): readonly string[] {
+  const t = useLabels(testLabels, wording);
   const causes = listAlertCauses(current, file);
   if (causes.length > 0)
-    return `${result} ${t('tests.causes', { count: causes.length, ends: countEnds(causes, wording) })}`;
+    return [t('tests.causes', { count: causes.length, ends: countEnds(causes, wording) })];
   const { length: count } = causesOf(current, file);
-  return count === 0 ? result : `${result} ${t('tests.runs', { count })}`;
+  return count === 0 ? [] : [t('tests.runs', { count })];
+}
+
+/** What a reader should know about runs that have passed. */
+function describeDoubts({ runbooks }: Results, wording: Wording): readonly string[] {
+  const t = useLabels(testLabels, wording);
+  const retried = runbooks.filter((run) => run.wasRetried ?? run.flaky).length;
+  const unchecked = runbooks.filter(
+    (run) => run.isUnchecked ?? run.steps.some((step) => step.unchecked),
+  ).length;
+  return [
+    ...(retried > 0 ? [t('tests.retried', { count: retried })] : []),
+    ...(unchecked > 0 ? [t('tests.unchecked', { count: unchecked })] : []),
+  ];
 }
 
 function describeDays({ runbooks }: Results, startedAt: string, wording: Wording): string {

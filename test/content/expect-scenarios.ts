@@ -7,7 +7,9 @@ import pc from 'picocolors';
 import { expect } from 'vitest';
 import { readRecord } from '../../ops/testbed/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
+import { findFailedGuard } from '../../runner/model/report.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
+import { failedGuard } from '../../scripts/test/full/verdict.ts';
 import { type Mode, root } from '../ops/support/ops.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { firstSeed } from '../support/seeds.ts';
@@ -29,6 +31,7 @@ export async function expectAllPass(
   isolation: Mode | 'machine',
   scenarios: readonly string[],
   seed = firstSeed,
+  project = root,
 ): Promise<void> {
   const home = await mkdtemp(join(tmpdir(), 'runbooks-test-'));
   const file = join(home, 'report.json');
@@ -36,7 +39,7 @@ export async function expectAllPass(
   const temporary = join(home, 'tmp');
   await mkdir(temporary);
   const run = await execa({
-    cwd: root,
+    cwd: project,
     reject: false,
     all: true,
     env: {
@@ -74,9 +77,8 @@ export function expectGreen(
   expect(totals).toMatchObject({ failed: 0, errored: 0 });
   // A page that rightly stops leaves its other steps out.
   const mended = runbooks.filter(({ handOver }) => handOver === undefined);
-  expect(mended.flatMap(({ steps }) => steps).filter((step) => step.outcome === 'skip')).toEqual(
-    [],
-  );
+  const steps = mended.flatMap((runbook) => runbook.steps);
+  expect(steps.filter((step) => step.outcome === 'skip' && !step.unchecked)).toEqual([]);
   expect(totals.runbooks).toBe(size);
   expect(totals.assertions).toBeGreaterThan(totals.steps - totals.skipped);
   const kinds = runbooks.flatMap(({ facts }) => facts?.['ISOLATION'] ?? []);
@@ -94,5 +96,8 @@ function describeRunbook({ file, scenario, seed, outcome, reason, steps }: Runbo
   const losses = steps
     .filter((step) => step.outcome !== 'pass')
     .flatMap(({ stdout, stderr }) => /^Not found:\n.*/m.exec(`${stdout}\n${stderr}`) ?? []);
-  return [head, ...losses, ...taken, last?.stdout ?? '', last?.stderr ?? '', ...bad].join('\n');
+  const guard = findFailedGuard(steps) ? [failedGuard] : [];
+  return [head, ...guard, ...losses, ...taken, last?.stdout ?? '', last?.stderr ?? '', ...bad].join(
+    '\n',
+  );
 }

@@ -13,6 +13,9 @@ const ofDurability = /^test\/(?:ops\/proof|cluster\/(?:node|replication|wal|cli\
 const lostWrite =
   /Not found:|\blost"?: ?[1-9]|\b[1-9]\d* lost\b|acknowledged write is lost|cost no write/;
 
+/** As a test of a scenario begins its failure, if the audit or a step below Always did not pass. */
+export const failedGuard = 'A check for harm did not pass';
+
 export function judgeAttempts(attempts: readonly Attempt[]): Verdict {
   const last = attempts.at(-1);
   if (last === undefined) return { kind: 'not run', evidence: [] };
@@ -20,6 +23,7 @@ export function judgeAttempts(attempts: readonly Attempt[]): Verdict {
   const texts = evidence.flatMap(({ failures }) => failures);
   if (texts.some((text) => ofDurability.test(text) || lostWrite.test(text)))
     return { kind: 'lost write', evidence };
+  if (texts.some((text) => text.includes(failedGuard))) return { kind: 'failed', evidence };
   if (last.failed > 0 || (last.passed === 0 && evidence.length > 0))
     return { kind: 'failed', evidence };
   if (evidence.length > 0) return { kind: 'flaky', evidence };

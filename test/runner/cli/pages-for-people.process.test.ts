@@ -43,6 +43,35 @@ test.for([
   expect((await run({ 'a.md': page(body, refusals) }, ['run', 'a.md'])).exitCode).toBe(code);
 });
 
+const tool = step('define', "tool() { echo 'refused: db-b is down' >&2; return 1; }; echo ready");
+const afterTool = (steps: string) =>
+  page(
+    `## Steps\n\n${tool}${expects('ready')}${steps}${step('later', 'echo late$((6 * 7))')}`,
+    refusals,
+  );
+
+test.for([
+  'tool\necho drained',
+  'tool && echo first\necho drained',
+  'tool 2>&1\necho drained',
+  'ANSWER=$(tool); echo drained',
+  'for node in a b; do tool; echo drained; done',
+])('a refusal before the last command hands over too: %j', async (code) => {
+  const text = afterTool(step('drain', code) + expects('...\ndrained'));
+  const { exitCode, output } = await run({ 'a.md': text }, ['run', 'a.md']);
+  expect(output).toContain('refused: db-b is down');
+  expect(output).not.toContain('late42');
+  expect(exitCode).toBe(4);
+});
+
+test.for([
+  ['handles the failure', step('drain', 'tool || echo drained') + expects('drained')],
+  ['expects it', step('drain', 'tool 2>&1\necho drained') + expects('refused: <any>\ndrained')],
+  ['only quotes a log', step('log', "echo 'refused: long ago'; echo end") + expects('...\nend')],
+])('a page goes on after the words of a refusal if it %s', async ([, steps = '']) => {
+  expect((await run({ 'a.md': afterTool(steps) }, ['run', 'a.md'])).exitCode).toBe(0);
+});
+
 const findings = page(
   `## Steps\n\n${step('diagnose', 'echo healthy')}${table(
     '| `disk-full <HOST word>` | [Free it](#free-it) |',

@@ -155,6 +155,57 @@ test('Rollback runs only in a scenario that asks for it', async () => {
   expect(await run('a.md')).toMatchObject({ exitCode: 0, effects: ['undo'] });
 });
 
+test.for(['Continue with [the hosts](other.md)', 'Done'])(
+  'the Rollback that a scenario asks for also follows the row `%s`',
+  async (action) => {
+    const text = body.replace('| `up` | Continue |', `| \`up\` | ${action} |`);
+    const { run, folder } = await library(
+      { one: scenario('up', { keys: '  rollback: true\n' }) },
+      text,
+    );
+    await writeFile(`${folder}/other.md`, page(effect('there')));
+    const effects = action === 'Done' ? ['undo'] : ['there', 'undo'];
+    expect(await run('a.md')).toMatchObject({ exitCode: 0, effects });
+  },
+);
+
+const always = (code: string, attributes = '') =>
+  `## Always\n\n${fence(`bash name=intact risk=mutating ${attributes}`, code)}${fence('text expect', 'checked')}`;
+
+test('a retry does not make up for harm', async () => {
+  const more = always("[ -e tried ] || { touch tried; echo 'lost writes: 3'; }; echo checked");
+  const { run } = await library({ one: scenario('up', { more }) });
+  const { exitCode, report } = await run('a.md --retry 1');
+  expect(report.runbooks).toMatchObject([
+    { end: 'harm', reason: expect.stringContaining('not retried') },
+  ]);
+  expect(exitCode).toBe(1);
+});
+
+test('a check that could not look is named, and the run does not claim that there was no harm', async () => {
+  const more = always("echo 'The writes were not checked'; (exit 3)", 'unchecked=3');
+  const { runbook } = await library({ one: scenario('up', { more }) });
+  const { exitCode, stdout } = await runbook('run a.md');
+  expect(stdout).toContain('not checked  _scenarios/one.md intact: The writes were not checked');
+  expect(stdout).toContain('1 fixed; 1 not fully checked for harm');
+  expect(exitCode).toBe(0);
+});
+
+test('any other exit code of such a check is a failure', async () => {
+  const { run } = await library({
+    one: scenario('up', { more: always('(exit 124)', 'unchecked=3') }),
+  });
+  expect(await run('a.md')).toMatchObject({ exitCode: 1, report: { runbooks: [{ end: 'harm' }] } });
+});
+
+test('`unchecked` is refused on a step of a page', async () => {
+  const text = body.replace('name=diagnose', 'name=diagnose unchecked=3');
+  const { runbook } = await library({ one: scenario('up') }, text);
+  const { exitCode, stderr } = await runbook('run a.md');
+  expect(stderr).toContain('Unexpected `unchecked`');
+  expect(exitCode).toBe(2);
+});
+
 test('a scenario with a mistake is reported, and keeps no other from running', async () => {
   const { run } = await library({
     good: scenario('up'),
