@@ -32,7 +32,7 @@ export {
 export { placeholdersOf } from './model/placeholders.ts';
 export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
-export { findFirstCommand, hasFinished } from './model/report.ts';
+export { findFirstCommand, hasFinished, hasPassed } from './model/report.ts';
 export { isDrill } from './model/run-order.ts';
 export type {
   FixtureFacts,
@@ -75,8 +75,9 @@ export {
   prepareRuns,
 } from './project/runs/prepare-runs.ts';
 export { limitToStep } from './project/runs/step-limit.ts';
+export { digestSteps } from './record/digests.ts';
 export { formatRecord, parseRecord, type RecordedRun, type RecordedStep } from './record/format.ts';
-export { digestSteps, summarizeRuns } from './record/summarize.ts';
+export { summarizeRuns } from './record/summarize.ts';
 export { type CheckDocument, checkDocumentSchema } from './report/check-schema.ts';
 export { formatDiagnostic } from './report/code-frame.ts';
 export { runReportSchema } from './report/report-schema.ts';

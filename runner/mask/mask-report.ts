@@ -7,6 +7,7 @@ import type {
   ScenarioReport,
   StepReport,
 } from '../model/report.ts';
+import { maskTrace } from '../model/trace.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
 import type { Masker } from './masker.ts';
 
@@ -75,6 +76,7 @@ export function maskRunbookReport(report: RunbookReport, masker: Masker): Runboo
     ...(scenario && { scenario: maskScenario(scenario, masker) }),
     ...(report.leftOut && { leftOut: report.leftOut.map((each) => maskOmission(each, masker)) }),
     steps: report.steps.map((step) => maskStepReport(step, masker)),
+    ...(report.trace && { trace: maskTrace(report.trace, (text) => masker.mask(text)) }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { AuditedChange, Proof } from './audit.ts';
 import type { Estimate } from './estimate.ts';
 import type { ScreenVerdict } from './first-screen.ts';
 import type { PhaseKind } from './plan.ts';
+import type { Trace } from './trace.ts';
 import type { Mismatch, Outcome } from './verdict.ts';
 
 /** One attempt of a repeated step. */
@@ -139,6 +140,8 @@ export interface RunbookReport {
   readonly proofs?: readonly Proof[];
   /** Other pages that its decisions led to, with their hashes. Absent: none. */
   readonly linked?: Readonly<Record<string, string>>;
+  /** For the page and each linked one, the digest of its steps, which prose does not change. Absent in older reports. */
+  readonly digests?: Readonly<Record<string, string>>;
   readonly handOver?: HandOver;
   /** Name of the branch that ran. Absent: the main path. */
   readonly branch?: string;
@@ -160,6 +163,8 @@ export interface RunbookReport {
   /** Only for the main path of a page that passed. */
   readonly estimate?: Estimate;
   readonly steps: readonly StepReport[];
+  /** Only for a test that has passed, in a project that keeps a record or examples. */
+  readonly trace?: Trace;
 }
 
 /** Totals of a run. Zero runbooks, steps or assertions is an error, never a success. */
@@ -210,6 +215,11 @@ export function hasFinished({ steps, reason }: RunbookReport): boolean {
     steps.some(({ outcome }) => outcome !== 'skip') &&
     !reasons.some((text) => text?.startsWith('Interrupted'))
   );
+}
+
+/** A run that has passed but for the steps that its page marks with `skip=` has the outcome `skip`. */
+export function hasPassed(run: RunbookReport): boolean {
+  return run.outcome === 'pass' || (run.outcome === 'skip' && hasFinished(run));
 }
 
 /** Returns a check for harm that did not pass: a step below *Always*, or one of the audit's. No retry makes up for it. */

@@ -30,6 +30,7 @@ export type Transition =
 export interface LinkedPage {
   readonly title: string;
   readonly sha256: string;
+  readonly digest?: string | undefined;
   /** Their names. */
   readonly parameters: readonly string[];
   /** Its parameters and captures that have aliases. Absent: none. */

@@ -227,6 +227,8 @@ export interface Runbook {
   readonly title: string;
   /** SHA-256 of the file, hexadecimal. Readers of the report use it to detect later changes of the page. */
   readonly sha256: string;
+  /** Of its steps, without its prose. Added when a runbook is loaded, not by the parser. */
+  readonly digest?: string;
   readonly runbook?: RunbookFacts;
   readonly fixture?: FixtureFacts;
   readonly scenario?: ScenarioFacts;

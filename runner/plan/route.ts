@@ -47,7 +47,7 @@ export function planRoute(
 }
 
 function describeLinked(page: Runbook): LinkedPage {
-  const { title, sha256, runbook } = page;
+  const { title, sha256, digest, runbook } = page;
   const parameters = (runbook?.parameters ?? []).map(({ name }) => name);
   const aliased = [
     ...(runbook?.parameters ?? []).filter(({ aliases }) => aliases),
@@ -56,6 +56,7 @@ function describeLinked(page: Runbook): LinkedPage {
   return {
     title,
     sha256,
+    digest,
     parameters,
     ...(aliased.length > 0 && { aliased }),
     setup: stepsOf(page, 'setup'),

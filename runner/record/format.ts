@@ -1,6 +1,7 @@
 // The record: what a site needs of a whole run, small enough to commit.
 import * as z from 'zod';
 import { runEnds } from '../model/report.ts';
+import { traceSchema } from '../report/trace-schema.ts';
 
 const outcome = z.enum(['pass', 'fail', 'error', 'skip']);
 
@@ -56,6 +57,8 @@ const run = z.object({
   hosts: z.string().optional(),
   /** By file: the digest of the page's steps at that time, and those that were executed. */
   pages: z.record(z.string(), z.object({ digest: z.string(), steps: z.array(step) })),
+  /** Absent: it did not pass, or an older release has recorded it. */
+  trace: traceSchema.optional(),
 });
 
 const recordSchema = z.object({ schema: z.literal(1), runs: z.array(run) });

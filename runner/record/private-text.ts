@@ -1,19 +1,22 @@
-// Recognizes output that must not be committed. Declared secrets are already masked in a report.
+// Masks output that must not be committed. Declared secrets are already masked in a report.
 import { homedir, hostname, tmpdir } from 'node:os';
-import { maskLikelySecrets } from '../mask/secrets.ts';
+import { maskLikelySecrets, secretMarker } from '../mask/secrets.ts';
 
-/** Returns a test for credentials, and for the folders, name and secrets of this machine. */
-export function detectPrivateText(
+/** Returns a function that masks credentials, and the folders, name and secrets of this machine. */
+export function createPrivacyMask(
   root: string,
   env: Readonly<Record<string, string | undefined>>,
-): (text: string) => boolean {
+): (text: string) => string {
   const secrets = Object.entries(env).flatMap(([name, value = '']) =>
     /SECRET|TOKEN|PASSW|_KEY$/i.test(name) && value.length >= 8 ? value : [],
   );
   const places = [root, homedir(), tmpdir()].filter((path) => path !== '/' && path !== '/tmp');
   const host = hostname().replace(/\..*/, '');
-  return (text) =>
-    [...secrets, ...places].some((part) => text.includes(part)) ||
-    (host !== 'localhost' && text.split(/[^\w-]+/).includes(host)) ||
-    maskLikelySecrets(text) !== text;
+  const maskHost = (word: string): string =>
+    word === host && host !== 'localhost' ? secretMarker : word;
+  return (text) => {
+    let masked = text;
+    for (const part of [...secrets, ...places]) masked = masked.replaceAll(part, secretMarker);
+    return maskLikelySecrets(masked.replaceAll(/[\w-]+/g, maskHost));
+  };
 }

@@ -1,15 +1,15 @@
 // Turns the runs of a report into those of a record.
 
-import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import type { RunbookReport, RunReport, StepReport } from '../model/report.ts';
-import type { Runbook } from '../model/runbook.ts';
+import { hasPassed, type RunbookReport, type RunReport, type StepReport } from '../model/report.ts';
+import { maskTrace, type Trace } from '../model/trace.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
 import { readPageBytes } from '../site/page-bytes.ts';
-import { outlineParameters, outlineSteps } from '../site/step-outline.ts';
+import { digestSteps } from './digests.ts';
 import type { RecordedRun, RecordedStep } from './format.ts';
-import { detectPrivateText } from './private-text.ts';
+import { createPrivacyMask } from './private-text.ts';
+import { removeProofs } from './without-proofs.ts';
 
 export interface RecordPlace {
   /** The folder of the config file. */
@@ -19,33 +19,27 @@ export interface RecordPlace {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** Changes with the commands, expectations, decisions and parameters of a page, and not with its prose. */
-export function digestSteps(page: Runbook): string {
-  const outline = [outlineParameters(page), ...outlineSteps(page)].join('\n');
-  return createHash('sha256').update(outline).digest('hex').slice(0, 16);
-}
-
-/** A page that has been edited since the run gets an empty digest, which matches no text. */
+/** An older report has no digests. Its page then gets an empty one, which matches no text, if it has been edited since. */
 export function summarizeRuns(
   { runbooks, environment }: Pick<RunReport, 'runbooks' | 'environment'>,
   { root, cwd, env }: RecordPlace,
 ): readonly RecordedRun[] {
-  const isPrivate = detectPrivateText(root, env);
+  const mask = createPrivacyMask(root, env);
+  const isPrivate = (text: string): boolean => mask(text) !== text;
   const locate = (file: string): string => relative(root, resolve(cwd, file));
   const digests = new Map<string, string>();
   const summarizePage = (run: RunbookReport, file: string, sha256: string) => {
-    const digest = digests.get(sha256) ?? readDigest(resolve(cwd, file), sha256);
+    const digest =
+      run.digests?.[file] ?? digests.get(sha256) ?? readDigest(resolve(cwd, file), sha256);
     digests.set(sha256, digest);
     const mayShow = (step: StepReport): boolean =>
-      (run.outcome === 'pass' || run.outcome === 'skip') &&
-      step.refusal === undefined &&
-      !listTexts(step).some(isPrivate);
+      hasPassed(run) && step.refusal === undefined && !listTexts(step).some(isPrivate);
     const steps = run.steps
       .filter((step) => step.file === file && !(run.scenario && step.outcome === 'skip'))
       .map((step) => summarizeStep(step, mayShow(step)));
     return [locate(file), { digest, steps }] as const;
   };
-  return runbooks.map((run) => {
+  return runbooks.map(removeProofs).map((run) => {
     const { scenario, branch, outcome, end, startedAt } = run;
     const pages = Object.entries({ [run.file]: run.sha256, ...run.linked });
     const unchecked = run.steps.filter((step) => step.unchecked).map(({ id }) => id);
@@ -69,8 +63,17 @@ export function summarizeRuns(
       ms: Math.round(run.durationMs),
       hosts: run.facts?.['ISOLATION'],
       pages: Object.fromEntries(pages.map(([file, sha256]) => summarizePage(run, file, sha256))),
+      trace: run.trace && hasPassed(run) ? relocate(maskTrace(run.trace, mask), locate) : undefined,
     };
   });
+}
+
+function relocate(trace: Trace, locate: (file: string) => string): Trace {
+  return {
+    ...trace,
+    visits: trace.visits.map((visit) => ({ ...visit, file: locate(visit.file) })),
+    undos: trace.undos?.map((undo) => ({ ...undo, file: locate(undo.file) })),
+  };
 }
 
 function readDigest(path: string, sha256: string): string {

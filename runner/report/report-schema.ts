@@ -4,6 +4,7 @@ import { proofs } from '../model/audit.ts';
 import { phaseKinds } from '../model/plan.ts';
 import type { RunReport } from '../model/report.ts';
 import { runEnds } from '../model/report.ts';
+import { traceSchema } from './trace-schema.ts';
 
 const outcome = z
   .enum(['pass', 'fail', 'error', 'skip'])
@@ -250,6 +251,10 @@ export const runbookReportSchema = z.object({
     .record(z.string(), z.string())
     .describe('Other pages that its decisions led to, with their hashes.')
     .exactOptional(),
+  digests: z
+    .record(z.string(), z.string())
+    .describe('For the page and each linked one, a hash of its steps, which prose does not change.')
+    .exactOptional(),
   handOver: handOver.exactOptional(),
   branch: z
     .string()
@@ -282,6 +287,9 @@ export const runbookReportSchema = z.object({
     .exactOptional(),
   estimate: estimate.exactOptional(),
   steps: z.array(step),
+  trace: traceSchema
+    .describe('What the steps of the page did, for the record. Only for a test that has passed.')
+    .exactOptional(),
 });
 
 const totals = z

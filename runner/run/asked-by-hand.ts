@@ -46,6 +46,15 @@ export async function readInstruction(
   return fillVariables(instruction.trim().replaceAll(/\s+/g, ' '), values);
 }
 
+/** Resolves to the phrases of a scenario's `asked`, with the values that its shell has. */
+export async function readPhrases(
+  asked: readonly string[],
+  scenario: Session | NoShell,
+): Promise<readonly string[]> {
+  const known = await readValues(asked.flatMap(listVariables), scenario);
+  return asked.map((phrase) => fillVariables(phrase, known));
+}
+
 async function readValues(
   names: readonly string[],
   shell: Session | NoShell,

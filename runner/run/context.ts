@@ -70,6 +70,8 @@ export interface RunbookContext {
   readonly keepsOutput?: boolean;
   /** Reports get examples for the site. Default false. */
   readonly keepsExamples?: boolean;
+  /** Reports of tests get a trace for the record, with or without the output of the steps. Default: they get none. */
+  readonly tracing?: 'output' | 'digests' | undefined;
   /** Asked before each of the page's steps in a run without `lead`. Default: all may run. */
   readonly gate?: StepGate;
   /** Wraps each phase that is not skipped. Default: none. */

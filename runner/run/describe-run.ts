@@ -11,9 +11,11 @@ export function describeRun(
   { labels = {}, values }: Pick<ScenarioReport, 'labels' | 'values'> = {},
 ): Described {
   const { file, title, sha256, unmarkedBlocks } = runbook;
-  const linked = Object.entries(route?.pages ?? {})
-    .filter(([other]) => steps.some((step) => step.file === other))
-    .map(([other, page]) => [other, page.sha256]);
+  const reached = Object.entries(route?.pages ?? {}).filter(([other]) =>
+    steps.some((step) => step.file === other),
+  );
+  const linked = reached.map(([other, page]) => [other, page.sha256]);
+  const digests = [[file, runbook.digest], ...reached.map(([other, page]) => [other, page.digest])];
   const { alert, ends = 'mended', accepts, source } = scenario?.facts ?? {};
   return {
     file,
@@ -29,6 +31,7 @@ export function describeRun(
     }),
     ...(seed && { seed: seed.given }),
     ...(linked.length > 0 && { linked: Object.fromEntries(linked) }),
+    ...(runbook.digest && { digests: Object.fromEntries(digests) }),
     title,
     sha256,
     ...(unmarkedBlocks && { unmarkedBlocks }),

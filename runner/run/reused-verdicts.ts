@@ -60,6 +60,7 @@ export function reuseVerdict(
     ...(end && { end }),
     ...(firstScreen && { firstScreen }),
     ...(unaudited && { unaudited }),
+    ...(kept.trace && { trace: kept.trace }),
     ...(plan.proofs && { proofs: plan.proofs }),
   };
   const report = maskRunbookReport(unmasked, masker);

@@ -99,6 +99,7 @@ class RunbookRun {
       durationMs: performance.now() - start,
       ...(estimate === undefined ? {} : { estimate }),
       steps: reports,
+      ...this.#finishTrace(outcome),
     };
     const report = maskRunbookReport(unmasked, values.masker);
     return {
@@ -134,10 +135,30 @@ class RunbookRun {
     const problem = phase.kind === 'steps' ? await this.#handValues(phase) : undefined;
     if (problem !== undefined) return leave('error', problem);
     if (phase.kind === 'fixture-setup') this.#hasSetUpStarted = true;
+    if (phase.kind === 'steps') await this.#beginTrace(phase);
     await recordBefore(state, phase);
     const run = () => this.#runSteps(phase).then(() => !reports.some(isBad));
     await (state.context.aroundPhase?.(phase, run) ?? run());
     if (phase.kind === 'fixture-setup') this.#noteFacts();
+  }
+
+  /** A live system's output is not for a record, and `--prove again` takes a path that no reader would. */
+  async #beginTrace(phase: PlannedPhase): Promise<void> {
+    const { plan, context, values, alert } = this.#state;
+    const isTest = plan.target === undefined && plan.isLive !== true;
+    if (context.tracing === undefined || !isTest || plan.proofs?.includes('again')) return;
+    const { Tracer } = await import('../record/tracer.ts');
+    const { names } = this.#handed;
+    this.#state.tracer = new Tracer(
+      { values: values.of(phase), alert, names: names.length > 0 ? names : undefined },
+      context.tracing === 'output',
+    );
+  }
+
+  #finishTrace(outcome: RunbookReport['outcome']): Pick<RunbookReport, 'trace'> {
+    const { tracer, plan, ending } = this.#state;
+    if (tracer === undefined || isBad({ outcome })) return {};
+    return { trace: tracer.finish(plan, ending?.handOver !== undefined) };
   }
 
   #judgeFirstScreen(): Pick<RunbookReport, 'firstScreen'> {

@@ -9,6 +9,7 @@ import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { HandOver, Omission, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { expandValues } from '../model/scenario.ts';
+import type { Tracer } from '../record/tracer.ts';
 import type { Halt } from '../walk/draft.ts';
 import { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
@@ -63,6 +64,8 @@ export class RunState {
   readonly leaks: StepReport[] = [];
   /** From the first record on. */
   audit: Audit | undefined;
+  /** From the page's first step on, if the report gets a trace. */
+  tracer: Tracer | undefined;
   /** The changes that `--prove` has dealt with. */
   readonly proved = new Set<string>();
   /** `--prove again` has interrupted the page. */

@@ -10,6 +10,7 @@ import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
 import { assignedNames } from '../model/step-variables.ts';
+import type { Tracer } from '../record/tracer.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
@@ -23,6 +24,7 @@ export interface RunParts {
   readonly context: RunbookContext;
   readonly values: RunValues;
   readonly jobs: BackgroundJobs;
+  readonly tracer?: Tracer | undefined;
 }
 
 interface PlacedStep {
@@ -89,6 +91,7 @@ export async function runInShell(
   const goesOn = settled.goesOn === true || verdict.outcome === 'pass' || isUnchecked;
   const execution = { ...tried, verdict };
   const { captured } = verdict;
+  if (phase.kind === 'steps') run.tracer?.noteStep(phase.file, step, execution, variables);
   values.take(phase, captured);
   session.export(captured);
   await keepVariables(run, { phase, step }, session);

@@ -8,7 +8,7 @@ import type { RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, RunReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
 import type { AfterStepHook } from './after-step.ts';
-import type { PhaseHook, StepGate, TeardownHook } from './context.ts';
+import type { PhaseHook, RunbookContext, StepGate, TeardownHook } from './context.ts';
 import { createEventQueue } from './event-queue.ts';
 import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
@@ -56,6 +56,8 @@ export interface RunOptions {
   readonly keepsOutput?: boolean;
   /** Reports get examples for the site. Default false. */
   readonly keepsExamples?: boolean;
+  /** Reports of tests get a trace for the record, with or without the output of the steps. Default: they get none. */
+  readonly tracing?: RunbookContext['tracing'];
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;
   /** Asked before each Teardown. Default: all run. */
@@ -182,6 +184,7 @@ async function runEach(
         signal,
         keepGoing,
         emit: say,
+        tracing: options.tracing,
         aroundPhase: options.aroundPhase,
         deferTeardown: options.deferTeardown,
         recordedEnds: options.recordedEndsOf?.(plan),

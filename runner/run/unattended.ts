@@ -9,7 +9,7 @@ import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { StepResult } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
-import { judgeRequest, readInstruction } from './asked-by-hand.ts';
+import { judgeRequest, readInstruction, readPhrases } from './asked-by-hand.ts';
 import { auditStep } from './audited.ts';
 import { noteOutput } from './hand-over.ts';
 import { NoShell } from './no-shell.ts';
@@ -42,10 +42,7 @@ export async function runUnattended(
     phase.kind === 'mitigation' ? undefined : run.doubted,
   );
   let isStopped = false;
-  // Without a shell no further step runs, but Teardown still needs the right values.
-  const read: PhaseShell['read'] = async (names) =>
-    (session instanceof NoShell ? undefined : await readBindings(names, session)) ??
-    Object.fromEntries(names.map((name) => [name, run.values.recall(phase, name)]));
+  const read: PhaseShell['read'] = (names) => readShell(run, phase, session, names);
   const visit = async (visited: StepVisit): Promise<StepResult> => {
     const { step } = visited;
     // A background step that has failed since it was ready is a check that does not hold.
@@ -87,6 +84,20 @@ export async function runUnattended(
   });
   run.heldBack ??= rule.heldBack;
   return !isStopped;
+}
+
+/** Without a shell no further step runs, but Teardown still needs the right values. */
+async function readShell(
+  run: RunState,
+  phase: PlannedPhase,
+  session: Session | NoShell,
+  names: readonly string[],
+): Promise<Bindings> {
+  const answers =
+    (session instanceof NoShell ? undefined : await readBindings(names, session)) ??
+    Object.fromEntries(names.map((name) => [name, run.values.recall(phase, name)]));
+  if (phase.kind === 'steps') run.tracer?.noteShell(answers, run.values.of(phase));
+  return answers;
 }
 
 const held: StepEnd = { hasHeld: true, goesOn: true, isShellLost: false };
@@ -137,13 +148,18 @@ async function take(
   const doubts = [...replaced.values(), ...(caveat ? [caveat] : [])];
   const warnings = [...(report.warnings ?? []), ...doubts.map(mask)];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
-  if (!end.hasHeld) return end;
+  // A change that was refused has nothing to undo.
+  if (!end.hasHeld || end.refusal !== undefined) return end;
   const undone = await proveUndo(run, visit, end.row, async (undo) => {
     const ran = await run.intervene(undefined, () => run.execute(phase, undo, session, limits));
     run.finish(ran.report, visit);
     return ran;
   });
-  if (undone !== undefined) return undone.hasHeld ? take(run, visit, shell) : undone;
+  if (undone?.hasHeld === false) return undone;
+  if (undone !== undefined) {
+    run.tracer?.noteProvedUndo();
+    return take(run, visit, shell);
+  }
   run.isAbandoned = shouldInterrupt(run, visit);
   return end;
 }
@@ -213,6 +229,8 @@ async function takeByHand(
   const { scenario } = run.plan;
   if (scenario === undefined || scenario.standIn.length === 0 || run.hasStoodIn) {
     const reason = `Step \`${step.id}\` must be done by hand`;
+    run.tracer?.noteManualStep(phase.file, step, undefined);
+    await readForTrace(run, visit, page);
     run.handOver('by-hand', reason, visit);
     run.finish(run.notRun(phase, step, 'skip', reason), visit);
     return stopped;
@@ -220,11 +238,8 @@ async function takeByHand(
   run.hasStoodIn = true;
   const standIn = { kind: 'stand-in', file: scenario.file, steps: scenario.standIn } as const;
   const shells = { page, scenario: await run.scenarioShell(standIn) };
-  const wrong = await judgeRequest({
-    instruction: step.code,
-    asked: scenario.facts.asked ?? [],
-    shells,
-  });
+  const { asked = [] } = scenario.facts;
+  const wrong = await judgeRequest({ instruction: step.code, asked, shells });
   if (wrong !== undefined) {
     run.finish(
       { ...run.notRun(phase, step, 'error', wrong.reason), outcome: wrong.outcome },
@@ -232,6 +247,8 @@ async function takeByHand(
     );
     return stopped;
   }
+  run.tracer?.noteManualStep(phase.file, step, await readPhrases(asked, shells.scenario));
+  await readForTrace(run, visit, page);
   run.standInBriefing = {
     instruction: await readInstruction(step.code, page),
     diagnoses: run.diagnoses,
@@ -245,4 +262,13 @@ async function takeByHand(
   const skipped = run.notRun(phase, step, 'skip', 'The stand-in of the scenario did not pass');
   run.finish(hasPassed ? { ...done, outcome: 'pass', byHand: true } : skipped, visit);
   return hasPassed ? held : stopped;
+}
+
+/** The trace keeps the variables of a manual step that only the shell knows, so that a new wording can be filled in. */
+async function readForTrace(
+  run: RunState,
+  { phase, step }: StepVisit,
+  page: Session | NoShell,
+): Promise<void> {
+  if (run.tracer !== undefined) await readShell(run, phase, page, usedNames(step));
 }

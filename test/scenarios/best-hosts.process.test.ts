@@ -19,7 +19,6 @@ import { findDifference, readLibrary } from '../site/support/replay-run.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { firstSeed } from '../support/seeds.ts';
 import { testEachScenario } from './chosen.ts';
-import { removeProofs } from './without-proofs.ts';
 
 /** For all scenarios together. */
 const mutantsMin = 300;
@@ -69,7 +68,7 @@ testEachScenario(
   findNeeds,
   async (file) => {
     const { report, tried } = await runScenario(file, chooseProofs(file));
-    saveRecordParts(removeProofs(report));
+    saveRecordParts(report);
     expectGreen(report, hasMachines ? 'machine' : 'namespace');
     expect(await liar.findSurvivors(tried)).toEqual([]);
     for (const run of report.runbooks) expect(await findDifference(library, run)).toBeUndefined();

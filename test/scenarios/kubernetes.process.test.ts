@@ -16,7 +16,6 @@ import { findDifference, readLibrary } from '../site/support/replay-run.ts';
 import { needs } from '../support/needs.ts';
 import { firstSeed } from '../support/seeds.ts';
 import { chosen, testEachScenario } from './chosen.ts';
-import { removeProofs } from './without-proofs.ts';
 
 const all = await listAllScenarios();
 const isWhole = chosen.length === readdirSync('content/_scenarios/kubernetes').length;
@@ -52,7 +51,7 @@ beforeAll(() => {
     expect(tap, stderr).not.toBe('');
     const result = runReportSchema.parse(JSON.parse(readFileSync(report, 'utf8')));
     const { runbooks } = result;
-    saveRecordParts(removeProofs(result));
+    saveRecordParts(result);
     for (const path of [labs, report]) rmSync(path, { recursive: true });
     expect(runbooks).toHaveLength(chosen.length);
     const library = readLibrary();

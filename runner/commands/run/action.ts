@@ -21,7 +21,7 @@ import { type RunOptions, runRunbooks } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../system/exit-code.ts';
 import { type Io, isLive } from '../../system/io.ts';
-import { openRecord } from './open-record.ts';
+import { chooseTracing, openRecord } from './open-record.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   /** Default 1. */
@@ -122,6 +122,7 @@ async function runPlans(
     recordedEndsOf,
     deferTeardown: keeper?.deferTeardown,
     keepsExamples: opened.settings.config.site?.examples === true,
+    tracing: chooseTracing(opened.settings.config),
     durationOf: (plan) => durations?.get(planKey(plan, io.cwd)),
   });
   let ended: RunReport | undefined;

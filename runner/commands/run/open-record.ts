@@ -2,6 +2,7 @@
 
 import { UserError } from '../../errors.ts';
 import type { RunReport } from '../../model/report.ts';
+import type { RunbookConfig } from '../../project/config/runbook-config.ts';
 import type { PreparedRuns } from '../../project/runs/prepare-runs.ts';
 import type { RunOptions } from '../../run/run.ts';
 import type { Io } from '../../system/io.ts';
@@ -9,6 +10,13 @@ import type { Io } from '../../system/io.ts';
 export interface OpenedRecord extends Pick<RunOptions, 'recordedEndsOf'> {
   /** Writes the ends that were accepted. */
   readonly close?: (report: RunReport) => Promise<void>;
+}
+
+/** A project with a site decides with `site.examples` whether the output of its tests may be kept. */
+export function chooseTracing({ record, site }: RunbookConfig): RunOptions['tracing'] {
+  if (site?.examples === true) return 'output';
+  if (record === undefined) return undefined;
+  return site === undefined ? 'output' : 'digests';
 }
 
 export async function openRecord(

@@ -118,14 +118,22 @@ async function readAndCheck(
   source: string,
   rules: CheckOptions,
 ): Promise<CheckedPage> {
-  const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }] = await Promise.all([
-    import('../../parse/parse-runbook.ts'),
-    import('../../check/check-runbook.ts'),
-    import('../../check/changes/recognise.ts'),
-  ]);
+  const [{ parseRunbook }, { checkRunbook }, { withRecognisedChanges }, { digestSteps }] =
+    await Promise.all([
+      import('../../parse/parse-runbook.ts'),
+      import('../../check/check-runbook.ts'),
+      import('../../check/changes/recognise.ts'),
+      import('../../record/digests.ts'),
+    ]);
   const { runbook, diagnostics } = parseRunbook({ path, text: bytes, jqProblem });
   const found = checkRunbook(runbook, source, rules);
-  return { runbook: withRecognisedChanges(runbook), diagnostics: [...diagnostics, ...found] };
+  return {
+    runbook: {
+      ...withRecognisedChanges(runbook),
+      ...(runbook.runbook && { digest: digestSteps(runbook) }),
+    },
+    diagnostics: [...diagnostics, ...found],
+  };
 }
 
 export function readPage(path: string): Uint8Array | undefined {

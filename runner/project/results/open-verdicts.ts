@@ -108,6 +108,7 @@ function makeKeys(
       fixed: [
         [version, build, process.versions.node, process.platform, process.arch],
         [relative(folder, cwd), config.path, inputs.map(({ hash }) => hash), config.site?.examples],
+        config.record !== undefined,
       ],
       variables: [...names, ...required].map((name) => [name, env[name]] as const),
     });

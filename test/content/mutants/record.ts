@@ -27,6 +27,7 @@ export async function record(
     signal: new AbortController().signal,
     environment: {},
     keepsExamples: true,
+    tracing: 'output',
     recordedEndsOf:
       config.record === undefined ? undefined : readRecordedEnds(config.record, place),
     settleFor: () => (step) => {

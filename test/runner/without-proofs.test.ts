@@ -1,7 +1,7 @@
 // What the record keeps of a run that has also proved its undos and a reboot.
 import { expect, test } from 'vitest';
 import type { RunbookReport, StepReport } from '../../runner/index.ts';
-import { removeProofsOfRun } from '../scenarios/without-proofs.ts';
+import { removeProofs } from '../../runner/record/without-proofs.ts';
 
 function createStep(id: string, phase: StepReport['phase'], file: string, line = 1): StepReport {
   const judged = { assertions: 1, mismatches: [], attempts: [] };
@@ -17,13 +17,13 @@ function createRun(ids: string, more: Partial<RunbookReport> = {}): RunbookRepor
 }
 
 function listIds(run: RunbookReport): string {
-  return removeProofsOfRun(run)
+  return removeProofs(run)
     .steps.map(({ id }) => id)
     .join(' ');
 }
 
 test('a change stays once, as it first ran, and the time of its proof is taken off', () => {
-  const run = removeProofsOfRun(createRun('look fix undo-fix audit-undo-fix fix check'));
+  const run = removeProofs(createRun('look fix undo-fix audit-undo-fix fix check'));
   expect(run.steps.map(({ line }) => line)).toEqual([0, 1, 5]);
   expect(run.durationMs).toBe(970);
 });

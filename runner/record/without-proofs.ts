@@ -1,12 +1,8 @@
-// Takes the work of `--prove` out of a report, so that the record shows what a reader of the page does and sees.
-import type { RunbookReport, RunReport, StepReport } from '../../runner/index.ts';
-
-export function removeProofs(report: RunReport): RunReport {
-  return { ...report, runbooks: report.runbooks.map(removeProofsOfRun) };
-}
+// Takes the work of `--prove` out of a run's steps, so that the record shows what a reader of the page does and sees.
+import type { RunbookReport, StepReport } from '../model/report.ts';
 
 /** A proof that failed stays, because it is the reason for the verdict. */
-export function removeProofsOfRun(run: RunbookReport): RunbookReport {
+export function removeProofs(run: RunbookReport): RunbookReport {
   const proofSteps = new Set([...listUndoProofs(run), ...listRebootSteps(run)]);
   let durationMs = run.durationMs;
   for (const step of proofSteps) durationMs -= step.durationMs;
