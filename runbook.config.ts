@@ -6,6 +6,7 @@ export const config: RunbookConfig = {
   path: ['ops/bin'],
   pages: ['content'],
   record: 'src/assets/record/*.json',
+  usage: 'scripts/programs/usage.ts',
   whatChanged: 'content/operations/distributed-troubleshooting/unknown-cause.md#list-changes',
   rules: {
     'check/missing-undo': 'error',
@@ -40,12 +41,13 @@ export const config: RunbookConfig = {
     diagnosed: ['EngramNodeDown'],
     alone: ['*Latency*'],
   },
-  // For `--reuse`, which `npm start` and `npm run verify` pass: the programs, what they ship, and the kind of cluster.
+  // For `--changed`, and for `--reuse`, which `npm start` and `npm run verify` pass: the programs, what they ship, and the kind of cluster.
   inputs: {
     files: [
       ...['cluster', 'lab', 'ops', 'runner', 'deployments', 'package.json', 'package-lock.json'],
       ...['host', 'scripts/*.sh', 'scripts/bundle', 'scripts/bundle-programs.ts'],
     ],
+    commands: 'scripts/programs/files.ts',
     env: [
       ...['ENGRAM_TEST_HOSTS', 'ENGRAM_TEST_PROFILE', 'ENGRAM_TEST_TLS', 'ENGRAM_TEST_MONITORING'],
       ...['ENGRAM_ISOLATION', 'ENGRAM_BIN'],

@@ -68,13 +68,16 @@ export { loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
 export { type DrillResult, drillsPath, readDrills } from './project/results/drill-results.ts';
 export { locateEarlierRuns, overlayRuns } from './project/results/earlier-runs.ts';
+export { carryOverRecord } from './project/results/judge-pages.ts';
 export { readRecordedEnds } from './project/results/recorded-ends.ts';
+export { addToRecord } from './project/results/records.ts';
 export {
   type PreparedRuns,
   type PrepareOptions,
   prepareRuns,
 } from './project/runs/prepare-runs.ts';
 export { limitToStep } from './project/runs/step-limit.ts';
+export type { CarriedRun } from './record/carry-over.ts';
 export { digestSteps } from './record/digests.ts';
 export { formatRecord, parseRecord, type RecordedRun, type RecordedStep } from './record/format.ts';
 export { summarizeRuns } from './record/summarize.ts';

@@ -9,7 +9,7 @@ import { verifyCompose } from './containers/verify-compose.ts';
 import { saveRecordings } from './replay/save-recordings.ts';
 import { countLeftOut, describeLeftOut, findFlakyOutcomes, sumLeftOut } from './verify/left-out.ts';
 import { chooseHosts, chooseKubernetes } from './verify/places.ts';
-import { records, summarizeReport, writeRecord } from './verify/record.ts';
+import { recordRuns } from './verify/record.ts';
 import { parseRequest, type Request, usage } from './verify/request.ts';
 import { listScenarios, type Scenario } from './verify/scenarios.ts';
 
@@ -38,13 +38,14 @@ async function verify(request: Request): Promise<number> {
   const report = readReportSince(options.report, startedAt);
   if (code === 0 && isStrict && report) code = judgeRetries(report);
   if (report && request.savesFacts) say(saveRecordings(report));
-  if (report && request.isWhole && lacking.length === 0)
-    say(recordRun(report, selected, isKubernetes));
+  if (report && request.isRecorded) recordRuns(report).forEach(say);
   if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
   if (code <= 1 && options.report.startsWith('.runbook/report.'))
     say(
       `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${options.report}.`,
     );
+  // The runner has said which of the affected steps it has left out. The other scenarios were not meant to run.
+  if (report?.changed) return code;
   // After `--bail`, or when the cluster for all of them did not come up.
   const count =
     report?.runbooks.filter(
@@ -70,21 +71,6 @@ async function verifySavingFacts(request: Request): Promise<number> {
   } finally {
     rmSync(folder, { recursive: true });
   }
-}
-
-function recordRun(
-  report: RunReport,
-  selected: readonly Scenario[],
-  isKubernetes: boolean,
-): string {
-  const files = selected
-    .filter(({ tags }) => tags.includes('kubernetes') === isKubernetes)
-    .map(({ file }) => file);
-  return writeRecord(
-    isKubernetes ? records.kubernetes : records.scenarios,
-    summarizeReport(report),
-    files,
-  );
 }
 
 /** Of all shards, because the runner divides only what can run. */

@@ -25,7 +25,7 @@ const first = `follow-a-runbook decision-trees unknown-cause take-back-a-change 
   how-engram-works when-things-fail snapshots-and-restores releases a-healthy-host what-cannot-be-undone
   step-through read-the-evidence what-changed change-a-host
   write-a-runbook runbook-format expectations parameters decisions undo scenarios fixtures audit
-  set-up-ci use-it-anywhere existing-runbooks standard-alerts your-own-system kubernetes labs real-machines drills
+  test-an-edit set-up-ci use-it-anywhere existing-runbooks standard-alerts your-own-system kubernetes labs real-machines drills
   glossary engram-ops index-of-issues fix-a-finding runbook-cli runbook-config test-cluster`.split(
   /\s+/,
 );
@@ -55,7 +55,7 @@ export function sidebar(root: string) {
     /\/(?:step-through|read-the-evidence|what-changed|change-a-host|assistants|diagnose-alerts|training|secure-a-cluster|load-tests)$/,
   );
   const setup = take(
-    /^guides\/(?:set-up-ci|use-it-anywhere|existing-runbooks|standard-alerts|your-own-system|kubernetes|labs|real-machines|drills|reports|starlight-plugin|publish-the-site)$/,
+    /^guides\/(?:test-an-edit|set-up-ci|use-it-anywhere|existing-runbooks|standard-alerts|your-own-system|kubernetes|labs|real-machines|drills|reports|starlight-plugin|publish-the-site)$/,
   );
   const developers = take(/^guides\/(?:test-cluster|test-on-kubernetes|faults|conformance)$/);
   return [

@@ -26,15 +26,25 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # On two cores, the scenarios take 200 minutes without their proofs, the controls 140, the released procedures 55,
+        # and the mutants 110. No job should need more than two thirds of its 90.
         choice:
           - --part checks --part unit --part coverage
-          - --part scenarios --shard 1/4
-          - --part scenarios --shard 2/4
-          - --part scenarios --shard 3/4
-          - --part scenarios --shard 4/4
+          - --part scenarios --shard 1/8
+          - --part scenarios --shard 2/8
+          - --part scenarios --shard 3/8
+          - --part scenarios --shard 4/8
+          - --part scenarios --shard 5/8
+          - --part scenarios --shard 6/8
+          - --part scenarios --shard 7/8
+          - --part scenarios --shard 8/8
           - --part interruptions
-          - --part controls --shard 1/2
-          - --part controls --shard 2/2
+          - --part controls --shard 1/4
+          - --part controls --shard 2/4
+          - --part controls --shard 3/4
+          - --part controls --shard 4/4
+          - --part released --shard 1/2
+          - --part released --shard 2/2
           - --part namespaces --part loopback
           - --part process
           - --part machines
@@ -43,12 +53,16 @@ jobs:
           - --part kubernetes-controls
           - --part browser
           - --part mutants walk
-          - --part mutants policy reuse masking judging
+          - --part mutants masking
+          - --part mutants judging
+          - --part mutants policy reuse reverts
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
+      # The released procedures come from earlier commits.
       - uses: actions/checkout@v6
+        with: { fetch-depth: 0 }
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # For the programs of Kubernetes and Compose.
       - uses: mamba-org/setup-micromamba@v3

@@ -11,6 +11,8 @@ concurrency: publish
 jobs:
   verify:
     uses: ./.github/workflows/verify.yml
+    with:
+      since: ${{ github.event.before || 'HEAD' }}
   publish:
     needs: verify
     if: ${{ !cancelled() && needs.verify.outputs.built == 'true' }}

@@ -1,4 +1,4 @@
-# What a change must pass: checks and tests, and every page that it can have broken.
+# What a change must pass: checks and tests, and every step that it can have broken.
 name: pull request
 on: pull_request
 permissions:
@@ -21,3 +21,5 @@ jobs:
         timeout-minutes: 45
   verify:
     uses: ./.github/workflows/verify.yml
+    with:
+      since: ${{ github.event.pull_request.base.sha }}

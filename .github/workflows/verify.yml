@@ -1,7 +1,12 @@
-# Runs the pages in shards, reuses the verdicts of those that have not changed, and builds the site as the artifact `site`.
+# Executes every step that a change can affect, in shards, and builds the site as the artifact `site`.
 name: verify
 on:
   workflow_call:
+    inputs:
+      since:
+        description: The commit from which changes count.
+        type: string
+        required: true
     outputs:
       built:
         description: "`true` if the site was built. That includes sites that show a page as failed."
@@ -13,22 +18,27 @@ jobs:
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
-      matrix: { shard: [1, 2, 3, 4] }
+      # At worst, every scenario has changed. That takes 200 minutes on two cores, or 25 for each shard after its setup.
+      matrix: { shard: [1, 2, 3, 4, 5, 6, 7, 8] }
     # Test clusters need Debian, privileges, and a volume: a machine's disk cannot be on the container's overlay.
     # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     env:
+      SINCE: ${{ inputs.since }}
       SHARD: ${{ matrix.shard }}
       SHARDS: ${{ strategy.job-total }}
     steps:
       - uses: actions/checkout@v6
+        with: { fetch-depth: 0 }
+      # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/cache/restore@v5
         with:
           path: .runbook/verdicts
           key: verdicts-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: verdicts-
       - run: mkdir -p parts/verdicts .runbook/verdicts && touch parts/.started
-      - run: npm run verify -- --strict --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
+      - run: npm run verify -- --strict --changed "$SINCE" --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
         timeout-minutes: 45
       - name: Collect the verdicts that this run has used or made
         if: ${{ !cancelled() }}
@@ -51,7 +61,6 @@ jobs:
       # Pages show the date of their last commit.
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 }
-      # The workspace belongs to another user than the container's: https://github.com/actions/runner/issues/2033
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/download-artifact@v7
         with: { pattern: part-*, path: .runbook, merge-multiple: true }
@@ -62,9 +71,7 @@ jobs:
       - run: npm run -s runbook -- merge .runbook/part-*.json --report .runbook/report.json --reporter brief --reporter markdown:.runbook/summary.md
       - name: Summarize
         if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
-        run: |
-          node scripts/changed-pages.ts HEAD^ .runbook/report.json >>"$GITHUB_STEP_SUMMARY"
-          cat .runbook/summary.md >>"$GITHUB_STEP_SUMMARY"
+        run: cat .runbook/summary.md >>"$GITHUB_STEP_SUMMARY"
       - id: build
         if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
         run: npm run build

@@ -260,6 +260,12 @@ export const checkCodes = {
       'A scenario does not judge its outcome, or a step stands in a section where it cannot do its job.',
     fix: 'Put the steps below `## Cause`, `## By hand`, `## Outcome` or `## Teardown`, and give the Outcome a step with an `expect` block.',
   },
+  'check/usage': {
+    severity: 'error',
+    meaning:
+      'A page calls one of your own programs with a command, an option or an argument that it does not have. `usage` in the config describes the programs. Only `check` reports this, so it never stops a run.',
+    fix: 'Correct the call. If the program has changed, correct every page that `check` lists.',
+  },
   'check/unmatchable-row': {
     severity: 'error',
     meaning: 'A row of a decision can never match, because a row above it matches the same output.',

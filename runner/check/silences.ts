@@ -25,7 +25,9 @@ export function applySilences(
   lines: readonly string[],
   isKnown: (code: string) => boolean,
 ): readonly Violation[] {
-  const silences = readSilences(lines).filter(({ code }) => !Object.hasOwn(optionalCodes, code));
+  const silences = readSilences(lines).filter(
+    ({ code }) => !Object.hasOwn(optionalCodes, code) && code !== 'check/usage',
+  );
   return removeSilenced(findings, silences, isKnown);
 }
 

@@ -10,6 +10,7 @@ import { addGuide } from '../commands/guide/command.ts';
 import { addImport } from '../commands/import/command.ts';
 import { addInit } from '../commands/init/command.ts';
 import { addJournal } from '../commands/journal/command.ts';
+import { addJudge } from '../commands/judge/command.ts';
 import { addList } from '../commands/list/command.ts';
 import { addLsp } from '../commands/lsp/command.ts';
 import { addMcp } from '../commands/mcp/command.ts';
@@ -35,6 +36,7 @@ const grammars: Readonly<Record<string, (program: Command, io: Io, onExit: OnExi
   train: addTrain,
   receive: addReceive,
   check: addCheck,
+  judge: addJudge,
   list: addList,
   plan: addPlan,
   merge: addMerge,

@@ -3,7 +3,7 @@ import type { Estimate } from './estimate.ts';
 import type { ScreenVerdict } from './first-screen.ts';
 import type { PhaseKind } from './plan.ts';
 import type { Trace } from './trace.ts';
-import type { Mismatch, Outcome } from './verdict.ts';
+import { type Mismatch, type Outcome, worstOutcome } from './verdict.ts';
 
 /** One attempt of a repeated step. */
 export interface AttemptReport {
@@ -180,6 +180,24 @@ export interface Totals {
   readonly flaky: number;
 }
 
+/** A step that a change can affect, and that no run has executed and passed. */
+export interface Unexecuted {
+  readonly file: string;
+  readonly line: number;
+  /** Absent: a whole scenario, or a whole page, had to run. */
+  readonly step?: string;
+  /** `budget`: there was no time. `unselected`: only runs that were left out reach it. `unreached`: its runs did not get there. */
+  readonly reason: 'budget' | 'unselected' | 'unreached';
+}
+
+/** What a run with `--changed` has set out to execute, and what is missing. */
+export interface ChangeReport {
+  readonly since: string;
+  /** The number of affected steps. */
+  readonly affected: number;
+  readonly unexecuted: readonly Unexecuted[];
+}
+
 /** The report that `--report FILE` and `--reporter json` write. */
 export interface RunReport {
   /** Format version; incremented when a field is removed or changes its meaning. */
@@ -199,6 +217,18 @@ export interface RunReport {
   readonly runbooks: readonly RunbookReport[];
   /** Of the pages with scenarios or decisions. Absent: nothing. */
   readonly unproved?: readonly Unproved[];
+  /** Only with `--changed`. If something was not executed, the outcome is at best `skip`. */
+  readonly changed?: ChangeReport;
+}
+
+/** A run that has left out an affected step, or has had nothing to execute, is not a complete pass. */
+export function judgeWithChanges(
+  outcomes: readonly Outcome[],
+  changed: ChangeReport | undefined,
+): Outcome {
+  const isPartial =
+    changed !== undefined && (changed.unexecuted.length > 0 || outcomes.length === 0);
+  return worstOutcome(isPartial ? [...outcomes, 'skip'] : outcomes);
 }
 
 /** Whether the run has no verdict only because it needs a person. In a scenario that is a verdict. */

@@ -10,3 +10,11 @@ export interface SourceSpan {
 
 /** In characters. One mebibyte is a hundred times the longest useful page. */
 export const longestPage = 1024 * 1024;
+
+/** Text on a page that a reader may type into a shell. */
+export interface Snippet {
+  readonly code: string;
+  readonly span: SourceSpan;
+  /** It is a block of commands. In a sentence or a transcript, parts of a command may be left out. */
+  readonly isWhole: boolean;
+}

@@ -35,7 +35,7 @@ export function readReferences(text: string) {
   return { links, copies, htmlAnchors };
 }
 
-function spanOf({ position }: Node): SourceSpan {
+export function spanOf({ position }: Node): SourceSpan {
   const { line = 1, column = 1 } = position?.start ?? {};
   return {
     line,

@@ -24,6 +24,12 @@ export const digestChecks = remember(({ expectations, decision, refusals }: Step
   return digest([expectations, rows, refusals]);
 });
 
+/** Of a step as its own page has it, without the rows of a shared table. It serves runs that have no trace. */
+export function digestWritten({ language, code, expectations, decision }: Step): string {
+  const rows = decision?.rows.filter(({ via }) => via === undefined);
+  return digest([language, code, expectations, rows?.map(({ when, action }) => [when, action])]);
+}
+
 /** The proof of an undo holds for one change together with that undo. */
 export function digestUndo(step: Step): string | undefined {
   const { undo } = step;

@@ -12,6 +12,8 @@ const step = z.object({
   ms: z.number().min(0),
   /** Index of the row that matched. */
   row: z.int().min(0).optional(),
+  /** Only in a run without a trace: the digest of the step as it was then. */
+  digest: z.string().optional(),
   /** Of several runs, only one has it for each step. */
   example: z.object({ output: z.string(), values: z.record(z.string(), z.string()) }).optional(),
   changed: z
@@ -78,11 +80,31 @@ export function parseRecord(path: string, text: string): readonly RecordedRun[] 
   }
 }
 
-/** One line for each run, in a stable order, and one example for each step. A single run keeps all, so that it can be shown. */
+/** A record has one run of each name. */
+export function nameRecordedRun(run: {
+  readonly file: string;
+  readonly scenario?: { readonly file: string } | undefined;
+  readonly branch?: string | undefined;
+}): string {
+  return `${run.file} ${run.scenario?.file ?? run.branch ?? ''}`;
+}
+
+/** Only finished runs are recorded, so `skip` means that the page itself marks some of its steps with `skip=`. */
+export function isRecordedPass({ outcome }: RecordedRun): boolean {
+  return outcome === 'pass' || outcome === 'skip';
+}
+
+/** One line for each run. */
 export function formatRecord(runs: readonly RecordedRun[]): string {
-  const name = ({ file, scenario, branch }: RecordedRun) =>
-    `${file} ${scenario?.file ?? branch ?? ''}`;
-  const sorted = structuredClone(runs).toSorted((a, b) => (name(a) < name(b) ? -1 : 1));
+  const lines = keepOneExample(runs).map((each) => JSON.stringify(each));
+  return `{"schema":1,"runs":[\n${lines.join(',\n')}\n]}\n`;
+}
+
+/** Returns the runs in a stable order, with one example for each step. A single run keeps all, so that it can be shown. */
+export function keepOneExample<Run extends RecordedRun>(runs: readonly Run[]): readonly Run[] {
+  const sorted = structuredClone(runs).toSorted((a, b) =>
+    nameRecordedRun(a) < nameRecordedRun(b) ? -1 : 1,
+  );
   // A page's own runs first, and among them that of the first row: tables begin with the most frequent cause.
   // Hand-overs come last, or the example of a check would be the output that stops the page. Of two runs that are
   // otherwise equal, the one that prints less has usually found part of its work done.
@@ -111,5 +133,5 @@ export function formatRecord(runs: readonly RecordedRun[]): string {
         Object.assign(each, { example: undefined, changed: undefined });
       shown.add(key);
     }
-  return `{"schema":1,"runs":[\n${sorted.map((each) => JSON.stringify(each)).join(',\n')}\n]}\n`;
+  return sorted;
 }

@@ -5,6 +5,7 @@ import { type RunbookReport, type RunReport, waitsForPerson } from '../model/rep
 import type { Outcome } from '../model/verdict.ts';
 import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
+import { changeLines } from './change-lines.ts';
 import { count, formatDate, formatTime } from './format-time.ts';
 import { fenced, htmlText, markdownText } from './markdown-text.ts';
 import { flakyLines, runbookName } from './name.ts';
@@ -51,6 +52,7 @@ function summary(report: RunReport): string {
   );
   const blocks = [
     ...ledger(report),
+    ...lineList('Changes', changeLines(report)),
     ...runbookTable(report),
     ...lineList('A person takes over', handOverLines(report)),
     ...trailTable(report),

@@ -204,6 +204,27 @@ const unproved = z
   )
   .describe('Steps and rows of pages with scenarios or decisions that no passed run has reached.');
 
+const changed = z
+  .object({
+    since: z.string().describe('The commit or branch that the caller has named.'),
+    affected: counter.describe('Number of steps that the changes can affect.'),
+    unexecuted: z
+      .array(
+        z.object({
+          file,
+          line: place,
+          step: z.string().describe('Absent if a whole scenario had to run.').exactOptional(),
+          reason: z
+            .enum(['budget', 'unselected', 'unreached'])
+            .describe(
+              'budget: there was no time. unselected: only runs that were left out reach it. unreached: its runs did not get there.',
+            ),
+        }),
+      )
+      .describe('The affected steps that no run has executed and passed.'),
+  })
+  .describe('Present for a run with --changed. With unexecuted steps, the outcome is not pass.');
+
 export const runbookReportSchema = z.object({
   file,
   scenario: scenario.exactOptional(),
@@ -336,4 +357,5 @@ export const runReportSchema: z.ZodType<RunReport> = z.object({
     ),
   runbooks: z.array(runbookReportSchema),
   unproved: unproved.exactOptional(),
+  changed: changed.exactOptional(),
 });

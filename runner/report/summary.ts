@@ -6,6 +6,7 @@ import {
   waitsForPerson,
 } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
+import { changeLines } from './change-lines.ts';
 import { count, formatTime } from './format-time.ts';
 import { flakyLines, hasOwnTrouble, runbookName, stepId, variantName } from './name.ts';
 import { leftOutLines, reusedLines, uncheckedLines, warningLines } from './reservations.ts';
@@ -60,6 +61,7 @@ export function formatSummary(
   if (report.shard !== undefined) facts.unshift(`part ${report.shard.index} of ${report.shard.of}`);
   return [
     formatLedger(report, paint),
+    ...list('changed', changeLines(report)),
     ...list('scenarios', scenarioLines(report)),
     ...list('not checked', uncheckedLines(report)),
     ...list('first screen', firstScreenLines(report)),

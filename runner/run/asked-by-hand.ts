@@ -30,11 +30,12 @@ export async function judgeRequest({
     .map((phrase) => fillVariables(phrase, known))
     .filter((phrase) => !containsPhrase(text, phrase));
   if (missing.length === 0) return undefined;
+  return { outcome: 'fail', reason: describeUnasked(missing, text) };
+}
+
+export function describeUnasked(missing: readonly string[], instruction: string): string {
   const expected = missing.map((phrase) => `"${phrase}"`).join(' and ');
-  return {
-    outcome: 'fail',
-    reason: `The scenario expects an instruction with ${expected}, but the page asked: "${text}"`,
-  };
+  return `The scenario expects an instruction with ${expected}, but the page asked: "${instruction}"`;
 }
 
 /** Resolves to the text of a manual step on one line, with the values that the page's shell has. */

@@ -1,5 +1,4 @@
 // Whether a hand-over tells the person who takes over what it is about. Pure.
-import type { StepReport } from '../model/report.ts';
 import { cutFirstScreen, hasName, screenLines } from '../model/screen-text.ts';
 
 /** The output of a decision, and of the steps without one that follow it. Before the first decision, the last output. */
@@ -22,7 +21,7 @@ export interface Briefing {
 /** Returns the diagnoses after one more step of the page. `depth` is the number of rows that have led into its section. */
 export function noteOutput(
   before: readonly Diagnosis[],
-  { row }: StepReport,
+  { row }: { readonly row?: { readonly when: string } | undefined },
   output: string,
   depth: number,
 ): readonly Diagnosis[] {

@@ -1,6 +1,11 @@
 // Combines the reports of all shards into one, as if a single machine had run everything.
-import { type RunbookReport, type RunReport, variantOf } from '../model/report.ts';
-import { worstOutcome } from '../model/verdict.ts';
+import {
+  type ChangeReport,
+  judgeWithChanges,
+  type RunbookReport,
+  type RunReport,
+  variantOf,
+} from '../model/report.ts';
 import { countSkipReasons, countTotals } from './totals.ts';
 import { unproved } from './unproved.ts';
 
@@ -17,11 +22,15 @@ export function mergeReports(
     parts.flatMap((part) => part.unproved ?? []),
     runbooks,
   );
+  const changed = joinChanges(parts.flatMap((part) => part.changed ?? []));
   // An empty shard says nothing about the pages of the others.
   const judged = runbooks.length === 0 ? parts : parts.filter((part) => !isEmptyShard(part));
   return {
     schema: 1,
-    outcome: worstOutcome(judged.map(({ outcome }) => outcome)),
+    outcome: judgeWithChanges(
+      judged.map(({ outcome }) => outcome),
+      changed,
+    ),
     startedAt,
     durationMs: Math.max(...parts.map(endOf)) - Date.parse(startedAt),
     totals: countTotals(runbooks),
@@ -33,6 +42,18 @@ export function mergeReports(
     },
     runbooks,
     ...(open.length > 0 && { unproved: open }),
+    ...(changed && { changed }),
+  };
+}
+
+/** Each shard has counted only its own steps. */
+function joinChanges(parts: readonly ChangeReport[]): ChangeReport | undefined {
+  const [first] = parts;
+  if (first === undefined) return undefined;
+  return {
+    since: first.since,
+    affected: parts.reduce((sum, { affected }) => sum + affected, 0),
+    unexecuted: parts.flatMap(({ unexecuted }) => unexecuted),
   };
 }
 

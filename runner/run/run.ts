@@ -5,8 +5,12 @@ import { removeStaleRuns } from '../execute/run-folder.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RecordedEnd } from '../model/recorded-end.ts';
-import type { RunbookReport, RunReport } from '../model/report.ts';
-import { worstOutcome } from '../model/verdict.ts';
+import {
+  type ChangeReport,
+  judgeWithChanges,
+  type RunbookReport,
+  type RunReport,
+} from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
 import type { PhaseHook, RunbookContext, StepGate, TeardownHook } from './context.ts';
 import { createEventQueue } from './event-queue.ts';
@@ -44,6 +48,10 @@ export interface RunOptions {
   readonly bail?: boolean;
   /** Runs the steps of a page that do not depend on the one that did not pass. Default false. */
   readonly keepGoing?: boolean;
+  /** Starts the plans in their order, and none that would end after this many milliseconds. The first always starts. Default: no limit. */
+  readonly budgetMs?: number | undefined;
+  /** For `--changed`: says what the runs have left out. Default: the report has nothing about changes. */
+  readonly concludeChanges?: ((runbooks: readonly RunbookReport[]) => ChangeReport) | undefined;
   /** For the report: position of this run in a sharded run. Default: not sharded. */
   readonly shard?: { readonly index: number; readonly of: number };
   /** Pages that cannot run, which the report names as errors. Default: none. */
@@ -116,14 +124,19 @@ async function runAll(
   const executed = [...ran];
   const runbooks = [...wrong, ...reused.flatMap((report) => report ?? executed.shift() ?? [])];
   const target = plans.find((plan) => plan.target !== undefined)?.target?.name;
-  const open = unproved(toProve(plans, options.env), runbooks);
+  const changed = options.concludeChanges?.(runbooks);
+  // With `--changed`, most steps are left out on purpose.
+  const open = changed ? [] : unproved(toProve(plans, options.env), runbooks);
   const report: RunReport = {
     schema: 1,
     // A shard may be empty.
     outcome:
       runbooks.length === 0 && options.shard !== undefined
         ? 'skip'
-        : worstOutcome(runbooks.map(({ outcome }) => outcome)),
+        : judgeWithChanges(
+            runbooks.map(({ outcome }) => outcome),
+            changed,
+          ),
     startedAt,
     durationMs: performance.now() - start,
     totals: countTotals(runbooks),
@@ -133,6 +146,7 @@ async function runAll(
     environment: { ...options.environment, ...(bash && { bash }), ...fixtureFacts(runbooks) },
     runbooks,
     ...(open.length > 0 && { unproved: open }),
+    ...(changed && { changed }),
   };
   emit({ kind: 'run-finished', report });
 }
@@ -149,8 +163,8 @@ function fixtureFacts(runbooks: readonly RunbookReport[]): Readonly<Record<strin
 }
 
 interface EachResult {
-  /** In the order of the plans. */
-  readonly runbooks: readonly RunbookReport[];
+  /** In the order of the plans. One that the budget has left out has no report. */
+  readonly runbooks: readonly (RunbookReport | undefined)[];
   /** Version of bash in the local shell; empty if none was started. */
   readonly bash: string;
 }
@@ -168,6 +182,9 @@ async function runEach(
   let stopReason: string | undefined;
   const { queue, most, expected } = schedule(plans, options);
   const progress = followProgress(expected, options, emit);
+  const endsAt = performance.now() + (options.budgetMs ?? Number.POSITIVE_INFINITY);
+  const fits = (index: number) =>
+    index === 0 || performance.now() + (expected[index] ?? 0) <= endsAt;
   const runOne = async ({ plan, index }: Queued, lane: number): Promise<void> => {
     const say = (event: RunEvent): void => lanes.say(lane, event);
     progress.begin(index);
@@ -204,7 +221,12 @@ async function runEach(
     lanes.end(lane);
     progress.finish(index);
   };
-  await runConcurrently(queue, most, runOne).finally(progress.stop);
+  const runInTime = async (queued: Queued, lane: number): Promise<void> => {
+    const isLeftOut = options.budgetMs !== undefined && (signal.aborted || !fits(queued.index));
+    if (!isLeftOut) return runOne(queued, lane);
+    lanes.end(lane);
+  };
+  await runConcurrently(queue, most, runInTime).finally(progress.stop);
   return { runbooks, bash };
 }
 
@@ -215,7 +237,7 @@ interface Queued {
 }
 
 /** The order of the plans, and how many run in parallel. */
-function schedule(plans: readonly Plan[], { jobs = 1, durationOf }: RunOptions) {
+function schedule(plans: readonly Plan[], { jobs = 1, durationOf, budgetMs }: RunOptions) {
   const expected = plans.map((plan) => durationOf?.(plan) ?? expectedDuration(plan));
   const queue = plans.map((plan, index): Queued => ({ plan, index }));
   if (jobs !== 'auto') return { queue, most: jobs, expected };
@@ -223,14 +245,16 @@ function schedule(plans: readonly Plan[], { jobs = 1, durationOf }: RunOptions) 
     (one, other) => (expected[other.index] ?? 0) - (expected[one.index] ?? 0),
   );
   const { mayBegin } = createThrottle(availableParallelism(), lookAtProcessors);
-  return { queue: longestFirst, most: mayBegin, expected };
+  return { queue: budgetMs === undefined ? longestFirst : queue, most: mayBegin, expected };
 }
 
 function followProgress(
   expected: readonly number[],
-  { progressEveryMs }: RunOptions,
+  { progressEveryMs: everyMs, budgetMs }: RunOptions,
   emit: (event: RunEvent) => void,
 ) {
+  // With a budget, it is not known how many of the plans will run.
+  const progressEveryMs = budgetMs === undefined ? everyMs : undefined;
   const progress = new RunProgress(expected, () => performance.now());
   const emitProgress = (): void => emit(progress.now());
   const timer =

@@ -38,11 +38,13 @@ export interface RunEnd {
 
 /** A run without results must not pass: zero runbooks, steps, passed steps or assertions is an error. */
 export function judgeRun(
-  { outcome, totals, runbooks }: RunReport,
+  { outcome, totals, runbooks, changed }: RunReport,
   { failOnFlaky = false }: { readonly failOnFlaky?: boolean },
   interrupted: boolean,
 ): RunEnd {
   if (interrupted) return { code: exitCodes.interrupted };
+  // If no selected run reaches an affected step, the report says so, and there is nothing more that this call could do.
+  if (changed !== undefined && runbooks.length === 0) return { code: exitCodes.pass };
   const reason = emptyLedger(totals);
   const detail = reason === undefined ? {} : { reason };
   if (outcome === 'fail') return { code: exitCodes.fail, ...detail };

@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { execa } from 'execa';
 import { findProgram } from '../processes/find-program.ts';
-import { addCounts, type Count, countFailure } from './count.ts';
+import { addCounts, type Count, countFailure, summary } from './count.ts';
 import type { SuiteRun } from './suite-run.ts';
 
 interface Check {
@@ -13,6 +13,8 @@ interface Check {
   readonly fix: string;
   /** Needs nothing from the checks before it, so it runs beside them. */
   readonly isIndependent?: true;
+  /** The exit code with which it says that it has neither passed nor failed. Its output is then shown. */
+  readonly undecidedCode?: number;
   /** A program that npm does not install. */
   readonly needs?: string;
   /** Patterns of the files that cannot change its result. */
@@ -102,7 +104,18 @@ export const checks: readonly Check[] = [
     ignores: ['src/**', 'starlight/**', 'test/**'],
     isIndependent: true,
   },
+  {
+    name: 'recorded runs',
+    command: ['runner/bin/runbook', 'judge', 'content'],
+    fix: 'in this repository, `npm run verify -- --changed HEAD` runs and records it',
+    // An edit that only machines can judge is no mistake. `.ci/run` and the workflows go on to run it.
+    undecidedCode: 3,
+    ignores: ['starlight/**', 'test/**'],
+  },
 ];
+
+/** What `npm test -- pages` runs: all that can be said about the pages without a test cluster. */
+export const pageChecks = ['runbooks', 'recorded runs'];
 
 /** Two at a time: those that need the ones before them, and the others. */
 export async function runChecks(
@@ -126,18 +139,21 @@ export async function runChecks(
   return addCounts(counts);
 }
 
-async function runCheck({ name, command, needs, fix }: Check, log: string): Promise<Count> {
+async function runCheck(check: Check, log: string): Promise<Count> {
+  const { name, command, needs, fix, undecidedCode } = check;
   const none = { passed: 0, failed: 0, failures: [] };
   if (needs !== undefined && findProgram(needs) === undefined)
     return { ...none, leftOut: [{ file: 'checks', test: name, lacks: needs }] };
   const [file, ...args] = command;
   // Tools that prompt for input must not wait for an answer.
-  const { failed, all, durationMs } = await execa(file, args, {
+  const { failed, exitCode, all, durationMs } = await execa(file, args, {
     reject: false,
     all: true,
     stdin: 'ignore',
   });
   appendFileSync(log, `${name}, ${Math.round(durationMs / 1000)} s\n${all}\n\n`);
+  if (failed && undecidedCode !== undefined && exitCode === undecidedCode)
+    return { ...none, undecided: [summary(name, `${all}\n${fix}`)] };
   if (failed) return countFailure(name, `${all}\n${fix}`);
   return { ...none, passed: 1, passedFiles: new Map([[name, 1]]) };
 }

@@ -7,6 +7,8 @@ export interface Count {
   leftOut?: LeftOut[];
   /** The failures with a few lines each, for the end of a long log. */
   failures: string[];
+  /** The checks that could not decide, each with what it has printed. */
+  undecided?: string[];
   /** The files, or checks, in which everything passed, with the number of their tests. Absent: none is known to. */
   passedFiles?: ReadonlyMap<string, number>;
 }
@@ -55,6 +57,7 @@ export function addCounts(counts: readonly Count[]): Required<Count> {
     passed: counts.reduce((sum, { passed }) => sum + passed, 0),
     failed: counts.reduce((sum, { failed }) => sum + failed, 0),
     failures: counts.flatMap(({ failures }) => failures),
+    undecided: counts.flatMap(({ undecided = [] }) => undecided),
     leftOut: counts.flatMap(({ leftOut = [] }) => leftOut),
     passedFiles: new Map(counts.flatMap(({ passedFiles = [] }) => [...passedFiles])),
   };
@@ -66,17 +69,19 @@ export function isGreen({ failed, leftOut = [] }: Count, isStrict: boolean): boo
 
 /** The end of a command's output. */
 export function describeCount(count: Count, notes: readonly string[], isStrict: boolean): string {
-  const { passed, failed, failures, leftOut = [] } = count;
+  const { passed, failed, failures, leftOut = [], undecided = [] } = count;
   const byFile = Map.groupBy(leftOut, ({ lacks, file }) => `  ${lacks}: ${file}`);
   const named = [...byFile].map(([start, tests]) =>
     tests.length === 1 ? `${start} > ${tests[0]?.test}` : `${start}, ${tests.length} tests`,
   );
   const strictly = isStrict && leftOut.length > 0 ? ', which --strict does not allow' : '';
+  const open = undecided.length > 0 ? `, ${undecided.length} not decided` : '';
   const paragraphs = [
     ...(failures.length > 0 ? [`Failed:\n${failures.join('\n')}`] : []),
     ...(named.length > 0 ? [`Left out, because this system lacks:\n${named.join('\n')}`] : []),
+    ...(undecided.length > 0 ? [`Not decided:\n${undecided.join('\n')}`] : []),
     ...notes,
-    `${passed} passed, ${failed} failed, ${leftOut.length} left out${strictly}`,
+    `${passed} passed, ${failed} failed, ${leftOut.length} left out${strictly}${open}`,
   ];
   return `\n${paragraphs.join('\n\n')}`;
 }

@@ -1,5 +1,5 @@
 // `npm test` and `npm run check`: one line for each stage. What passes in the first is not repeated by the second.
-import { checks, runChecks } from './checks.ts';
+import { checks, pageChecks, runChecks } from './checks.ts';
 import type { Count, Outcome } from './count.ts';
 import { findProject, listTestFiles, matchesFilters } from './files.ts';
 import { isTestFile } from './keys.ts';
@@ -57,7 +57,13 @@ export async function runGate(options: Options): Promise<Outcome> {
 
 /** Test files, and names of checks. */
 function chooseTests({ size, filters, onlyChecks }: Options): readonly string[] {
-  if (filters.length > 0) return listTestFiles().filter((file) => matchesFilters(file, filters));
+  if (filters.length > 0) {
+    const others = filters.filter((filter) => filter !== 'pages');
+    const files = listTestFiles().filter(
+      (file) => others.length > 0 && matchesFilters(file, others),
+    );
+    return [...(others.length < filters.length ? pageChecks : []), ...files];
+  }
   const all = [...checks.map(({ name }) => name), ...(onlyChecks ? [] : listTestFiles())];
   return size === 'quick' ? all.filter(isQuick) : all;
 }

@@ -22,7 +22,7 @@ const usage = `Usage: npm test | npm run check | npm run test:full  [-- OPTIONâ€
   npm run check      before a merge: linters, types and tests, unless they have passed and not changed since
   npm run test:full  before a release: also the exhaustive tests, every scenario, coverage and mutants
 
-  FILTER       only the files whose path contains it
+  FILTER       only the files whose path contains it; \`pages\` checks the pages against the programs and the record
   --strict     fail if a test is left out because this system lacks something
   --fresh      forget what has passed before
   --no-tests   only the checks: format, types, boundaries, dead code, scripts, pages
@@ -36,6 +36,7 @@ For test:full:
                (remedies is another name for scenarios)
 
 Examples:
+  npm test -- pages
   npm test -- runner/parse
   npm run test:full -- --part scenarios node-down
   npm run test:full -- --resume

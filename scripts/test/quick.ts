@@ -1,5 +1,6 @@
 // What `npm test` runs. It needs no more than `npm start` does; a test that wants another program says so with
 // `test/support/needs.ts`. Process and browser tests join by name, so that the time does not grow by itself.
+import { pageChecks } from './checks.ts';
 import { findProject } from './files.ts';
 import { matchesAny } from './keys.ts';
 
@@ -29,6 +30,6 @@ export const quickTests = [
 
 /** `id`: a test file, or the name of a check. */
 export function isQuick(id: string): boolean {
-  if (id === 'runbooks') return true;
+  if (pageChecks.includes(id)) return true;
   return findProject(id) === 'unit' ? !matchesAny(id, slowUnitTests) : matchesAny(id, quickTests);
 }

@@ -6,7 +6,7 @@ export const usage = `Usage: npm run verify [-- OPTION… PATH…]
 
 Runs scenarios on real clusters: on Debian machines where this system can have them.
 A scenario that has passed, and has not changed since, is not run again.
-A run of all scenarios updates the record in src/assets/record/, which the site shows.
+Runs on machines and on Kubernetes are added to the record in src/assets/record/, which the site shows.
 
   PATH          pages, scenarios or folders (default: content)
   --container   run in one privileged Docker or Podman container, which gives you machines without root
@@ -14,12 +14,14 @@ A run of all scenarios updates the record in src/assets/record/, which the site 
                 to miss; takes the options of vacuity
   --kubernetes  run the scenarios on Kubernetes instead, and then Compose
   --save-facts  run afresh, and save what doctor collects in each incident, for the tests in test/replay/
-  --strict      fail if this system cannot run a scenario, or if an Outcome passes only after --retry
+  --strict      for CI: fail if this system cannot run a scenario, or if an Outcome passes only after --retry,
+                and leave the record as it is
   --verbose     print every step, and list the steps and rows that no scenario reaches
 
-Other options, such as --accept-ends, --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
+Other options, such as --changed, --budget, --accept-ends, --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
 
 Examples:
+  npm run verify -- --changed HEAD
   npm run verify -- content/operations/cluster-management/end-a-drain.md
   npm run verify -- --container --tag drill
 `;
@@ -37,28 +39,19 @@ export interface Request {
   readonly isStrict: boolean;
   readonly isShard: boolean;
   readonly namesPaths: boolean;
-  /** Whether it asks for all scenarios as they are, so that it may write the record. */
-  readonly isWhole: boolean;
+  /** Whether it runs scenarios as they are, so that they belong in the record. */
+  readonly isRecorded: boolean;
 }
 
 /** The options of `runbook run` that take a value, which must not be mistaken for a path. */
 export const valueOptions = [
   ...['tag', 'skip-tag', 'step', 'branch', 'shard', 'param', 'alert', 'target', 'seed'],
   ...['allow', 'confirm', 'jobs', 'retry', 'prove', 'reporter', 'report', 'config'],
+  ...['changed', 'budget'],
 ];
 
-const narrowing = [
-  'tag',
-  'skip-tag',
-  'step',
-  'branch',
-  'shard',
-  'failed',
-  'param',
-  'alert',
-  'target',
-  'config',
-];
+/** With one of these, a scenario does not run as the record has it. */
+const altering = ['step', 'param', 'alert', 'target', 'config', 'seed'];
 
 export function parseRequest(given: readonly string[]): Request {
   const isKubernetes = given.includes('--kubernetes');
@@ -109,6 +102,6 @@ export function parseRequest(given: readonly string[]): Request {
     isStrict: given.includes('--strict'),
     isShard: 'shard' in values,
     namesPaths,
-    isWhole: !namesPaths && !narrowing.some((name) => name in values),
+    isRecorded: !given.includes('--strict') && !altering.some((name) => name in values),
   };
 }

@@ -24,11 +24,15 @@ export interface PageTests {
 }
 
 export function combineTests(
-  local: Results | undefined,
+  reported: Results | undefined,
   record: readonly ShownRun[],
   page: TestedPage,
 ): PageTests {
   const { file, sha256, digest } = page;
+  const local = reported && {
+    ...reported,
+    runbooks: reported.runbooks.map((run) => acceptProse(run, page)),
+  };
   const valid = listCurrentRuns({ runbooks: record }, { file, sha256: digest }).map((run) =>
     run.file === file ? { ...run, sha256, linked: {} } : { ...run, linked: { [file]: sha256 } },
   );
@@ -45,6 +49,16 @@ export function combineTests(
   const replaces = here.kind === 'ran' && (here.word === 'failed' || (hasOwnRun && !keepsFailure));
   const prefersRecord = recorded.kind === 'ran' ? !replaces : here.kind === 'never-run';
   return { verdict: prefersRecord ? recorded : here, current: { ...local, runbooks } };
+}
+
+/** A run of the same steps also counts for a text in which only the prose has changed. */
+function acceptProse(run: ShownRun, { file, sha256, digest }: TestedPage): ShownRun {
+  const isSame = Object.entries(run.digests ?? {}).some(
+    ([page, own]) => normalize(page) === file && own === digest,
+  );
+  if (!isSame) return run;
+  if (normalize(run.file) === file) return { ...run, sha256 };
+  return { ...run, linked: { ...run.linked, [file]: sha256 } };
 }
 
 /** The runs for this build, and the recorded ones that they have not repeated. */

@@ -1,8 +1,12 @@
 // Reads the committed record, and gives its runs the shape that a report has.
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import {
+  type CarriedRun,
+  carryOverRecord,
+  digestSteps,
   parseRecord,
+  parseRunbook,
   type RecordedRun,
   type RecordedStep,
   type StepReport,
@@ -15,15 +19,49 @@ export function readRecord(
   root: string,
   configFolder = root,
 ): readonly ShownRun[] {
-  const locate = (file: string): string => relative(root, resolve(configFolder, file));
+  return expandRuns(readRuns(pattern, root), root, configFolder);
+}
+
+/** Like `readRecord`, but a run also counts for an edited page if its recorded output upholds the edit. */
+export async function readJudgedRecord(
+  pattern: string | undefined,
+  { root, folder, configFolder }: Readonly<Record<'root' | 'folder' | 'configFolder', string>>,
+): Promise<readonly ShownRun[]> {
+  const runs = readRuns(pattern, root);
+  const place = { cwd: configFolder, env: process.env };
+  const judged = hasEditedPage(runs, configFolder)
+    ? await carryOverRecord(runs, relative(configFolder, resolve(root, folder)) || '.', place)
+    : runs;
+  return expandRuns(judged, root, configFolder);
+}
+
+function readRuns(pattern: string | undefined, root: string): readonly RecordedRun[] {
   return globSync(pattern ?? [], { cwd: root })
     .sort()
-    .flatMap((path) => parseRecord(path, readFileSync(resolve(root, path), 'utf8')))
-    .map((run) => expandRun(run, locate));
+    .flatMap((path) => parseRecord(path, readFileSync(resolve(root, path), 'utf8')));
+}
+
+/** Judging loads every page and scenario, which a site without edits can do without. */
+function hasEditedPage(runs: readonly RecordedRun[], configFolder: string): boolean {
+  const traced = runs.flatMap(({ trace, pages }) => (trace ? Object.entries(pages) : []));
+  return [...Map.groupBy(traced, ([file]) => resolve(configFolder, file))].some(([path, own]) => {
+    if (!existsSync(path)) return false;
+    const today = digestSteps(parseRunbook({ path, text: readFileSync(path) }).runbook);
+    return own.some(([, { digest }]) => digest !== today);
+  });
+}
+
+function expandRuns(
+  runs: readonly CarriedRun[],
+  root: string,
+  configFolder: string,
+): readonly ShownRun[] {
+  const locate = (file: string): string => relative(root, resolve(configFolder, file));
+  return runs.map((run) => expandRun(run, locate));
 }
 
 /** Its hashes are the digests of steps, not those of whole texts. */
-function expandRun(run: RecordedRun, locate: (file: string) => string): ShownRun {
+function expandRun(run: CarriedRun, locate: (file: string) => string): ShownRun {
   const { file, scenario, branch, outcome, end, startedAt, ms, hosts, pages } = run;
   const visited = Object.entries(pages);
   return {
@@ -40,14 +78,18 @@ function expandRun(run: RecordedRun, locate: (file: string) => string): ShownRun
     }),
     ...(branch && { branch }),
     ...(end && { end }),
+    ...(run.editedPages && { editedPages: run.editedPages.map(locate) }),
     ...(run.retries && { wasRetried: true }),
     ...(run.unchecked && { isUnchecked: true }),
     ...(run.firstScreen && { firstScreen: run.firstScreen }),
     ...(hosts && { facts: { ISOLATION: hosts } }),
     linked: Object.fromEntries(visited.map(([page, { digest }]) => [locate(page), digest])),
-    steps: visited.flatMap(([page, { steps }]) =>
-      steps.map((step) => expandStep(step, locate(page))),
-    ),
+    steps: [
+      ...visited.flatMap(([page, { steps }]) =>
+        steps.map((step) => expandStep(step, locate(page))),
+      ),
+      ...(run.trace?.undos ?? []).map((undo) => expandStep(undo, locate(undo.file))),
+    ],
   };
 }
 

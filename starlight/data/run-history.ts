@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import type { Outcome, RunReport } from '../../runner/index.ts';
+import { hasPassed, type Outcome, type RunReport } from '../../runner/index.ts';
 
 /** Where a build finds the runs of the builds before, relative to the project. */
 const defaultPath = '.runbook/runs.json';
@@ -75,7 +75,7 @@ export function summaryOf(report: RunReport): PastRun {
         file,
         {
           sha256: runs[0]?.sha256 ?? '',
-          outcome: worst(runs.map(({ outcome }) => outcome)),
+          outcome: worst(runs.map((run) => (hasPassed(run) ? 'pass' : run.outcome))),
           durationMs: Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0)),
           failed: runs
             .flatMap(({ steps }) => steps)

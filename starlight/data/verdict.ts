@@ -1,7 +1,13 @@
 // Derives the verdicts of a page and its steps from the last report. Pure functions.
 
 import { normalize } from 'node:path/posix';
-import type { Outcome, RunbookReport, RunReport, StepReport } from '../../runner/index.ts';
+import {
+  hasPassed,
+  type Outcome,
+  type RunbookReport,
+  type RunReport,
+  type StepReport,
+} from '../../runner/index.ts';
 import { testLabels } from '../labels/tests.ts';
 import { useLabels, type Wording } from '../labels/translate.ts';
 import { inList } from '../text/list.ts';
@@ -9,6 +15,8 @@ import { inList } from '../text/list.ts';
 export interface ShownRun extends RunbookReport {
   /** It is from the committed record, and did not run for this build. */
   readonly isRecorded?: boolean;
+  /** The pages that were edited after the run, and whose edits its recorded output upholds. */
+  readonly editedPages?: readonly string[];
   /** The record says that it passed only after a retry. A report has `flaky` instead. */
   readonly wasRetried?: boolean;
   /** The record says that a check for harm could not look. A report says so at that step. */
@@ -36,6 +44,8 @@ export type PageVerdict =
       readonly reused?: 'some' | 'all';
       /** Number of published steps that no run reached, such as those of a branch that was left out. Absent: none. */
       readonly notRun?: number;
+      /** Number of published steps that the page marks with `skip=`. Absent: none. */
+      readonly skipped?: number;
       readonly durationMs: number;
     };
 
@@ -69,8 +79,12 @@ export function pageVerdict(
   const runs = direct.length > 0 ? direct : listCurrentRuns(report, page);
   const [first] = runs.toSorted((a, b) => a.startedAt.localeCompare(b.startedAt));
   if (first === undefined) return { kind: 'never-run' };
-  const worst = worstOf(runs);
+  // A step that the page marks with `skip=` is shown as not tested. It takes nothing from the steps that have passed.
+  const worst = worstOf(
+    runs.map((run) => (hasPassed(run) ? { ...run, outcome: 'pass' as const } : run)),
+  );
   const own = stepsOf(report, page).filter(({ id }) => page.stepIds?.has(id) ?? true);
+  const skipped = new Set(own.filter(({ outcome }) => outcome === 'skip').map(({ id }) => id));
   const reused = runs.filter((run) => run.reused).length;
   const notRun = [...(page.stepIds ?? [])].filter((id) => !own.some((step) => step.id === id));
   return {
@@ -81,6 +95,7 @@ export function pageVerdict(
     ...(first.isRecorded && { isRecorded: true }),
     ...(reused > 0 && { reused: reused === runs.length ? 'all' : 'some' }),
     ...(notRun.length > 0 && { notRun: notRun.length }),
+    ...(worst.outcome === 'pass' && skipped.size > 0 && { skipped: skipped.size }),
     durationMs: runs.reduce((sum, run) => sum + run.durationMs, 0),
   };
 }

@@ -41,6 +41,10 @@ export const testLabels = {
   'tests.causes_other': 'It met {{count}} causes of its alert: {{ends}}.',
   'tests.runs_one': 'One scenario has run its steps.',
   'tests.runs_other': '{{count}} scenarios have run its steps.',
+  'tests.edited':
+    'It has been edited since. The edit was checked against the output of those tests, and has not been run.',
+  'tests.skipped_one': 'One step is marked to be skipped, and was not tested.',
+  'tests.skipped_other': '{{count}} steps are marked to be skipped, and were not tested.',
   'tests.retried_one': 'One run passed only after a retry.',
   'tests.retried_other': '{{count}} runs passed only after a retry.',
   'tests.unchecked_one': 'In one run, a check for harm could not be made.',

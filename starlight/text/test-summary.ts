@@ -38,6 +38,10 @@ export function describePageTests(
   });
   return [
     result,
+    ...(current.runbooks.some(({ editedPages }) => editedPages?.includes(file))
+      ? [t('tests.edited')]
+      : []),
+    ...(verdict.skipped ? [t('tests.skipped', { count: verdict.skipped })] : []),
     ...describeScenarios(current, file, wording),
     ...describeDoubts(current, wording),
   ].join(' ');

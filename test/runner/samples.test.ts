@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
 import { checkAlerts } from '../../runner/commands/check/alerts.ts';
+import { checkUsage } from '../../runner/commands/check/usage.ts';
 import { diagnosticCodes, readLayout } from '../../runner/index.ts';
 import { readAlertNames } from '../../runner/project/alerts/alert-rules.ts';
 import { loadPages } from '../../runner/project/pages/load-pages.ts';
@@ -47,7 +48,15 @@ async function report(sample: string): Promise<string> {
   if (sample === 'optional-shellcheck') requirePrograms('shellcheck');
   const rules = { [sample.replace(/^optional-/, 'check/')]: 'warning' } as const;
   const optional = await runOptionalChecks(loaded, { rules }, process.env, expect.unreachable);
-  const diagnostics = [...optional, ...loaded.diagnostics, ...across, ...links.diagnostics];
+  const usage = { 'dbctl drain <node>': ['--within <time>'], 'dbctl undrain <node>': [] };
+  const calls = await checkUsage({ ...loaded, settings: { config: { usage }, folder: cwd } });
+  const diagnostics = [
+    ...optional,
+    ...loaded.diagnostics,
+    ...across,
+    ...links.diagnostics,
+    ...calls,
+  ];
   if (diagnostics.length === 0) return 'no diagnostics\n';
   return diagnostics
     .map((diagnostic) => {

@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { Proof } from '../../runner/model/audit.ts';
-import { saveRecordParts } from '../../scripts/verify/record.ts';
 import { listAllScenarios } from '../../scripts/verify/scenarios.ts';
 import { expectGreen, expectNoClusterIn } from '../content/expect-scenarios.ts';
 import { createLiar } from '../content/mutants/liar.ts';
@@ -18,7 +17,7 @@ import { needsNamespaces } from '../ops/support/ops.ts';
 import { findDifference, readLibrary } from '../site/support/replay-run.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { firstSeed } from '../support/seeds.ts';
-import { testEachScenario } from './chosen.ts';
+import { recordFirstTry, testEachScenario } from './chosen.ts';
 
 /** For all scenarios together. */
 const mutantsMin = 300;
@@ -53,7 +52,9 @@ function runScenario(file: string, proofs: readonly Proof[] | undefined) {
 
 function chooseProofs(file: string): readonly Proof[] | undefined {
   if (!hasMachines) return undefined;
-  return hasTag(file, 'undo-costs-majority') ? ['reboot', 'zsh'] : ['undo', 'reboot', 'zsh'];
+  // The undo of such a scenario would take back its Cause too, so that the change could not be repeated.
+  const cannotUndo = hasTag(file, 'undo-costs-majority') || hasTag(file, 'undo-reverses-cause');
+  return cannotUndo ? ['reboot', 'zsh'] : ['undo', 'reboot', 'zsh'];
 }
 
 /** The first repair restores a bare majority, so its undo must not stop that node again. */
@@ -68,7 +69,7 @@ testEachScenario(
   findNeeds,
   async (file) => {
     const { report, tried } = await runScenario(file, chooseProofs(file));
-    saveRecordParts(report);
+    recordFirstTry(report);
     expectGreen(report, hasMachines ? 'machine' : 'namespace');
     expect(await liar.findSurvivors(tried)).toEqual([]);
     for (const run of report.runbooks) expect(await findDifference(library, run)).toBeUndefined();

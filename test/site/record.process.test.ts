@@ -1,13 +1,14 @@
 // From runs of a small project to the verdicts that its site shows.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { digestSteps, parseRunbook, runReportSchema } from '../../runner/index.ts';
-import { readRecordParts, saveRecordParts, writeRecord } from '../../scripts/verify/record.ts';
+import { digestSteps, parseRunbook } from '../../runner/index.ts';
 import { stepExamples } from '../../starlight/data/examples.ts';
 import { readLocalRuns } from '../../starlight/data/last-report.ts';
 import { combineTests } from '../../starlight/data/page-tests.ts';
-import { readRecord } from '../../starlight/data/record.ts';
+import { readJudgedRecord, readRecord } from '../../starlight/data/record.ts';
+import { english } from '../../starlight/labels/translate.ts';
+import { describePageTests } from '../../starlight/text/test-summary.ts';
 import { runCli } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { disk, docs, guestProject, queue } from './support/guest-project.ts';
@@ -55,8 +56,9 @@ test('a record, also of reused verdicts, outlives new prose and headings but not
   });
 });
 
-test('a run of one page replaces only its verdict, and cannot be recorded', async () => {
+test('a run of one page replaces only its verdict, also in the record', async () => {
   const root = await runAll();
+  await runCli(root, ['record', report]);
   writeFileSync(join(root, diskFile), disk.replace('echo 40', 'echo none'));
   expect((await runCli(root, ['record', report])).stderr).toContain('has changed since the run');
   await runCli(root, ['run', 'missing.md', '--report', report]);
@@ -65,11 +67,11 @@ test('a run of one page replaces only its verdict, and cannot be recorded', asyn
     [queueFile, 'pass'],
     [diskFile, 'fail'],
   ]);
-  expect(await runCli(root, ['record', report])).toMatchObject({
-    exitCode: 2,
-    stderr: expect.stringContaining('is not a whole run'),
-  });
-  expect(existsSync(join(root, record))).toBe(false);
+  expect((await runCli(root, ['record', report])).stdout).toContain('beside 1 earlier run');
+  expect(readRecord(record, root).map(({ file, outcome }) => [file, outcome])).toEqual([
+    [diskFile, 'fail'],
+    [queueFile, 'pass'],
+  ]);
 });
 
 test('one scenario can be recorded by itself, for the demo', async () => {
@@ -102,18 +104,65 @@ test.for(['"$PWD"', '"pass""word=hunter22"'])(
       '',
       'drained',
     ]);
+    const text = readFileSync(join(root, record), 'utf8');
+    expect([text.includes(root), text.includes('hunter22')]).toEqual([false, false]);
   },
 );
 
-test('the full run writes the record from saved parts, once it has them all', async () => {
+async function showEdited(root: string, text: string) {
+  writeFileSync(join(root, queueFile), text);
+  const { runbook } = parseRunbook({ path: queueFile, text });
+  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['see']) };
+  const recorded = await readJudgedRecord(record, { root, folder: docs, configFolder: root });
+  const local = { runbooks: readLocalRuns(root) };
+  const tests = combineTests(local, recorded, page);
+  return {
+    words: describePageTests(tests, queueFile, { wording: english, system: undefined }),
+    example: stepExamples(tests.current, page).get('see')?.output,
+  };
+}
+
+test('a right edit of an expectation keeps the verdict and the example, and is not shown as run', async () => {
   const root = await runAll();
-  const whole = runReportSchema.parse(JSON.parse(readFileSync(join(root, report), 'utf8')));
-  const ids = whole.runbooks.map((run) => (run.scenario ?? run).file);
-  const written = whole.runbooks.map((run) => {
-    saveRecordParts({ ...whole, runbooks: [run] }, root);
-    writeRecord({ file: join(root, record), hosts: 'machine' }, readRecordParts(ids, root), ids);
-    return existsSync(join(root, record));
+  await runCli(root, ['record', report]);
+  expect(await showEdited(root, queue.replace('\ndrained\n', '\n<word>\n'))).toEqual({
+    words: expect.stringMatching(
+      /^This page passed .* It has been edited since.* has not been run/,
+    ),
+    example: 'drained',
   });
-  expect(written).toEqual([false, true]);
-  expect(showRecord(root, queue).example).toBe('drained');
+  expect(await showEdited(root, queue.replace('\ndrained\n', '\nemptied\n'))).toEqual({
+    words: expect.stringContaining('Its steps have changed'),
+    example: undefined,
+  });
+});
+
+test('a corrected word keeps the verdict of a run that was never recorded', async () => {
+  const { words } = await showEdited(await runAll(), queue.replace('Never use', 'Do not use'));
+  expect(words).toMatch(/^This page passed its tests/);
+  expect(words).not.toContain('edited');
+});
+
+test('a page with a skipped step has passed, and says that the step was not tested', async () => {
+  const text = `${disk}\n\`\`\`bash name=offline risk=read-only skip="needs a disk"\nls /data\n\`\`\`\n`;
+  const root = await runAll({ [diskFile]: text });
+  const { runbook } = parseRunbook({ path: diskFile, text });
+  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['free', 'offline']) };
+  const tests = combineTests({ runbooks: readLocalRuns(root) }, [], page);
+  expect(describePageTests(tests, diskFile, { wording: english, system: undefined })).toMatch(
+    /^This page passed .* One step is marked to be skipped/,
+  );
+});
+
+test('a pass after a retry shows in the record, and on the page', async () => {
+  const text = disk.replace('echo 40 free', '[ -e tried ] && echo 40 free; touch tried');
+  const root = await scratchFolder({ ...guestProject, [diskFile]: text });
+  await runCli(root, ['run', diskFile, '--retry', '1', '--report', report]);
+  await runCli(root, ['record', report]);
+  const { runbook } = parseRunbook({ path: diskFile, text });
+  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['free']) };
+  const tests = combineTests(undefined, readRecord(record, root), page);
+  expect(describePageTests(tests, diskFile, { wording: english, system: undefined })).toContain(
+    'One run passed only after a retry.',
+  );
 });

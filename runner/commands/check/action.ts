@@ -22,6 +22,7 @@ import { version } from '../../system/version.ts';
 import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
 import { checkAlerts } from './alerts.ts';
 import { omitKnown, readBaseline } from './baseline.ts';
+import { checkUsage } from './usage.ts';
 
 export interface CheckCommandOptions extends PageOptions {
   readonly json: boolean;
@@ -56,6 +57,7 @@ export async function checkCommand(
     ...chosen.diagnostics.filter(({ code }) => code !== 'check/shared-section'),
     ...checkAcrossFiles(chosen, io.cwd),
     ...alerts.diagnostics,
+    ...(await checkUsage(chosen)),
     ...(await runOptionalChecks(chosen, settings.config, io.env, (text) =>
       io.stderr.write(`note: ${text}\n`),
     )),

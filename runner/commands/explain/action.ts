@@ -13,6 +13,7 @@ import { manualFolder } from '../../system/shipped-files.ts';
 /** Pages about the runner, in recommended reading order. */
 const guides = [
   'guides/write-a-runbook',
+  'guides/test-an-edit',
   'guides/set-up-ci',
   'guides/use-it-anywhere',
   'guides/your-own-system',

@@ -1,4 +1,4 @@
-// `runbook record`: writes the record, if the report is of a whole test run of the pages as they are now.
+// `runbook record`: adds the runs of a report to the record, if they are whole tests of the pages as they are now.
 import { relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
@@ -8,8 +8,9 @@ import { loadConfig } from '../../project/config/config.ts';
 import { localTarget } from '../../project/config/targets.ts';
 import { planKey, runKey } from '../../project/results/last-run.ts';
 import { readReportFile } from '../../project/results/read-report.ts';
+import { addToRecord } from '../../project/results/records.ts';
 import { prepareRuns } from '../../project/runs/prepare-runs.ts';
-import { formatRecord } from '../../record/format.ts';
+import { formatRecord, isRecordedPass, type RecordedRun } from '../../record/format.ts';
 import { summarizeRuns } from '../../record/summarize.ts';
 import { count } from '../../report/format-time.ts';
 import { exitCodes } from '../../system/exit-code.ts';
@@ -23,8 +24,6 @@ export interface RecordOptions {
   readonly config?: string;
 }
 
-const runAgain = 'run all pages again; with `--reuse`, what has passed is not repeated';
-
 export async function recordCommand(
   file: string,
   { out, scenario, json, ...options }: RecordOptions,
@@ -32,53 +31,68 @@ export async function recordCommand(
 ): Promise<number> {
   const report = await readReportFile(file, io.cwd);
   const { config, folder: root } = await loadConfig(options.config, io.cwd);
-  if (config.site === undefined)
-    throw new UserError('A record is for a site, and the config has none', 'set `site.folder`');
   if (report.target !== undefined)
     throw new UserError(
       `\`${file}\` is a report of the target \`${report.target}\`, not of a test`,
       'run the pages with `--target local`',
     );
-  const pages = relative(io.cwd, resolve(root, config.site.folder)) || '.';
+  const folders = config.site ? [config.site.folder] : (config.pages ?? ['.']);
+  const pages = folders.map((folder) => relative(io.cwd, resolve(root, folder)) || '.');
   const prepared = await prepareRuns(
-    [scenario ?? pages],
+    scenario === undefined ? pages : [scenario],
     { ...options, target: localTarget, keepsOthers: true },
     io,
   );
   if (typeof prepared === 'number') return prepared;
-  const planned = new Set(prepared.plans.map((plan) => planKey(plan, io.cwd)));
+  const plans = new Map(prepared.plans.map((plan) => [planKey(plan, io.cwd), plan]));
   const runbooks = report.runbooks.filter(
-    (run) => hasFinished(run) && (scenario === undefined || planned.has(runKey(run, io.cwd))),
+    (run) => hasFinished(run) && (scenario === undefined || plans.has(runKey(run, io.cwd))),
   );
-  const finished = new Set(runbooks.map((run) => runKey(run, io.cwd)));
-  const missing = prepared.plans.filter((plan) => !finished.has(planKey(plan, io.cwd)));
-  if (missing[0] !== undefined)
+  if (runbooks.length === 0)
     throw new UserError(
-      `\`${file}\` is not a whole run: it lacks ${count(missing.length, 'verdict')}, such as that of \`${(missing[0].scenario ?? missing[0].runbook).file}\``,
-      runAgain,
+      `\`${file}\` has no finished run to record`,
+      `run \`${scenario ?? pages.join(' ')}\` first`,
     );
-  for (const plan of prepared.plans) {
-    const run = runbooks.find((each) => runKey(each, io.cwd) === planKey(plan, io.cwd));
-    const step = run && findUnvisited(plan, run);
-    if (step !== undefined)
-      throw new UserError(
-        `\`${file}\` is not a whole run: step \`${step.id}\` of \`${plan.runbook.file}\` was not part of it`,
-        'run all pages again, without `--step`',
-      );
-  }
-  const runs = summarizeRuns({ ...report, runbooks }, { root, cwd: io.cwd, env: io.env });
-  const edited = runs
+  for (const run of runbooks) requireWhole(file, run, plans.get(runKey(run, io.cwd)));
+  const added = summarizeRuns({ ...report, runbooks }, { root, cwd: io.cwd, env: io.env });
+  const edited = added
     .flatMap((run) => Object.entries(run.pages))
     .find(([, { digest }]) => digest === '');
-  if (edited !== undefined)
-    throw new UserError(`\`${edited[0]}\` has changed since the run`, runAgain);
-  writeRecord(resolve(io.cwd, out), formatRecord(runs));
-  const passed = runs.filter(({ outcome }) => outcome === 'pass').length;
-  const summary = `Recorded ${count(runs.length, 'run')} (${passed} passed) in ${out}. Commit it to publish them.`;
-  await io.stdout.write(
-    `${json ? JSON.stringify({ schema: 1, file: out, runs: runs.length, passed }) : summary}\n`,
-  );
+  if (edited !== undefined) throw describeEdited(edited[0]);
+  const path = resolve(io.cwd, out);
+  const runs = scenario === undefined ? addToRecord(path, added, root) : writeDemo(path, added);
+  const passed = added.filter(isRecordedPass).length;
+  const others =
+    runs.length > added.length
+      ? `, beside ${count(runs.length - added.length, 'earlier run')}`
+      : '';
+  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed) in ${out}${others}. Commit it to publish them.`;
+  const document = { schema: 1, file: out, runs: added.length, passed, total: runs.length };
+  await io.stdout.write(`${json ? JSON.stringify(document) : summary}\n`);
   return exitCodes.pass;
+}
+
+/** `plan` is undefined for a run that this system could not repeat, such as one that needs a cluster. */
+function requireWhole(file: string, run: RunbookReport, plan: Plan | undefined): void {
+  if (plan === undefined) return;
+  const today = { ...plan.route?.pages, [plan.runbook.file]: plan.runbook };
+  const edited = Object.entries(run.digests ?? {}).find(
+    ([page, digest]) => digest !== (today[page]?.digest ?? digest),
+  );
+  if (edited !== undefined) throw describeEdited(edited[0]);
+  const step = findUnvisited(plan, run);
+  if (step !== undefined)
+    throw new UserError(
+      `\`${file}\` is not a whole run: step \`${step.id}\` of \`${plan.runbook.file}\` was not part of it`,
+      'run the page again, without `--step`',
+    );
+}
+
+function describeEdited(page: string): UserError {
+  return new UserError(
+    `\`${page}\` has changed since the run`,
+    'run it again, and record that run',
+  );
 }
 
 /** A whole run reports each step of the main path, or says why it was left out. Loops and tabs depend on values. */
@@ -88,11 +102,13 @@ function findUnvisited(plan: Plan, run: RunbookReport): Step | undefined {
     ...(run.leftOut ?? []).flatMap(({ steps }) => steps),
   ]);
   const main = plan.phases.flatMap(({ kind, steps }) => (kind === 'steps' ? steps : []));
-  const isEdited = run.sha256 !== plan.runbook.sha256;
+  const isEdited = run.digests === undefined && run.sha256 !== plan.runbook.sha256;
   return isEdited ? undefined : main.find(({ id, each }) => each === undefined && !told.has(id));
 }
 
-function writeRecord(path: string, text: string): void {
+/** A demo is shown and never judged, so it needs no trace. It replaces what the file had. */
+function writeDemo(path: string, runs: readonly RecordedRun[]): readonly RecordedRun[] {
   prepareReport(path, '--out');
-  writeReport(path, text);
+  writeReport(path, formatRecord(runs.map((run) => ({ ...run, trace: undefined }))));
+  return runs;
 }

@@ -7,9 +7,15 @@ import type { RecordOptions } from './action.ts';
 export function addRecord(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('record')
-    .description('save the verdicts of a whole test run in a small file to commit, for the site')
-    .argument('<report>', 'JSON report of a run of all pages in `site.folder`')
-    .option('--out <file>', 'where to write the record', 'runbook-record.json')
+    .description(
+      'add the runs of a report to a file to commit, for the site, for `judge` and for `run --changed`',
+    )
+    .argument('<report>', 'JSON report of a test run, of all pages or of some')
+    .option(
+      '--out <file>',
+      'the record to add to; it is created if it is missing',
+      'runbook-record.json',
+    )
     .option(
       '--scenario <file>',
       'record only this scenario, with all its output, for the demo of the site',

@@ -1,6 +1,8 @@
 // `runbook run`: parses and checks all pages, then runs them and reports the events.
 
+import { UserError } from '../../errors.ts';
 import type { RunReport } from '../../model/report.ts';
+import { localTarget } from '../../project/config/targets.ts';
 import { forgetFailures } from '../../project/results/forget-passes.ts';
 import { keepLastRun, planKey, readDurations } from '../../project/results/last-run.ts';
 import type { OpenedVerdicts } from '../../project/results/open-verdicts.ts';
@@ -21,6 +23,7 @@ import { type RunOptions, runRunbooks } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../system/exit-code.ts';
 import { type Io, isLive } from '../../system/io.ts';
+import type { ChosenRuns } from './changed.ts';
 import { chooseTracing, openRecord } from './open-record.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
@@ -35,6 +38,10 @@ export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   readonly reuse?: boolean;
   readonly fresh?: boolean;
   readonly acceptEnds?: boolean;
+  /** The commit or branch since which changes count. */
+  readonly changed?: string;
+  /** In milliseconds. */
+  readonly budget?: number;
 }
 
 export async function runCommand(
@@ -43,7 +50,7 @@ export async function runCommand(
   io: Io,
 ): Promise<number> {
   const choices = chosenReporters(options, io);
-  const prepared = await prepareRuns(paths, { ...options, keepsOthers: true }, io, () =>
+  const prepared = await prepareChosenRuns(paths, options, io, () =>
     prepareReports(choices, options, io),
   );
   if (typeof prepared === 'number') return prepared;
@@ -58,7 +65,7 @@ export async function runCommand(
   await forgetFailures(report.runbooks, prepared.opened, io);
   // A partial run is not recorded: `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);
-  if (report.outcome === 'skip' && report.totals.runbooks === 0) {
+  if (report.outcome === 'skip' && report.totals.runbooks === 0 && !report.changed) {
     await io.stderr.write('This shard has no runbooks\n');
     return exitCodes.pass;
   }
@@ -69,8 +76,37 @@ export async function runCommand(
   return code === exitCodes.error && isOnlyPages ? exitCodes.usage : code;
 }
 
+type ChosenPlans = PreparedRuns & Partial<Pick<ChosenRuns, 'mayReuse' | 'costOf' | 'conclude'>>;
+
+async function prepareChosenRuns(
+  paths: readonly string[],
+  options: RunCommandOptions,
+  io: Io,
+  before: () => Promise<void>,
+): Promise<ChosenPlans | number> {
+  const { changed, shard: _, ...unsharded } = options;
+  if (changed === undefined) {
+    if (options.budget !== undefined)
+      throw new UserError(
+        '`--budget` needs `--changed`',
+        'add `--changed HEAD`, or name another commit',
+      );
+    return prepareRuns(paths, { ...options, keepsOthers: true }, io, before);
+  }
+  if (options.step !== undefined)
+    throw new UserError('`--changed` chooses whole runs', 'leave out `--step`');
+  // Affected steps are found in tests, so a default target does not apply.
+  const { target = localTarget } = options;
+  if (target !== localTarget)
+    throw new UserError('`--changed` chooses among tests, not on a target', 'leave out `--target`');
+  const prepared = await prepareRuns(paths, { ...unsharded, target }, io, before);
+  if (typeof prepared === 'number') return prepared;
+  const { chooseChanged } = await import('./changed.ts');
+  return { ...prepared, ...(await chooseChanged(prepared, { ...options, changed }, io)) };
+}
+
 async function verdictsFor(
-  prepared: PreparedRuns,
+  prepared: ChosenPlans,
   { reuse = false, fresh = false }: RunCommandOptions,
   io: Io,
 ): Promise<OpenedVerdicts | undefined> {
@@ -80,7 +116,7 @@ async function verdictsFor(
   }
   if (!reuse && prepared.opened.settings.config.reuse !== true) return undefined;
   const { openVerdicts } = await import('../../project/results/open-verdicts.ts');
-  return openVerdicts(prepared, fresh, io);
+  return openVerdicts(prepared, fresh || prepared.mayReuse === false, io);
 }
 
 async function runPlans(
@@ -92,7 +128,9 @@ async function runPlans(
     gate,
     opened,
     recordedEndsOf,
-  }: PreparedRuns &
+    costOf,
+    conclude,
+  }: ChosenPlans &
     Pick<RunOptions, 'recordedEndsOf'> & { readonly verdicts: VerdictStore | undefined },
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
@@ -123,7 +161,9 @@ async function runPlans(
     deferTeardown: keeper?.deferTeardown,
     keepsExamples: opened.settings.config.site?.examples === true,
     tracing: chooseTracing(opened.settings.config),
-    durationOf: (plan) => durations?.get(planKey(plan, io.cwd)),
+    budgetMs: options.budget,
+    concludeChanges: conclude,
+    durationOf: (plan) => durations?.get(planKey(plan, io.cwd)) ?? costOf?.(plan),
   });
   let ended: RunReport | undefined;
   try {

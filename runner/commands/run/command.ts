@@ -1,6 +1,7 @@
 // `runbook run …`: arguments and help.
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Proof, proofs } from '../../model/audit.ts';
+import { parseWait } from '../../parse/duration.ts';
 import type { Io } from '../../system/io.ts';
 import { addReporting } from '../options/reporting.ts';
 import {
@@ -21,7 +22,17 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       '[path...]',
       `${pathsArgument[1]}; without any, \`--alert\` finds its page, runs only the read-only steps, and prints the diagnosis as Markdown`,
     );
-  addCourse(addConsent(addPlace(addSelection(command))))
+  addSelection(command)
+    .option(
+      '--changed <commit>',
+      "run only the cheapest scenarios that execute every step which can be affected by the changes since this commit, or by an edit since the config's `record`",
+    )
+    .option(
+      '--budget <time>',
+      'with `--changed`, stop after about this time, such as `10m`: affected steps come first, and other scenarios fill the rest',
+      readBudget,
+    );
+  addCourse(addConsent(addPlace(command)))
     .option(...keepOption)
     .option(
       '--prove <list>',
@@ -48,6 +59,8 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
         ['runbook run content --tag disk --jobs 4', 'runbooks with a tag, four at a time'],
         ['runbook run content --jobs auto', 'all runbooks, as fast as this host can run them'],
         ['runbook run content --reuse', 'what has changed since it passed'],
+        ['runbook run content --changed HEAD', 'what your uncommitted edits can break'],
+        ['runbook run content --changed main --budget 10m', 'as much of that as fits, on a branch'],
         ['runbook run content/_scenarios/full-disk.md --seed 7', 'one scenario, on another system'],
         ['runbook run content --failed', 'what did not pass last time'],
         ['runbook run content --failed --keep', 'the same, and leave what fails up for a look'],
@@ -71,6 +84,12 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
       const { runCommand } = await import('./action.ts');
       onExit(await runCommand(paths, options, io));
     });
+}
+
+function readBudget(text: string): number {
+  const ms = parseWait(text);
+  if (ms !== undefined) return ms;
+  throw new InvalidArgumentError('Expected a time such as `10m` or `1h30m`, at most `24h`.');
 }
 
 function readProofs(text: string, earlier: readonly Proof[] = []): readonly Proof[] {

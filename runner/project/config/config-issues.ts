@@ -19,6 +19,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   maxChangeLines: true,
   reuse: true,
   inputs: true,
+  usage: true,
   pages: true,
   record: true,
   whatChanged: true,
@@ -30,7 +31,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
 const knownKeys: Readonly<Record<string, readonly string[]>> = {
   '': Object.keys(topLevel),
   'template.*': ['title', 'contains'],
-  inputs: ['files', 'env'],
+  inputs: ['files', 'env', 'commands'],
   drill: ['within', 'pager', 'checks', 'endsWithin', 'heartbeats', 'alone', 'diagnosed'],
   'drill.pager': ['receiver', 'within'],
   site: ['folder', 'routes', 'examples'],

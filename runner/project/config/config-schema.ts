@@ -78,6 +78,16 @@ const move = z.record(z.string(), z.string()).superRefine((moves, context) => {
   }
 });
 
+export const commandTableSchema = z.record(
+  z.string().regex(/^[\w.-]+(?: \S+)*$/, 'expected a program, and the words of its command'),
+  z.array(z.string().min(1)),
+);
+
+const tableOrModule = z.union(
+  [z.string().min(1), commandTableSchema],
+  'expected the path of a module, or an object with a list for each command',
+);
+
 /** Unknown keys are errors. */
 export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   path: z.array(z.string().min(1)).exactOptional(),
@@ -140,8 +150,10 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
     .strictObject({
       files: z.array(z.string().min(1)).exactOptional(),
       env: z.array(variableName).exactOptional(),
+      commands: tableOrModule.exactOptional(),
     })
     .exactOptional(),
+  usage: tableOrModule.exactOptional(),
   pages: z.array(z.string().min(1)).min(1).exactOptional(),
   record: z.string().min(1).exactOptional(),
   whatChanged: z

@@ -32,9 +32,11 @@ export interface RunbookConfig {
   readonly reuse?: boolean;
   /** What a verdict depends on besides the steps of the page and its fixture, and the parameters. Default: nothing. */
   readonly inputs?: InputsConfig;
+  /** The commands of your own programs, each with its options, such as `{ 'tool drain <node>': ['--within <time>'] }`, or a module that exports such a table as `commands`. `check` compares every call on a page with it. Default: none. */
+  readonly usage?: CommandTable | string;
   /** Folders in which the page of an alert is looked for, relative to the config file. Default: the working directory. */
   readonly pages?: readonly string[];
-  /** The file that `runbook record` writes, or a pattern for several. A scenario that ends worse than it did there fails. Default: none. */
+  /** The file that `runbook record` writes, or a pattern for several. `judge` and `run --changed` read it, and a scenario that ends worse than it did there fails. Default: none. */
   readonly record?: string;
   /** `PAGE#STEP`, relative to the config file: a read-only step whose output each diagnosis shows as *What changed*. Default: none. */
   readonly whatChanged?: string;
@@ -99,7 +101,12 @@ export interface InputsConfig {
   readonly files?: readonly string[];
   /** Names of environment variables. Default: none. */
   readonly env?: readonly string[];
+  /** The files and folders that only certain commands depend on, such as `{ 'tool backup': ['src/backup'] }`, or a module that exports such a table as `commands`. For `run --changed`, all other files concern every step. Default: none. */
+  readonly commands?: CommandTable | string;
 }
+
+/** A list of texts for each command of a program. */
+export type CommandTable = Readonly<Record<string, readonly string[]>>;
 
 export interface TemplateSectionConfig {
   readonly title: string;

@@ -34,7 +34,7 @@ export interface OpenedPages extends LoadedPages {
 export async function openPages(
   paths: readonly string[],
   options: PageOptions,
-  io: Io,
+  io: Pick<Io, 'cwd' | 'env'>,
 ): Promise<OpenedPages> {
   const settings = await loadConfig(options.config, io.cwd, options.configVersion);
   const files = collectFiles(paths, io.cwd);

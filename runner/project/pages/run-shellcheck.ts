@@ -1,5 +1,5 @@
 // Runs ShellCheck on many steps at once.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -69,7 +69,9 @@ async function checkFiles(files: readonly string[], cwd: string, env: Io['env'])
     reject: false,
     timeout: limitMs,
   });
-  if (result.code === 'ENOENT') return undefined;
+  // The search for a missing program ends with EACCES if PATH has a folder that the user may not enter, as after `su`.
+  const isInPath = env['PATH']?.split(':').some((folder) => existsSync(join(folder, 'shellcheck')));
+  if (result.code === 'ENOENT' || (result.code === 'EACCES' && !isInPath)) return undefined;
   try {
     if (result.exitCode !== 0 && result.exitCode !== 1) throw result;
     return answer.parse(JSON.parse(result.stdout)).comments;

@@ -12,7 +12,7 @@ export function locateEarlierRuns(report: string): string | undefined {
   return isShown ? join(dirname(report), 'earlier', basename(report)) : undefined;
 }
 
-/** The later runs, and the earlier ones that they replace neither by a repeat nor by a new text of the page. */
+/** The later runs, and the earlier ones that they replace neither by a repeat nor by new steps of the page. */
 export function overlayRuns(
   earlier: readonly RunbookReport[],
   later: readonly RunbookReport[],
@@ -22,13 +22,20 @@ export function overlayRuns(
     JSON.stringify([resolve(root, scenario?.file ?? file), branch]);
   const finished = later.filter(hasFinished);
   const repeated = new Set(finished.map(name));
-  const texts = new Map(finished.map(({ file, sha256 }) => [resolve(root, file), sha256]));
+  const latest = new Map(finished.map((run) => [resolve(root, run.file), run]));
   const kept = earlier.filter(
     (run) =>
-      !repeated.has(name(run)) && (texts.get(resolve(root, run.file)) ?? run.sha256) === run.sha256,
+      !repeated.has(name(run)) && hasSameSteps(run, latest.get(resolve(root, run.file)) ?? run),
   );
   const known = new Set(kept.map(name));
   return [...kept, ...later.filter((run) => !known.has(name(run)))];
+}
+
+function hasSameSteps(one: RunbookReport, other: RunbookReport): boolean {
+  const digest = one.digests?.[one.file];
+  return (
+    one.sha256 === other.sha256 || (digest !== undefined && digest === other.digests?.[other.file])
+  );
 }
 
 /** `report` is absolute. */

@@ -1,34 +1,15 @@
 // Reads the ends of scenarios from the records that the config names, and writes the worse ones that a person accepts.
-import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { globSync } from 'glob';
-import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import { isWorseEnd, type RecordedEnd } from '../../model/recorded-end.ts';
 import { hasFinished, type RunReport } from '../../model/report.ts';
-import { formatRecord, parseRecord, type RecordedRun } from '../../record/format.ts';
+import { formatRecord, type RecordedRun } from '../../record/format.ts';
 import { type RecordPlace, summarizeRuns } from '../../record/summarize.ts';
 import { writeReport } from '../../system/write-report.ts';
-
-interface RecordFile {
-  readonly path: string;
-  readonly runs: readonly RecordedRun[];
-}
+import { readRecords } from './records.ts';
 
 /** Records that do not give their seed were made before it was stored, most likely with the default. */
 const defaultSeed = 1;
-
-/** `pattern` is the config's `record`. It matches nothing until the first record is written. */
-function readRecords(pattern: string, root: string): readonly RecordFile[] {
-  return globSync(pattern, { cwd: root, absolute: true, nodir: true }).map((path) => {
-    const text = readFileSync(path, 'utf8');
-    try {
-      return { path, runs: parseRecord(relative(root, path), text) };
-    } catch (error) {
-      throw new UserError((error as Error).message);
-    }
-  });
-}
 
 /** Returns a function that finds the ends of a plan's scenario. Another seed draws another system, and has none. */
 export function readRecordedEnds(

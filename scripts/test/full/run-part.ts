@@ -56,7 +56,7 @@ export async function runPart(run: PartRun): Promise<void> {
     if (outside.failed > 0) save(run, wholePart, outside, log);
     else if (mustClear) save(run, wholePart, { ...outside, passed: 1 }, log);
     for (const id of reported.filter((each) => hasFailed(run, each))) {
-      const again = await attempt(run, `again, alone: ${id}`, [id], seed);
+      const again = await attempt(run, `again, alone: ${id}`, [id], seed, true);
       if (again.outside.failed > 0) save(run, id, again.outside, again.log);
     }
   }
@@ -67,12 +67,18 @@ function hasFailed(run: PartRun, id: string): boolean {
 }
 
 /** `outside`: the failures that none of the ids has reported. */
-async function attempt(run: PartRun, title: string, ids: readonly string[], seed: number) {
+async function attempt(
+  run: PartRun,
+  title: string,
+  ids: readonly string[],
+  seed: number,
+  isRepeat = false,
+) {
   const log = join(run.folder, `${new Date().toISOString().replaceAll(':', '')}.log`);
   const counts = new Map<string, Count>();
   const total = await showStage(title, ids.length, (show) =>
     run.part.run(ids, {
-      ...{ isFull: true, seed, log },
+      ...{ isFull: true, isRepeat, seed, log },
       onResult: (id, count) => {
         if (!ids.includes(id)) return;
         counts.set(id, count);

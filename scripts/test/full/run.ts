@@ -6,7 +6,7 @@ import { hashTree } from '../passed.ts';
 import { forgetSiteBuild } from '../site-build.ts';
 import { prepareHosts } from '../suites.ts';
 import { type Part, parts } from './parts.ts';
-import { listDue, loadResult, type PartRun, resetPart, runPart } from './run-part.ts';
+import { listDue, type PartRun, resetPart, runPart } from './run-part.ts';
 import { summarizeParts } from './summary.ts';
 
 const results = '.cache/full';
@@ -26,23 +26,8 @@ export async function runFull(options: Options): Promise<Outcome> {
   const [due, all] = [runs.flatMap(listDue).length, runs.flatMap(({ ids }) => ids).length];
   console.log(`Running ${due} of ${all} files and scenarios; results and logs are in ${results}/`);
   if (runs.some((run) => run.part.usesHosts && listDue(run).length > 0)) await prepareHosts();
-  for (const run of runs) {
-    await runPart(run);
-    await recordPart(run);
-  }
+  for (const run of runs) await runPart(run);
   return summarizeParts(runs);
-}
-
-/** From what the tests of a whole part have saved, so that no scenario runs again for it. */
-async function recordPart(run: PartRun & { readonly part: Part }): Promise<void> {
-  const { name, list } = run.part;
-  if (name !== 'scenarios' && name !== 'kubernetes') return;
-  if (run.ids.length < (await list()).length) return;
-  const { readRecordParts, records, writeRecord } = await import('../../verify/record.ts');
-  const ran = run.ids.filter((id) =>
-    loadResult(run, id).attempts.some(({ passed, failed }) => passed + failed > 0),
-  );
-  console.log(writeRecord(records[name], readRecordParts(ran), run.ids));
 }
 
 async function chooseIds(part: Part, options: Options): Promise<readonly string[]> {

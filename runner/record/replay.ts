@@ -1,0 +1,280 @@
+// Walks through the pages as they are now, and answers each step from the trace of a recorded run. Pure.
+//
+// After a doubt, the walk goes on as if the output had stayed the same. That proves nothing, but it finds the other
+// edits on the way, so that one new run can prove them all.
+import type { DecisionRow } from '../model/decision.ts';
+import type { Plan } from '../model/plan.ts';
+import type { Step } from '../model/runbook.ts';
+import type { Trace, Visit } from '../model/trace.ts';
+import { usedNames } from '../model/used-names.ts';
+import { createProgram } from '../run/walk.ts';
+import type { Halt } from '../walk/draft.ts';
+import { settleRow } from '../walk/futility.ts';
+import { advanceWalk, type StepResult, type WalkEvent } from '../walk/machine.ts';
+import { findPosition, type Position } from '../walk/position.ts';
+import type { Program } from '../walk/program.ts';
+import { type Bindings, createWalkState, type WalkState } from '../walk/state.ts';
+import { digestCommand } from './digests.ts';
+import { type Doubt, firstLine, proofs } from './doubt.ts';
+import { RecalledShell } from './recalled-shell.ts';
+import { type Answer, recallAnswer, rejudgeStep } from './rejudge-step.ts';
+import { ToldToPerson } from './told-to-person.ts';
+
+export interface ReplayedStep {
+  /** As the plan names it. */
+  readonly file: string;
+  readonly step: Step;
+  /** Absent: the recorded run did not execute it. */
+  readonly visit?: Visit | undefined;
+  /** The row that is followed, among the page's own and the shared ones. */
+  readonly row?: number | undefined;
+  readonly captured: Readonly<Record<string, string>>;
+  /** No doubt came before it, or with it. */
+  readonly isCertain: boolean;
+}
+
+export interface Replay {
+  readonly path: readonly ReplayedStep[];
+  /** Empty if the page would execute the same commands, and judge their output as good. */
+  readonly doubts: readonly Doubt[];
+}
+
+export interface ReplaySource {
+  readonly plan: Plan;
+  readonly trace: Trace;
+  /** Whether what the page told a person was part of the verdict. */
+  readonly judgesHandOver: boolean;
+  /** Turns a path of the plan into one of the record. */
+  readonly locate: (file: string) => string;
+}
+
+export function replayTrace(source: ReplaySource): Replay {
+  const phase = source.plan.phases.find(({ kind }) => kind === 'steps');
+  if (phase === undefined) return { path: [], doubts: [] };
+  const program = createProgram(source.plan, phase);
+  const start = createWalkState(phase.steps[0]?.id, source.trace.alert);
+  return new Replayer(source, program, start).run();
+}
+
+const passed: StepResult = { kind: 'result', outcome: 'pass' };
+
+class Replayer {
+  readonly #source: ReplaySource;
+  readonly #program: Program;
+  readonly #shell: RecalledShell;
+  readonly #told = new ToldToPerson();
+  readonly #path: ReplayedStep[] = [];
+  readonly #doubts: Doubt[] = [];
+  /** The visits that have not been used yet. */
+  readonly #left: Visit[];
+  #state: WalkState;
+
+  constructor(source: ReplaySource, program: Program, state: WalkState) {
+    this.#source = source;
+    this.#program = program;
+    this.#state = state;
+    this.#shell = new RecalledShell(source.trace.values);
+    this.#left = [...source.trace.visits];
+  }
+
+  run(): Replay {
+    let event: WalkEvent | undefined = { kind: 'start' };
+    while (event !== undefined) {
+      const halt = this.#advance(event);
+      const position = halt ? undefined : findPosition(this.#program, this.#state);
+      if (position === undefined) this.#end(halt);
+      event = position && this.#take(position);
+    }
+    return { path: this.#path, doubts: this.#doubts };
+  }
+
+  #advance(event: WalkEvent): Halt | undefined {
+    let variables: Bindings = {};
+    for (;;) {
+      const next = advanceWalk(this.#program, this.#state, event, variables);
+      if ('needs' in next) {
+        variables = { ...variables, ...this.#shell.read(next.needs) };
+        continue;
+      }
+      this.#state = next.state;
+      this.#shell.bind(next.bindings);
+      return next.halt;
+    }
+  }
+
+  /** Returns undefined if the replay cannot go on. */
+  #take(position: Position): StepResult | undefined {
+    const { file, step } = position;
+    if (step.skipReason !== undefined) return { kind: 'result', outcome: 'skip' };
+    const visit = this.#findVisit(position);
+    if (visit === undefined) return this.#takeNew(position);
+    if (step.isByHand) return this.#takeManual(position, visit);
+    const answer = this.#judge(position, visit);
+    if (answer === undefined) return undefined;
+    this.#shell.bind(answer.captured);
+    this.#shell.assign(visit.shell);
+    const walk = { program: this.#program, state: this.#state };
+    const row = settleRow(walk, step, answer);
+    const isCertain = this.#doubts.length === 0;
+    this.#path.push({ file, step, visit, row, captured: answer.captured, isCertain });
+    this.#told.noteOutput(step, row, visit, this.#state.stack.length - 1);
+    return {
+      ...passed,
+      ...answer,
+      outcome: 'pass',
+      row,
+      undoValues: this.#shell.read(position.undoNames),
+    };
+  }
+
+  /** Takes the next visit if it is of this step, which may have been renamed or edited. Passes over removed steps. */
+  #findVisit({ file, step }: Position): Visit | undefined {
+    const isOfStep = (visit: Visit): boolean =>
+      visit.file === this.#source.locate(file) &&
+      (visit.command === digestCommand(step) ||
+        (visit.id === step.id && !this.#hasCommand(visit) && !step.isByHand));
+    const at = this.#left.findIndex((visit) => isOfStep(visit) || this.#hasCommand(visit));
+    const visit = this.#left[at];
+    if (visit === undefined || !isOfStep(visit)) return undefined;
+    const [removed] = this.#left.splice(0, at + 1);
+    if (removed !== visit) this.#doubtOrder(file, step, `\`${removed?.id}\` no longer runs before`);
+    return visit;
+  }
+
+  /** Whether the walk can still come to a step with the command of this visit. */
+  #hasCommand({ file, command }: Visit): boolean {
+    const { route, runbook } = this.#source.plan;
+    const page = [runbook.file, ...Object.keys(route?.pages ?? {})].find(
+      (each) => this.#source.locate(each) === file,
+    );
+    const steps = page === undefined ? [] : this.#program.listSteps(page);
+    return steps.some((step) =>
+      [step, step.undo].some((each) => each && digestCommand(each) === command),
+    );
+  }
+
+  /** The run has no output for this step. Without a table, the page goes on below it whatever it prints. */
+  #takeNew({ file, step }: Position): StepResult | undefined {
+    const isKnown = this.#source.trace.visits.some(
+      (visit) => visit.file === this.#source.locate(file) && visit.command === digestCommand(step),
+    );
+    if (step.decision !== undefined || step.isByHand || isKnown) {
+      this.#doubtPath(`\`${step.id}\``, { file, step });
+      return undefined;
+    }
+    this.#doubtOrder(file, step, 'The recorded run did not execute');
+    this.#path.push({ file, step, captured: {}, isCertain: false });
+    return passed;
+  }
+
+  #takeManual({ file, step }: Position, visit: Visit): StepResult | undefined {
+    this.#shell.assign(visit.shell);
+    const instruction = this.#shell.fill(step.code);
+    const { names = [] } = this.#source.trace;
+    const { judgesHandOver } = this.#source;
+    const fault =
+      this.#told.findUnasked(instruction, visit.asked ?? []) ??
+      (judgesHandOver ? this.#told.findVagueness({ instruction }, names) : undefined);
+    if (fault !== undefined) this.#contradict({ file, span: step.span, message: fault });
+    this.#path.push({ file, step, visit, captured: {}, isCertain: this.#doubts.length === 0 });
+    return visit.asked === undefined ? undefined : passed;
+  }
+
+  /** Returns undefined if it is not known how the page goes on. */
+  #judge({ file, step }: Position, visit: Visit): Answer | undefined {
+    const proof = proofs.step(this.#source.locate(file), step);
+    const place = { file, span: step.span, step: step.id };
+    if (visit.command !== digestCommand(step))
+      this.#doubts.push({ ...place, proof, message: `The command of \`${step.id}\` has changed` });
+    else if (!this.#hasSameValues(file, step, visit)) return undefined;
+    const judged = rejudgeStep(step, visit, this.#shell.variables);
+    if (judged.kind === 'holds') return judged.answer;
+    if (judged.kind === 'unknown') {
+      const message = `The checks of \`${step.id}\` have changed, and the record lacks its whole output`;
+      this.#doubts.push({ ...place, proof, message });
+    } else {
+      const { message, mismatch, row } = judged;
+      // Another scenario may prove an expectation, but it would not take the same row.
+      const isOfTable = row !== undefined || mismatch?.expectation === 'decision';
+      const at = row ? locateRow(file, row) : { file, span: mismatch?.span ?? step.span };
+      this.#contradict(
+        { ...at, message, ...(!isOfTable && { step: step.id, proof }) },
+        mismatch?.diff,
+      );
+    }
+    return step.decision === undefined ? recallAnswer(visit) : undefined;
+  }
+
+  #hasSameValues(file: string, step: Step, { values = {} }: Visit): boolean {
+    // After a doubt the values are a guess, and so is a difference.
+    if (this.#doubts.length > 0) return true;
+    const name = usedNames(step).find((each) => !this.#shell.mayHave(each, values[each]));
+    if (name === undefined) return true;
+    const now = this.#shell.variables[name];
+    const place = { file, span: step.span };
+    if (now === undefined)
+      this.#contradict({
+        ...place,
+        message: `\`${name}\` no longer has a value for \`${step.id}\``,
+      });
+    else
+      this.#doubts.push({
+        ...place,
+        message: `\`${step.id}\` would get another value of \`${name}\``,
+      });
+    return false;
+  }
+
+  #end(halt: Halt | undefined): void {
+    const { trace, judgesHandOver } = this.#source;
+    const next = this.#left.find((visit) => this.#hasCommand(visit));
+    const last = this.#path.at(-1);
+    if (halt !== undefined && (halt.kind === 'fail' || !trace.hasHandedOver || next)) {
+      const message = `The page would now stop here, where the recorded run went on: ${halt.reason}`;
+      this.#contradict({ ...this.#locateLastRow(), message });
+    } else if (next !== undefined || (halt === undefined && trace.hasHandedOver)) {
+      this.#doubtPath('its end');
+    } else if (this.#left[0] !== undefined && last !== undefined) {
+      const message = `\`${this.#left[0].id}\` no longer runs after \`${last.step.id}\``;
+      const proof = proofs.order(digestCommand(last.step), '');
+      this.#doubts.push({ file: last.file, span: last.step.span, message, proof });
+    } else if (halt !== undefined && judgesHandOver) {
+      const message = this.#told.findVagueness({ reason: halt.reason }, trace.names ?? []);
+      if (message !== undefined) this.#contradict({ ...this.#locateLastRow(), message });
+    }
+  }
+
+  #doubtOrder(file: string, step: Step, words: string): void {
+    const before = this.#path.at(-1)?.step;
+    const proof = proofs.order(before ? digestCommand(before) : '', digestCommand(step));
+    const message = `${words} \`${step.id}\``;
+    this.#doubts.push({ file, span: step.span, step: step.id, message, proof });
+  }
+
+  /** A page that takes another path has to show that it still mends this very cause. */
+  #doubtPath(destination: string, at?: Pick<Position, 'file' | 'step'>): void {
+    const last = this.#path.at(-1);
+    const place =
+      at && last?.row === undefined ? { file: at.file, span: at.step.span } : this.#locateLastRow();
+    this.#doubts.push({ ...place, message: `The page would take another path, to ${destination}` });
+  }
+
+  /** Only output that the page would really meet can contradict it. */
+  #contradict(doubt: Doubt, diff: NonNullable<Doubt['contradiction']>['diff'] = []): void {
+    const isCertain = this.#doubts.length === 0;
+    this.#doubts.push(isCertain ? { ...doubt, contradiction: { diff } } : doubt);
+  }
+
+  #locateLastRow(): Pick<Doubt, 'file' | 'span'> {
+    const last = this.#path.at(-1);
+    if (last === undefined) return { file: this.#source.plan.runbook.file, span: firstLine };
+    const row = last.step.decision?.rows[last.row ?? -1];
+    return row ? locateRow(last.file, row) : { file: last.file, span: last.step.span };
+  }
+}
+
+/** A row that comes from a shared table stands on the page of that table. */
+function locateRow(file: string, { span, via, origin }: DecisionRow): Pick<Doubt, 'file' | 'span'> {
+  if (via === undefined || origin === undefined) return { file, span };
+  return { file: origin.file, span: { ...firstLine, line: origin.line, endLine: origin.line + 1 } };
+}

@@ -1,0 +1,123 @@
+// `run --changed` executes what a change can affect, and says what it has left out.
+import { rm } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { RunReport } from '../../../runner/index.ts';
+import { recordedProject } from './recorded-project.ts';
+
+type Project = Awaited<ReturnType<typeof recordedProject>>;
+
+async function runChanged({ runbook }: Project, words = '--changed HEAD') {
+  const { exitCode, stdout, stderr } = await runbook(`run docs ${words} --json`);
+  expect(stdout, stderr).not.toBe('');
+  const report: RunReport = JSON.parse(stdout);
+  const ran = report.runbooks.map(({ scenario }) => basename(scenario?.file ?? '', '.md'));
+  return { exitCode, report, ran: ran.map((name) => name.replace(/-[ab]$/, '')).toSorted() };
+}
+
+test.for([
+  ['prose', 'docs/down.md', []],
+  ['the prose of a scenario', 'docs/_scenarios/full.md', []],
+  ['a file that is no input', 'README.txt', []],
+  ['the file of one command', 'src/backup/prune.c', ['full']],
+  ['the file of another command', 'src/start.c', ['stopped']],
+  ['a file of no command in particular', 'src/shared.c', ['full', 'stopped']],
+] as const)('a change of %s runs only what it must', async ([, file, expected]) => {
+  const project = await recordedProject();
+  await project.edit(file);
+  const { exitCode, ran, report } = await runChanged(project);
+  expect([exitCode, ran, report.changed?.unexecuted]).toEqual([0, expected, []]);
+  expect(report.outcome).toBe(expected.length === 0 ? 'skip' : 'pass');
+});
+
+test('a deleted file and a committed change count too', async () => {
+  const project = await recordedProject();
+  await project.edit('src/start.c');
+  await project.commit();
+  expect((await runChanged(project)).ran).toEqual([]);
+  expect((await runChanged(project, '--changed HEAD^')).ran).toEqual(['stopped']);
+  await rm(join(project.folder, 'src/backup/prune.c'));
+  expect((await runChanged(project)).ran).toEqual(['full']);
+});
+
+test('a broken command fails in the step that calls it', async () => {
+  const project = await recordedProject();
+  await project.edit('bin/tool', 'echo pruned', 'echo removed');
+  const { exitCode, report } = await runChanged(project);
+  expect(report.changed?.unexecuted).toContainEqual(
+    expect.objectContaining({ step: 'prune', reason: 'unreached' }),
+  );
+  expect(exitCode).toBe(1);
+});
+
+test('without declared inputs, any file concerns everything, and no stored verdict hides its change', async () => {
+  const project = await recordedProject();
+  await project.edit('runbook.config.mjs', '"inputs":{"files":["bin","src"],', '"inputs":{');
+  await project.commit();
+  expect((await project.runbook('run docs --reuse')).exitCode).toBe(0);
+  await project.edit('bin/tool', 'echo pruned', 'echo removed');
+  expect((await runChanged(project, '--changed HEAD --reuse')).exitCode).toBe(1);
+});
+
+test('an edited undo is proved', async () => {
+  const project = await recordedProject();
+  await project.edit('docs/down.md', 'echo "stopped $NODE" > state', 'false');
+  const { exitCode, report } = await runChanged(project);
+  expect([exitCode, report.runbooks[0]?.reason]).toEqual([
+    1,
+    expect.stringContaining('undo-start'),
+  ]);
+});
+
+test('a budget says what it has left out, and the next call takes that', async () => {
+  const project = await recordedProject();
+  await project.edit('src/shared.c');
+  const first = await runChanged(project, '--changed HEAD --budget 1ms');
+  expect([first.exitCode, first.report.outcome, first.ran.length]).toEqual([0, 'skip', 1]);
+  expect(first.report.changed?.unexecuted[0]?.reason).toBe('budget');
+  const second = await runChanged(project, '--changed HEAD --budget 1ms');
+  expect([...first.ran, ...second.ran].toSorted()).toEqual(['full', 'stopped']);
+  const { stdout } = await project.runbook('run docs --changed HEAD --budget 1ms');
+  expect(stdout).toContain('so this is not a complete pass');
+});
+
+test('an edited page comes first in a budget, and other scenarios fill the rest', async () => {
+  const project = await recordedProject();
+  await project.edit('src/shared.c');
+  await project.edit('docs/findings.md', 'tool backup prune', 'tool backup prune --all');
+  expect((await runChanged(project, '--changed HEAD --budget 1ms')).ran).toEqual(['full']);
+  const { ran, report } = await runChanged(project, '--changed HEAD --budget 1h');
+  expect([ran.length, report.outcome]).toEqual([4, 'pass']);
+});
+
+test('shards divide the chosen runs, and their reports merge', async () => {
+  const project = await recordedProject();
+  await project.edit('src/shared.c');
+  const parts = ['1', '2', '3'].map((index) => `.runbook/part-${index}.json`);
+  const sizes: number[] = [];
+  for (const [at, part] of parts.entries()) {
+    const { ran } = await runChanged(
+      project,
+      `--changed HEAD --shard ${at + 1}/3 --report ${part}`,
+    );
+    sizes.push(ran.length);
+  }
+  expect(sizes).toEqual([1, 1, 0]);
+  expect(await project.runbook(`merge ${parts.join(' ')}`)).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('5 of 5 affected steps passed'),
+  });
+});
+
+test.for([
+  ['--changed nowhere', 'cannot find a commit'],
+  ['--budget 5m', '`--budget` needs `--changed`'],
+  ['--changed HEAD --budget soon', 'Expected a time'],
+  ['--changed HEAD --step start', 'leave out `--step`'],
+])('`%s` is refused', async ([words, message = '']) => {
+  const { runbook } = await recordedProject();
+  expect(await runbook(`run docs ${words}`)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining(message),
+  });
+});
