@@ -52,8 +52,8 @@ function runScenario(file: string, proofs: readonly Proof[] | undefined) {
 
 function chooseProofs(file: string): readonly Proof[] | undefined {
   if (!hasMachines) return undefined;
-  // The undo of such a scenario would take back its Cause too, so that the change could not be repeated.
-  const cannotUndo = hasTag(file, 'undo-costs-majority') || hasTag(file, 'undo-reverses-cause');
+  // With `no-undo-proof`, an undo would rightly be refused, or would take back the Cause too.
+  const cannotUndo = hasTag(file, 'undo-costs-majority') || hasTag(file, 'no-undo-proof');
   return cannotUndo ? ['reboot', 'zsh'] : ['undo', 'reboot', 'zsh'];
 }
 
