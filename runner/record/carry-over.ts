@@ -2,8 +2,9 @@
 import { escapeControls } from '../model/escape-controls.ts';
 import { joinStreams } from '../model/screen-text.ts';
 import { digestUndo } from './digests.ts';
+import { type Locate, listEditedPages } from './edited-pages.ts';
 import { keepOneExample, type RecordedRun, type RecordedStep } from './format.ts';
-import type { JudgedRun, Judgment, Locate } from './judge.ts';
+import type { JudgedRun, Judgment } from './judge.ts';
 import type { ReplayedStep } from './replay.ts';
 
 export interface CarriedRun extends RecordedRun {
@@ -38,13 +39,12 @@ function rewriteRun(
   doubted: ReadonlySet<string>,
   locate: Locate,
 ): CarriedRun {
-  const reachable = Object.entries({ ...plan.route?.pages, [plan.runbook.file]: plan.runbook });
-  const edited = reachable.flatMap(([file, { digest = '' }]) => {
-    const before = recorded.pages[locate(file)];
-    if (before === undefined || before.digest === digest || doubted.has(file)) return [];
+  const edited = [...listEditedPages(plan, recorded, locate)].flatMap(([file, digest]) => {
+    if (doubted.has(file)) return [];
+    const before = recorded.pages[locate(file)]?.steps ?? [];
     const steps = path
       .filter((each) => each.file === file && !(each.step.isByHand && !each.visit?.asked))
-      .map((each) => rewriteStep(each, before.steps));
+      .map((each) => rewriteStep(each, before));
     return [[locate(file), { digest, steps }] as const];
   });
   const undos = recorded.trace?.undos?.flatMap((undo) => {

@@ -1,5 +1,6 @@
 // Short hashes by which a record tells what an edit has changed. None of them depends on prose, or on a place on the page.
 import { createHash } from 'node:crypto';
+import type { DecisionRow } from '../model/decision.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
@@ -24,10 +25,13 @@ export const digestChecks = remember(({ expectations, decision, refusals }: Step
   return digest([expectations, rows, refusals]);
 });
 
-/** Of a step as its own page has it, without the rows of a shared table. It serves runs that have no trace. */
-export function digestWritten({ language, code, expectations, decision }: Step): string {
-  const rows = decision?.rows.filter(({ via }) => via === undefined);
-  return digest([language, code, expectations, rows?.map(({ when, action }) => [when, action])]);
+/** Of a step without its table. Like `digestRow`, it serves runs that have no trace. */
+export function digestWritten({ language, code, expectations }: Step): string {
+  return digest([language, code, expectations]);
+}
+
+export function digestRow({ when, action, link, undoes }: DecisionRow): string {
+  return digest([when, action, link?.page, link?.anchor, undoes]);
 }
 
 /** The proof of an undo holds for one change together with that undo. */

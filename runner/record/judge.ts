@@ -1,16 +1,12 @@
 // Judges today's pages against a record: which of its runs still stand, and what only a new run can prove. Pure.
-import { allSteps } from '../model/outline.ts';
 import type { Plan } from '../model/plan.ts';
-import { routedSteps } from '../model/route.ts';
-import type { Step } from '../model/runbook.ts';
 import type { Trace } from '../model/trace.ts';
-import { digestChecks, digestFrame, digestScenario, digestUndo, digestWritten } from './digests.ts';
+import { digestChecks, digestFrame, digestScenario, digestUndo } from './digests.ts';
 import { type Doubt, firstLine, proofs } from './doubt.ts';
+import { type Locate, listEditedPages } from './edited-pages.ts';
 import { isRecordedPass, nameRecordedRun, type RecordedRun } from './format.ts';
 import { type ReplayedStep, replayTrace } from './replay.ts';
-
-/** Turns a path of a plan into one of the record. */
-export type Locate = (file: string) => string;
+import { judgeUntraced } from './untraced.ts';
 
 export interface JudgedRun {
   readonly plan: Plan;
@@ -74,7 +70,7 @@ function judgeRun(plan: Plan, recorded: RecordedRun | undefined, locate: Locate)
     return { plan, recorded, isEdited: true, path: [], doubts: [{ ...own, message }] };
   }
   const { trace, end, file } = recorded;
-  if (trace === undefined) return judgeUntraced(plan, recorded, locate);
+  if (trace === undefined) return { plan, recorded, ...judgeUntraced(plan, recorded, locate) };
   const judgesHandOver = end === 'handed-over';
   const { path, doubts } = replayTrace({ plan, trace, judgesHandOver, locate });
   const around: Doubt[] = [];
@@ -95,63 +91,12 @@ function judgeRun(plan: Plan, recorded: RecordedRun | undefined, locate: Locate)
   }
   const isEdited =
     around.length + doubts.length > 0 ||
-    listEditedPages(plan, recorded, locate).length > 0 ||
+    listEditedPages(plan, recorded, locate).size > 0 ||
     path.some(({ step, visit }) => visit?.checks !== digestChecks(step));
   // The output of an earlier scenario says nothing against the page in today's.
   const kept =
     around.length === 0 ? doubts : doubts.map((doubt) => ({ ...doubt, contradiction: undefined }));
   return { plan, recorded, isEdited, path, doubts: [...around, ...kept] };
-}
-
-/** A run of an older release has no output, so it stands only for the steps that have not been edited at all. */
-function judgeUntraced(plan: Plan, recorded: RecordedRun, locate: Locate): JudgedRun {
-  const edited = listEditedPages(plan, recorded, locate);
-  const path = listReachable(plan).flatMap(({ file, steps }) => {
-    const executed = recorded.pages[locate(file)]?.steps.filter(({ outcome }) => !outcome) ?? [];
-    return executed.flatMap(({ id, row, digest }) => {
-      const step = steps.find((each) => each.id === id);
-      if (step === undefined) return [];
-      const isCertain = !edited.includes(file) || digest === digestWritten(step);
-      return [{ file, step, row, captured: {}, isCertain }];
-    });
-  });
-  const message = 'The step may have been edited, and the record has no output of it';
-  const ofSteps = path
-    .filter(({ isCertain }) => !isCertain)
-    .map(({ file, step }) => ({
-      file,
-      span: step.span,
-      step: step.id,
-      message,
-      proof: proofs.step(locate(file), step),
-    }));
-  const ofPages = edited.map((file) => ({
-    file,
-    span: firstLine,
-    message: 'The page has been edited, and the record has no output of its runs',
-    proof: proofs.page(locate(file)),
-  }));
-  return { plan, recorded, isEdited: edited.length > 0, path, doubts: [...ofPages, ...ofSteps] };
-}
-
-/** Returns the steps of the plan's page, and of each page that it can lead to. */
-function listReachable(plan: Plan): readonly { file: string; steps: readonly Step[] }[] {
-  const parts = [
-    { file: plan.runbook.file, steps: allSteps(plan.runbook) },
-    ...routedSteps(plan.route),
-  ];
-  return [...Map.groupBy(parts, ({ file }) => file)].map(([file, own]) => ({
-    file,
-    steps: [...new Map(own.flatMap(({ steps }) => steps).map((step) => [step.id, step])).values()],
-  }));
-}
-
-function listEditedPages(plan: Plan, { pages }: RecordedRun, locate: Locate): readonly string[] {
-  const reachable = Object.entries({ ...plan.route?.pages, [plan.runbook.file]: plan.runbook });
-  return reachable.flatMap(([file, { digest }]) => {
-    const recorded = pages[locate(file)];
-    return recorded === undefined || recorded.digest === digest ? [] : [file];
-  });
 }
 
 /** Returns what a run has proved by executing it, whatever has become of the rest of its path. */

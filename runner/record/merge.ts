@@ -1,8 +1,8 @@
 // Adds the runs of a report to those that a record already has. Pure.
 import { allSteps } from '../model/outline.ts';
 import type { Runbook } from '../model/runbook.ts';
-import { digestSteps, digestWritten } from './digests.ts';
-import { nameRecordedRun, type RecordedRun } from './format.ts';
+import { digestRow, digestSteps, digestWritten } from './digests.ts';
+import { nameRecordedRun, type RecordedRun, type RecordedStep } from './format.ts';
 
 /** A new run replaces the earlier one of its scenario. `exists` tells whether the project still has a file. */
 export function mergeRuns(
@@ -45,9 +45,14 @@ export function addStepDigests(
   const pages = Object.entries(run.pages).map(([file, recorded]) => {
     const page = recorded.steps.every(({ digest }) => digest) ? undefined : readPage(file);
     if (page === undefined || digestSteps(page) !== recorded.digest) return [file, recorded];
-    const digests = new Map(allSteps(page).map((step) => [step.id, digestWritten(step)]));
-    const steps = recorded.steps.map((step) => ({ ...step, digest: digests.get(step.id) }));
+    const steps = recorded.steps.map((step) => ({ ...step, ...digestRecorded(step, page) }));
     return [file, { ...recorded, steps }];
   });
   return { ...run, pages: Object.fromEntries(pages) };
+}
+
+function digestRecorded({ id, row }: RecordedStep, page: Runbook): Partial<RecordedStep> {
+  const step = allSteps(page).find((each) => each.id === id);
+  const followed = step?.decision?.rows[row ?? -1];
+  return { digest: step && digestWritten(step), rowDigest: followed && digestRow(followed) };
 }

@@ -16,6 +16,7 @@ import type { Program } from '../walk/program.ts';
 import { type Bindings, createWalkState, type WalkState } from '../walk/state.ts';
 import { digestCommand } from './digests.ts';
 import { type Doubt, firstLine, proofs } from './doubt.ts';
+import type { Locate } from './edited-pages.ts';
 import { RecalledShell } from './recalled-shell.ts';
 import { type Answer, recallAnswer, rejudgeStep } from './rejudge-step.ts';
 import { ToldToPerson } from './told-to-person.ts';
@@ -44,8 +45,7 @@ export interface ReplaySource {
   readonly trace: Trace;
   /** Whether what the page told a person was part of the verdict. */
   readonly judgesHandOver: boolean;
-  /** Turns a path of the plan into one of the record. */
-  readonly locate: (file: string) => string;
+  readonly locate: Locate;
 }
 
 export function replayTrace(source: ReplaySource): Replay {
@@ -274,7 +274,10 @@ class Replayer {
 }
 
 /** A row that comes from a shared table stands on the page of that table. */
-function locateRow(file: string, { span, via, origin }: DecisionRow): Pick<Doubt, 'file' | 'span'> {
+export function locateRow(
+  file: string,
+  { span, via, origin }: DecisionRow,
+): Pick<Doubt, 'file' | 'span'> {
   if (via === undefined || origin === undefined) return { file, span };
   return { file: origin.file, span: { ...firstLine, line: origin.line, endLine: origin.line + 1 } };
 }

@@ -1,9 +1,12 @@
 // What `runbook judge` has found, in the form that `--json` prints. Pure.
+import type { DecisionRow } from '../../model/decision.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { SourceSpan } from '../../model/source.ts';
 import type { DiffLine } from '../../model/verdict.ts';
 import { coverNeeds } from '../../record/choose.ts';
+import { digestChecks } from '../../record/digests.ts';
 import type { Judgment, OpenDoubt } from '../../record/judge.ts';
+import { locateRow } from '../../record/replay.ts';
 
 export interface JudgeDocument {
   readonly schema: 1;
@@ -14,6 +17,8 @@ export interface JudgeDocument {
   /** Those that no longer stand for their page. Other runs may have proved all that they had. */
   readonly outdated: number;
   readonly contradictions: readonly Contradiction[];
+  /** The rows of edited tables that no recorded output matches, so that a mistake in one would not show. */
+  readonly unjudgedRows: readonly { readonly file: string; readonly line: number }[];
   /** Few and cheap runs that would end every doubt. */
   readonly mustRun: readonly { readonly run: string; readonly reasons: readonly Reason[] }[];
 }
@@ -50,6 +55,7 @@ export function describeJudgment(
     upheld,
     outdated: runs.filter(({ doubts, recorded }) => doubts.length > 0 && recorded).length,
     contradictions: listContradictions(open),
+    unjudgedRows: listUnjudgedRows(runs),
     mustRun: chosen.map((plan) => ({
       run: nameRun(plan),
       reasons: unjudged
@@ -72,6 +78,27 @@ function listContradictions(open: readonly OpenDoubt[]): readonly Contradiction[
       runs: [...new Set(doubts.flatMap(({ plans }) => plans.map(nameRun)))],
     })),
   );
+}
+
+function listUnjudgedRows(runs: Judgment['runs']): JudgeDocument['unjudgedRows'] {
+  const replayed = runs.flatMap(({ path }) => path).filter(({ visit }) => visit !== undefined);
+  const name = (file: string, row: DecisionRow): string => {
+    const place = locateRow(file, row);
+    return `${place.file}:${place.span.line}`;
+  };
+  const matched = new Set(
+    replayed.flatMap(({ file, step, row = -1 }) => {
+      const taken = step.decision?.rows[row];
+      // A page's own row also proves the shared one that it repeats.
+      return taken ? [name(file, taken), `${taken.origin?.file}:${taken.origin?.line}`] : [];
+    }),
+  );
+  const open = replayed
+    .filter(({ step, visit }) => visit?.checks !== digestChecks(step))
+    .flatMap(({ file, step }) => (step.decision?.rows ?? []).map((row) => ({ file, row })))
+    .filter(({ file, row }) => row.when.kind === 'lines' && !matched.has(name(file, row)))
+    .map(({ file, row }) => [name(file, row), locateRow(file, row)] as const);
+  return [...new Map(open).values()].map(({ file, span }) => ({ file, line: span.line }));
 }
 
 function nameRun({ runbook, scenario, branch }: Plan): string {

@@ -21,6 +21,7 @@ export function formatJudgment(document: JudgeDocument, look: Look): string {
   const paragraphs = [
     ...document.contradictions.map((each) => formatContradiction(each, look)),
     ...formatMustRun(document),
+    ...formatUnjudgedRows(document),
     formatConclusion(document, look),
   ];
   return paragraphs.join('\n\n');
@@ -51,6 +52,16 @@ function formatMustRun({ mustRun }: JudgeDocument): readonly string[] {
     ]);
   const rest = describeRest(mustRun.length - runsShown, '  ');
   return [['Only a new run can tell. These must run again:', ...lines, ...rest].join('\n')];
+}
+
+function formatUnjudgedRows({ unjudgedRows }: JudgeDocument): readonly string[] {
+  if (unjudgedRows.length === 0) return [];
+  const lines = [...Map.groupBy(unjudgedRows, ({ file }) => file)].map(
+    ([file, rows]) => `  ${safeLine(file)}:${rows.map(({ line }) => line).join(',')}`,
+  );
+  const head =
+    'No recorded output matches these rows of the edited tables, so they were not judged:';
+  return [[head, ...lines].join('\n')];
 }
 
 function describeRest(rest: number, indent: string): readonly string[] {

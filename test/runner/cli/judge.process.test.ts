@@ -69,6 +69,12 @@ test.for([
   expect([exitCode, contradictions, mustRun.length]).toEqual([3, [], count]);
 });
 
+test('a row that no recorded output matches is named as not judged', async () => {
+  const row = '| `on fire` | Stop: leave the room |';
+  const { unjudgedRows, lines } = await judgeEdit(findings, '| `full`', `${row}\n| \`full\``);
+  expect(unjudgedRows).toEqual([{ file: findings, line: lines.indexOf(row) + 1 }]);
+});
+
 test('one recorded run of an edited command ends the doubt about all its scenarios', async () => {
   const { edit, runbook } = await recordedProject();
   await edit(down, 'tool status', 'tool status --all');
@@ -105,8 +111,11 @@ test('once a run has been added to such a record, its other runs keep their uned
   await runbook('record .runbook/report.json');
   await edit(down, 'all is well', 'all is <word>');
   expect((await runbook('judge docs')).exitCode).toBe(0);
-  await edit(down, '<$NODE> started', '<word> started');
-  expect((await runbook('judge docs')).exitCode).toBe(3);
+  await edit(down, '`off <', '`of <');
+  expect(await runbook('judge docs')).toMatchObject({
+    exitCode: 3,
+    stdout: expect.stringContaining('docs/_scenarios/off.md'),
+  });
 });
 
 test('without a record in the config, it says what to set', async () => {
