@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../errors.ts';
+import { stateFolder } from './state-folder.ts';
 
 export interface GitChanges {
   /** By path from the given folder: 0 if it is not committed or was changed last, and 1 more for each commit before. */
@@ -30,7 +31,9 @@ export async function readGitChanges(since: string, folder: string): Promise<Git
     .filter((names) => names.length > 0)
     .map((names) => new Set(names));
   const root = realpathSync(folder);
-  const changed = [...untracked, ...(await list(...diff, base.stdout, '--'))];
+  const changed = [...untracked, ...(await list(...diff, base.stdout, '--'))].filter(
+    (name) => !name.split('/').includes(stateFolder),
+  );
   return {
     ages: new Map(
       changed.map((name) => [

@@ -84,6 +84,7 @@ export const groups: readonly Group[] = [
       ...programs,
       ...fewScenarios,
       ...fewPages,
+      'scripts/first-scenarios.ts',
       'content/_fixtures/**',
       'test/content/**',
     ],

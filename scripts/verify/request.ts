@@ -45,9 +45,9 @@ export interface Request {
 
 /** The options of `runbook run` that take a value, which must not be mistaken for a path. */
 export const valueOptions = [
-  ...['tag', 'skip-tag', 'step', 'branch', 'shard', 'param', 'alert', 'target', 'seed'],
+  ...['tag', 'skip-tag', 'step', 'branch', 'shard', 'changed', 'budget'],
+  ...['param', 'alert', 'target', 'seed'],
   ...['allow', 'confirm', 'jobs', 'retry', 'prove', 'reporter', 'report', 'config'],
-  ...['changed', 'budget'],
 ];
 
 /** With one of these, a scenario does not run as the record has it. */

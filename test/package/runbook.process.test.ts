@@ -54,6 +54,14 @@ const calls: readonly Call[] = [
     `echo 'export const config = { template: [], site: { folder: "docs" } }' > site.mjs; runbook record r.json --config site.mjs`,
     'Recorded 1 run',
   ],
+  [
+    `echo 'export const config = { template: [], record: "runbook-record.json", inputs: { files: ["*.yml"] } }' > own.mjs; runbook judge docs --config own.mjs`,
+    'The record',
+  ],
+  [
+    'git init -q; git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a; runbook run docs --config own.mjs --changed HEAD --budget 1m',
+    '1 of 1 affected step passed',
+  ],
   ['runbook drill', /Full .*passed/],
   ['runbook train', '✓ Passed: fixed'],
   ['runbook update stale.md; cat stale.md', 'expect\nnew\n'],

@@ -57,7 +57,8 @@ test('the full run has each test file in one part, and every scenario', async ()
   expect(ids.filter(isTestFile).sort()).toEqual(
     listTestFiles().filter((file) => !file.startsWith('test/scenarios/')),
   );
-  expect(new Set(ids.filter((id) => id.endsWith('.md')))).toEqual(
+  // The scenarios of earlier releases begin with their commit.
+  expect(new Set(ids.filter((id) => /^content\/.*\.md$/.test(id)))).toEqual(
     new Set(globSync('content/_scenarios/*/*.md')),
   );
 });
