@@ -70,7 +70,10 @@ export function opensTab({ ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
 export async function followUrl({ current, isSaved }: Session, href: string): Promise<void> {
   const { pathname, hash } = new URL(href);
   if (pathname === location.pathname) {
+    // The new entry of the history must name the incident at once, or a reload before `hashchange` would leave it.
+    const { state } = history;
     location.hash = hash;
+    history.replaceState(state, '');
     revealTarget();
   } else
     location.assign(
