@@ -70,10 +70,14 @@ export async function decommission(
   within: Within,
 ): Promise<void> {
   const client = clusterClient(connection, node);
-  const { decommission_id } = await client.send<'decommissionNode'>(
-    'POST',
-    `/nodes/${node}/decommission`,
-  );
+  const begun = await client
+    .send<'decommissionNode'>('POST', `/nodes/${node}/decommission`)
+    .catch(async (error: unknown) => {
+      // The decommission that was under way may have ended since the plan was made.
+      if ((await readStanding(connection, node)) !== 'gone') throw error;
+    });
+  if (begun === undefined) return;
+  const { decommission_id } = begun;
   const wait = { ms: within.ms, text: within.words };
   const { state } = await awaitDecommission(client, { id: node, decommission_id, within: wait });
   if (state !== 'complete')
