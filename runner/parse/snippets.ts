@@ -20,8 +20,10 @@ function readBlock({ lang, meta, value }: Code, fence: SourceSpan): readonly Sni
   const span = { ...fence, line: fence.line + 1, column: 1 };
   if (/\bby=["']?hand\b/.test(meta ?? '')) return readQuoted(value, span);
   if (/^(?:bash|sh|shell|zsh)$/i.test(lang ?? '')) return [{ code: value, span, isWhole: true }];
-  if (lang?.toLowerCase() !== 'console') return [];
-  return [...value.matchAll(/^\$ (.*)/gm)].map(([, code = '']) => ({ code, span, isWhole: false }));
+  if (/\bexpect\b/.test(meta ?? '') || !/^(?:console|text|)$/i.test(lang ?? '')) return [];
+  // A transcript marks its commands. In plain text, any line may be one.
+  const lines = value.matchAll(lang === 'console' ? /^\$ (.*)/gm : /^(?:\$ )?(.+)/gm);
+  return [...lines].map(([, code = '']) => ({ code, span, isWhole: false }));
 }
 
 /** For text that Markdown does not parse, in which commands still stand between backticks. */

@@ -13,7 +13,7 @@ export type Concern = {
   readonly age: number;
 } & (
   | { readonly kind: 'everything' }
-  /** `commands` has all commands that the config names, because a call that names none of them may be this one. */
+  /** `commands` has all commands that the config names, so that a call of another one can be told from an unclear one. */
   | { readonly kind: 'command'; readonly command: string; readonly commands: readonly string[] }
   /** `page` is a fixture or a scenario, as the plans name it. */
   | { readonly kind: 'fixture' | 'scenario'; readonly page: string }
@@ -87,22 +87,25 @@ export function listPlaces(
   );
 }
 
-/**
- * Looks at the text, so that a call also counts behind `ssh`, or in a unit that the step writes. `tool "$VERB"` names
- * none of the known commands, and may therefore be any of them.
- */
+/** Looks at the text, so that a call also counts behind `ssh`, or in a unit that the step writes. */
 export function mayCall(code: string, command: string, known: readonly string[]): boolean {
-  const [program = ''] = command.split(' ');
-  const words = code.split(/[\s"'`;|&()<>\\=]+/);
-  const isAt = (start: number, name: string): boolean =>
-    name
-      .split(' ')
-      .slice(1)
-      .every((word, offset) => words[start + 1 + offset] === word);
-  const ofProgram = known.filter((name) => name.split(' ')[0] === program);
-  return words.some(
-    (word, at) =>
-      (word === program || word.endsWith(`/${program}`)) &&
-      (isAt(at, command) || !ofProgram.some((name) => isAt(at, name))),
-  );
+  const [program = '', first = ''] = command.split(' ');
+  const others = known.filter((name) => name.split(' ')[0] === program);
+  const lines = code.replaceAll('\\\n', ' ').split('\n');
+  return lines.some((line) => {
+    const words = line.split(/[\s"'`;|&()<>\\=]+/);
+    return words.some((word, at) => {
+      if (word !== program && !word.endsWith(`/${program}`)) return false;
+      const rest = words.slice(at + 1);
+      if (beginsWith(rest, command)) return true;
+      if (others.some((name) => beginsWith(rest, name))) return false;
+      // Options may stand before the command, and a variable or `xargs` may supply any command.
+      return rest.includes(first) || rest[0]?.startsWith('$') === true || words.includes('xargs');
+    });
+  });
+}
+
+function beginsWith(args: readonly string[], command: string): boolean {
+  const [, ...words] = command.split(' ');
+  return words.every((word, at) => args[at] === word);
 }

@@ -222,7 +222,8 @@ async function runEach(
     progress.finish(index);
   };
   const runInTime = async (queued: Queued, lane: number): Promise<void> => {
-    const isLeftOut = options.budgetMs !== undefined && (signal.aborted || !fits(queued.index));
+    const hasEnded = signal.aborted || stopReason !== undefined;
+    const isLeftOut = options.budgetMs !== undefined && (hasEnded || !fits(queued.index));
     if (!isLeftOut) return runOne(queued, lane);
     lanes.end(lane);
   };

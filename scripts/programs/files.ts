@@ -46,5 +46,10 @@ for (const file of definitions) {
   const files = [...followImports([file], shared)];
   for (const group of await listGroups(file)) commands[`engram-ops ${group}`] = files;
 }
-// A validation runs other commands, which its imports do not show.
-commands['engram-ops validate'] = [...new Set(Object.values(commands).flat())];
+
+// A validation runs other commands, as in `command('backup', 'run')`, which its imports do not show.
+const ofValidation = commands['engram-ops validate'] ?? [];
+const called = ofValidation
+  .flatMap((file) => [...readFileSync(join(root, file), 'utf8').matchAll(/\bcommand\(\s*'(\w+)'/g)])
+  .flatMap(([, group]) => commands[`engram-ops ${group}`] ?? []);
+commands['engram-ops validate'] = [...new Set([...ofValidation, ...called])];

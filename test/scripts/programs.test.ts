@@ -12,6 +12,10 @@ test('a file of one command concerns that command, and the validation that may r
   ]);
 });
 
+test('the file of a command that no other one runs concerns only that command', () => {
+  expect(findCommands('ops/commands/secret/rotate.ts')).toEqual(['engram-ops secret']);
+});
+
 test('a shared procedure concerns each command that imports it', () => {
   expect(findCommands('ops/procedures/work.ts')).toEqual(
     expect.arrayContaining(['engram-ops backup', 'engram-ops node', 'engram-ops upgrade']),

@@ -34,6 +34,7 @@ test.for([
   [block('tool ssh db sudo tool node drian a'), 'drian'],
   [block('$ tool node drain a --force\ndrained', 'console'), '--force'],
   [block('Run `tool node drain --force`.', 'text by=hand'), '--force'],
+  [block('tool node drain a --force', 'text'), '--force'],
   ['Then run `tool node drain <node> --force`.', '--force'],
   ['| a |\n| --- |\n| `tool nodes` |', 'nodes'],
   ['---\nrollback: Run `tool node undrain`.\n---\n', 'undrain'],
@@ -60,6 +61,8 @@ test.for([
   ['ssh db "sudo /usr/bin/tool backup run"', true],
   ['echo ExecStart=tool backup > unit', true],
   ['tool "$VERB"', true],
+  ['tool --verbose \\\n  backup run', true],
+  ['command -v tool && tool --version', false],
   ['tool node list', false],
   ['mytool backup', false],
 ] as const)('whether %j may call `tool backup` is %s', ([code, expected]) => {
