@@ -3,6 +3,10 @@ declare module 'virtual:runbooks/settings' {
   export const settings: import('./vite/virtual-modules.ts').Settings;
 }
 
+declare module 'virtual:runbooks/record' {
+  export const record: readonly import('./data/verdict.ts').ShownRun[];
+}
+
 declare module 'virtual:runbooks/components' {
   export const StatusDetails: ((props: Record<string, never>) => unknown) | undefined;
   export const AlertDetails: ((props: { readonly name: string }) => unknown) | undefined;

@@ -46,6 +46,7 @@ export async function bundlePlugin(root: string, target: string): Promise<readon
         splitting: true,
         platform: 'node',
         external: provided,
+        define: { RUNBOOK_JQ_WORKER: '"../runner/bin/jq-worker.mjs"' },
         // Some libraries are CommonJS.
         banner: {
           js: 'const require = process.getBuiltinModule("node:module").createRequire(import.meta.url);',

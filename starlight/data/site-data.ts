@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { record } from 'virtual:runbooks/record';
 import { settings } from 'virtual:runbooks/settings';
 import {
   compareTranslation,
@@ -16,7 +17,6 @@ import { readGitHistory } from './git-history.ts';
 import { readLastReport, readLocalRuns } from './last-report.ts';
 import { combineTests } from './page-tests.ts';
 import { publishedSteps } from './published-steps.ts';
-import { readJudgedRecord } from './record.ts';
 import { readHistory } from './run-history.ts';
 
 const { root } = settings;
@@ -27,7 +27,7 @@ export const siteData = {
   rules: readAlertRules(settings.alerts, settings.configFolder),
   /** What has run for this build. */
   report: named === undefined ? { ...report, runbooks: readLocalRuns(root) } : report,
-  record: await readJudgedRecord(settings.record, settings),
+  record,
   /** This report and those before it, oldest first. */
   runs: readHistory(root, report, process.env['RUNBOOK_RUNS']),
   drills: readLastDrills(root, settings.shippedDrills),

@@ -17,7 +17,7 @@ import { reportPath, reportPattern } from '../data/last-report.ts';
 import { publishedSteps } from '../data/published-steps.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
-import { settingsModule } from './virtual-modules.ts';
+import { recordModule, settingsModule } from './virtual-modules.ts';
 
 type Server = HookParameters<'astro:server:setup'>['server'];
 
@@ -79,14 +79,19 @@ export function reloadOnChanges(
       results.includes(file) ||
       matchesGlob(file, resolve(root, reportPattern)) ||
       alerts.some((pattern) => matchesGlob(file, resolve(configFolder, pattern)));
-    if (isData) {
-      // The module that reads the data imports the settings, so it is evaluated again.
-      for (const { moduleGraph, hot } of Object.values(server.environments)) {
-        const settings = moduleGraph.getModuleById(settingsModule);
-        if (settings !== undefined) moduleGraph.invalidateModule(settings);
-        hot.send({ type: 'full-reload' });
-      }
-    } else if (file.startsWith(folder) && file.endsWith('.md'))
+    if (isData) reloadData(server);
+    else if (file.startsWith(folder) && file.endsWith('.md'))
       server.ws.send({ type: 'full-reload' });
   });
+}
+
+/** The module that reads the data imports the settings and the record, so it is evaluated again. */
+function reloadData(server: Server): void {
+  for (const { moduleGraph, hot } of Object.values(server.environments)) {
+    for (const id of [settingsModule, recordModule]) {
+      const module = moduleGraph.getModuleById(id);
+      if (module !== undefined) moduleGraph.invalidateModule(module);
+    }
+    hot.send({ type: 'full-reload' });
+  }
 }

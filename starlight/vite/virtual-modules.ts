@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { removeBase } from '../../runner/index.ts';
+import { readJudgedRecord } from '../data/record.ts';
 import type { Options } from '../options.ts';
 import { ownFile } from '../own-file.ts';
 import type { Project } from '../project.ts';
@@ -19,6 +20,7 @@ export type Settings = Site &
   };
 
 export const settingsModule = '\0virtual:runbooks/settings';
+export const recordModule = '\0virtual:runbooks/record';
 
 /** A plugin for Vite. */
 export function virtualModules(options: Options, site: Site) {
@@ -65,8 +67,16 @@ export function virtualModules(options: Options, site: Site) {
     resolveId(id: string, importer = '') {
       // jq asks for these only where it finds Node. Vite would warn about each.
       if (importer.includes('/jq-wasm/') && ['fs', 'path', 'crypto'].includes(id)) return '\0empty';
-      return id.startsWith('virtual:') && modules.has(`\0${id}`) ? `\0${id}` : undefined;
+      const own = `\0${id}`;
+      return id.startsWith('virtual:') && (modules.has(own) || own === recordModule)
+        ? own
+        : undefined;
     },
-    load: (id: string) => modules.get(id),
+    async load(id: string) {
+      if (id !== recordModule) return modules.get(id);
+      // Judging happens here, because code that Vite has bundled cannot find the worker that runs jq.
+      const record = JSON.stringify(await readJudgedRecord(options.record, site));
+      return `export const record = JSON.parse(${JSON.stringify(record)});`;
+    },
   };
 }

@@ -13,6 +13,10 @@ import { astro } from './support/scratch-site.ts';
 
 const root = join(project, '.cache/site-guest');
 
+const volume = disk
+  .replace('echo 40 free', `echo '{"free":40}'`)
+  .replace('text expect\n<integer> free', 'jq expect\n.free > 0');
+
 const site = {
   'package.json':
     '{ "type": "module", "dependencies": { "astro": "*", "@astrojs/starlight": "*" } }',
@@ -44,8 +48,8 @@ export const collections = {
   }),
   'public/favicon.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
   [`${docs}/plans.md`]: '---\ntitle: Plans\ndraft: true\n---\n',
-  [`${docs}/ops/volume.md`]: disk,
-  [`${docs}/de/ops/volume.md`]: disk.replace('echo 40', 'echo 41'),
+  [`${docs}/ops/volume.md`]: volume,
+  [`${docs}/de/ops/volume.md`]: volume.replace('40', '41'),
 };
 
 const read = (path: string, build = 'with'): string =>
@@ -63,6 +67,7 @@ beforeAll(async () => {
     `run ${docs}/ops/disk.md --report .runbook/report.json`,
   ])
     expect(await runCli(root, line.split(' '))).toMatchObject({ exitCode: 0 });
+  writeFileSync(join(root, docs, 'ops/volume.md'), volume.replace('> 0', '> 10'));
   for (const [folder, env] of Object.entries({ with: {}, without: { WITHOUT: 'yes' } })) {
     // Vitest sets the last three for itself.
     const built = await astro(root, ['build', '--force', '--outDir', `${folder}/handbook`], {
@@ -122,6 +127,10 @@ test('a translation has the verdict and the examples of its original, unless its
 test('a page reports its tests once, and the status page says what is from the record', () => {
   expect(read('ops/disk').match(/This page passed its tests on \d+ \w+ \d{4}/g)).toHaveLength(1);
   expect(read('runbook-status')).toMatch(/2 results are from the record,/);
+});
+
+test('the build judges a jq filter that was edited after the record', () => {
+  expect(read('ops/volume')).toMatch(/This page passed.*It has been edited since/s);
 });
 
 test('a clash stops the build with advice, and without a stack', async () => {
