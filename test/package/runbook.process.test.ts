@@ -60,7 +60,7 @@ const calls: readonly Call[] = [
   ],
   [
     'git init -q; git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a; runbook run docs --config own.mjs --changed HEAD --budget 1m',
-    '1 of 1 affected step passed',
+    '2 of 2 affected steps passed',
   ],
   ['runbook drill', /Full .*passed/],
   ['runbook train', '✓ Passed: fixed'],
