@@ -70,12 +70,14 @@ function describeRest(rest: number, indent: string): readonly string[] {
 
 function formatConclusion(document: JudgeDocument, { color, paths }: Look): string {
   const { red, yellow, green } = pc.createColors(color);
-  const { unchanged, upheld, outdated, contradictions, mustRun } = document;
+  const { unchanged, upheld, outdated, contradictions, mustRun, unjudgedRows } = document;
   const counts = `Nothing was executed. Recorded runs: ${unchanged} unchanged, ${upheld} judged again and upheld, ${outdated} outdated.`;
   const command = `\`runbook run ${safeLine(paths.join(' '))} --changed HEAD\``;
   if (contradictions.length > 0)
     return `${red('✗')} The recorded output contradicts ${count(contradictions.length, 'line')}. ${counts}\nnext: correct the page. If the system has changed instead, run ${command}, and record that run`;
   if (mustRun.length > 0)
     return `${yellow('!')} ${count(mustRun.length, 'run')} must be repeated. ${counts}\nnext: run ${command}, and record that run`;
+  if (unjudgedRows.length > 0)
+    return `${yellow('!')} Nothing in the record contradicts the pages, but ${count(unjudgedRows.length, 'row')} could not be judged. ${counts}\nnext: if you have edited one of those rows, compare it with real output, or write a scenario that takes it`;
   return `${green('✓')} The record holds for the pages as they are. ${counts}`;
 }

@@ -75,6 +75,14 @@ test('a row that no recorded output matches is named as not judged', async () =>
   expect(unjudgedRows).toEqual([{ file: findings, line: lines.indexOf(row) + 1 }]);
 });
 
+test('a row that was not judged is not summed up as a record that holds', async () => {
+  const { edit, runbook } = await recordedProject();
+  await edit(findings, '| `full`', '| `on fire` | Stop: leave the room |\n| `full`');
+  const { stdout } = await runbook('judge docs');
+  expect(stdout).toContain('but 1 row could not be judged');
+  expect(stdout).not.toContain('The record holds');
+});
+
 test('one recorded run of an edited command ends the doubt about all its scenarios', async () => {
   const { edit, runbook } = await recordedProject();
   await edit(down, 'tool status', 'tool status --all');
