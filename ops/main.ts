@@ -27,5 +27,7 @@ if (verb === 'supervise' && folder !== undefined) {
 } else {
   void import('./commands/run.ts').then(async ({ runCli }) => {
     process.exitCode = await runCli(process.argv.slice(2));
+    // An interrupted procedure has given up its marks, so the task that it has abandoned must not go on.
+    if (process.exitCode === 130) process.exit();
   });
 }

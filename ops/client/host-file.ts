@@ -47,13 +47,13 @@ export function requireSuccess(
   });
 }
 
-function describeLogin(host: Host): Login {
+function describeLogin(host: Host, prelude = ''): Login {
   return {
     node: host.node,
     privateFolder: keptFolder,
     command: `engram-ops ssh ${host.node}`,
     quotePath: (path) => (path === configPath ? configWord : quoteWord(path)),
-    run: (script, input) => runOnHost(host, script, input),
+    run: (script, input) => runOnHost(host, `${prelude}${script}`, input),
     requireSuccess: (ran, what) => requireSuccess(host, ran, what),
   };
 }
@@ -62,14 +62,17 @@ export function readHostFile(host: Host, path: string): Promise<HostFile> {
   return readFile(describeLogin(host), path).catch(throwAsFailure);
 }
 
-/** Refuses if the content is no longer `from`. Null stands for no file. */
+/** Any login can lock this folder. A host without `flock` still has the comparison just before the rename. */
+const takeTurns = 'exec 9< /etc; ! command -v flock > /dev/null || flock -w 30 9 || exit\n';
+
+/** Refuses if the content is no longer `from`, also if two callers come at once. Null stands for no file. */
 export function replaceHostFile(
   host: Host,
   path: string,
   from: Buffer | null,
   to: Buffer | null,
 ): Promise<void> {
-  return replaceFile(describeLogin(host), path, from, to).catch(throwAsFailure);
+  return replaceFile(describeLogin(host, takeTurns), path, from, to).catch(throwAsFailure);
 }
 
 export function editHostFile(

@@ -3,6 +3,17 @@ import { visibleText } from '../../../cluster/contract/functions.ts';
 
 export const markPath = '/etc/engram/maintenance.json';
 
+/** The process that is working under a mark. */
+export type Holder = {
+  /** Processes with the same value can see each other. */
+  readonly machine: string;
+  readonly pid: number;
+  /** Tells the process from a later one with the same pid. */
+  readonly started: string;
+  /** The reason that its work would give, which differs from that of a mark that a person has set. */
+  readonly work: string;
+};
+
 export type Mark = {
   readonly who: string;
   /** Identifies the mark, because colleagues may share an account. */
@@ -13,19 +24,33 @@ export type Mark = {
   readonly nodes: readonly string[];
   /** A procedure has set it, and removes it when its work ends. Absent: it stays until a person ends it. */
   readonly automatic?: true;
+  /** Absent if no command is working under the mark. A command that was killed leaves it behind. */
+  readonly holder?: Holder;
 };
 
 /** Null if the text is not a mark. */
 export function parseMark(text: string): Mark | null {
   try {
-    const { who, why, until, nodes = [], automatic } = JSON.parse(text.trim());
+    const { who, why, until, nodes = [], automatic, holder } = JSON.parse(text.trim());
     const isValid =
       Array.isArray(nodes) && [who, why, until, ...nodes].every((one) => typeof one === 'string');
     if (!isValid || Number.isNaN(Date.parse(until))) return null;
-    return { who, why, until, nodes, ...(automatic === true && { automatic }) };
+    return {
+      who,
+      why,
+      until,
+      nodes,
+      ...(automatic === true && { automatic }),
+      ...(isHolder(holder) && { holder }),
+    };
   } catch {
     return null;
   }
+}
+
+function isHolder(value: Partial<Holder> | null | undefined): value is Holder {
+  const words = [value?.machine, value?.started, value?.work];
+  return Number.isInteger(value?.pid) && words.every((one) => typeof one === 'string');
 }
 
 export function hasExpired({ until }: Mark, now: number): boolean {

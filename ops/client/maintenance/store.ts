@@ -26,7 +26,7 @@ if [ -x ${dirname(markPath)} ] || [ ! -e ${dirname(markPath)} ]; then [ -e ${mar
 if sudo -n test ! -e ${markPath}; then exit ${noMark}; fi
 sudo -n cat ${markPath}`;
 
-function interpretText(node: string, text: string | undefined): MarkReading {
+export function interpretText(node: string, text: string | undefined): MarkReading {
   if (text === undefined) return { node, state: 'none' };
   const mark = parseMark(text);
   if (mark === null) return { node, state: 'damaged', text };
