@@ -7,7 +7,7 @@
  * So whatever the moment of a crash, the newest checkpoint and the log behind it are there.
  */
 import type { Disk } from '../io/disk.ts';
-import { type GroupImage, ImageDamaged } from './image.ts';
+import { type GroupImage, ImageDamaged, type ReadOptions } from './image.ts';
 import { readImageFile, unfinishedSuffix, type Written, writeImageFile } from './image-file.ts';
 
 export type Checkpoint = {
@@ -17,7 +17,11 @@ export type Checkpoint = {
 };
 
 /** The newest checkpoint, or null if there is none. Removes what a crash left unfinished. */
-export async function readCheckpoint(disk: Disk, directory: string): Promise<Checkpoint | null> {
+export async function readCheckpoint(
+  disk: Disk,
+  directory: string,
+  options?: ReadOptions,
+): Promise<Checkpoint | null> {
   const names = await disk.list(directory);
   for (const name of names) {
     if (name.endsWith(unfinishedSuffix)) await disk.remove(`${directory}/${name}`);
@@ -25,7 +29,7 @@ export async function readCheckpoint(disk: Disk, directory: string): Promise<Che
   const record = newest(names);
   if (record === null) return null;
   const path = checkpointPath(directory, record);
-  const { about, images } = await readImageFile(disk, path);
+  const { about, images } = await readImageFile(disk, path, options);
   const stated = (about as { readonly record?: unknown } | null)?.record;
   if (stated !== record)
     throw new ImageDamaged(

@@ -1,7 +1,7 @@
 /** Images on disk: a file appears whole and durable under its name, or not at all. */
 import { createHash } from 'node:crypto';
 import type { Disk } from '../io/disk.ts';
-import { type ImageFile, imageLines, readImage } from './image.ts';
+import { type ImageFile, imageLines, type ReadOptions, readImage } from './image.ts';
 
 export type Written = { readonly bytes: number; readonly sha256: string };
 
@@ -41,8 +41,12 @@ async function writeLines(disk: Disk, path: string, content: ImageFile): Promise
 }
 
 /** Rejects with `ImageDamaged` when anything of it is not as it was written. */
-export async function readImageFile(disk: Disk, path: string): Promise<ImageFile> {
-  return await readImage(readBlocks(disk, path), path);
+export async function readImageFile(
+  disk: Disk,
+  path: string,
+  options?: ReadOptions,
+): Promise<ImageFile> {
+  return await readImage(readBlocks(disk, path), path, options);
 }
 
 /** A file in pieces, so that its size does not matter. */

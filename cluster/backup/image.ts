@@ -97,12 +97,16 @@ function* pieces(list: readonly unknown[]): Generator<string> {
   if (texts.length > 0) yield texts.join(',');
 }
 
+/** With `skipsItems`, the lists of the states are checked and left empty, so that their size does not matter. */
+export type ReadOptions = { readonly skipsItems?: boolean | undefined };
+
 /** Reads a whole file back; `name` is for the message of `ImageDamaged`. Nothing is given out before all is checked. */
 export async function readImage(
   chunks: AsyncIterable<Uint8Array>,
   name: string,
+  { skipsItems = false }: ReadOptions = {},
 ): Promise<ImageFile> {
-  const parser = new ImageParser(name);
+  const parser = new ImageParser(name, skipsItems);
   let rest = Buffer.alloc(0);
   for await (const chunk of chunks) {
     rest = rest.length === 0 ? Buffer.from(chunk) : Buffer.concat([rest, chunk]);
@@ -120,14 +124,16 @@ type Draft = Omit<GroupImage, 'entries'> & { readonly entries: Entry[] };
 
 class ImageParser {
   readonly #name: string;
+  readonly #skipsItems: boolean;
   readonly #hash = createHash('sha256');
   readonly #images: Draft[] = [];
   #about: Json = null;
   #lines = 0;
   #ended = false;
 
-  constructor(name: string) {
+  constructor(name: string, skipsItems: boolean) {
     this.#name = name;
+    this.#skipsItems = skipsItems;
   }
 
   add(line: Buffer): void {
@@ -166,7 +172,7 @@ class ImageParser {
     else if (typeof items === 'string' && Array.isArray(value['list'])) {
       const target = (image.state as { readonly [key: string]: Json } | null)?.[items];
       if (!Array.isArray(target)) throw this.#damaged(`the list \`${items}\` is missing`);
-      append(target as Json[], value['list'] as Json[]);
+      if (!this.#skipsItems) append(target as Json[], value['list'] as Json[]);
     } else throw this.#damaged(`line ${this.#lines} has an unknown kind`);
   }
 

@@ -5,7 +5,6 @@ import { userInfo } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import type { NodeConfig } from '../../config.ts';
 import { StartError } from '../../errors.ts';
-import type { Disk } from '../../io/disk.ts';
 import { createSilentLogger } from '../../io/logger.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { catalogGroup } from '../../model/ids.ts';
@@ -15,6 +14,7 @@ import { openIdentity } from '../../node/disk/identity.ts';
 import { runningPid } from '../../node/disk/running.ts';
 import { openStorage } from '../../node/disk/storage.ts';
 import { versionInLog, versionInState } from '../../placement/settings.ts';
+import { withoutWrites } from '../data/without-writes.ts';
 import type { Unit } from './unit.ts';
 
 const { R_OK, W_OK, X_OK } = constants;
@@ -27,7 +27,7 @@ export async function checkData(
 ): Promise<number | null> {
   const { dataRoot, nodeId } = config;
   await checkPlace(dataRoot, unit);
-  const disk = withoutWrites(createSystemDisk());
+  const disk = withoutWrites(createSystemDisk(), (path) => requireAccess(path, W_OK));
   const pid = await runningPid(disk, dataRoot);
   await openIdentity(disk, dataRoot, nodeId);
   const read = () =>
@@ -112,21 +112,4 @@ async function requireAccess(path: string, mode: number): Promise<void> {
       },
     );
   });
-}
-
-/** Reads as it is. What a start would write is dropped, once it is clear that it would be allowed. */
-function withoutWrites(disk: Disk): Disk {
-  const nothing = async (): Promise<void> => undefined;
-  return {
-    ...disk,
-    makeDirectory: nothing,
-    rename: nothing,
-    remove: nothing,
-    truncate: nothing,
-    syncDirectory: nothing,
-    async openAppend(path) {
-      await requireAccess(path, W_OK);
-      return { path, append: nothing, appendDurably: nothing, datasync: nothing, close: nothing };
-    },
-  };
 }

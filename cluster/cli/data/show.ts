@@ -1,36 +1,47 @@
 /** `engram data`: which node's data is on this host. To be run before a node is started there. */
 import { readdir } from 'node:fs/promises';
+import type { DataSummary } from '../../contract/data-report.ts';
 import { StartError, sentenceOf } from '../../errors.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { readIdentity } from '../../node/disk/identity.ts';
 import { runningPid } from '../../node/disk/running.ts';
+import { damagedDataHint } from '../../node/disk/storage.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import type { DataWork } from './arguments.ts';
+import { describeInspection } from './describe.ts';
+import { inspectData } from './inspect.ts';
 import { findDataRoot } from './root.ts';
 
 export async function runData(work: DataWork, { env }: BackupEdges): Promise<BackupOutput> {
   const path = await findDataRoot(work.config, env);
   const found = await lookInto(path);
-  const ok = found.kind === 'empty' || (!work.requireEmpty && found.kind !== 'damaged');
+  const inspection = work.inspect ? await inspectData(path, pidOf(found)) : undefined;
+  const isDamaged = found.kind === 'damaged' || Boolean(inspection?.problem);
+  const ok = found.kind === 'empty' || (!work.requireEmpty && !isDamaged);
   if (work.json) {
-    const [node_id, cluster_id] =
-      found.kind === 'node' ? [found.node, found.cluster] : [null, null];
-    const running = found.kind === 'node' && found.pid !== null;
-    const text = JSON.stringify({
+    const summary: DataSummary = {
       data_root: path,
       empty: found.kind === 'empty',
-      node_id,
-      cluster_id,
-      running,
-      ...(found.kind === 'damaged' && { damaged: true }),
-    });
-    return { ok, text: `${text}\n` };
+      node_id: found.kind === 'node' ? found.node : null,
+      cluster_id: found.kind === 'node' ? found.cluster : null,
+      running: pidOf(found) !== null,
+      ...(isDamaged && { damaged: true }),
+    };
+    return { ok, text: `${JSON.stringify({ ...summary, ...inspection })}\n` };
   }
-  const advice =
-    ok || !work.requireEmpty
-      ? ''
-      : `If you no longer need the data, move it aside and check again: sudo mv ${path} ${path}.old\n`;
-  return { ok, text: `${path}: ${sentenceFor(found)}\n${advice}` };
+  const lines = [`${path}: ${sentenceFor(found)}`];
+  if (inspection !== undefined && found.kind !== 'empty')
+    lines.push(...describeInspection(inspection));
+  else if (isDamaged) lines.push(`hint: ${damagedDataHint}`);
+  if (!ok && work.requireEmpty)
+    lines.push(
+      `If you no longer need the data, move it aside and check again: sudo mv ${path} ${path}.old`,
+    );
+  return { ok, text: `${lines.join('\n')}\n` };
+}
+
+function pidOf(found: Found): number | null {
+  return found.kind === 'node' ? found.pid : null;
 }
 
 type Found =
@@ -70,7 +81,7 @@ function sentenceFor(found: Found): string {
     case 'empty':
       return 'empty';
     case 'damaged':
-      return 'node.json is damaged, so no node can start with this data. Keep the folder, and resync or restore the node';
+      return 'node.json is damaged, so no node can start with this data';
     case 'node':
       return [
         `data of ${found.node}`,

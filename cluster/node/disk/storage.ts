@@ -22,6 +22,8 @@ export type StorageDeps = {
   readonly onFailed: (cause: unknown) => void;
   /** A segment of the log ends at about this size, bytes. Default 16 MiB. */
   readonly segmentBytes?: number;
+  /** For an inspection beside a running node, which must not need that node's memory a second time. */
+  readonly skipsItems?: boolean;
 };
 
 type Opened = {
@@ -141,7 +143,7 @@ async function readStorage(dataRoot: string, deps: StorageDeps): Promise<Storage
   const folder = dataFolder(dataRoot);
   const { disk, logger, wallMs, segmentBytes } = deps;
   const recovery = createRecovery();
-  const checkpointed = await readCheckpointInto(recovery, folder.checkpoints, disk);
+  const checkpointed = await readCheckpointInto(recovery, folder.checkpoints, deps);
   const wal = await openWal(
     {
       directory: folder.wal,
@@ -158,24 +160,26 @@ async function readStorage(dataRoot: string, deps: StorageDeps): Promise<Storage
   return new Storage({ wal, recovered, checkpointed }, deps);
 }
 
-/** With an empty folder under its old name, the node would have forgotten its votes, and what it acknowledged. */
-const damagedDataHint =
-  'restore this node from a snapshot, or replace it by a node with another name; do not start it with an empty data directory';
+/** This folder may hold the last copy of acknowledged writes, and only the other nodes can tell whether it does. */
+export const damagedDataHint =
+  'never empty the data directory by hand; `engram-ops node rebuild NODE` keeps the old data, and refuses unless all other nodes are alive; a node without a cluster needs a restore from a backup';
 
 /** The code that reads checkpoints is loaded only if there is one. */
 async function readCheckpointInto(
   recovery: Recovery,
   directory: string,
-  disk: Disk,
+  { disk, skipsItems }: StorageDeps,
 ): Promise<number> {
   if ((await disk.list(directory)).length === 0) return 0;
   const { readCheckpoint } = await import('../../backup/checkpoint.ts');
-  const checkpoint = await readCheckpoint(disk, directory).catch((cause: unknown) => {
-    throw new StartError(`Cannot read the newest checkpoint: ${sentenceOf(cause)}`, {
-      hint: damagedDataHint,
-      cause,
-    });
-  });
+  const checkpoint = await readCheckpoint(disk, directory, { skipsItems }).catch(
+    (cause: unknown) => {
+      throw new StartError(`Cannot read the newest checkpoint: ${sentenceOf(cause)}`, {
+        hint: damagedDataHint,
+        cause,
+      });
+    },
+  );
   for (const image of checkpoint?.images ?? []) recovery.begin(image.group, toState(image));
   return checkpoint?.record ?? 0;
 }

@@ -74,7 +74,7 @@ export class ClusterFence {
       return null;
     return (
       `The data in \`${dataRoot}\` belongs to cluster ${this.own}, but the seed \`${by.address}\` belongs to cluster ${by.cluster}: ` +
-      'the node cannot join. To add this node to that cluster, stop it and move the folder aside: it then joins empty and gets its copies from the cluster.'
+      'the node cannot join. Find out whose data this is, and never empty the folder by hand: `engram-ops node rebuild NODE` keeps it, and gives the node its copies from the cluster.'
     );
   }
 }

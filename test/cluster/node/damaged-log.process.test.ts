@@ -24,6 +24,6 @@ test('a node with a damaged log says what is damaged, and what not to do about i
 
   await expect(node.start()).rejects.toThrow('ended before it was ready');
   expect(node.log).toContain(first);
-  expect(node.log).toContain('do not start it with an empty data directory');
+  expect(node.log).toContain('never empty the data directory by hand');
   expect(node.log).not.toContain('this is a bug');
 });
