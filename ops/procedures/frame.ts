@@ -43,6 +43,7 @@ export async function runProcedure<State, Part extends Task, Outcome>(
   const work = rules.work(state);
   const lock = new Lock(desk.marks, work, options.during);
   const plan = rules.plan(state, await lock.check());
+  if (options.dryRun && plan.summary) for (const note of plan.notes) desk.note(note);
   if (options.dryRun) return printResult(desk, options, plan.summary ?? listPlan(plan));
   const run = new LockedRun(procedure, desk, options, lock);
   const result = await desk.interruptible((interrupted) => run.complete(state, interrupted));

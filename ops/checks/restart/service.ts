@@ -9,6 +9,8 @@ import { loginFailed, remoteOn, runOverSsh } from '../../client/ssh.ts';
 
 export type Service = {
   readonly isDown: boolean;
+  /** It is down without having failed. */
+  readonly isStopped: boolean;
   readonly isFrozen: boolean;
   readonly isBooting: boolean;
   /** As `systemctl is-enabled` prints it. */
@@ -35,6 +37,7 @@ export async function readService(host: Host, url?: string): Promise<Service> {
   const out = requireSuccess(host, ran, 'look at the service');
   return {
     isDown: /^active=(inactive|failed|activating|deactivating)$/m.test(out),
+    isStopped: /^active=inactive$/m.test(out),
     isFrozen: /^(FreezerState=frozen|process=State:\s+T|probe=\S*[1-9]\S* 28$)/m.test(out),
     isBooting: /^system=(initializing|starting)$/m.test(out),
     enabled: /^enabled=(.*)/m.exec(out)?.[1] ?? '',
@@ -88,6 +91,6 @@ export async function explainAbsence(host: Host, why: string): Promise<Failure> 
     .filter((line) => line !== '' && !/"level":"(info|debug)"/i.test(line));
   return new Failure('check-failed', `${host.node} did not come back: ${why}`, {
     details: lines.slice(-8).map((line) => visibleText(line)),
-    hint: `see \`${logCommand(host.node, 50)}\`; fix the cause and run the same command again, which also ends its drain`,
+    hint: `see \`${logCommand(host.node, 50)}\``,
   });
 }

@@ -12,7 +12,6 @@ import {
   undoRevert,
   uninstallRecorder,
 } from '../../../host/index.ts';
-import { requirePermission } from '../../checks/restart/assess.ts';
 import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
@@ -29,6 +28,7 @@ import { getPath } from '../../client/node-api.ts';
 import { reachRecorders } from '../../client/recorder.ts';
 import { answering } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
+import { requirePermission } from '../../procedures/restart/assess.ts';
 
 type Options = ConnectOptions &
   DuringOption & { readonly node?: string; readonly dryRun?: boolean };

@@ -8,6 +8,7 @@ import {
   lookAtCluster,
   readGroups,
   selectMajority,
+  type View,
   type ViewRound,
 } from '../../checks/restart/views.ts';
 import { formatDuration } from '../../cli/duration.ts';
@@ -47,10 +48,8 @@ export async function readProgress(
     const lacks = look.silent.find((one) => one.node === node)?.reason ?? 'it does not answer';
     return { lacks, isBest: /answered 40[13]/.test(lacks) };
   }
-  const start = findAlive(witness, node)?.started_at;
   const wasHeard = before.views.some((view) => view.node === node);
-  const isOld = before.views.some((view) => findAlive(view, node)?.started_at === start);
-  if (start === undefined || isOld) return { lacks: 'the others do not see it' };
+  if (!seesNewStart(witness, node, before)) return { lacks: 'the others do not see it' };
   if (own ? !own.partition.is_majority : wasHeard) return { lacks: 'it does not serve' };
   const groups = await readGroups(witness).catch(describeReason);
   if (typeof groups === 'string') return { lacks: groups };
@@ -60,6 +59,26 @@ export async function readProgress(
       isMajority(holders.filter((id) => findAlive(witness, id)).length, holders.length),
   );
   return behind ? { lacks: `it has not caught up with ${behind.name}` } : { url: witness.url };
+}
+
+function seesNewStart(witness: View, node: string, before: ViewRound): boolean {
+  const start = findAlive(witness, node)?.started_at;
+  const isOld = before.views.some((view) => findAlive(view, node)?.started_at === start);
+  return start !== undefined && !isOld;
+}
+
+/** Undefined if the node answers, to the operator or to a majority. A node that refuses the operator's key answers too. */
+export function explainSilence(
+  node: string,
+  look: ViewRound,
+  before: ViewRound,
+): string | undefined {
+  if (look.views.some((view) => view.node === node)) return undefined;
+  const [witness] = selectMajority(look, node);
+  if (witness && seesNewStart(witness, node, before)) return undefined;
+  const reasons = look.silent.filter((one) => one.node === node).map(({ reason }) => reason);
+  if (reasons.some((reason) => /answered 40[13]/.test(reason))) return undefined;
+  return reasons[0] ?? 'it does not answer';
 }
 
 /** Throws as soon as the service has exited again. `oldBoot`: the id of the boot that has to end first. */
