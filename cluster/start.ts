@@ -185,6 +185,7 @@ async function run(node: Running, setAnswering: (ready: Answering) => void): Pro
     parts.maintenance.run();
     parts.rebalancer.run();
     parts.decommissioner.run();
+    parts.returningNodes.run();
     parts.stuck.observe(groups.catalog?.machine.rebalance() ?? null);
     parts.condition.partition();
     if (parts.condition.forcedSince() !== null) parts.groups.handOver();

@@ -45,6 +45,8 @@ export const getMembers = endpoint({
      */
     cluster_id: z.string().nullable().optional(),
     members: z.array(member),
+    /** With `include=left`: the nodes that were decommissioned or forgotten, and cannot rejoin with their old data. */
+    removed: z.array(z.string()).optional(),
   }),
 });
 

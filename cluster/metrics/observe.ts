@@ -9,6 +9,7 @@ import type { SpaceId } from '../model/ids.ts';
 import type { MemberState } from '../model/member.ts';
 import type { Composed } from '../node/compose.ts';
 import { membersOfCluster } from '../node/membership/roster.ts';
+import { removedNodes } from '../node/placement/former-nodes.ts';
 import { loadOf, nodeLoads, spacesWithoutQuorum } from '../node/placement/placement-view.ts';
 import { imbalanceOf } from '../placement/imbalance.ts';
 import { isUnderReplicated } from '../replication/missing-copies.ts';
@@ -115,8 +116,12 @@ export function updateGauges(metrics: Metrics, sources: GaugeSources): void {
 
 const memberStateNumbers = { alive: 0, suspect: 1, dead: 2, left: 3, drained: 4 } as const;
 
-function updateMembers(metrics: Metrics, { peers, condition }: GaugeSources): void {
-  const members = membersOfCluster(peers.members(), condition.voters());
+function updateMembers(metrics: Metrics, { peers, condition, groups }: GaugeSources): void {
+  const members = membersOfCluster(
+    peers.members(),
+    condition.voters(),
+    removedNodes(groups.catalog),
+  );
   const inState = (wanted: MemberState): number =>
     members.filter(({ state }) => state === wanted).length;
   metrics.membersAlive.set(inState('alive'));

@@ -72,7 +72,7 @@ export type ComposeNeeds = {
 };
 
 export type Composed = NodeParts &
-  Pick<PlacementParts, 'mover' | 'decommissioner'> & {
+  Pick<PlacementParts, 'mover' | 'decommissioner' | 'returningNodes'> & {
     readonly client: PeerCalls;
     readonly condition: NodeStatus;
     readonly checkpointer: Checkpointer;

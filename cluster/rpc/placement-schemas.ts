@@ -42,7 +42,7 @@ export const placementOrder = z.discriminatedUnion('kind', [
 /** To the node that the order is for. */
 export const nodeOrder = z.strictObject({
   order: z.union([
-    z.enum(['drain', 'undrain', 'drain-status', 'stop']),
+    z.enum(['drain', 'undrain', 'drain-status', 'stop', 'dismiss']),
     z.strictObject({ retire: z.string().max(64) }),
   ]),
 });

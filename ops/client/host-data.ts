@@ -4,7 +4,7 @@ import { findSyntaxError, readValues } from '../../host/index.ts';
 import { Failure, Refusal } from '../cli/failure.ts';
 import { quoteWord } from '../cli/shell-quote.ts';
 import { configPath, type Host, requireSuccess, runOnHost } from './host-file.ts';
-import { configWord } from './ssh.ts';
+import { configWord, engramWord } from './ssh.ts';
 
 /** Runs a POSIX script with `words` as `$1`, `$2`, …, and returns its output. */
 export async function runAsRoot(
@@ -40,6 +40,24 @@ export async function readHostSettings(host: Host): Promise<HostSettings> {
     (values.has(key) ? String(values.get(key)) : undefined);
   const dataRoot = find('persistence.data_root', 'ENGRAM_DATA_DIR') ?? '/var/lib/engram/data';
   return { find, dataRoot: dataRoot.replace(/^~\//, '/var/lib/engram/') };
+}
+
+/** Whose data a host has. Each is null if there is none, or if the host cannot say. */
+export async function readDataOwner(
+  host: Host,
+): Promise<{ readonly nodeId: string | null; readonly clusterId: string | null }> {
+  const { out } = await runOnHost(host, `sudo -n ${engramWord} data --json`);
+  const { node_id: nodeId, cluster_id: clusterId } = parseFields(out);
+  return {
+    nodeId: typeof nodeId === 'string' ? nodeId : null,
+    clusterId: typeof clusterId === 'string' ? clusterId : null,
+  };
+}
+
+/** A checksum of a cluster secret, or `none`. A node ignores the white space around it. */
+export async function sumSecret(host: Host, path: string): Promise<string> {
+  const script = `if [ -e "$1" ]; then tr -d '[:space:]' < "$1" | sha256sum; else echo none; fi`;
+  return (await runAsRoot(host, `read ${path}`, script, [path])).trim();
 }
 
 /** Empty for a file that is missing or damaged. */

@@ -1,72 +1,101 @@
-// What procedures require of the cluster before they begin, and wait for before they go on.
+// Observes the running cluster for a plan, and waits for it between tasks.
 import { askReport } from '../checks/health/ask.ts';
 import { checkCluster } from '../checks/health/checks.ts';
-import { describeReason, Refusal } from '../cli/failure.ts';
+import { parseDuration } from '../cli/duration.ts';
+import { Failure } from '../cli/failure.ts';
 import { waitUntil } from '../cli/wait.ts';
+import { isLastingForeign } from '../client/answers/foreign.ts';
 import { clusterClient, waitFor } from '../client/cluster-client.ts';
 import type { Connection } from '../client/connection.ts';
+import { readDisk } from '../client/disks.ts';
+import { type Cluster, type Damage, listGaps } from './cluster.ts';
 
 /** The limit of a wait, in milliseconds and as the operator has written it. */
 export type Within = { readonly ms: number; readonly words: string };
 
-/** Under load, a copy is behind or a node is suspect for a moment. */
-const calm = { timeoutMs: 15_000, intervalMs: 500 };
+/** Under load, a copy is behind or a node is suspect for a moment, and a node that has just stopped is still alive. */
+const calm = { timeoutMs: 20_000, intervalMs: 500 };
 
-export async function requireHealthy(connection: Connection): Promise<void> {
-  let details: readonly string[] = [];
-  const isHealthy = async (): Promise<boolean> => {
+export function parseWithin(words: string): Within {
+  return { ms: parseDuration(words, '--within'), words };
+}
+
+/** Asks another node than `avoid` if it can, because that one may be about to stop. */
+export async function readCluster(connection: Connection, avoid?: string): Promise<Cluster> {
+  const client = clusterClient(connection, avoid);
+  const [{ cluster_id, members, removed = [] }, partition, replication] = await Promise.all([
+    client.get<'getMembers'>('/members?include=left'),
+    client.get<'getPartitionStatus'>('/partition/status'),
+    client.get<'getReplicationStatus'>('/replication/status'),
+  ]);
+  const present = members.filter(({ id }) => partition.members.some((one) => one.id === id));
+  const { healthy, under_replicated: short } = replication;
+  return {
+    id: cluster_id ?? null,
+    hasMajority: partition.is_majority,
+    copies: replication.factor + 1,
+    members: present.map(({ id, state, version, started_at, draining }) => ({
+      id,
+      state,
+      version: version || null,
+      startedAt: started_at,
+      isDrained: draining,
+    })),
+    removed,
+    shortSpaces: healthy || short.length > 0 ? short : ['a space without a primary'],
+  };
+}
+
+/** Looks until the value is as it should be, or has had time to become so. Returns the last value in either case. */
+export async function readSettled<Value>(
+  read: () => Promise<Value>,
+  isSettled: (value: Value) => boolean,
+): Promise<Value> {
+  let value = await read();
+  const look = async (): Promise<boolean> => {
+    // A node that is listed as alive may not answer. The next look gets a newer list.
+    value = await read().catch((error: unknown) => {
+      if (error instanceof Failure && !isLastingForeign(error)) return value;
+      throw error;
+    });
+    return isSettled(value);
+  };
+  if (!isSettled(value)) await waitUntil(look, calm);
+  return value;
+}
+
+/** The checks of `engram-ops health` that keep failing. */
+export function readProblems(connection: Connection): Promise<readonly string[]> {
+  const read = async (): Promise<readonly string[]> => {
     const targets = await connection.targets();
     const reports = await Promise.all(targets.map(({ node, url }) => askReport(node, url)));
     const failed = checkCluster(reports).filter(({ state }) => state === 'fail');
-    details = failed.map(({ name, detail }) => `${name}: ${detail}`);
-    return details.length === 0;
+    return failed.map(({ name, detail }) => `${name}: ${detail}`);
   };
-  if (await waitUntil(isHealthy, calm)) return;
-  throw new Refusal('refused: the cluster is not healthy', {
-    details,
-    hint: 'run `engram-ops doctor --first`, fix what it finds, and start again',
-  });
+  return readSettled(read, (problems) => problems.length === 0);
 }
 
-/** Refuses unless a majority answers, and sees every other node alive. Returns whether it also sees this one. */
-export async function requireOthersAlive(connection: Connection, node: string): Promise<boolean> {
-  let problem = '';
-  let isAlive = false;
-  const look = async (): Promise<boolean> => {
-    const status = await clusterClient(connection, node)
-      .get<'getPartitionStatus'>('/partition/status')
-      .catch(describeReason);
-    if (typeof status === 'string' || !status.is_majority) {
-      problem = 'no majority of the nodes answers';
-      return false;
-    }
-    const away = status.members.filter(({ id, state }) => id !== node && state !== 'alive');
-    isAlive = status.members.some(({ id, state }) => id === node && state === 'alive');
-    problem = `${away.map(({ id }) => id).join(' and ')} ${away.length === 1 ? 'is' : 'are'} missing too`;
-    return away.length === 0;
+export async function readDamage(
+  connection: Connection,
+  nodes: readonly string[],
+): Promise<readonly Damage[]> {
+  const read = async (node: string): Promise<readonly Damage[]> => {
+    const disk = await readDisk(connection, node);
+    return disk.kind === 'damaged' ? [{ node, reason: disk.reason }] : [];
   };
-  if (await waitUntil(look, calm)) return isAlive;
-  throw new Refusal(
-    `refused: ${problem}, so the disk of ${node} may hold the last copy of some writes`,
-    {
-      hint: 'change nothing on that disk; bring the other nodes back first, with `engram-ops doctor --first`',
-    },
-  );
+  return (await Promise.all(nodes.map(read))).flat();
 }
 
 /** Waits until every node is alive, and every space has all its copies up to date. */
 export async function awaitAllCopies(connection: Connection, within: Within): Promise<void> {
-  const client = clusterClient(connection);
-  let lacking: readonly string[] = [];
+  let gaps: readonly string[] = ['no node answers'];
   const isWhole = async (): Promise<boolean> => {
-    const status = await client.get<'getReplicationStatus'>('/replication/status');
-    const { members } = await client.get<'getMembers'>('/members');
-    const away = members.filter(({ state }) => state !== 'alive').map(({ id }) => id);
-    lacking = [...away, ...status.under_replicated];
-    return status.healthy && lacking.length === 0;
+    gaps = listGaps(await readCluster(connection));
+    return gaps.length === 0;
   };
-  await waitFor(isWhole, within.ms, () => {
-    const what = lacking.join(', ') || 'no node answers';
-    return `The cluster did not become healthy within ${within.words} (${what})`;
-  });
+  await waitFor(
+    isWhole,
+    within.ms,
+    () => `The cluster did not become healthy within ${within.words} (${gaps.join(', ')})`,
+  );
 }

@@ -17,7 +17,7 @@ test('the file of a command that no other one runs concerns only that command', 
 });
 
 test('a shared procedure concerns each command that imports it', () => {
-  expect(findCommands('ops/procedures/work.ts')).toEqual(
+  expect(findCommands('ops/procedures/frame.ts')).toEqual(
     expect.arrayContaining(['engram-ops backup', 'engram-ops node', 'engram-ops upgrade']),
   );
 });

@@ -6,6 +6,7 @@ import { catalogGroup } from '../../model/ids.ts';
 import type { Member } from '../../model/member.ts';
 import { membersOfCluster, withUnheard } from '../../node/membership/roster.ts';
 import type { NodeParts } from '../../node/parts.ts';
+import { removedNodes } from '../../node/placement/former-nodes.ts';
 import { isSafeToStop, loadPerNode } from '../../node/placement/node-view.ts';
 import { type ViewParts, viewCluster } from '../../node/reports/cluster-view.ts';
 import type { NodeReport } from '../../rpc/messages.ts';
@@ -46,13 +47,14 @@ function members(parts: Parts, includeLeft: boolean) {
         draining: member.draining,
         started_at: new Date(member.startedAt).toISOString(),
       })),
+      ...(includeLeft && { removed: [...removedNodes(parts.groups.catalog)] }),
     },
   };
 }
 
 /** Members that take part or should. */
-function present({ peers, condition }: Parts): readonly Member[] {
-  return membersOfCluster(peers.members(), condition.voters());
+function present({ peers, condition, groups }: Parts): readonly Member[] {
+  return membersOfCluster(peers.members(), condition.voters(), removedNodes(groups.catalog));
 }
 
 /** The same, and those that were decommissioned or forgotten. */

@@ -4,6 +4,7 @@ import { endpoints, type ResponseOf } from '../../contract.ts';
 import type { Metrics } from '../../metrics/registry.ts';
 import { membersOfCluster } from '../../node/membership/roster.ts';
 import type { NodeParts } from '../../node/parts.ts';
+import { removedNodes } from '../../node/placement/former-nodes.ts';
 import { type Answer, type Route, route } from '../route.ts';
 
 type Parts = Pick<
@@ -96,7 +97,11 @@ function partitionStatus(parts: Parts) {
       unreachable: [...reach.unreachable],
       missing: [...reach.missing],
       suspected_cause: reach.suspectedCause,
-      members: membersOfCluster(peers.members(), condition.voters()).map(({ id, state }) => ({
+      members: membersOfCluster(
+        peers.members(),
+        condition.voters(),
+        removedNodes(parts.groups.catalog),
+      ).map(({ id, state }) => ({
         id,
         state,
       })),

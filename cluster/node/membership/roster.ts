@@ -1,17 +1,21 @@
 /** The nodes that should be there: the catalog says who belongs to the cluster, SWIM only who has been heard. Pure. */
 import { compareIds, type NodeId } from '../../model/ids.ts';
-import type { Member } from '../../model/member.ts';
+import { isReachable, type Member } from '../../model/member.ts';
 
 /**
  * The members that an operator wants to see: those that take part, and those that should. A dead or left member without
- * a vote was decommissioned or forgotten: SWIM keeps its row, so that old rumors about it have no effect.
+ * a vote was decommissioned or forgotten: SWIM keeps its row, so that old rumors about it have no effect. A removed
+ * node that runs again is no member either, until it has been added.
  */
 export function membersOfCluster(
   members: readonly Member[],
   voters: readonly NodeId[],
+  removed: readonly NodeId[] = [],
 ): readonly Member[] {
+  const takesPart = (member: Member): boolean =>
+    isReachable(member) && !removed.includes(member.id);
   return withUnheard(members, voters).filter(
-    ({ id, state }) => state === 'alive' || state === 'suspect' || voters.includes(id),
+    (member) => takesPart(member) || voters.includes(member.id),
   );
 }
 

@@ -27,6 +27,7 @@ import { PlacementRecords } from './placement-records.ts';
 import { countedNodes } from './placement-view.ts';
 import { Rebalancer } from './rebalancer.ts';
 import { Repairs } from './repairs.ts';
+import { ReturningNodes } from './returning-nodes.ts';
 import { StuckWatch } from './stuck-watch.ts';
 
 export type PlacementNeeds = {
@@ -58,6 +59,7 @@ export type PlacementParts = {
   readonly repairs: Repairs;
   readonly rebalancer: Rebalancer;
   readonly decommissioner: Decommissioner;
+  readonly returningNodes: ReturningNodes;
   readonly stuck: StuckWatch;
 };
 
@@ -75,14 +77,17 @@ export function composePlacement(needs: PlacementNeeds): PlacementParts {
     partition: () => needs.condition.partition(),
     viewSpaces,
     requestStop: needs.requestStop,
+    logger,
   });
+  const ordering = { groups, peers, orders: nodeOrders, clock, logger };
   const record = new CopiesRecord({ self: peers.self, groups, catalogClient });
   const moving = composeMoving({ ...needs, logger }, record);
   return {
     drain,
     inFlight,
     nodeOrders,
-    decommissioner: new Decommissioner({ groups, peers, orders: nodeOrders, clock, logger }),
+    decommissioner: new Decommissioner(ordering),
+    returningNodes: new ReturningNodes({ ...ordering, upgrade: needs.upgrade }),
     ...moving,
     ...composeRepairing(needs, { record, mover: moving.mover, logger }),
   };

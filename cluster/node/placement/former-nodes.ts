@@ -1,6 +1,7 @@
 /**
- * Remembers the nodes that the cluster has forgotten, so that an order to forget one can be repeated, and a mistyped
- * name is distinguished from a former node. The list is kept in the catalog and survives every restart.
+ * Remembers the nodes that the cluster has forgotten, so that none rejoins merely by starting, an order to forget one
+ * can be repeated, and a mistyped name is distinguished from a former node.
+ * The list is kept in the catalog and survives every restart.
  */
 import type { Clock } from '../../io/clock.ts';
 import type { NodeId } from '../../model/ids.ts';
@@ -8,12 +9,19 @@ import type { CatalogHost } from '../groups/groups.ts';
 import { propose } from './rebalancer.ts';
 
 const formerNodesSetting = 'membership.former_nodes';
-/** An order is repeated soon or not at all, so the last ones are enough. */
+/** The list is one entry of the catalog's log, so it has to end somewhere. */
 const rememberedMax = 256;
 
 export function formerNodes({ machine }: CatalogHost): readonly NodeId[] {
   const value = machine.setting(formerNodesSetting);
   return Array.isArray(value) ? value.filter((node) => typeof node === 'string') : [];
+}
+
+/** The former nodes that have not been added again. */
+export function removedNodes(catalog: CatalogHost | null): readonly NodeId[] {
+  if (catalog === null) return [];
+  const nodes = catalog.machine.nodes();
+  return formerNodes(catalog).filter((node) => !nodes.includes(node));
 }
 
 /**

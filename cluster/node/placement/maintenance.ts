@@ -15,6 +15,7 @@ import { Turns } from '../turns.ts';
 import type { CatalogClient } from './catalog-client.ts';
 import type { CopiesRecord } from './copies-record.ts';
 import type { FormerCopies } from './former-copies.ts';
+import { formerNodes } from './former-nodes.ts';
 import { nodeLoads } from './placement-view.ts';
 
 export type MaintenanceDeps = {
@@ -99,9 +100,11 @@ export class Maintenance {
     const nodes = catalog.machine.nodes();
     const retired = this.#retired(catalog);
     const wanted = nodes.filter((node) => !retired.includes(node));
+    // `ReturningNodes` decides about the former ones.
+    const known = [...nodes, ...formerNodes(catalog)];
     const newcomer = peers
       .members()
-      .find((member) => !nodes.includes(member.id) && upgrade.admits(member));
+      .find((member) => !known.includes(member.id) && upgrade.admits(member));
     if (newcomer !== undefined) catalogClient.submit({ kind: 'add-node', node: newcomer.id });
     const members = peers.view();
     // A forgotten node keeps its vote until it is removed from the voters, whether SWIM still knows the node or not.

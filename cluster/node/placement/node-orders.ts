@@ -2,6 +2,7 @@
 
 import { ApiError, sentenceOf } from '../../errors.ts';
 import type { Deadline } from '../../io/deadline.ts';
+import type { Logger } from '../../io/logger.ts';
 import type { NodeId, SpaceId } from '../../model/ids.ts';
 import { isReachable, type Member } from '../../model/member.ts';
 import { nodeOrderPath } from '../../rpc/messages.ts';
@@ -31,6 +32,8 @@ export type NodeOrder =
   | 'undrain'
   | 'drain-status'
   | 'stop'
+  /** Stops a node that was removed from the cluster, and has it say why. */
+  | 'dismiss'
   /** The id of the decommission. */
   | { readonly retire: string };
 
@@ -40,6 +43,8 @@ export type DrainReport = DrainStatus & {
   readonly drain: DrainRecord | null;
   /** Spaces without a target for leadership transfer now. */
   readonly withoutTransferTarget: readonly SpaceId[];
+  /** It has a copy of the catalog or of a space. Older programs leave it out. */
+  readonly hasData?: boolean;
 };
 
 export type NodeOrdersDeps = {
@@ -50,6 +55,7 @@ export type NodeOrdersDeps = {
   readonly partition: () => PartitionView;
   readonly viewSpaces: () => Promise<readonly SpaceView[]>;
   readonly requestStop: () => void;
+  readonly logger: Logger;
 };
 
 /** For a node that has left: it holds nothing any more. */
@@ -63,6 +69,9 @@ const leftReport: DrainReport = {
   drain: null,
   withoutTransferTarget: [],
 };
+
+const dismissal =
+  'This node was removed from its cluster, so it stops. Disable its service. To bring it back, move its data directory aside, and run `engram-ops node add`.';
 
 export class NodeOrders {
   readonly #deps: NodeOrdersDeps;
@@ -89,7 +98,7 @@ export class NodeOrders {
       .ask(node, nodeOrderPath, { order }, deadline.remainingMs())
       .catch((cause: unknown) => {
         const hasLeft = peers.members().some(({ id, state }) => id === node && state === 'left');
-        if (order === 'stop' && hasLeft) return { answer: leftReport };
+        if ((order === 'stop' || order === 'dismiss') && hasLeft) return { answer: leftReport };
         const message = `\`${node}\` did not answer: ${sentenceOf(cause)}`;
         throw new ApiError('MEMORY_CLUSTER_UNAVAILABLE', message, {
           retryAfterSeconds: 1,
@@ -128,6 +137,9 @@ export class NodeOrders {
       case 'undrain':
         await drain.end();
         break;
+      case 'dismiss':
+        this.#deps.logger.error('node-was-removed', { reason: dismissal });
+        return await this.carryOut('stop');
       case 'stop': {
         const report = await this.#report();
         // Answer first: announcing that the node leaves would close the connection that waits for the answer.
@@ -159,6 +171,7 @@ export class NodeOrders {
       ...status,
       safeToStop: isDrained && isSafeToStop(peers.self, partition(), spaces),
       drain: drain.record,
+      hasData: hosts.length > 0,
       withoutTransferTarget: isWaiting
         ? spacesWithoutTransferTarget(peers.self, spaces, peers.members())
         : [],

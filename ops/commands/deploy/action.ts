@@ -1,33 +1,40 @@
-// `deploy`: turns empty hosts into a cluster. Each part checks whether it is done, so a second call continues.
+// `deploy`: observes the empty hosts, and carries out the plan.
 import { installRecorder } from '../../../host/index.ts';
-import { parseDuration } from '../../cli/duration.ts';
-import { describeReason, Failure, Refusal } from '../../cli/failure.ts';
-import { print, printJson } from '../../cli/output.ts';
-import { applySettings, writeSetting } from '../../cli/settings.ts';
+import { Failure } from '../../cli/failure.ts';
+import { applySettings, readSettings, writeSetting } from '../../cli/settings.ts';
 import { waitFor } from '../../client/cluster-client.ts';
 import type { Connection } from '../../client/connection.ts';
+import { listConfigErrors } from '../../client/edit/config.ts';
+import { sumSecret } from '../../client/host-data.ts';
 import { configPath, type Host, readHostFile } from '../../client/host-file.ts';
-import { readMarks, refuseMarked } from '../../client/maintenance/store.ts';
 import { get, post } from '../../client/node-api.ts';
 import { ports } from '../../client/ports.ts';
 import { reachRecorders } from '../../client/recorder.ts';
 import { retryConflicts } from '../../client/retry-conflicts.ts';
 import { engramWord, remoteOn } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
-import { awaitAllCopies, type Within } from '../../procedures/cluster-state.ts';
 import {
-  printPlan,
-  recordCluster,
-  runTasks,
-  type Task,
-  type WorkOptions,
-} from '../../procedures/work.ts';
-import { writeConfiguration } from './configuration.ts';
+  awaitAllCopies,
+  parseWithin,
+  readCluster,
+  type Within,
+} from '../../procedures/cluster-state.ts';
+import {
+  type DeploymentOutcome,
+  type DeploymentState,
+  type DeploymentTask,
+  deploymentRules,
+  type NewHost,
+} from '../../procedures/deployment.ts';
+import { note, openDesk, type WorkOptions } from '../../procedures/desk.ts';
+import { runProcedure } from '../../procedures/frame.ts';
+import type { Access } from '../../procedures/rules.ts';
+import { secretPath, writeConfiguration } from './configuration.ts';
 
 type Options = WorkOptions & { readonly within: string };
 
 export async function deploy(nodes: readonly string[], options: Options): Promise<void> {
-  const within = { ms: parseDuration(options.within, '--within'), words: options.within };
+  const within = parseWithin(options.within);
   if (new Set(nodes).size < Math.max(3, nodes.length))
     throw new Failure('usage', 'Expected at least three different hosts', {
       hint: 'a smaller cluster does not survive the loss of one',
@@ -40,81 +47,60 @@ export async function deploy(nodes: readonly string[], options: Options): Promis
     node: connection.requireNode(node),
     environment: connection.environment,
   }));
-  await requireNoOtherCluster(urls);
-  refuseMarked(await readMarks(connection, nodes), undefined);
-  await requireOneRelease(hosts);
-  for (const host of hosts) await requireUnused(host, writeConfiguration(host.node, nodes));
-  const tasks: readonly Task[] = [
-    {
-      what: `Write ${configPath} on each host, and check it`,
-      run: () => Promise.all(hosts.map((host) => configure(host, nodes))),
-    },
-    {
-      what: 'Start the service on each host, now and at every boot',
-      run: () => Promise.all(hosts.map(start)),
-    },
-    {
-      what: `Wait until every node sees all ${nodes.length}, and initialize the cluster`,
-      run: () => initialize(connection, urls, within),
-    },
-    {
-      what: "Save the cluster's id in your settings, and record the hosts",
-      run: () => remember(connection, nodes, urls),
-    },
-  ];
-  if (options.dryRun)
-    return printPlan(
-      options,
-      `deploy a cluster on ${nodes.join(', ')}`,
-      tasks.map(({ what }) => what),
-    );
-  await runTasks(tasks, options);
-  if (options.json) printJson({ nodes, cluster_id: await readClusterId(urls) });
-  else print(`The cluster is initialized with ${nodes.length} nodes`);
+  const acts: Readonly<Record<DeploymentTask['kind'], () => Promise<unknown>>> = {
+    configure: () => Promise.all(hosts.map((host) => configure(host, nodes))),
+    'start-all': () => Promise.all(hosts.map(start)),
+    initialize: () => initialize(connection, urls, within),
+    remember: () => remember(connection, nodes, urls),
+  };
+  const access: Access<DeploymentState, DeploymentTask, DeploymentOutcome> = {
+    observe: async () => ({
+      hosts: await Promise.all(hosts.map((host) => readNewHost(host, nodes))),
+      pinnedId: readPinnedId(),
+      foundId: await readClusterId(urls).catch(toNoCluster),
+    }),
+    act: ({ kind }) => acts[kind](),
+    measure: async () => ({ cluster: await readCluster(connection), pinnedId: readPinnedId() }),
+  };
+  await runProcedure({ rules: deploymentRules(nodes), access }, openDesk(connection), options);
+}
+
+function readPinnedId(): string | null {
+  return readSettings(process.env).get('ENGRAM_CLUSTER_ID')?.value || null;
 }
 
 async function readClusterId([url = '']: readonly string[]): Promise<string | null> {
   return (await get(url, '/api/v1/cluster/members')).cluster_id ?? null;
 }
 
-async function requireNoOtherCluster(urls: readonly string[]): Promise<void> {
-  const pinned = process.env['ENGRAM_CLUSTER_ID'];
-  if (!pinned || pinned === (await readClusterId(urls).catch(describeReason))) return;
-  throw new Refusal(`refused: your settings are those of another cluster, ${pinned}`, {
-    hint: 'keep them; for a second cluster, use another account, or export XDG_CONFIG_HOME with a new folder',
-  });
+function toNoCluster(error: unknown): null {
+  if (error instanceof Failure) return null;
+  throw error;
 }
 
-async function requireOneRelease(hosts: readonly Host[]): Promise<void> {
-  const ask = ({ node, environment }: Host) =>
-    remoteOn(node, environment).runOrThrow(
-      `${engramWord} --version`,
-      'does not have Engram installed',
-    );
-  const versions = (await Promise.all(hosts.map(ask))).map((text) => text.trim());
-  if (new Set(versions).size > 1)
-    throw new Refusal('refused: the hosts have different releases', {
-      details: hosts.map(({ node }, at) => `${node}: ${versions[at]}`),
-    });
-}
-
-/** A host that has exactly the configuration to be written was set up by an earlier call. */
-async function requireUnused(host: Host, configuration: string): Promise<void> {
+async function readNewHost(host: Host, nodes: readonly string[]): Promise<NewHost> {
   const { node, environment } = host;
-  const { bytes } = await readHostFile(host, configPath);
-  if (bytes?.toString() === configuration) return;
-  if (bytes !== null)
-    throw new Refusal(`refused: ${node} has a configuration already`, {
-      hint: `find out who wrote ${configPath} there, and move it aside`,
-    });
-  const { code, out, err } = await remoteOn(node, environment).run(
-    `sudo -n ${engramWord} data --require-empty`,
+  const remote = remoteOn(node, environment);
+  const wanted = writeConfiguration(node, nodes);
+  const version = await remote.runOrThrow(
+    `${engramWord} --version`,
+    'does not have Engram installed',
   );
-  if (code !== 0)
-    throw new Refusal(`refused: ${node} has data`, {
-      details: [`${out}${err}`.trim()],
-      hint: 'find out whether anybody needs it, and move it aside',
-    });
+  const [{ bytes }, secret] = await Promise.all([
+    readHostFile(host, configPath),
+    sumSecret(host, secretPath),
+  ]);
+  const about = { node, version: version.trim(), secret };
+  if (bytes !== null) {
+    const configuration = bytes.toString() === wanted ? 'ours' : 'other';
+    return { ...about, configuration, data: null, errors: [] };
+  }
+  const [{ code, out, err }, errors] = await Promise.all([
+    remote.run(`sudo -n ${engramWord} data --require-empty`),
+    listConfigErrors(host, wanted),
+  ]);
+  const data = code === 0 ? null : `${out}${err}`.trim();
+  return { ...about, configuration: 'none', data, errors };
 }
 
 /** The check runs as the service's user, because it reads the keys and the certificate as the node would. */
@@ -166,6 +152,5 @@ async function remember(
     });
   writeSetting(process.env, 'ENGRAM_CLUSTER_ID', id);
   const { failure } = await installRecorder(reachRecorders(nodes, connection.environment));
-  if (failure) process.stderr.write(`note: no recorder on ${failure.message}\n`);
-  await recordCluster(connection);
+  if (failure) note(`no recorder on ${failure.message}`);
 }

@@ -1,6 +1,8 @@
 // The configuration of a node of a new cluster. Pure.
 import { ports } from '../../client/ports.ts';
 
+export const secretPath = '/etc/engram/cluster-secret';
+
 /** Every node lists all nodes as seeds, so that the cluster can form again whichever of them is down. */
 export function writeConfiguration(node: string, nodes: readonly string[]): string {
   const seeds = nodes.map((seed) => `"${seed}:${ports.swim}"`).join(', ');
@@ -15,7 +17,7 @@ ca_file = "/etc/engram/ca.pem"
 [security]
 auth_mode = "api_key"
 api_keys.storage_path = "/etc/engram/api_keys.json"
-cluster_secret_file = "/etc/engram/cluster-secret"
+cluster_secret_file = "${secretPath}"
 
 [persistence]
 data_root = "/var/lib/engram/data"

@@ -49,9 +49,7 @@ export function addNodeLife(group: OpsCommand, exit: SetExitCode): void {
       'node add node-4 --replaces node-2',
       'node add node-4 --within 30m --json',
     )
-    .action(async (node, options) =>
-      exit(await (await import('./add/action.ts')).nodeAdd(node, options)),
-    );
+    .action(async (node, options) => (await import('./add/action.ts')).nodeAdd(node, options));
   verb('show', 'Show what a node holds, and the progress of its drain.')
     .examples('node show node-2', 'node show node-2 --json')
     .action(async (node, options) => exit(await (await commands()).nodeShow(node, options)));

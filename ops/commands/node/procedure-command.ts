@@ -19,7 +19,7 @@ export function addNodeProcedures(group: OpsCommand): void {
     .option(...within)
     .examples('node remove node-4 --dry-run', 'node remove node-4', 'node remove node-4 --dead')
     .action(async (node, options) =>
-      (await import('./retire/remove.ts')).removeNode(node, options),
+      (await import('./retire/action.ts')).removeNode(node, options),
     );
   procedure(
     'replace',
@@ -29,7 +29,7 @@ export function addNodeProcedures(group: OpsCommand): void {
     .option(...within)
     .examples('node replace node-2 node-4 --dry-run', 'node replace node-2 node-4')
     .action(async (node, successor, options) =>
-      (await import('./retire/replace.ts')).replaceNode(node, successor, options),
+      (await import('./retire/action.ts')).replaceNode(node, successor, options),
     );
   procedure(
     'rebuild',

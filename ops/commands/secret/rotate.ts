@@ -1,21 +1,25 @@
-// `secret rotate`: replaces the cluster secret in three rounds of restarts, without an outage.
+// `secret rotate`: observes the secrets on the hosts and on the operator's machine, and carries out the plan.
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { Refusal } from '../../cli/failure.ts';
-import { print, printJson } from '../../cli/output.ts';
+import type { Connection } from '../../client/connection.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
 import { connect } from '../../connect/connect.ts';
-import { requireHealthy } from '../../procedures/cluster-state.ts';
-import { restartSilently } from '../../procedures/restart/restart.ts';
+import { requireHealthy } from '../../procedures/cluster.ts';
+import { readCluster, readDamage, readProblems } from '../../procedures/cluster-state.ts';
+import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
+import { runProcedure } from '../../procedures/frame.ts';
+import type { Access } from '../../procedures/rules.ts';
 import {
-  doWork,
-  printPlan,
-  requireUnmarked,
-  runTasks,
-  type WorkOptions,
-} from '../../procedures/work.ts';
+  type RotationOutcome,
+  type RotationState,
+  type RotationTask,
+  rotationRules,
+} from '../../procedures/secret/rotation.ts';
+import type { NodeSecrets, Round, Secret } from '../../procedures/secret/rounds.ts';
+import { restartInTurn } from '../node/restart/turn.ts';
 import {
   checksum,
   readSecret,
@@ -25,16 +29,11 @@ import {
   type SecretFiles,
   writeSecret,
 } from './files.ts';
-import { planRounds, type Round, type Secret } from './rounds.ts';
 
 type Options = WorkOptions & { readonly secrets?: string };
 type Pair = { readonly old: string; readonly new: string };
-
-const purposes: Readonly<Record<Round, string>> = {
-  accept: 'so that it also accepts the new secret',
-  switch: 'so that it signs with the new secret',
-  finish: 'so that it refuses the old secret',
-};
+/** The rules see only which of the two secrets each host has. */
+type State = RotationState & { readonly pair: Pair };
 
 export async function rotateSecret(options: Options): Promise<void> {
   const connection = await connect(options);
@@ -45,46 +44,58 @@ export async function rotateSecret(options: Options): Promise<void> {
       hint: "ask a colleague for the cluster's secrets",
     });
   const path = join(folder, 'cluster-secret');
-  const nodes = await listNodes(connection);
-  const work = { why: 'new cluster secret', nodes, keepsMarkOnFailure: true };
-  await requireUnmarked(connection, work, options);
-  const isBegun = existsSync(`${path}.new`);
-  if (!isBegun) await requireHealthy(connection);
-  const hosts = await Promise.all(
-    nodes.map((node) => readSecretFiles({ node, environment: connection.environment })),
-  );
-  const pair = isBegun ? readPair(path) : await createPair(hosts);
-  const steps = planRounds(
-    hosts.map((host) => ({
-      ...host,
-      signs: nameSecret(host.signs, pair),
-      accepts: nameSecret(host.accepts, pair),
-    })),
-  );
-  const tasks = steps.map(({ node, round }) => ({
-    what: `Restart ${node}, ${purposes[round]}`,
-    run: async () => {
-      await writeRound(
-        await readSecretFiles({ node, environment: connection.environment }),
-        round,
-        pair,
-      );
-      await restartSilently(node, { ...options, during: options.during ?? work.why, wait: true });
+  const access: Access<State, RotationTask, RotationOutcome> = {
+    observe: (earlier) => observeSecrets(connection, path, earlier),
+    act: async (task, { state: { pair }, during }) => {
+      if (task.kind === 'create-secret') return savePair(path, pair);
+      if (task.kind !== 'round') return renameSync(`${path}.new`, path);
+      const files = await readSecretFiles({ node: task.node, environment: connection.environment });
+      await writeRound(files, task.round, pair);
+      await restartInTurn(task.node, options, during);
     },
-  }));
-  if (options.dryRun)
-    return printPlan(
-      options,
-      'replace the cluster secret',
-      tasks.map(({ what }) => what),
-    );
-  await doWork(connection, work, options, async () => {
-    if (!isBegun) savePair(path, pair);
-    await runTasks(tasks, options);
+    measure: async ({ pair }) => ({
+      cluster: await readCluster(connection),
+      nodes: nameSecrets(await readHosts(connection), pair),
+      isSaved: existsSync(path) && readFileSync(path, 'utf8') === pair.new,
+    }),
+  };
+  await runProcedure({ rules: rotationRules(path), access }, openDesk(connection), options);
+}
+
+async function observeSecrets(
+  connection: Connection,
+  path: string,
+  earlier: State | undefined,
+): Promise<State> {
+  const isBegun = existsSync(`${path}.new`);
+  const problems = isBegun ? [] : await readProblems(connection);
+  // A host that is down cannot be read, and the failed checks say more about it than the failed login.
+  const hosts = await readHosts(connection).catch((error: unknown) => {
+    requireHealthy(problems);
+    throw error;
   });
-  renameSync(`${path}.new`, path);
-  if (options.json) printJson({ nodes, file: path });
-  else print(`All nodes use the new secret, which is in ${path}`);
+  const names = hosts.map(({ node }) => node);
+  const [damage, pair] = await Promise.all([
+    earlier?.damage ?? readDamage(connection, names),
+    isBegun ? readPair(path) : createPair(hosts),
+  ]);
+  return { nodes: nameSecrets(hosts, pair), isBegun, problems, damage, pair };
+}
+
+async function readHosts(connection: Connection): Promise<readonly SecretFiles[]> {
+  const { environment } = connection;
+  const nodes = await listNodes(connection);
+  return await Promise.all(nodes.map((node) => readSecretFiles({ node, environment })));
+}
+
+function nameSecrets(hosts: readonly SecretFiles[], pair: Pair): readonly NodeSecrets[] {
+  return hosts.map(({ node, signs, accepts, isRunning, needsRestart }) => ({
+    node,
+    signs: nameSecret(signs, pair),
+    accepts: nameSecret(accepts, pair),
+    isRunning,
+    needsRestart,
+  }));
 }
 
 async function createPair([first]: readonly SecretFiles[]): Promise<Pair> {

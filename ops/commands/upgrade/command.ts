@@ -2,6 +2,11 @@
 import { Option } from 'commander';
 import { during, json, OpsCommand, plan, type SetExitCode } from '../../cli/options.ts';
 
+const destination = [
+  '--destination <url>',
+  'first export a snapshot to this location of your backups, as the way back after finalizing',
+] as const;
+
 export function upgradeCommands(exit: SetExitCode): OpsCommand {
   const group = new OpsCommand('upgrade')
     .description('Run a rolling upgrade, follow its progress and finalize it.')
@@ -11,7 +16,7 @@ export function upgradeCommands(exit: SetExitCode): OpsCommand {
       'upgrade wait --state ready --timeout 60s',
       'upgrade finalize',
     );
-  addRun(group, exit);
+  addRun(group);
   group
     .command('status')
     .description(
@@ -40,13 +45,17 @@ export function upgradeCommands(exit: SetExitCode): OpsCommand {
     .description(
       'Finalize the upgrade to the version that all nodes run. This cannot be undone. Repeating it changes nothing.',
     )
+    .option(...destination)
+    .option('--within <duration>', 'maximum time for the snapshot', '5m')
+    .addOption(plan())
+    .addOption(during())
     .clusterOptions()
-    .examples('upgrade finalize', 'upgrade finalize --json')
-    .action(async (options) => exit(await (await import('./status.ts')).upgradeFinalize(options)));
+    .examples('upgrade finalize --dry-run', 'upgrade finalize --destination s3://backups/engram')
+    .action(async (options) => (await import('./run.ts')).upgradeFinalize(options));
   return group;
 }
 
-function addRun(group: OpsCommand, exit: SetExitCode): void {
+function addRun(group: OpsCommand): void {
   group
     .command('run')
     .description(
@@ -56,6 +65,8 @@ function addRun(group: OpsCommand, exit: SetExitCode): void {
       '--to <version>',
       'the new release; it must be in releases/VERSION on each host, or the image of the StatefulSet. `newest` finishes an upgrade that has begun',
     )
+    .option('--only <node>', 'upgrade this one node, and leave the others for a later run')
+    .option(...destination)
     .option('--within <duration>', 'maximum time for each wait', '2m')
     .option(
       '--finalize',
@@ -64,8 +75,12 @@ function addRun(group: OpsCommand, exit: SetExitCode): void {
     .addOption(plan())
     .addOption(during())
     .clusterOptions()
-    .examples('upgrade run --to 0.2.0 --dry-run', 'upgrade run --to 0.2.0 --within 10m --finalize')
-    .action(async (options) => exit(await (await import('./run.ts')).upgradeRun(options)));
+    .examples(
+      'upgrade run --to 0.2.0 --dry-run',
+      'upgrade run --to 0.2.0 --only node-3',
+      'upgrade run --to 0.2.0 --within 10m --finalize',
+    )
+    .action(async (options) => (await import('./run.ts')).upgradeRun(options));
   group
     .command('rollback')
     .description(
@@ -77,7 +92,7 @@ function addRun(group: OpsCommand, exit: SetExitCode): void {
     .addOption(during())
     .clusterOptions()
     .examples('upgrade rollback --dry-run', 'upgrade rollback --to 0.1.0')
-    .action(async (options) => (await import('./rollback.ts')).rollBackUpgrade(options));
+    .action(async (options) => (await import('./run.ts')).rollBackUpgrade(options));
 }
 
 export function versionCommands(exit: SetExitCode): OpsCommand {

@@ -1,10 +1,10 @@
-// `upgrade …`: shows which versions the nodes run, and finalizes the newest one for the cluster.
+// `upgrade status|wait`: shows which versions the nodes run.
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { dim, print, printJson, table } from '../../cli/output.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
-import { get, post } from '../../client/node-api.ts';
+import { get } from '../../client/node-api.ts';
 import { connect } from '../../connect/connect.ts';
 
 export type UpgradeOptions = ConnectOptions;
@@ -22,15 +22,6 @@ export async function upgradeStatus(options: UpgradeOptions): Promise<number> {
     const status = await get(url, '/api/v1/cluster/upgrade/status');
     if (options.json) printJson(status);
     else print(asText(status));
-  });
-}
-
-export async function upgradeFinalize(options: UpgradeOptions): Promise<number> {
-  return await onServingNode(options, async (url) => {
-    const finalized = await post(url, '/api/v1/cluster/finalize-upgrade', {});
-    if (options.json) printJson(finalized);
-    else
-      print(`Finalized at ${finalized.version}: nodes can no longer go back to an older release`);
   });
 }
 

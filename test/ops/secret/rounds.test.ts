@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type NodeSecrets, planRounds, rounds } from '../../../ops/commands/secret/rounds.ts';
+import { type NodeSecrets, planRounds, rounds } from '../../../ops/procedures/secret/rounds.ts';
 
 const untouched = (node: string): NodeSecrets => ({
   node,

@@ -100,6 +100,7 @@ export const decommissionExamples: readonly Example[] = [
         draining: id === 'node-2',
         started_at: moment,
       })),
+      removed: ['node-2'],
     },
     exact: ['.members[].id', '.members[].state'],
   },
