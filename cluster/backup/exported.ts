@@ -1,6 +1,6 @@
-/** Exports seen together: which snapshots are whole, and which may go. Pure. */
+/** Exports seen together: which snapshots they belong to, and what their manifests say is there. Pure. */
 import type { ExportManifest } from './export-manifest.ts';
-import { holdersOf } from './manifest.ts';
+import { holdersOf, type SnapshotManifest } from './manifest.ts';
 
 /** An export and the folder that it is in, relative to where was looked; `''` is that place itself. */
 export type FoundExport = { readonly folder: string; readonly manifest: ExportManifest };
@@ -10,8 +10,11 @@ export type ExportedSnapshot = {
   /** Hybrid time of the cut, Unix milliseconds. */
   readonly cutMs: number;
   readonly clusterEpoch: number;
+  readonly manifest: SnapshotManifest;
+  /** Its exports have different manifests, and none of these has a majority. */
+  readonly isDisputed: boolean;
   readonly exports: readonly FoundExport[];
-  /** Groups of which no copy is here. Empty: the cluster can be restored from this. */
+  /** Groups of which no copy is here. Whether the other files are good is not known here. */
   readonly missingGroups: readonly string[];
   /** Nodes that hold files of it and have not exported them. */
   readonly missingNodes: readonly string[];
@@ -30,8 +33,14 @@ function keyOf({ snapshot }: ExportManifest): string {
   return `${snapshot.snapshot_id} ${snapshot.cluster_id} ${snapshot.cluster_epoch}`;
 }
 
+/** The exports that have the most common manifest of the snapshot. A damaged manifest may still be valid JSON. */
+export function selectAgreeing(exports: readonly FoundExport[]): readonly FoundExport[] {
+  const versions = Map.groupBy(exports, ({ manifest }) => JSON.stringify(manifest.snapshot));
+  return [...versions.values()].sort((left, right) => right.length - left.length)[0] ?? [];
+}
+
 function describe(exports: readonly FoundExport[]): ExportedSnapshot {
-  const manifests = exports.map(({ manifest }) => manifest);
+  const manifests = selectAgreeing(exports).map(({ manifest }) => manifest);
   const snapshot = manifests[0]?.snapshot;
   if (snapshot === undefined) throw new Error('Expected at least one export.');
   const here = new Set(manifests.flatMap(({ files }) => files.map(({ group }) => group)));
@@ -41,26 +50,10 @@ function describe(exports: readonly FoundExport[]): ExportedSnapshot {
     snapshot: snapshot.snapshot_id,
     cutMs: snapshot.time.wallMs,
     clusterEpoch: snapshot.cluster_epoch,
+    manifest: snapshot,
+    isDisputed: manifests.length * 2 <= exports.length,
     exports,
     missingGroups: snapshot.groups.map(({ group }) => group).filter((group) => !here.has(group)),
     missingNodes: [...holders].filter((node) => !nodes.has(node)).sort(),
   };
-}
-
-export type PruneRule = {
-  /** So many of the newest snapshots that can be restored always stay, whatever their age. At least 1. */
-  readonly keepLast: number;
-  /** Only a snapshot whose cut is older may go, milliseconds. */
-  readonly olderThanMs: number;
-};
-
-/** What may go: old, and not among the newest that can be restored. Half an export never counts as one that is kept. */
-export function planPrune(
-  snapshots: readonly ExportedSnapshot[],
-  { keepLast, olderThanMs }: PruneRule,
-  wallMs: number,
-): readonly ExportedSnapshot[] {
-  const whole = snapshots.filter(({ missingGroups }) => missingGroups.length === 0);
-  const kept = new Set(whole.slice(0, keepLast));
-  return snapshots.filter((one) => !kept.has(one) && one.cutMs < wallMs - olderThanMs);
 }

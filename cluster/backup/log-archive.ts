@@ -58,6 +58,12 @@ export function archivedName(first: number, last: number): string {
   return `wal-${hex(first)}-${hex(last)}.log`;
 }
 
+/** The first record of an archived segment; null for any other file. */
+export function parseArchivedName(name: string): number | null {
+  const digits = /^wal-([0-9a-f]{16})-[0-9a-f]{16}\.log$/.exec(name)?.[1];
+  return digits === undefined ? null : Number.parseInt(digits, 16);
+}
+
 /** A segment of the node's folder; `bytes` is the size of the file, which may grow if it is the last one. */
 export type LocalSegment = {
   readonly path: string;

@@ -64,11 +64,6 @@ export class TailReader {
     }
   }
 
-  /** Records are missing here: nothing before it can be continued. */
-  gap(): void {
-    for (const [group, tail] of this.#tails) restart(tail, this.#cutOf(group), false);
-  }
-
   tails(): ReadonlyMap<GroupId, GroupTail> {
     return this.#tails;
   }

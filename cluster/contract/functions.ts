@@ -1,5 +1,6 @@
 /** Second entry point of the cluster: functions without its schemas, which take a command 40 ms to load. */
 
+export { isBeforeUpgrade } from '../backup/way-back.ts';
 export { parseEnvFile } from '../io/env-file.ts';
 export { createSeededRandom, type Random, randomInteger, shuffle } from '../io/random.ts';
 export { decodeUtf8 } from '../io/utf8.ts';

@@ -1,7 +1,7 @@
 /** The command line of `engram backup`. */
 import type { Command } from 'commander';
-import type { PruneRule } from '../../backup/exported.ts';
 import { configPath } from '../config-path.ts';
+import { toMomentMs } from '../moment.ts';
 import {
   clusterIdOption,
   configOption,
@@ -14,6 +14,13 @@ import {
 } from '../options.ts';
 import { type PlaceAddress, toPlace } from './place.ts';
 
+export type PruneRule = {
+  /** So many of the newest snapshots that can be restored always stay, whatever their age. At least 1. */
+  readonly keepLast: number;
+  /** Only a snapshot whose cut is older may go, milliseconds. */
+  readonly olderThanMs: number;
+};
+
 export type BackupWork = {
   readonly place: PlaceAddress;
   readonly json: boolean;
@@ -23,6 +30,8 @@ export type BackupWork = {
   /** `snapshot`: only this one; null: all that are there. */
   | { readonly kind: 'verify'; readonly snapshot: string | null }
   | { readonly kind: 'list' }
+  /** `untilMs`: the moment of a restore; null: the latest one. */
+  | { readonly kind: 'backup-check'; readonly untilMs: number | null }
   | { readonly kind: 'prune'; readonly rule: PruneRule; readonly dryRun: boolean }
 );
 
@@ -34,6 +43,7 @@ type Options = {
   config?: string;
   keepLast?: number;
   olderThan?: number;
+  until?: number;
   dryRun?: true;
   json: boolean;
 };
@@ -49,6 +59,9 @@ Locations
 Run the export on each node: it contains that node's own copies. You can repeat it safely. The manifest, export.json, is
 written last, so an interrupted export is never mistaken for a backup.
 \`verify\` reads every file and recomputes all checksums and root hashes.
+\`list\`, \`check\` and \`prune\` count a snapshot as restorable if one copy of each of its files has the right checksum,
+and the cluster has not left its history by taking a restore back. \`check\` also reads the logs in \`wal\` below the source.
+\`prune\` always keeps the newest snapshot whose description starts with "before the upgrade".
 
 Exit codes
   0 success, 1 the command failed or an export is damaged, 2 usage error
@@ -62,7 +75,7 @@ export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
   const backup = program
     .command('backup')
     .description(
-      "Export a node's part of a snapshot to other storage, and verify, list and prune the exports.",
+      "Export a node's part of a snapshot to other storage, and verify, list, check and prune the exports.",
     )
     .usage('<command> [options]')
     .allowExcessArguments()
@@ -70,7 +83,7 @@ export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
     .action(() => {
       if (backup.args.length === 0) backup.help();
       refuse(
-        `Unexpected command \`backup ${backup.args[0]}\`, expected one of \`export\`, \`verify\`, \`list\` or \`prune\`.`,
+        `Unexpected command \`backup ${backup.args[0]}\`, expected one of \`export\`, \`verify\`, \`list\`, \`check\` or \`prune\`.`,
       );
     });
   addVerb(backup, 'export', "Export this node's part of a snapshot.")
@@ -98,6 +111,15 @@ export const addBackup: Grammar<BackupWork> = (program, env, choose) => {
   addReader(backup, 'list', 'List the exports in a location.').action((options: Options) =>
     choose({ kind: 'list', ...reading(options) }),
   );
+  addReader(backup, 'check', 'Show which snapshot a restore would use, and how far its logs reach.')
+    .option(
+      '--until <time>',
+      'for a restore to this time: 2026-01-05T10:00:00Z or Unix seconds; default: the latest',
+      toMomentMs,
+    )
+    .action((options: Options) =>
+      choose({ kind: 'backup-check', ...reading(options), untilMs: options.until ?? null }),
+    );
   addReader(backup, 'prune', 'Remove old exports from a location.')
     .option(
       '--keep-last <count>',

@@ -1,17 +1,20 @@
-/** `engram backup export|verify|list|prune`. */
+/** `engram backup export|verify|list|check|prune`. */
 
-import { exportManifestName } from '../../backup/export-manifest.ts';
-import { bySnapshot, type ExportedSnapshot, planPrune } from '../../backup/exported.ts';
+import type { ExportedSnapshot } from '../../backup/exported.ts';
+import { listClusterIds } from '../../backup/own-cluster.ts';
 import { StartError } from '../../errors.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { momentText } from '../moment.ts';
 import { loadConfigToRead } from '../node-config.ts';
 import type { BackupWork } from './arguments.ts';
+import { checkBackups } from './check.ts';
 import { exportSnapshot } from './export.ts';
-import { describeClusters, readHostCluster, requireOneCluster } from './own-exports.ts';
+import { describeClusters, readHostData, requireOneCluster } from './own-exports.ts';
 import { openPlace } from './place.ts';
+import { pruneExports } from './prune.ts';
 import { type Findings, findExports } from './read-exports.ts';
+import { Backups, type Verdict } from './restorable.ts';
 import { faultsOf } from './verify.ts';
 
 export type BackupOutput = {
@@ -32,7 +35,8 @@ export async function runBackup(work: BackupWork, edges: BackupEdges): Promise<B
   const place = await openPlace(work.place);
   if (work.kind === 'export') return await carryOut(work, place, edges);
   const { exports, unreadable } = await findExports(place);
-  const wanted = work.clusterId ?? (await readHostCluster(edges.env));
+  const host = await readHostData(edges.env);
+  const wanted = work.clusterId ?? host.clusterId;
   // Verifying does no harm, so without a cluster it takes them all.
   const own =
     work.kind === 'verify' && wanted === null
@@ -41,18 +45,19 @@ export async function runBackup(work: BackupWork, edges: BackupEdges): Promise<B
   const others = describeClusters(exports.filter((one) => !own.includes(one)));
   const note =
     others === '' ? {} : { note: `note: left out the backups of other clusters: ${others}\n` };
-  const snapshots = bySnapshot(own);
+  if (work.kind === 'verify')
+    return { ...note, ...(await verify(work, place, { exports: own, unreadable })) };
+  const backups = await Backups.open(place, own, wanted === host.clusterId ? host.history : null);
   switch (work.kind) {
-    case 'verify':
-      return { ...note, ...(await verify(work, place, { exports: own, unreadable })) };
     case 'list':
+      return { ...note, ...(await list(work, place, backups)) };
+    case 'backup-check':
       return {
         ...note,
-        ok: true,
-        text: work.json ? toJson(snapshots.map(toRow)) : table(snapshots, place),
+        ...(await checkBackups(work, backups, listClusterIds(exports).length > 1)),
       };
     case 'prune':
-      return { ...note, ...(await prune(work, place, snapshots, edges.wallMs)) };
+      return { ...note, ...(await pruneExports(work, place, backups, edges.wallMs)) };
   }
 }
 
@@ -110,54 +115,39 @@ async function verify(
   return { ok, text: `${[...lines, ...damaged].join('\n')}\n` };
 }
 
-async function prune(
-  { rule, dryRun, json }: Extract<BackupWork, { kind: 'prune' }>,
+async function list(
+  { json }: BackupWork,
   place: BackupPlace,
-  snapshots: readonly ExportedSnapshot[],
-  wallMs: number,
+  backups: Backups,
 ): Promise<BackupOutput> {
-  const going = planPrune(snapshots, rule, wallMs);
-  if (!dryRun) for (const one of going) await removeExports(place, one);
-  const kept = snapshots.filter((one) => !going.includes(one));
-  if (json) {
-    const ids = (list: readonly ExportedSnapshot[]) => list.map(({ snapshot }) => snapshot);
-    return { ok: true, text: toJson({ dry_run: dryRun, removed: ids(going), kept: ids(kept) }) };
-  }
-  const verb = dryRun ? 'would remove' : 'removed';
-  const lines = going.map(({ snapshot, cutMs }) => `${verb} ${snapshot}, cut ${momentText(cutMs)}`);
-  return { ok: true, text: `${[...lines, `${kept.length} snapshots kept`].join('\n')}\n` };
+  const rows = [];
+  for (const one of backups.snapshots) rows.push(toRow(one, await backups.judge(one)));
+  return { ok: true, text: json ? toJson(rows) : table(rows, place) };
 }
 
-/** The manifest goes first: what a crash leaves behind must not pass for an export. Nothing unknown is touched. */
-async function removeExports(place: BackupPlace, { exports }: ExportedSnapshot): Promise<void> {
-  for (const { folder, manifest } of exports) {
-    await place.remove(`${folder}${exportManifestName}`);
-    for (const { name } of manifest.files) await place.remove(`${folder}${name}`);
-  }
-}
-
-function toRow(one: ExportedSnapshot) {
+function toRow(one: ExportedSnapshot, { state }: Verdict) {
   return {
     snapshot_id: one.snapshot,
     timestamp: one.cutMs / 1_000,
-    cluster_id: one.exports[0]?.manifest.snapshot.cluster_id ?? null,
+    cluster_id: one.manifest.cluster_id,
     cluster_epoch: one.clusterEpoch,
     nodes: one.exports.map(({ manifest }) => manifest.node_id).sort(),
     missing_nodes: one.missingNodes,
     missing_groups: one.missingGroups,
-    restorable: one.missingGroups.length === 0,
+    restorable: state === 'restorable',
+    state,
   };
 }
 
-function table(snapshots: readonly ExportedSnapshot[], place: BackupPlace): string {
-  if (snapshots.length === 0) return `There are no exports in ${place.url}\n`;
-  const rows = snapshots.map((one) => {
-    const { nodes, missing_nodes: missing, restorable, cluster_id } = toRow(one);
+function table(rows: readonly ReturnType<typeof toRow>[], place: BackupPlace): string {
+  if (rows.length === 0) return `There are no exports in ${place.url}\n`;
+  const lines = rows.map((row) => {
+    const { snapshot_id, nodes, missing_nodes: missing, state, cluster_id } = row;
     const without = missing.length === 0 ? '' : `, not from ${missing.join(', ')}`;
-    const state = restorable ? 'restorable' : 'incomplete';
-    return `${one.snapshot}  ${momentText(one.cutMs)}  ${state}  from ${nodes.join(', ')}${without}  cluster ${cluster_id ?? 'unknown'}`;
+    const cut = momentText(Math.round(row.timestamp * 1_000));
+    return `${snapshot_id}  ${cut}  ${state}  from ${nodes.join(', ')}${without}  cluster ${cluster_id ?? 'unknown'}`;
   });
-  return `${rows.join('\n')}\n`;
+  return `${lines.join('\n')}\n`;
 }
 
 function toJson(value: unknown): string {

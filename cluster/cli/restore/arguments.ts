@@ -53,7 +53,8 @@ type Options = {
 
 const notes = `
 Stop all nodes first, then restore all of them from the same snapshot to the same time. The cluster gets a new epoch: it
-refuses nodes that you left out until you restore them, or start them with an empty data directory.
+refuses nodes that you left out until you restore them too. If only some nodes were restored, first decide which history
+to keep: finish the restore on the others, or take it back with --revert. Never empty a data directory by hand.
 The command moves the old data directory to DATA.before-restore-TIME and changes nothing in it. If a restore is
 interrupted, run it again. A dry run also works while the node runs.
 

@@ -1,5 +1,5 @@
 /** Finds a snapshot among exports, and reads the states of its groups from whichever export has them undamaged. */
-import type { FoundExport } from '../../backup/exported.ts';
+import { type FoundExport, selectAgreeing } from '../../backup/exported.ts';
 import type { GroupImage } from '../../backup/image.ts';
 import type { SnapshotManifest } from '../../backup/manifest.ts';
 import { listClusterIds } from '../../backup/own-cluster.ts';
@@ -34,15 +34,15 @@ export async function findSnapshot(
       },
     );
   }
-  const snapshot = found[0]?.manifest.snapshot;
+  const agreeing = selectAgreeing(found);
+  const snapshot = agreeing[0]?.manifest.snapshot;
   if (snapshot === undefined) {
     throw new StartError(`There is no export of \`${id}\` in \`${place.url}\`.`, {
       hint: `list the exports with \`engram backup list --source ${place.url}\``,
     });
   }
-  const text = JSON.stringify(snapshot);
-  const other = found.find(({ manifest }) => JSON.stringify(manifest.snapshot) !== text);
-  if (other === undefined)
+  const other = found.find((one) => !agreeing.includes(one));
+  if (other === undefined || agreeing.length * 2 > found.length)
     return { snapshot, exports: found, isShared: listClusterIds(exports).length > 1 };
   throw new StartError(
     `Unexpected export in \`${other.folder}\` of \`${place.url}\`: it has the same id \`${id}\`, but belongs to another snapshot.`,
@@ -60,7 +60,7 @@ export async function readGroup(
   const faults: string[] = [];
   for (const { folder, manifest } of exports) {
     const file = manifest.files.find((row) => row.group === group);
-    if (file === undefined || stated === undefined || file.sha256 !== stated.sha256) continue;
+    if (file === undefined || stated === undefined) continue;
     const path = `${folder}${file.name}`;
     try {
       return await readStated(place, path, stated);
@@ -70,6 +70,6 @@ export async function readGroup(
   }
   const why = faults.length === 0 ? 'no export contains it' : faults.join('; ');
   throw new StartError(`Cannot read \`${group}\` of \`${snapshot.snapshot_id}\`: ${why}.`, {
-    hint: `check the exports with \`engram backup verify --source ${place.url}\``,
+    hint: `\`engram backup check --source ${place.url}\` names an older snapshot that can be restored`,
   });
 }

@@ -31,7 +31,7 @@ import {
 } from './data-root.ts';
 import { type FoundSnapshot, findSnapshot, readGroup } from './find-snapshot.ts';
 import { type Renames, renameGroups, renameImage, requireRenames } from './rename.ts';
-import { groupsAtCut, groupsUntil } from './replay.ts';
+import { groupsAtCut, groupsUntil, type Replayed } from './replay.ts';
 import { toImage, writeFolder } from './write-folder.ts';
 
 export async function runRestore(work: RestoreWork, edges: BackupEdges): Promise<BackupOutput> {
@@ -48,17 +48,18 @@ export async function runRestore(work: RestoreWork, edges: BackupEdges): Promise
     work.snapshot,
     work.clusterId ?? root.identity?.clusterId ?? null,
   );
-  const wanted = await wantedGroups(work, found);
+  const { groups: wanted, faults } = await wantedGroups(work, found);
   await requireNames(work, place, found, wanted);
   const groups = ownGroups(renameGroups(wanted, work.renames), node, found);
   const record = composeRecord(work, found, { node, root, wallMs: edges.wallMs });
   if (isDone(root, record))
-    return report(work, { record, groups, root, state: 'already', aside: null });
+    return report(work, { record, groups, root, faults, state: 'already', aside: null });
   // Read before anything is said to be possible, in a dry run as well.
   const images = await readImages(place, found, { groups, renames: work.renames });
   if (!work.dryRun) await removeUnfinished(root.path);
   await requireRoom(root.path, measureGroups(groups, found));
-  if (work.dryRun) return report(work, { record, groups, root, state: 'would', aside: null });
+  if (work.dryRun)
+    return report(work, { record, groups, root, faults, state: 'would', aside: null });
   const aside = root.exists ? await findFreePath(nameAside(root.path, edges.wallMs)) : null;
   // Data that no node has used is not worth going back to.
   const previous = earlier === null ? aside : findPrevious(root.path, earlier);
@@ -72,7 +73,7 @@ export async function runRestore(work: RestoreWork, edges: BackupEdges): Promise
     await replaceFile(disk, `${building}/${revokedKeysName}`, await disk.read(revoked));
   await giveToOwner(root, building);
   await switchDataRoot(disk, root.path, aside);
-  return report(work, { record, groups, root, state: 'done', aside });
+  return report(work, { record, groups, root, faults, state: 'done', aside });
 }
 
 function measureGroups(groups: readonly ReplayedGroup[], { snapshot }: FoundSnapshot): number {
@@ -100,8 +101,8 @@ async function requireNames(
 async function wantedGroups(
   { until }: RestoreWork,
   { snapshot, isShared }: FoundSnapshot,
-): Promise<readonly ReplayedGroup[]> {
-  if (until === null) return groupsAtCut(snapshot);
+): Promise<Replayed> {
+  if (until === null) return { groups: groupsAtCut(snapshot), faults: [] };
   return await groupsUntil(snapshot, await openPlace(until.archive), until.ms, isShared);
 }
 
@@ -117,7 +118,7 @@ function ownGroups(
   throw new StartError(
     `\`${node}\` has no part of \`${snapshot.snapshot_id}\`, expected one of ${[...holders].sort().join(', ')}.`,
     {
-      hint: 'if this node replaces another one, add `--rename OLD=NEW` on every node; otherwise, let it join the restored cluster with an empty data directory',
+      hint: 'if this node replaces another one, add `--rename OLD=NEW` on every node; otherwise, leave it stopped, and run `engram-ops node rebuild NODE` once the others are restored and alive',
     },
   );
 }
@@ -168,13 +169,14 @@ type Report = {
   readonly record: RestoredRecord;
   readonly groups: readonly ReplayedGroup[];
   readonly root: DataRoot;
+  readonly faults: readonly string[];
   readonly state: 'done' | 'would' | 'already';
   readonly aside: string | null;
 };
 
 function report(
   { json }: RestoreWork,
-  { record, groups, root, state, aside }: Report,
+  { record, groups, root, faults, state, aside }: Report,
 ): BackupOutput {
   const { node_id, snapshot, until_ms: untilMs, cluster_epoch: number, recovery } = record;
   const moment = momentText(untilMs ?? snapshot.time.wallMs);
@@ -187,7 +189,7 @@ function report(
   }));
   if (json) {
     const about = { snapshot_id: snapshot.snapshot_id, restored_to: moment, cluster_epoch: number };
-    const rows = { recovery, groups: spaces, data_root: root.path, moved_aside: aside };
+    const rows = { recovery, groups: spaces, data_root: root.path, moved_aside: aside, faults };
     return {
       ok: true,
       text: `${JSON.stringify({ state, node_id, ...about, ...rows }, null, 2)}\n`,
@@ -200,9 +202,15 @@ function report(
       (row) =>
         `  ${row.group}: sequence ${row.snapshot_sequence} of the snapshot, ${row.replayed} entries replayed`,
     ),
+    ...faults.map((fault) => `${fault}, so the logs of the other nodes stand in`),
     `its data directory is ${root.path}`,
     ...(aside === null ? [] : [`the previous data is in ${aside}`]),
-    ...(state === 'would' ? [] : ['restore all nodes of the cluster before you start any of them']),
+    ...(state === 'would'
+      ? []
+      : [
+          'restore all nodes of the cluster before you start any of them',
+          `to take this back, run \`engram restore --revert ${number}\` on every restored node`,
+        ]),
   ];
   return { ok: true, text: `${lines.join('\n')}\n` };
 }

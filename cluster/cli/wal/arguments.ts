@@ -25,17 +25,27 @@ export type WalReplayWork = {
   readonly toMs: number;
   readonly config: string | null;
   readonly dryRun: boolean;
+  /** Count the writes in this node's data, instead of those in the archive. */
+  readonly own: boolean;
   readonly json: boolean;
 };
 
 type Shared = { config?: string; json: boolean };
 type BackupOptions = Shared & { to?: string; pruneFor?: string[]; dataDir?: string };
-type ReplayOptions = Shared & { archive?: string; from?: number; to?: number; dryRun?: true };
+type ReplayOptions = Shared & {
+  archive?: string;
+  from?: number;
+  to?: number;
+  dryRun?: true;
+  own?: true;
+};
 
 const backupNotes = `
 Each run copies everything that is not in the archive yet, however long ago the last run was, and writes the manifest
 last. You can interrupt and repeat it at any time. Run it on every node every few minutes, whether the node is running
 or stopped: if a disk is lost, you lose what was written after the last run.
+A segment that is missing or damaged in the archive is copied again. If the node no longer has it, the command fails
+until you take a new snapshot.
 With --prune-for, the archived log starts an hour before the oldest snapshot in these locations, or before the oldest
 one on the node that is less than a day old: export each snapshot within a day. Name every location with exports: a
 snapshot in any other location loses the log that you need to restore it to a later time. If one of the locations has no
@@ -44,7 +54,7 @@ Set \`backup.wal_archive_keep\` to more than the time between two runs, so that 
 copied.
 
 Exit codes
-  0 success, 1 the command failed or a part of the log was removed before it was copied, 2 usage error
+  0 success, 1 the command failed or a part of the log can no longer be copied, 2 usage error
 
 Examples
   engram wal-backup --to file:///mnt/wal --config /etc/engram/engram.toml
@@ -114,13 +124,18 @@ export const addWalReplay: Grammar<WalReplayWork> = (program, env, choose) =>
     )
     .addOption(configOption())
     .option('--dry-run', 'only show what each log has in that range, for each space')
+    .option(
+      '--own',
+      "with --dry-run: count the writes in that range that this node's data has, including those that are not archived yet",
+    )
     .addOption(jsonOption())
     .addHelpText('after', replayNotes)
     .action((options: ReplayOptions) => {
-      const { from: fromMs = null, to: toMs, dryRun = false, json } = options;
+      const { from: fromMs = null, to: toMs, dryRun = false, own = false, json } = options;
       const archive = toPlace(options.archive, 'archive');
       if (toMs === undefined) refuse(`Expected an end time: add \`--to TIME\`, ${momentForms}.`);
       if (fromMs !== null && fromMs > toMs) refuse('Expected `--from` to be before `--to`.');
+      if (own && !dryRun) refuse('Expected `--dry-run` together with `--own`.');
       const config = configPath(options.config, env);
-      choose({ kind: 'wal-replay', archive, fromMs, toMs, config, dryRun, json });
+      choose({ kind: 'wal-replay', archive, fromMs, toMs, config, dryRun, own, json });
     });

@@ -2,9 +2,9 @@
 import {
   type Archived,
   type ArchivedSegment,
-  decodeLogManifest,
   encodeLogManifest,
   gapsIn,
+  type LocalSegment,
   type LogGap,
   type LogManifest,
   logManifestName,
@@ -18,13 +18,14 @@ import { createSystemDisk } from '../../io/system-disk.ts';
 import { clusterEpochText } from '../../model/cluster-epoch.ts';
 import { dataFolder } from '../../node/disk/data-folder.ts';
 import { readIdentity } from '../../node/disk/identity.ts';
+import { readOwnHistory } from '../backup/own-exports.ts';
 import { openPlace } from '../backup/place.ts';
-import { readAll } from '../backup/read-exports.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import { momentText } from '../moment.ts';
 import { loadConfigToRead } from '../node-config.ts';
 import type { WalBackupWork } from './arguments.ts';
-import { neededCut } from './needed-cut.ts';
+import { listOwnSnapshots, neededCut } from './needed-cut.ts';
+import { inspectArchive } from './repair.ts';
 import { listSegments, readSegment } from './segments.ts';
 
 export async function runWalBackup(work: WalBackupWork, edges: BackupEdges): Promise<BackupOutput> {
@@ -43,11 +44,15 @@ export async function runWalBackup(work: WalBackupWork, edges: BackupEdges): Pro
   }
   const { nodeId: node_id, logId: log_id } = identity;
   const folder = `${node_id}/${log_id}/`;
-  const before = await readManifest(place, folder);
+  const local = await listSegments(disk, dataFolder(root));
+  const {
+    archived: there,
+    broken,
+    isRebuilt,
+  } = await inspectArchive(place, folder, { local, wallMs });
   // What is written from now on may be in it or not; what was written before is.
   const manifest = { node_id, log_id, through_ms: wallMs } as const;
-  const there = { segments: before?.segments ?? [], pruned_to: before?.pruned_to ?? 0 };
-  const copied = await copyNew(there, { disk, place, root, folder });
+  const copied = await copyNew(there, broken, { disk, place, root, folder, local });
   const all = { segments: [...copied.segments], pruned_to: there.pruned_to };
   const write = async (archived: Archived): Promise<void> =>
     await writeManifest(place, folder, {
@@ -66,6 +71,8 @@ export async function runWalBackup(work: WalBackupWork, edges: BackupEdges): Pro
     snapshots,
     wallMs,
     clusterId: identity.clusterId,
+    history: await readOwnHistory(disk, root),
+    isNeeded: (cutMs) => withoutUnneeded(all, cutMs).segments.length === all.segments.length,
   });
   const after = needed.kind === 'from' ? withoutUnneeded(all, needed.cutMs) : all;
   const pruned = all.segments.filter((segment) => !after.segments.includes(segment));
@@ -76,7 +83,16 @@ export async function runWalBackup(work: WalBackupWork, edges: BackupEdges): Pro
   }
   const { written } = copied;
   const unused = needed.kind === 'all' ? needed.withoutSnapshots : [];
-  return report(work, place, { there, after, written, pruned, unused, folder, throughMs: wallMs });
+  const lost = broken.filter((segment) => after.segments.includes(segment));
+  const cuts = (await listOwnSnapshots(disk, snapshots)).map(({ time }) => time.wallMs);
+  const damage = {
+    repaired: broken.filter((segment) => !all.segments.includes(segment)).length,
+    lost,
+    isLossCovered: lost.every(({ last_ms }) => cuts.some((cutMs) => cutMs > last_ms)),
+    isRebuilt,
+  };
+  const done = { there, after, written, pruned, unused, folder, throughMs: wallMs };
+  return report(work, place, { ...done, ...damage });
 }
 
 type Copying = {
@@ -84,6 +100,7 @@ type Copying = {
   readonly place: BackupPlace;
   readonly root: string;
   readonly folder: string;
+  readonly local: readonly LocalSegment[];
 };
 
 type Copied = {
@@ -108,17 +125,19 @@ async function placesOf(
 
 async function copyNew(
   archived: Archived,
-  { disk, place, root, folder }: Copying,
+  broken: readonly ArchivedSegment[],
+  { disk, place, root, folder, local }: Copying,
 ): Promise<Copied> {
-  const local = dataFolder(root);
+  const good = archived.segments.filter((segment) => !broken.includes(segment));
   const segments = new Map(archived.segments.map((segment) => [segment.first, segment]));
   const written: ArchivedSegment[] = [];
   const replaced: string[] = [];
-  for (const wanted of missingSegments(archived, await listSegments(disk, local))) {
-    const read = await readSegment(disk, local, wanted);
+  for (const wanted of missingSegments({ ...archived, segments: good }, local)) {
+    const read = await readSegment(disk, dataFolder(root), wanted);
     const there = segments.get(wanted.first);
-    if (read === null || read.entry.sha256 === there?.sha256) continue;
+    if (read === null) continue;
     const { entry, bytes } = read;
+    if (good.some(({ sha256 }) => sha256 === entry.sha256)) continue;
     await place.write(`${folder}${entry.name}`, once(bytes));
     segments.set(entry.first, entry);
     written.push(entry);
@@ -126,19 +145,6 @@ async function copyNew(
   }
   const sorted = [...segments.values()].sort((left, right) => left.first - right.first);
   return { segments: sorted, written, replaced };
-}
-
-async function readManifest(place: BackupPlace, folder: string): Promise<LogManifest | null> {
-  const path = `${folder}${logManifestName}`;
-  if (!(await place.list()).includes(path)) return null;
-  const manifest = decodeLogManifest(await readAll(place, path));
-  if (manifest !== null) return manifest;
-  throw new StartError(
-    `Unexpected content of \`${path}\` in \`${place.url}\`, expected the manifest of an archived log.`,
-    {
-      hint: 'move that folder away: the next run copies the log again, as far as the node still has it',
-    },
-  );
 }
 
 async function writeManifest(
@@ -158,22 +164,30 @@ type Done = {
   readonly after: Archived;
   readonly written: readonly ArchivedSegment[];
   readonly pruned: readonly ArchivedSegment[];
-  /** Places of `--prune-for` without a snapshot, because of which all of the log stays. */
+  /** Places of `--prune-for` without a snapshot that can be restored, because of which all of the log stays. */
   readonly unused: readonly string[];
   readonly folder: string;
   readonly throughMs: number;
+  /** How many segments were missing or damaged in the archive, and were copied again. */
+  readonly repaired: number;
+  /** Those that the node no longer has. */
+  readonly lost: readonly ArchivedSegment[];
+  /** A snapshot is newer than all of those, so that a restore to a later moment does not need them. */
+  readonly isLossCovered: boolean;
+  readonly isRebuilt: boolean;
 };
 
 /** A new gap is a failure once, so that the monitoring of the job reports it; then a snapshot ends it. */
 function report(
   { json }: WalBackupWork,
   place: BackupPlace,
-  { there, after, written, pruned, unused, folder, throughMs }: Done,
+  { there, after, written, pruned, unused, folder, throughMs, ...damage }: Done,
 ): BackupOutput {
   const known = gapsIn(there.segments);
   const gaps = gapsIn(after.segments);
   const isNew = ({ after }: LogGap): boolean => known.every((gap) => gap.after !== after);
-  const ok = !gaps.some(isNew);
+  const ok = !gaps.some(isNew) && damage.isLossCovered;
+  const lost = damage.lost.map(({ name }) => name);
   const bytes = written.reduce((sum, segment) => sum + segment.bytes, 0);
   const last = after.segments.at(-1)?.last ?? 0;
   const archive = `${place.url}/${folder}`;
@@ -183,19 +197,28 @@ function report(
       copied: written.length,
       bytes,
       pruned: pruned.length,
+      repaired: damage.repaired,
     };
     const about = { ok, archive, ...counts, last_record: last, through: momentText(throughMs) };
     const without = { without_snapshots: unused };
-    return { ok, text: `${JSON.stringify({ ...about, ...without, gaps }, null, 2)}\n` };
+    return { ok, text: `${JSON.stringify({ ...about, ...without, gaps, lost }, null, 2)}\n` };
   }
   const lines = [
-    `copied ${written.length} segments (${bytes} bytes) to ${archive}, complete to record ${last}, ${momentText(throughMs)}`,
+    `copied ${written.length} segments (${bytes} bytes) to ${archive}, ${lost.length === 0 ? 'complete' : 'up'} to record ${last}, ${momentText(throughMs)}`,
     ...(pruned.length === 0
       ? []
       : [
           `removed ${pruned.length} segments that no snapshot needs, up to record ${after.pruned_to}`,
         ]),
-    ...unused.map((url) => `removed nothing: there is no snapshot in ${url}`),
+    ...(damage.isRebuilt ? ['the manifest was missing or damaged, and was written again'] : []),
+    ...(damage.repaired === 0
+      ? []
+      : [`${damage.repaired} segments were missing or damaged there, and were copied again`]),
+    ...lost.map(
+      (name) =>
+        `${name} is missing or damaged there, and cannot be copied again, because the node no longer has it${damage.isLossCovered ? '' : ': take a new backup'}`,
+    ),
+    ...unused.map((url) => `removed nothing: there is no snapshot in ${url} that can be restored`),
     ...gaps.map(
       ({ after, before: next }) =>
         `records ${after + 1} to ${next - 1} were removed before they were copied: take a new snapshot, and raise \`backup.wal_archive_keep\``,

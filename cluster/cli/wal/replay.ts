@@ -6,29 +6,45 @@ import { type RestoredRecord, recoveryOf } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
 import { dataFolder } from '../../node/disk/data-folder.ts';
-import { readHostCluster } from '../backup/own-exports.ts';
+import { readHostData } from '../backup/own-exports.ts';
 import { openPlace } from '../backup/place.ts';
 import type { BackupEdges, BackupOutput } from '../backup/run.ts';
 import { momentText } from '../moment.ts';
-import { loadNodeConfig } from '../node-config.ts';
+import { loadConfigToRead, loadNodeConfig } from '../node-config.ts';
 import { giveToOwner, inspectDataRoot, requireStopped } from '../restore/data-root.ts';
 import { renameGroups } from '../restore/rename.ts';
 import { groupsUntil } from '../restore/replay.ts';
 import { toImage, writeFolder } from '../restore/write-folder.ts';
 import type { WalReplayWork } from './arguments.ts';
+import { countOwnWrites } from './own-writes.ts';
 import { surveyLogs } from './survey.ts';
 
 export async function runWalReplay(work: WalReplayWork, edges: BackupEdges): Promise<BackupOutput> {
   if (!work.dryRun) return await apply(work, edges);
-  const clusterId = await readHostCluster(edges.env, work.config ?? undefined);
-  const rows = await surveyLogs(await openPlace(work.archive), work, clusterId);
-  if (work.json) return { ok: true, text: `${JSON.stringify(rows, null, 2)}\n` };
+  if (work.own) return await showOwnWrites(work, edges);
+  const { clusterId } = await readHostData(edges.env, work.config ?? undefined);
+  const { rows, faults } = await surveyLogs(await openPlace(work.archive), work, clusterId);
+  const note = faults.length === 0 ? {} : { note: faults.map((one) => `note: ${one}\n`).join('') };
+  if (work.json) return { ...note, ok: true, text: `${JSON.stringify(rows, null, 2)}\n` };
   const lines = rows.map(
     ({ node_id, group, entries, first_sequence, last_sequence, first_at, last_at }) =>
       `${node_id}  ${group}  ${entries} entries, sequence ${first_sequence} to ${last_sequence}, ${first_at} to ${last_at}`,
   );
   const none = `nothing in the archive between ${work.fromMs === null ? 'its beginning' : momentText(work.fromMs)} and ${momentText(work.toMs)}`;
-  return { ok: true, text: `${lines.length === 0 ? none : lines.join('\n')}\n` };
+  return { ...note, ok: true, text: `${lines.length === 0 ? none : lines.join('\n')}\n` };
+}
+
+async function showOwnWrites(work: WalReplayWork, { env }: BackupEdges): Promise<BackupOutput> {
+  const { dataRoot } = await loadConfigToRead(work.config, env, (config) => config.dataRoot);
+  const place = await openPlace(work.archive);
+  const counted = await countOwnWrites(createSystemDisk(), dataRoot, place, work);
+  if (work.json) return { ok: true, text: `${JSON.stringify(counted, null, 2)}\n` };
+  const lines = counted.groups.map(
+    ({ group, writes, first_at, last_at }) =>
+      `${group}  ${writes} writes, ${first_at} to ${last_at}`,
+  );
+  if (!counted.complete) lines.push('a part of the log is missing, so there may be more writes');
+  return { ok: true, text: `${lines.join('\n') || 'this node has no write in that range'}\n` };
 }
 
 async function apply(work: WalReplayWork, { env, wallMs }: BackupEdges): Promise<BackupOutput> {
@@ -49,7 +65,11 @@ async function apply(work: WalReplayWork, { env, wallMs }: BackupEdges): Promise
       `Unexpected start ${momentText(work.fromMs)}, expected the cut of \`${snapshot.snapshot_id}\` at ${momentText(snapshot.time.wallMs)} or before: the writes in between would be missing.`,
     );
   }
-  const all = await groupsUntil(snapshot, await openPlace(work.archive), work.toMs);
+  const { groups: all, faults } = await groupsUntil(
+    snapshot,
+    await openPlace(work.archive),
+    work.toMs,
+  );
   const renames = new Map(Object.entries(fresh.renamed ?? {}));
   const groups = renameGroups(all, renames).filter(({ copiesAtEnd }) =>
     copiesAtEnd.voters.includes(config.nodeId),
@@ -67,7 +87,8 @@ async function apply(work: WalReplayWork, { env, wallMs }: BackupEdges): Promise
   const incarnation = root.identity?.incarnation ?? 0;
   await writeFolder(disk, root.path, { record, incarnation, images });
   await giveToOwner(root, root.path);
-  return report(work, groups, record);
+  const note = faults.map((one) => `note: ${one}, so the logs of the other nodes stand in\n`);
+  return { ...report(work, groups, record), ...(note.length > 0 && { note: note.join('') }) };
 }
 
 function atCut(group: ReplayedGroup, images: readonly GroupImage[]): GroupImage | null {

@@ -51,34 +51,39 @@ export async function readSegment(
 ): Promise<ReadSegment | null> {
   const all = await readWhereItIs(disk, folder, segment.path);
   if (all === null) return null;
+  const entry = describeSegment(all, segment.first);
+  const end = entry?.bytes ?? 0;
+  if (segment.closed && end < all.length) {
+    throw new StartError(`\`${segment.path}\` is damaged at byte ${end}.`, {
+      hint: 'do not empty the data directory by hand: `engram-ops node rebuild NODE` keeps the old data, and refuses unless all other nodes are alive; then take a new backup',
+    });
+  }
+  return entry && { entry, bytes: all.subarray(0, end) };
+}
+
+/** Describes the whole records at the beginning of a segment; null if there is none. */
+export function describeSegment(all: Uint8Array, first: number): ArchivedSegment | null {
   let end = 0;
-  let last = segment.first - 1;
+  let last = first - 1;
   let [firstNs, lastNs] = [0n, 0n];
   while (end < all.length) {
     const decoded = decodeRecord(all, end);
     if (decoded.kind !== 'record' || decoded.record.sequence !== last + 1) break;
-    if (last < segment.first) firstNs = decoded.record.timestampNs;
+    if (last < first) firstNs = decoded.record.timestampNs;
     lastNs = decoded.record.timestampNs;
     last += 1;
     end += decoded.bytes;
   }
-  if (segment.closed && end < all.length) {
-    throw new StartError(`\`${segment.path}\` is damaged at byte ${end}.`, {
-      hint: 'the other nodes have the same data: move the data directory of this node aside, and take a new snapshot',
-    });
-  }
-  if (last < segment.first) return null;
-  const bytes = all.subarray(0, end);
-  const entry = {
-    name: archivedName(segment.first, last),
-    first: segment.first,
+  if (last < first) return null;
+  return {
+    name: archivedName(first, last),
+    first,
     last,
     bytes: end,
-    sha256: createHash('sha256').update(bytes).digest('hex'),
+    sha256: createHash('sha256').update(all.subarray(0, end)).digest('hex'),
     first_ms: Number(firstNs / 1_000_000n),
     last_ms: Number(lastNs / 1_000_000n),
   };
-  return { entry, bytes };
 }
 
 /** A node that runs may move a segment from its log to its archive, or remove it, at any moment. */

@@ -1,11 +1,17 @@
 /** What archived logs have in a span of time, log by log and group by group. */
 import { gapsIn } from '../../backup/log-archive.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
-import type { Entry } from '../../model/entry.ts';
+import { entryTypes } from '../../model/entry.ts';
 import { compareIds } from '../../model/ids.ts';
 import { readRecord } from '../../replication/record.ts';
 import { momentText } from '../moment.ts';
-import { type FoundLog, findLogs, isForeign, readArchived } from '../restore/read-logs.ts';
+import {
+  type FoundLog,
+  findLogs,
+  isForeign,
+  type LogRecord,
+  readArchived,
+} from '../restore/read-logs.ts';
 
 export type SurveyRow = {
   readonly node_id: string;
@@ -20,58 +26,118 @@ export type SurveyRow = {
   readonly last_at: string;
   /** The log has everything that was written before. */
   readonly through: string;
-  /** Records are missing in it. */
+  /** How often records are missing or damaged in it. */
   readonly gaps: number;
 };
 
-type Span = { readonly fromMs: number | null; readonly toMs: number };
+export type Span = { readonly fromMs: number | null; readonly toMs: number };
+
+export type Stamp = {
+  readonly sequence: number;
+  readonly wallMs: number;
+  readonly isWrite: boolean;
+};
+
+/** The cluster appends these entries by itself, so they are no client's writes. */
+const ownTypes: readonly number[] = [
+  entryTypes.checkpoint,
+  entryTypes.snapshotMarker,
+  entryTypes.consolidation,
+];
+
+/** Collects the entries of one log that have a stamp in the span. */
+export class SpanReader {
+  readonly groups = new Map<string, Stamp[]>();
+  /** The node got a whole state in the span, in place of entries that its log therefore lacks. */
+  hasInstall = false;
+  readonly #span: Span;
+
+  constructor(span: Span) {
+    this.#span = span;
+  }
+
+  add({ type, payload, timestampNs }: LogRecord): void {
+    const record = readRecord(type, payload);
+    if (record?.kind === 'install' && this.#includes(Number(timestampNs / 1_000_000n)))
+      this.hasInstall = true;
+    if (record?.kind !== 'entry') return;
+    const { sequence, hlc, type: entryType } = record.entry;
+    const stamps = this.groups.get(record.group) ?? [];
+    this.groups.set(record.group, stamps);
+    // An entry at a sequence that was there already replaces it and all after it.
+    while ((stamps.at(-1)?.sequence ?? 0) >= sequence) stamps.pop();
+    if (this.#includes(hlc.wallMs))
+      stamps.push({ sequence, wallMs: hlc.wallMs, isWrite: !ownTypes.includes(entryType) });
+  }
+
+  writes(): ReadonlyMap<string, readonly Stamp[]> {
+    return new Map(
+      [...this.groups].map(([group, stamps]) => [group, stamps.filter(({ isWrite }) => isWrite)]),
+    );
+  }
+
+  #includes(wallMs: number): boolean {
+    return wallMs > (this.#span.fromMs ?? -1) && wallMs <= this.#span.toMs;
+  }
+}
 
 export async function surveyLogs(
   place: BackupPlace,
   span: Span,
   clusterId: string | null,
-): Promise<readonly SurveyRow[]> {
+): Promise<{ readonly rows: readonly SurveyRow[]; readonly faults: readonly string[] }> {
+  const found = await findLogs(place);
   const rows: SurveyRow[] = [];
-  for (const log of await findLogs(place))
-    if (!isForeign(log, clusterId)) rows.push(...(await surveyLog(place, log, span)));
-  return rows.sort(
+  const faults = [...found.faults];
+  for (const log of found.logs.filter((one) => !isForeign(one, clusterId))) {
+    const surveyed = await surveyLog(place, log, span);
+    rows.push(...toRows(log, surveyed));
+    faults.push(...surveyed.faults);
+  }
+  rows.sort(
     (left, right) => compareIds(left.group, right.group) || compareIds(left.node_id, right.node_id),
   );
+  return { rows, faults };
 }
 
-async function surveyLog(
+type Surveyed = {
+  readonly reader: SpanReader;
+  readonly gaps: number;
+  readonly faults: readonly string[];
+};
+
+export async function surveyLog(
   place: BackupPlace,
   { folder, manifest }: FoundLog,
-  { fromMs, toMs }: Span,
-): Promise<readonly SurveyRow[]> {
-  const groups = new Map<string, Entry[]>();
+  span: Span,
+): Promise<Surveyed> {
+  const reader = new SpanReader(span);
+  const faults: string[] = [];
   for (const segment of manifest.segments) {
-    for await (const { type, payload } of readArchived(place, folder, segment)) {
-      const record = readRecord(type, payload);
-      if (record?.kind !== 'entry') continue;
-      const { group, entry } = record;
-      const entries = groups.get(group) ?? [];
-      groups.set(group, entries);
-      // An entry at a sequence that was there already replaces it and all after it.
-      while ((entries.at(-1)?.sequence ?? 0) >= entry.sequence) entries.pop();
-      const { wallMs } = entry.hlc;
-      if (wallMs > (fromMs ?? -1) && wallMs <= toMs) entries.push(entry);
-    }
+    const records = await readArchived(place, folder, segment);
+    if (typeof records === 'string') faults.push(records);
+    else for (const record of records) reader.add(record);
   }
+  return { reader, gaps: gapsIn(manifest.segments).length + faults.length, faults };
+}
+
+function toRows({ manifest }: FoundLog, { reader, gaps }: Surveyed): readonly SurveyRow[] {
   const { node_id, log_id, cluster_epoch, through_ms: throughMs } = manifest;
-  const about = { node_id, log_id, cluster_epoch, gaps: gapsIn(manifest.segments).length };
-  return [...groups].flatMap(([group, entries]) => {
-    const [first, last] = [entries[0], entries.at(-1)];
+  return [...reader.groups].flatMap(([group, stamps]) => {
+    const [first, last] = [stamps[0], stamps.at(-1)];
     if (first === undefined || last === undefined) return [];
     return [
       {
-        ...about,
+        node_id,
+        log_id,
+        cluster_epoch,
+        gaps,
         group,
-        entries: entries.length,
+        entries: stamps.length,
         first_sequence: first.sequence,
         last_sequence: last.sequence,
-        first_at: momentText(first.hlc.wallMs),
-        last_at: momentText(last.hlc.wallMs),
+        first_at: momentText(first.wallMs),
+        last_at: momentText(last.wallMs),
         through: momentText(throughMs),
       },
     ];

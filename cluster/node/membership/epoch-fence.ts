@@ -33,6 +33,9 @@ export type EpochFenceDeps = {
 /** A foreign node that was not heard for this long is forgotten, milliseconds. */
 const rememberMs = 30_000;
 const foreignMax = 100;
+const waysOut =
+  'Decide which history to keep: finish the restore with `engram-ops backup restore`, or take it back with `--revert`. ' +
+  'See "If a restore is half done" in the runbook `point-in-time-recovery`.';
 
 export class EpochFence {
   readonly #deps: EpochFenceDeps;
@@ -86,14 +89,14 @@ export class EpochFence {
     if (newer !== undefined) {
       return (
         `This node has cluster epoch ${own}, \`${newer.address}\` has ${clusterEpochText(newer.epoch)}: the cluster was ` +
-        'restored and this node was not. Restore this node too, or move its data directory aside: it then joins empty and gets its copies from the cluster.'
+        `restored and this node was not. This node may have the only copy of the later writes, so keep its data. ${waysOut}`
       );
     }
     const other = foreign.find(({ relation }) => relation === 'other');
     if (other === undefined) return null;
     return (
       `This node has cluster epoch ${own}, \`${other.address}\` has ${clusterEpochText(other.epoch)}: they were restored from ` +
-      'different snapshots or to different times. Restore all nodes with the same `--snapshot` and `--until`.'
+      `different snapshots or to different times. ${waysOut}`
     );
   }
 }

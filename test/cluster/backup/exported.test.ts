@@ -4,10 +4,9 @@ import {
   decodeExport,
   encodeExport,
 } from '../../../cluster/backup/export-manifest.ts';
-import { bySnapshot, type FoundExport, planPrune } from '../../../cluster/backup/exported.ts';
+import { bySnapshot, type FoundExport } from '../../../cluster/backup/exported.ts';
 import { absentOf, type SnapshotManifest } from '../../../cluster/backup/manifest.ts';
 
-const dayMs = 86_400_000;
 const now = Date.UTC(2026, 5, 30);
 
 function snapshotOf(day: number): SnapshotManifest {
@@ -44,9 +43,6 @@ function exportsOf(day: number, nodes: readonly string[]): readonly FoundExport[
     manifest: composeExport(snapshotOf(day), { node, wallMs: now }),
   }));
 }
-
-const ids = (list: readonly { readonly snapshot: string }[]) =>
-  list.map(({ snapshot }) => Number(snapshot.slice(13, 15)));
 
 test('a node exports the groups that it votes in, and the manifest reads back', () => {
   const manifest = composeExport(snapshotOf(1), { node: 'node-3', wallMs: now });
@@ -90,17 +86,4 @@ test('snapshots of two epochs of a cluster are two, although they have the same 
       .map(({ clusterEpoch }) => clusterEpoch)
       .sort(),
   ).toEqual([0, 1]);
-});
-
-test('only what is old and not among the newest may go', () => {
-  const snapshots = bySnapshot([1, 5, 10, 28, 29].flatMap((day) => exportsOf(day, ['node-2'])));
-  const rule = { keepLast: 2, olderThanMs: 7 * dayMs };
-  expect(ids(planPrune(snapshots, rule, now))).toEqual([10, 5, 1]);
-  expect(ids(planPrune(snapshots, { ...rule, keepLast: 4 }, now))).toEqual([1]);
-  expect(ids(planPrune(snapshots, { ...rule, olderThanMs: 28 * dayMs }, now))).toEqual([1]);
-});
-
-test('a snapshot that cannot be restored never takes the place of one that can', () => {
-  const snapshots = bySnapshot([...exportsOf(20, ['node-1']), ...exportsOf(10, ['node-2'])]);
-  expect(ids(planPrune(snapshots, { keepLast: 1, olderThanMs: dayMs }, now))).toEqual([20]);
 });

@@ -27,9 +27,9 @@ const logged = (one: Entry, group = 'orders'): LoggedRecord => ({
 });
 const marker = logged(entry(3, cutMs));
 
-function tailOf(records: readonly (LoggedRecord | 'gap')[], untilMs: number, group = 'orders') {
+function tailOf(records: readonly LoggedRecord[], untilMs: number, group = 'orders') {
   const reader = new TailReader(new Map([['orders', cut]]), untilMs);
-  for (const record of records) record === 'gap' ? reader.gap() : reader.add(record);
+  for (const record of records) reader.add(record);
   return reader.tails().get(group);
 }
 
@@ -57,7 +57,6 @@ describe('one log', () => {
 
   test.each([
     ['starts after the cut', [logged(entry(4, 1_100)), logged(entry(5, 1_200))]],
-    ['misses records', [marker, 'gap' as const, logged(entry(5, 1_200))]],
     ['leaves an entry out', [marker, logged(entry(5, 1_200))]],
     [
       'was filled with a state behind the cut',

@@ -95,6 +95,7 @@ test('a replay ends somewhere and does not end before it begins', () => {
   const line = '--archive file:///w --from 1767607200 --to 1767610800 --dry-run';
   expect(parseCommand('wal-replay', words(line), {})).toEqual({
     kind: 'wal-replay',
+    own: false,
     archive: folder('/w'),
     fromMs: 1_767_607_200_000,
     toMs: 1_767_610_800_000,

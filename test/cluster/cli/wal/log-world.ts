@@ -76,9 +76,11 @@ export async function makeWorld({ writtenMs = 5_000 } = {}) {
     async records(): Promise<readonly number[]> {
       const place = openFolderPlace(archive);
       const numbers: number[] = [];
-      for (const { folder: at, manifest } of await findLogs(place)) {
+      for (const { folder: at, manifest } of (await findLogs(place)).logs) {
         for (const segment of manifest.segments) {
-          for await (const { sequence } of readArchived(place, at, segment)) numbers.push(sequence);
+          const records = await readArchived(place, at, segment);
+          if (typeof records === 'string') throw new Error(records);
+          numbers.push(...records.map(({ sequence }) => sequence));
         }
       }
       return numbers;

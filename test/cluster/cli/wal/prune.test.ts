@@ -1,11 +1,15 @@
 // What `wal-backup --prune-for` removes, on a real file system.
 
-import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { encodeExport } from '../../../../cluster/backup/export-manifest.ts';
-import { encodeManifest, type SnapshotManifest } from '../../../../cluster/backup/manifest.ts';
+import {
+  encodeManifest,
+  type SnapshotManifest,
+  snapshotId,
+} from '../../../../cluster/backup/manifest.ts';
 import { parseCommand } from '../command-line.ts';
 import { makeWorld } from './log-world.ts';
 
@@ -14,7 +18,7 @@ const hour = 3_600_000;
 const snapshotAt = (cutMs: number): SnapshotManifest => ({
   format: 'engram-snapshot',
   version: 1,
-  snapshot_id: 'snap_2026_06_01_00_00_00',
+  snapshot_id: snapshotId(cutMs, () => false),
   description: null,
   time: { wallMs: cutMs, counter: 0 },
   cluster_epoch: 0,
@@ -146,6 +150,8 @@ test('a crash between the manifest and the files leaves files, never a manifest 
   const [first] = (await node.manifest()).segments;
   const path = join(node.archive, first?.name ?? '');
   await rename(path, `${path}.aside`);
+  // Otherwise, the node would copy it again.
+  await rm(join(node.data, 'wal', (await node.segments())[0] ?? ''));
   // A folder in its place cannot be removed as a file.
   await mkdir(join(path, 'x'), { recursive: true });
   await expect(node.prune()).rejects.toThrow();
