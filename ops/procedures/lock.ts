@@ -124,7 +124,8 @@ export class Lock {
 
   #recall(readings: readonly MarkReading[]): Past {
     const active = readings.filter(({ state }) => state === 'active');
-    return { isMarked: active.length > 0, isBegun: active.some((one) => !this.#isBorrowed(one)) };
+    const begunAs = active.find((one) => !this.#isBorrowed(one))?.mark?.why;
+    return { isMarked: active.length > 0, isBegun: begunAs !== undefined, begunAs };
   }
 
   async #mark(reading: MarkReading, mark: Mark): Promise<void> {

@@ -41,6 +41,8 @@ export type Work = {
 export type Past = {
   /** An earlier call of this work has left its marks, because it was killed or is half done. */
   readonly isBegun: boolean;
+  /** The reason in those marks. It differs from this work's own if this work replaces that one. */
+  readonly begunAs?: string | undefined;
   /** The nodes have marks under which this work may run, whoever has set them. */
   readonly isMarked: boolean;
 };

@@ -14,7 +14,7 @@ export type DataState =
   | { readonly node: string; readonly kind: 'unstarted' | 'used'; readonly recovery: string };
 
 export const adviseOnRestore =
-  'ask who is restoring the cluster; finish or revert the restore on every node, as in the runbook `point-in-time-recovery`';
+  'ask who is restoring the cluster; finish the restore or take it back, as under "If a restore is half done" in the runbook `point-in-time-recovery`';
 
 /** A node begins its log before anything else. */
 const readScript = `root=$(sudo -n ${engramWord} data --json | sed -n 's/.*"data_root":"\\([^"]*\\)".*/\\1/p')

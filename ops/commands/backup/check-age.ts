@@ -2,13 +2,14 @@
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import { clusterClient } from '../../client/cluster-client.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
-import { runOnHost } from '../../client/host-file.ts';
-import { engramWord } from '../../client/ssh.ts';
 import { connect } from '../../connect/connect.ts';
-import { listOwnExports } from './exports.ts';
+import { judgeBackup } from '../../procedures/backup/check.ts';
+import { chooseReader } from '../../procedures/backup/nodes.ts';
+import { askBackups } from './ask-engram.ts';
+import { askHealth, describeEpoch, runEngramOnHosts } from './hosts.ts';
+import { carryMs } from './on-node.ts';
 
 type Options = ConnectOptions & { readonly source: string; readonly maxAge: string };
 
@@ -16,32 +17,34 @@ export async function checkBackupAge(options: Options): Promise<number> {
   const limitMs = parseDuration(options.maxAge, '--max-age');
   const connection = await connect(options);
   if (connection.statefulSet)
-    throw new Failure('usage', 'Pods have no ssh', { hint: 'run `engram backup list` in a pod' });
-  const serving = await connection.serving();
-  const reader = { node: serving[0].id, environment: connection.environment };
-  const run = (words: readonly string[]) =>
-    runOnHost(reader, `sudo -n ${engramWord} backup ${words.map(quoteWord).join(' ')}`);
+    throw new Failure('usage', 'Pods have no ssh', { hint: 'run `engram backup check` in a pod' });
+  const nodes = (await connection.serving()).map(({ id }) => id);
   const { cluster_id } = await clusterClient(connection).get<'getMembers'>('/members');
-  const cluster = { clusterId: cluster_id ?? undefined, nodes: serving.map(({ id }) => id) };
-  const { rows } = await listOwnExports(run, options.source, cluster);
-  const newest = rows.find(
-    ({ restorable, missing_nodes }) => restorable && missing_nodes.length === 0,
+  const clusterId = cluster_id ?? undefined;
+  const reader = chooseReader(
+    [...(await askHealth(connection))].map(([node, health]) => ({
+      node,
+      clusterId,
+      epoch: health.epoch.number,
+      history: describeEpoch(health),
+    })),
   );
-  const ageMs = newest && Date.now() - newest.timestamp * 1_000;
-  const passed = ageMs !== undefined && ageMs < limitMs;
+  if (reader === undefined)
+    throw new Failure('could-not', 'No node says which history the cluster is in', {
+      hint: 'run `engram-ops doctor --first`',
+    });
+  const { source } = options;
+  const question = { source, targetMs: undefined, clusterId, nodes };
+  const answer = await askBackups(runEngramOnHosts(connection, carryMs), reader, question);
+  const { passed, lines } = judgeBackup(answer, { source, nowMs: Date.now(), limitMs });
+  const { chosen } = answer;
   if (options.json)
     printJson({
       passed,
-      snapshot_id: newest?.snapshot_id ?? null,
-      timestamp: newest?.timestamp ?? null,
+      snapshot_id: chosen?.snapshot ?? null,
+      timestamp: chosen ? chosen.cutMs / 1_000 : null,
+      findings: lines,
     });
-  else {
-    print(
-      newest
-        ? `The newest whole backup is ${newest.snapshot_id}, ${Math.floor((ageMs ?? 0) / 3_600_000)} h old`
-        : `${options.source} has no whole backup of this cluster`,
-    );
-    print(passed ? 'The backup is recent enough' : 'A backup is overdue');
-  }
+  else print(lines.join('\n'));
   return passed ? 0 : 1;
 }

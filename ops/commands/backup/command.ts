@@ -86,7 +86,10 @@ function addBackupChoose(group: OpsCommand): void {
       'the last good moment, such as "2026-01-05 09:59 UTC", or Unix seconds',
     )
     .option('--without <nodes>', 'nodes that are switched off or gone, and will not be restored')
-    .option('--revert', 'return to the data from before the restore to this moment')
+    .option(
+      '--revert',
+      'return to the data from before the restore to this moment, also if that is half done',
+    )
     .option('--within <duration>', 'maximum time for each part', '6h')
     .addOption(plan())
     .addOption(during())
@@ -108,7 +111,7 @@ function addBackupRun(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('check-restore')
     .description(
-      'Check a recovery: all nodes were restored together, all copies are equal, and the cluster has exactly the writes that were acknowledged before the target time. Exit code 1 if not.',
+      'Check a recovery: all nodes were restored together to the target time, all copies are equal, and the cluster has exactly the writes that were acknowledged before the target time. Exit code 1 if not.',
     )
     .requiredOption(
       '--target-time <time>',
@@ -157,7 +160,9 @@ ${examples([
 function addBackupCheck(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('prune')
-    .description("Delete old snapshots from the nodes' own disks. Their exports stay.")
+    .description(
+      "Delete old snapshots from the nodes' own disks. Their exports stay, and so does the snapshot from before the last upgrade.",
+    )
     .requiredOption('--keep-last <count>', 'how many of the newest complete snapshots to keep')
     .addOption(plan())
     .addOption(during())
@@ -167,7 +172,7 @@ function addBackupCheck(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('check')
     .description(
-      'Check that a recent backup of this cluster can be restored. Exit code 1 if there is none.',
+      'Check that a recent backup of this cluster can be restored, by reading its files and archived logs. Exit code 1 if there is none.',
     )
     .requiredOption('--source <url>', 'location of all exports')
     .option('--max-age <duration>', 'the oldest that it may be', '26h')

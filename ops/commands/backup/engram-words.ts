@@ -1,24 +1,39 @@
 // The arguments of `engram` with which hosts and pods are restored.
+import type { ProcessResult } from '../../cli/run-program.ts';
+import type { RestoreRequest } from '../../procedures/backup/state.ts';
 
-/** `target`: in Unix seconds. */
-export type Moment = { readonly source: string; readonly target: number };
+/** Runs `engram` with these arguments on a host or in a pod. */
+export type RunEngram = (node: string, words: readonly string[]) => Promise<ProcessResult>;
 
+type Start = {
+  readonly snapshot: string;
+  readonly cutMs?: number | undefined;
+  readonly epoch: number;
+};
+
+/** The moment of the snapshot itself needs no logs. */
 export function listRestoreWords(
-  { source, target }: Moment,
-  snapshot: string,
-  epoch: number,
+  { source, targetMs }: RestoreRequest,
+  { snapshot, cutMs, epoch }: Start,
 ): readonly string[] {
+  const replay = ['--archive', `${source}/wal`, '--until', `${targetMs / 1_000}`];
   return [
     ...['restore', '--source', source, '--snapshot', snapshot],
-    ...['--archive', `${source}/wal`, '--until', `${target}`, '--cluster-epoch', `${epoch}`],
+    ...(cutMs === targetMs ? [] : replay),
+    ...['--cluster-epoch', `${epoch}`],
   ];
 }
 
-/** Lists the archived writes from the moment until now. */
-export function listSurveyWords({ source, target }: Moment): readonly string[] {
-  const now = Math.ceil(Date.now() / 1_000) + 1;
+/** Lists the archived writes after the moment. The end is a day ahead, because a node's clock may be. */
+export function listSurveyWords({ source, targetMs }: RestoreRequest): readonly string[] {
+  const end = Math.ceil(Math.max(Date.now(), targetMs) / 1_000) + 86_400;
   return [
-    ...['wal-replay', '--archive', `${source}/wal`, '--from', `${target}`, '--to', `${now}`],
-    ...['--dry-run', '--json'],
+    ...['wal-replay', '--archive', `${source}/wal`, '--from', `${targetMs / 1_000}`],
+    ...['--to', `${end}`, '--dry-run', '--json'],
   ];
+}
+
+/** An older release answers a command or an option that it does not know with a usage error. */
+export function isUnknownToRelease({ code }: ProcessResult): boolean {
+  return code === 2;
 }

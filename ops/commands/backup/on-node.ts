@@ -6,7 +6,7 @@ import type { Connection } from '../../client/connection.ts';
 import { runOverSsh } from '../../client/ssh.ts';
 
 /** Timeout of one export or verification. Ends a hung network share, but not a large export. */
-const carryMs = 4 * 3_600_000;
+export const carryMs = 4 * 3_600_000;
 
 export function runOn(
   node: string,

@@ -1,16 +1,23 @@
 // `backup prune`: deletes old snapshots from the nodes' own disks. Their exports stay.
 import { Failure } from '../../cli/failure.ts';
-import { print, printJson } from '../../cli/output.ts';
 import { clusterClient } from '../../client/cluster-client.ts';
+import type { Connection } from '../../client/connection.ts';
 import { readHostSettings, runAsRoot } from '../../client/host-data.ts';
 import type { Host } from '../../client/host-file.ts';
-import { respectMarks } from '../../client/maintenance/store.ts';
 import { connect } from '../../connect/connect.ts';
-import { tell, type WorkOptions } from '../../procedures/work.ts';
+import {
+  type NodeSnapshots,
+  type PruneState,
+  type PruneTask,
+  pruneRules,
+} from '../../procedures/backup/prune.ts';
+import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
+import { runProcedure } from '../../procedures/frame.ts';
+import type { Access } from '../../procedures/rules.ts';
 
 type Options = WorkOptions & { readonly keepLast: string };
 
-/** The id of a snapshot has its time, so ids sort by age. Other names in the folder are somebody else's. */
+/** Other names in the folder are somebody else's. */
 const snapshotId = /^snap_[\d_]+$/;
 
 export async function pruneSnapshots(options: Options): Promise<void> {
@@ -24,43 +31,46 @@ export async function pruneSnapshots(options: Options): Promise<void> {
     throw new Failure('usage', 'Pods have no ssh', {
       hint: 'delete old folders in `snapshots` with `kubectl exec`',
     });
-  const nodes = (await connection.serving()).map(({ id }) => id);
-  await respectMarks(connection, nodes, options);
-  const snapshots = await clusterClient(connection).get<'listSnapshots'>('/backup/snapshots');
-  const complete = snapshots
-    .filter(({ status }) => status === 'complete')
-    .map(({ snapshot_id }) => snapshot_id);
-  const [oldestKept = ''] = complete.toSorted().slice(-Number(options.keepLast));
-  const removed = new Set<string>();
-  for (const node of nodes) {
-    const ids = await pruneHost({ node, environment: connection.environment }, oldestKept, options);
-    if (ids.length > 0) tell(options, `${node}: ${ids.length} snapshots, up to ${ids.at(-1)}`);
-    for (const id of ids) removed.add(id);
-  }
-  if (options.json) printJson({ removed: [...removed], dry_run: options.dryRun === true });
-  else
-    print(
-      `${options.dryRun ? 'would remove' : 'removed'} ${removed.size} snapshots from the nodes`,
-    );
+  const rules = pruneRules({ keepLast: Number(options.keepLast) });
+  await runProcedure({ rules, access: accessPrune(connection) }, openDesk(connection), options);
 }
 
-/** Returns the snapshots that are older than `oldestKept`. */
-async function pruneHost(
-  host: Host,
-  oldestKept: string,
-  { dryRun }: Options,
-): Promise<readonly string[]> {
+function accessPrune(
+  connection: Connection,
+): Access<PruneState, PruneTask, readonly NodeSnapshots[]> {
+  const { environment } = connection;
+  const listAll = (nodes: readonly string[]) =>
+    Promise.all(nodes.map((node) => listSnapshots({ node, environment })));
+  return {
+    observe: async () => {
+      const nodes = (await connection.serving()).map(({ id }) => id);
+      const listed = await clusterClient(connection).get<'listSnapshots'>('/backup/snapshots');
+      return {
+        snapshots: listed.map(({ snapshot_id: id, status, description }) => ({
+          id,
+          status,
+          description,
+        })),
+        hosts: await listAll(nodes),
+        absent: (await connection.all()).map(({ id }) => id).filter((id) => !nodes.includes(id)),
+      };
+    },
+    act: async ({ node, ids }) => {
+      const host = { node, environment };
+      const words = [await findFolder(host), ...ids];
+      await runAsRoot(host, 'remove the snapshots', 'cd "$1"; shift; rm -r -- "$@"', words);
+    },
+    measure: ({ hosts }) => listAll(hosts.map(({ node }) => node)),
+  };
+}
+
+async function findFolder(host: Host): Promise<string> {
   const { dataRoot, find } = await readHostSettings(host);
-  const folder = find('backup.dir') ?? `${dataRoot}/snapshots`;
+  return find('backup.dir') ?? `${dataRoot}/snapshots`;
+}
+
+async function listSnapshots(host: Host): Promise<NodeSnapshots> {
+  const folder = await findFolder(host);
   const names = await runAsRoot(host, `read ${folder}`, '[ ! -d "$1" ] || ls "$1"', [folder]);
-  const ids = names
-    .split('\n')
-    .filter((name) => snapshotId.test(name) && name < oldestKept)
-    .sort();
-  if (ids.length > 0 && !dryRun)
-    await runAsRoot(host, 'remove the snapshots', 'cd "$1"; shift; rm -r -- "$@"', [
-      folder,
-      ...ids,
-    ]);
-  return ids;
+  return { node: host.node, ids: names.split('\n').filter((name) => snapshotId.test(name)) };
 }

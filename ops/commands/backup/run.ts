@@ -20,6 +20,13 @@ export type BackupRunOptions = ConnectOptions & {
   readonly olderThan?: string;
 };
 
+type Pruned = {
+  readonly removed: readonly string[];
+  readonly kept: readonly string[];
+  /** Older releases leave it out. */
+  readonly spared?: readonly { readonly snapshot_id: string; readonly reason: string }[];
+};
+
 export async function backupRun(options: BackupRunOptions): Promise<number> {
   const within = { ms: parseDuration(options.within, '--within'), words: options.within };
   if ((options.keepLast === undefined) !== (options.olderThan === undefined)) {
@@ -38,6 +45,8 @@ export async function backupRun(options: BackupRunOptions): Promise<number> {
   say(`${snapshot} is complete on ${nodes.join(', ')}${away}`);
   await exportSnapshot(connection, taken, options.destination, say);
   const pruned = await prune(options, connection, nodes);
+  for (const { snapshot_id, reason } of pruned?.spared ?? [])
+    say(`${snapshot_id} stays: ${reason}`);
   if (pruned !== undefined) say(`pruned ${pruned.removed.length}, kept ${pruned.kept.length}`);
   if (options.json) {
     printJson({ snapshot_id: snapshot, nodes, absent, verified: true, pruned: pruned ?? null });
@@ -86,5 +95,5 @@ async function prune(
     ['prune', '--source', destination, ...scope, ...rule, '--json'],
     connection,
   );
-  return JSON.parse(text) as { readonly removed: string[]; readonly kept: string[] };
+  return JSON.parse(text) as Pruned;
 }

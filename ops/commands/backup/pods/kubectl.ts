@@ -17,7 +17,6 @@ export async function kubectl(words: readonly string[], call: Call = {}): Promis
   if (result.code === 0) return result.out;
   throw new Failure('check-failed', `\`kubectl ${words.slice(0, 2).join(' ')}\` has failed`, {
     details: listErrors(result),
-    hint: 'fix the cause and run the same command again; with --revert, it starts the pods on their earlier volumes',
   });
 }
 

@@ -32,6 +32,8 @@ export type RestoreRecord = {
   /** `restored`: every new volume has its data, and pods may have run on it. */
   readonly stage: 'begun' | 'restored';
   readonly snapshot: string;
+  /** When the snapshot was cut. The records of older releases leave it out. */
+  readonly cutMs?: number | undefined;
   readonly epoch: number;
   readonly pods: readonly string[];
   /** The claims from before the restore. */
@@ -43,6 +45,7 @@ const storedRecord = z.object({
     stage: z.enum(['begun', 'restored']),
     plan: z.string().regex(/^from \S+ with epoch \d+: /),
     claims: z.string().optional(),
+    cut: z.string().optional(),
   }),
 });
 
@@ -51,7 +54,7 @@ export function nameRecord(target: number): string {
 }
 
 export function formatRecord(target: number, record: RestoreRecord): object {
-  const { stage, snapshot, epoch, pods, claims } = record;
+  const { stage, snapshot, cutMs, epoch, pods, claims } = record;
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -60,18 +63,20 @@ export function formatRecord(target: number, record: RestoreRecord): object {
       stage,
       plan: `from ${snapshot} with epoch ${epoch}: ${pods.join(' ')}`,
       claims: JSON.stringify({ items: claims }),
+      ...(cutMs !== undefined && { cut: `${cutMs}` }),
     },
   };
 }
 
 /** A record without claims has them in a file on the operator's machine, which `readFile` reads. */
 export function parseRecord(configMap: unknown, readFile: (name: string) => string): RestoreRecord {
-  const { stage, plan, claims } = storedRecord.parse(configMap).data;
+  const { stage, plan, claims, cut } = storedRecord.parse(configMap).data;
   const [, snapshot = '', , , epoch = '', ...pods] = plan.trim().split(/:? /);
   const saved = claims ?? readFile(`claims-before-epoch-${epoch}.json`);
   return {
     stage,
     snapshot,
+    cutMs: cut === undefined ? undefined : Number(cut),
     epoch: Number(epoch),
     pods,
     claims: claimList.parse(JSON.parse(saved)).items,

@@ -1,27 +1,62 @@
-// What a restore of pods finds out before it changes anything. It needs one pod that runs.
-import { Failure, Refusal } from '../../../cli/failure.ts';
+// What a restore of pods, or its revert, finds out before it changes anything.
+import * as z from 'zod';
 import { readTextFile } from '../../../cli/text-file.ts';
-import { parseFields } from '../../../client/host-data.ts';
-import { listRestoreWords, listSurveyWords, type Moment } from '../engram-words.ts';
-import { listOwnExports } from '../exports.ts';
-import { describeLostWrites } from '../lost-writes.ts';
-import { listErrors, readObject, tryKubectl } from './kubectl.ts';
+import { chooseReader, findRestore } from '../../../procedures/backup/nodes.ts';
+import {
+  choosePodEpoch,
+  findRecord,
+  type PodRecord,
+  type PodState,
+} from '../../../procedures/backup/pods.ts';
+import type { NodeData, RestoreRequest, WriteCount } from '../../../procedures/backup/state.ts';
+import type { Within } from '../../../procedures/cluster-state.ts';
+import { askBackups, countWrites, tryRestore } from '../ask-engram.ts';
+import { listRestoreWords, type RunEngram } from '../engram-words.ts';
+import { parseNodeData, podDataRoot, readFoldersScript } from '../node-data.ts';
+import { kubectl, readObject, tryKubectl } from './kubectl.ts';
 import { type Claim, claimList, nameRecord, parseRecord, type RestoreRecord } from './manifests.ts';
 
+export type PodRestore = {
+  readonly request: RestoreRequest;
+  /** The operator's pod, as `kubectl exec` takes it. */
+  readonly operator: string;
+  readonly within: Within;
+  readonly isRevert: boolean;
+};
+
 export const ownObjects = 'app.kubernetes.io/name=engram';
-const identityFile = '/var/lib/engram/data/node.json';
-const dryRunMs = 3_600_000;
+const readMs = 60_000;
 
-function tryInAnyPod(words: readonly string[]) {
-  return tryKubectl(['exec', '--quiet', 'service/engram-client', '--', ...words], {
-    timeoutMs: dryRunMs,
-  });
-}
+const configMaps = z.object({
+  items: z.array(z.looseObject({ metadata: z.object({ name: z.string() }) })),
+});
 
-async function runInAnyPod(words: readonly string[], failure: string): Promise<string> {
-  const result = await tryInAnyPod(words);
-  if (result.code === 0) return result.out;
-  throw new Refusal(`refused: ${failure}`, { details: listErrors(result) });
+export async function observePods(restore: PodRestore, earlier?: PodState): Promise<PodState> {
+  const { request, isRevert } = restore;
+  const records = await listRecords(request);
+  const claims = (await listClaims()).map((claim) => ({
+    pod: namePod(claim),
+    epoch: Number(claim.metadata.labels['epoch'] ?? 0),
+  }));
+  const pods = claims.map(({ pod }) => pod);
+  const hosts = (await Promise.all(pods.map(readPod))).filter((host) => host !== undefined);
+  const record = findRecord(request, { records });
+  const state: PodState = {
+    nowMs: Date.now(),
+    records,
+    claims,
+    hosts,
+    counts: await countPodWrites(restore, record?.oldPods ?? pods, hosts),
+    backup: undefined,
+    trials: [],
+    goneVolumes: isRevert && record ? await listGoneVolumes(request) : [],
+  };
+  if (isRevert || record !== undefined) return state;
+  // Reading the backups takes as long as the restore itself, so it is repeated only if something has changed.
+  const summarize = (one: PodState) => JSON.stringify([one.records, one.claims, one.hosts]);
+  const isSame = earlier !== undefined && summarize(earlier) === summarize(state);
+  const { backup, trials } = isSame ? earlier : await tryBackups(restore, state);
+  return { ...state, backup, trials };
 }
 
 export async function listClaims(): Promise<readonly Claim[]> {
@@ -29,67 +64,98 @@ export async function listClaims(): Promise<readonly Claim[]> {
   return found === undefined ? [] : claimList.parse(found).items;
 }
 
-/** Undefined if no restore to this moment has begun. */
-export async function findRecord(target: number): Promise<RestoreRecord | undefined> {
-  const found = await readObject(['configmap', nameRecord(target)]);
-  if (found === undefined) return undefined;
-  return parseRecord(found, (name) => readTextFile(name, 'the saved claims'));
+export function listVolumes(claims: readonly Claim[]): readonly string[] {
+  return claims.flatMap(({ spec }) => spec.volumeName ?? []);
 }
 
-/** Pods that have lost their data have no identity, so the pinned id comes first. */
-async function readIdentity(): Promise<{ readonly clusterId: string; readonly epoch: number }> {
-  const script = `[ ! -e ${identityFile} ] || cat ${identityFile}`;
-  const identity = parseFields(await runInAnyPod(['sh', '-c', script], 'no pod is running'));
-  const clusterId = process.env['ENGRAM_CLUSTER_ID'] || identity['cluster_id'];
-  if (typeof clusterId === 'string')
-    return { clusterId, epoch: Number(identity['cluster_epoch'] ?? 0) };
-  throw new Failure('usage', 'The pods do not know which cluster they belong to', {
-    hint: 'run `engram-ops config set ENGRAM_CLUSTER_ID ID`; `engram backup list` in a pod shows the ids',
+/** The record of a restore that has begun. */
+export async function readRecord({ targetMs }: RestoreRequest): Promise<RestoreRecord> {
+  const text = await kubectl([
+    'get',
+    'configmap',
+    nameRecord(targetMs / 1_000),
+    '--output',
+    'json',
+  ]);
+  return parseRecord(JSON.parse(text), readSavedClaims);
+}
+
+/** Undefined if the pod does not run. */
+export async function readPod(pod: string): Promise<NodeData | undefined> {
+  const words = ['exec', '--quiet', pod, '--', 'sh', '-c', readFoldersScript, 'sh', podDataRoot];
+  const { code, out } = await tryKubectl(words, { timeoutMs: readMs });
+  return code === 0 ? parseNodeData(pod, true, out) : undefined;
+}
+
+function runEngramInPods({ within }: PodRestore, variables: readonly string[] = []): RunEngram {
+  return (pod, words) =>
+    tryKubectl(['exec', '--quiet', pod, '--', 'env', ...variables, 'engram', ...words], {
+      timeoutMs: within.ms,
+    });
+}
+
+function namePod({ metadata }: Claim): string {
+  return metadata.name.replace(/^data-/, '');
+}
+
+function readSavedClaims(name: string): string {
+  return readTextFile(name, 'the saved claims');
+}
+
+async function listRecords({ targetMs }: RestoreRequest): Promise<readonly PodRecord[]> {
+  const { items } = configMaps.parse((await readObject(['configmap'])) ?? { items: [] });
+  return items.flatMap((item) => {
+    const seconds = /^engram-restore-(\d+(?:\.\d+)?)$/.exec(item.metadata.name)?.[1];
+    if (seconds === undefined) return [];
+    const momentMs = Math.round(Number(seconds) * 1_000);
+    // The claims of another restore are not needed, so their file does not have to be there.
+    const readFile = momentMs === targetMs ? readSavedClaims : () => '{"items": []}';
+    const { claims, ...record } = parseRecord(item, readFile);
+    return { ...record, momentMs, oldPods: claims.map(namePod) };
   });
 }
 
-/** Tries the restore in an empty folder, without writing. Returns the lowest epoch from `epoch` on that is unused. */
-async function requireDryRun(moment: Moment, snapshot: string, epoch: number): Promise<number> {
-  const words = [...listRestoreWords(moment, snapshot, epoch), '--dry-run'];
-  const result = await tryInAnyPod([
-    'env',
-    'ENGRAM_DATA_DIR=/var/lib/engram/dry-run',
-    'engram',
-    ...words,
-  ]);
-  if (result.code === 0) return epoch;
-  // Pods that have lost their data do not remember an earlier restore, but the archive does.
-  const unused = Number(/expected `(\d+)` or above/.exec(result.err)?.[1]);
-  if (unused > epoch) return await requireDryRun(moment, snapshot, unused);
-  throw new Refusal('refused: the restore would fail', { details: listErrors(result) });
+async function listGoneVolumes(request: RestoreRequest): Promise<readonly string[]> {
+  const volumes = listVolumes((await readRecord(request)).claims);
+  if (volumes.length === 0) return [];
+  const found = await kubectl(['get', 'pv', ...volumes, '--ignore-not-found', '--output', 'name']);
+  const names = found.split('\n').map((line) => line.replace(/^.*\//, ''));
+  return volumes.filter((volume) => !names.includes(volume));
 }
 
-/** Chooses the snapshot, and proves that it can be restored. `lost` says which writes that would lose. */
-export async function prepareRecord(
-  moment: Moment,
-): Promise<{ readonly record: RestoreRecord; readonly lost: readonly string[] }> {
-  const claims = await listClaims();
-  const { clusterId, epoch: present } = await readIdentity();
-  const nodes = claims.map(({ metadata }) => metadata.name.replace(/^data-/, ''));
-  const list = (words: readonly string[]) => tryInAnyPod(['engram', 'backup', ...words]);
-  const { rows } = await listOwnExports(list, moment.source, { clusterId, nodes });
-  const row = rows.find(({ restorable, timestamp }) => restorable && timestamp <= moment.target);
-  if (row === undefined)
-    throw new Refusal(`refused: ${moment.source} has no suitable snapshot of this cluster`, {
-      hint: 'see `engram backup list` in a pod',
-    });
-  const epoch = await requireDryRun(
-    moment,
-    row.snapshot_id,
-    Math.max(present, row.cluster_epoch) + 1,
-  );
-  const survey = await runInAnyPod(
-    ['engram', ...listSurveyWords(moment)],
-    'the archived logs cannot be read',
-  );
-  const pods = [...row.nodes, ...row.missing_nodes].toSorted();
-  return {
-    record: { stage: 'begun', snapshot: row.snapshot_id, epoch, pods, claims },
-    lost: describeLostWrites(survey),
-  };
+async function countPodWrites(
+  restore: PodRestore,
+  pods: readonly string[],
+  hosts: readonly NodeData[],
+): Promise<readonly WriteCount[]> {
+  const { request, isRevert } = restore;
+  const losing = isRevert ? hosts.filter((host) => findRestore(host, request.targetMs)) : hosts;
+  const stopped = pods.filter((pod) => !hosts.some(({ node }) => node === pod));
+  return [
+    ...(await countWrites(runEngramInPods(restore), request, losing)),
+    ...stopped.map((node) => ({ node, groups: [], gap: 'a pod that does not run cannot be read' })),
+  ];
+}
+
+/** Tries the restore in one pod, in an empty folder and without writing. */
+async function tryBackups(
+  restore: PodRestore,
+  state: PodState,
+): Promise<Pick<PodState, 'backup' | 'trials'>> {
+  const { request } = restore;
+  const reader = chooseReader(state.hosts);
+  const clusterId = request.clusterId ?? reader?.clusterId;
+  if (reader === undefined || clusterId === undefined) return { backup: undefined, trials: [] };
+  const question = { ...request, clusterId, nodes: state.claims.map(({ pod }) => pod) };
+  const backup = await askBackups(runEngramInPods(restore), reader, question);
+  const { chosen } = backup;
+  if (chosen === undefined || chosen.problem !== undefined) return { backup, trials: [] };
+  const words = listRestoreWords(request, {
+    ...chosen,
+    epoch: choosePodEpoch({ ...state, backup }),
+  });
+  // A pod that has joined since the snapshot has no part of it.
+  const { node } = state.hosts.find((host) => chosen.nodes.includes(host.node)) ?? reader;
+  const run = runEngramInPods(restore, ['ENGRAM_DATA_DIR=/var/lib/engram/dry-run']);
+  return { backup, trials: await tryRestore(run, [node], words) };
 }
