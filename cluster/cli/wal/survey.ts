@@ -1,7 +1,7 @@
 /** What archived logs have in a span of time, log by log and group by group. */
 import { gapsIn } from '../../backup/log-archive.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
-import { entryTypes } from '../../model/entry.ts';
+import { type Entry, entryTypes } from '../../model/entry.ts';
 import { compareIds } from '../../model/ids.ts';
 import { readRecord } from '../../replication/record.ts';
 import { momentText } from '../moment.ts';
@@ -38,12 +38,18 @@ export type Stamp = {
   readonly isWrite: boolean;
 };
 
-/** The cluster appends these entries by itself, so they are no client's writes. */
 const ownTypes: readonly number[] = [
   entryTypes.checkpoint,
   entryTypes.snapshotMarker,
   entryTypes.consolidation,
 ];
+const ownCommands: readonly unknown[] = ['record-copies', 'note-move'];
+
+/** The cluster appends some entries by itself, such as after every election. Nobody would miss those. */
+function isWrite({ type, payload }: Entry): boolean {
+  if (type !== entryTypes.catalogCommand) return !ownTypes.includes(type);
+  return !ownCommands.includes((payload as { readonly kind?: unknown } | null)?.kind);
+}
 
 /** Collects the entries of one log that have a stamp in the span. */
 export class SpanReader {
@@ -61,18 +67,18 @@ export class SpanReader {
     if (record?.kind === 'install' && this.#includes(Number(timestampNs / 1_000_000n)))
       this.hasInstall = true;
     if (record?.kind !== 'entry') return;
-    const { sequence, hlc, type: entryType } = record.entry;
+    const { sequence, hlc } = record.entry;
     const stamps = this.groups.get(record.group) ?? [];
     this.groups.set(record.group, stamps);
     // An entry at a sequence that was there already replaces it and all after it.
     while ((stamps.at(-1)?.sequence ?? 0) >= sequence) stamps.pop();
     if (this.#includes(hlc.wallMs))
-      stamps.push({ sequence, wallMs: hlc.wallMs, isWrite: !ownTypes.includes(entryType) });
+      stamps.push({ sequence, wallMs: hlc.wallMs, isWrite: isWrite(record.entry) });
   }
 
   writes(): ReadonlyMap<string, readonly Stamp[]> {
     return new Map(
-      [...this.groups].map(([group, stamps]) => [group, stamps.filter(({ isWrite }) => isWrite)]),
+      [...this.groups].map(([group, stamps]) => [group, stamps.filter((stamp) => stamp.isWrite)]),
     );
   }
 

@@ -113,7 +113,8 @@ function planWithoutSwap(
   );
   const isSettled = histories.size <= 1 && !hosts.some(({ isSwapping }) => isSwapping);
   const hasOther = hosts.some(({ epoch, restores }) => epoch > 0 || restores.length > 0);
-  if (hasOther && !(isInterrupted && isSettled)) throw refuseOtherRestore(request, hosts);
+  const isExplained = isInterrupted || hosts.some((host) => hasReverted(request, host));
+  if (hasOther && !(isExplained && isSettled)) throw refuseOtherRestore(request, hosts);
   const reason = 'no node has the data of that restore';
   if (!isInterrupted && hosts.every(({ isRunning }) => isRunning))
     return planNothing(title, reason);
@@ -161,8 +162,9 @@ function findEarlierEpoch(request: RestoreRequest, host: NodeData): number | und
   return oldest.earlierData === 'none' ? undefined : oldest.previousEpoch;
 }
 
-function hasReverted({ targetMs }: RestoreRequest, { reverted }: NodeData): boolean {
-  return reverted.some(({ momentMs }) => momentMs === targetMs);
+/** A lower epoch was taken back before the node's present restore, so the operator cannot mean that. */
+function hasReverted({ targetMs }: RestoreRequest, { reverted, epoch }: NodeData): boolean {
+  return reverted.some((restore) => restore.momentMs === targetMs && restore.epoch > epoch);
 }
 
 /** The nodes must be able to form one cluster again with the data that they would have. */
