@@ -60,7 +60,8 @@ export class Lock {
     const readings = await this.#readFree(this.#work.nodes);
     const known = readings.filter(({ state }) => state !== 'unknown');
     for (const { node, state, reason } of readings)
-      if (state === 'unknown') this.notes.push(`${node} has no maintenance mark: ${reason}`);
+      if (state === 'unknown')
+        this.notes.push(`${node} could not be marked for maintenance: ${reason}`);
     this.#borrowed = known.find((reading) => this.#isBorrowed(reading))?.mark;
     const until = new Date(this.#marks.now() + markMs).toISOString().replace(/\.\d+Z$/, 'Z');
     const nodes = known.map(({ node }) => node);
@@ -136,7 +137,7 @@ export class Lock {
     } catch (error) {
       if (error instanceof Refusal || !(error instanceof Failure && this.#work.isRepair))
         throw error;
-      this.notes.push(`${reading.node} has no maintenance mark: ${error.message}`);
+      this.notes.push(`${reading.node} could not be marked for maintenance: ${error.message}`);
     }
   }
 

@@ -15,7 +15,9 @@ export default {
   // The sandbox gets only what these tests import.
   ignorePatterns: [
     '/*',
+    '!/cluster',
     '!/host',
+    '!/ops',
     '!/runner',
     '!/scripts',
     '!/test',

@@ -1,5 +1,6 @@
 // Coverage of the folders without I/O by their unit tests. Part of `npm run test:full`.
 import { defineConfig } from 'vitest/config';
+import { procedureRules } from '../test/mutation-areas.ts';
 
 const runner = '{parse,check,plan,judge,report,mask,model}';
 const cluster = '{model,swim,placement,replication,wal,store,gossip,backup,security}';
@@ -18,6 +19,7 @@ export default defineConfig({
       'test/host/**/*.test.ts',
       // They test the rules in `host/findings/` and `host/evidence/`.
       'test/ops/doctor/*.test.ts',
+      'test/ops/{procedures,secret}/*.test.ts',
     ],
     exclude: [
       // The taint tracker runs in its test's own process, which starts bash only to learn the right answers.
@@ -29,7 +31,12 @@ export default defineConfig({
     isolate: false,
     coverage: {
       enabled: true,
-      include: [`runner/${runner}/**/*.ts`, `cluster/${cluster}/**/*.ts`, `host/${host}/**/*.ts`],
+      include: [
+        `runner/${runner}/**/*.ts`,
+        `cluster/${cluster}/**/*.ts`,
+        `host/${host}/**/*.ts`,
+        ...procedureRules,
+      ],
       reportsDirectory: '.cache/coverage',
       reporter: ['text-summary', 'json-summary', 'html'],
       reportOnFailure: true,

@@ -9,6 +9,13 @@ interface MutationArea {
   readonly minimumPercent: number;
 }
 
+/** The files of ops/procedures/ without I/O. */
+export const procedureRules = [
+  'ops/procedures/{cluster,deployment,frame,lock,rules}.ts',
+  'ops/procedures/{backup,nodes,secret,upgrade}/*.ts',
+  'ops/procedures/restart/{logs,order,permission,rules,start}.ts',
+];
+
 export const mutationAreas: Readonly<Record<string, MutationArea>> = {
   policy: {
     sources: ['runner/project/config/policy.ts', 'runner/model/step-class.ts'],
@@ -40,6 +47,12 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
     // They decide which change on a host is offered to be taken back as root.
     sources: ['host/compare/{guards,rank,weights}.ts'],
     tests: ['test/host/{guards,guarded-names,scores}.test.ts'],
+    minimumPercent: 80,
+  },
+  procedures: {
+    // The frame, its lock and the plans. What reaches hosts and nodes is tested on clusters.
+    sources: procedureRules,
+    tests: ['test/ops/procedures/*.test.ts', 'test/ops/secret/rounds.test.ts'],
     minimumPercent: 80,
   },
 };

@@ -66,7 +66,9 @@ describeInModes('an upgrade in %s isolation', (mode) => {
     });
     expect(await ops.run(['upgrade', 'finalize'])).toMatchObject({
       code: 0,
-      out: 'Finalized at 0.2.0: nodes can no longer go back to an older release\n',
+      out: expect.stringMatching(
+        /\nFinalized at 0.2.0: nodes can no longer go back to an older release\n$/,
+      ),
     });
     expect(await ops.json(['upgrade', 'status', '--json'])).toMatchObject({
       state: 'finalized',

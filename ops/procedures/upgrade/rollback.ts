@@ -13,7 +13,7 @@ import {
 import { awaitCopies, listFaults, planUndrain, type UpgradeTask } from './tasks.ts';
 
 const afterFinalizing =
-  'after finalizing, the only way back is to restore a backup from before it into a new cluster';
+  'after finalizing, the only way back is to restore a backup from before it, with the old release';
 
 /** `to` is the release that the operator expects to go back to. */
 export function rollbackRules(to: string | undefined): Rules<UpgradeState, UpgradeTask, Versions> {
@@ -61,7 +61,7 @@ function planRollback(state: UpgradeState, past: Past, to: string | undefined): 
   if (todo.length === 0 && to === undefined && !past.isMarked)
     throw new Refusal(
       `refused: all nodes run ${version}, which is final, and no upgrade is under way`,
-      { hint: afterFinalizing },
+      { hint: `there is nothing to roll back; ${afterFinalizing}` },
     );
   if (todo.length === 0) return planNothing(title, 'no node has a newer release');
   const restarted = todo.filter(needsRestart).map(({ id }) => id);

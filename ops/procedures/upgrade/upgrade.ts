@@ -4,7 +4,7 @@ import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
 import { listIds, refuseDrained, refuseUnknownNode, requireStartable } from '../cluster.ts';
 import { judge, type Past, type Plan, planNothing, type Result, type Rules } from '../rules.ts';
-import { planReturn, sortForUpgrade } from './order.ts';
+import { hasEnded, planReturn, sortForUpgrade } from './order.ts';
 import {
   compareVersions,
   findNewest,
@@ -102,9 +102,9 @@ function planChanges(
   { only, destination }: UpgradeRequest,
 ): readonly UpgradeTask[] {
   const { nodes, version, hasPods } = state;
-  const chosen = sortForUpgrade(nodes).filter(({ id }) => id === (only ?? id));
+  const chosen = sortForUpgrade(nodes.map(assumeStarted)).filter(({ id }) => id === (only ?? id));
   if (only !== undefined && chosen.length === 0) throw refuseUnknownNode(only);
-  const drained = nodes.find((node) => node.isDrained && !chosen.includes(node));
+  const drained = nodes.find((node) => node.isDrained && node.id !== (only ?? node.id));
   if (drained) throw refuseDrained(drained.id);
   const old = chosen.filter((node) => !hasRelease(node, target)).map(({ id }) => id);
   requireIntact(state.defects, old, target);
@@ -124,6 +124,11 @@ function planChanges(
 function planImageCheck(nodes: readonly string[]): UpgradeTask {
   const what = 'Check that the StatefulSet has another image than the pods with the old release';
   return { kind: 'check-image', nodes, what };
+}
+
+/** A node that is down is started first, and then runs the release of its link. */
+function assumeStarted(node: UpgradingNode): UpgradingNode {
+  return hasEnded(node) ? { ...node, version: node.host?.release ?? null } : node;
 }
 
 function planNode(node: UpgradingNode, release: string): readonly UpgradeTask[] {
@@ -158,7 +163,7 @@ function requireCompatible({ version, nodes }: Versions, target: string): void {
     throw new Refusal(
       `refused: ${target} is older than the cluster's version, ${version}, so it cannot start`,
       {
-        hint: 'a finalized upgrade can only be taken back by restoring a backup into a new cluster',
+        hint: 'a finalized upgrade can only be taken back by restoring a backup from before it, with the old release',
       },
     );
   for (const running of new Set([version, ...nodes.map((node) => node.version ?? version)])) {

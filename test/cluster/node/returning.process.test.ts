@@ -1,12 +1,11 @@
 // A node that the cluster has given up comes back with the data that it had.
+import { rename } from 'node:fs/promises';
 import { afterEach, expect, test } from 'vitest';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
 import { type LiveCluster, type LiveNode, makeCluster } from './live-cluster.ts';
 
 let cluster: LiveCluster;
 afterEach(() => cluster.destroy());
-
-const alpha = '/api/v1/memories?space=alpha&consistency=local&limit=1000';
 
 async function holdersOf(asked: LiveNode): Promise<readonly string[]> {
   const { spaces } = await asked.get('getSpaces', '/api/v1/cluster/spaces');
@@ -20,7 +19,7 @@ async function remember(node: LiveNode, id: string): Promise<void> {
   expect(status).toBe(201);
 }
 
-test('a node that was forgotten and comes back brings nothing back, and is a node without copies', async () => {
+test('a forgotten node that starts with its old data is stopped, and joins once it is empty', async () => {
   cluster = await makeCluster(4);
   await cluster.start();
   await cluster.initialize();
@@ -43,17 +42,30 @@ test('a node that was forgotten and comes back brings nothing back, and is a nod
   expect((await asked.ask('DELETE', '/api/v1/memories/old?space=alpha')).status).toBe(200);
   await remember(asked, 'new');
 
-  await victim.start();
-  const isMember = async (): Promise<boolean> => {
+  const seen = new Set<string>();
+  const isStopped = async (): Promise<boolean> => {
     const { members } = await asked.get('getMembers', '/api/v1/cluster/members');
-    return members.some(({ id, state }) => id === victim.id && state === 'alive');
+    for (const { id } of members) seen.add(id);
+    return !victim.isRunning;
   };
-  await waitUntil(isMember, 60_000, 'the returned node to be a member');
-  const hasNoCopy = async (): Promise<boolean> => (await victim.ask('GET', alpha)).status === 404;
-  await waitUntil(hasNoCopy, 60_000, 'the returned node to give up its old copy');
+  for (const _boot of ['first', 'second']) {
+    await victim.start();
+    await waitUntil(isStopped, 60_000, 'the returned node to be stopped');
+    expect(victim.log).toContain('node-was-removed');
+  }
+  expect(seen).not.toContain(victim.id);
+  const { removed } = await asked.get('getMembers', '/api/v1/cluster/members?include=left');
+  expect(removed).toEqual([victim.id]);
+
+  await rename(victim.dataFolder, `${victim.dataFolder}.removed`);
+  await victim.start();
   const votesAgain = async (): Promise<boolean> => {
-    const { total } = await asked.get('getPartitionStatus', '/api/v1/cluster/partition/status');
-    return total === 4;
+    const { total, mode } = await victim.get(
+      'getPartitionStatus',
+      '/api/v1/cluster/partition/status',
+    );
+    const { initialized } = await victim.get('getHealth', '/health');
+    return initialized && total === 4 && mode === 'read_write';
   };
   await waitUntil(votesAgain, 60_000, 'the returned node to have a vote again');
   // It serves like any other: what it does not hold, it asks for.

@@ -18,13 +18,11 @@ describeInModes('an upgrade in %s isolation whose nodes are down', (mode) => {
     expect(await ops.run(words)).toMatchObject({ code: 0 });
   };
 
-  test('leaves one alone that someone stopped, and says how it is started', async () => {
+  test('leaves one alone that someone stopped, as its plan does', async () => {
     await done('node', 'stop', 'node-3');
     const refused = await ops.run(toTarget);
     expect(refused).toMatchObject({ code: 1, out: '' });
-    expect(refused.err).toContain(
-      'node-3 was stopped cleanly but not drained, so not for an upgrade: if no other operator is working on it, run `ssh node-3 sudo systemctl start engram`',
-    );
+    expect(refused.err).toMatch(/^refused: node-3 is down\nhint: bring that node back/);
     await done('node', 'start', 'node-3');
   });
 
@@ -46,17 +44,17 @@ describeInModes('an upgrade in %s isolation whose nodes are down', (mode) => {
     await done('node', 'kill', 'node-3');
 
     const upgraded = await ops.run(toTarget);
-    expect(upgraded).toMatchObject({ code: 0, err: '' });
-    const lines = upgraded.out.split('\n');
-    expect(lines.slice(0, 5)).toEqual([
-      'node-2 is down, starting it with 0.2.0',
-      'node-2 is back',
-      'node-3 is down, starting it with 0.1.0',
-      'node-3 is back',
-      'node-2 upgraded, no copy is missing',
+    expect(upgraded, upgraded.err).toMatchObject({ code: 0 });
+    expect(upgraded.out.match(/(?<=^\[\d\/\d\] ).*/gm)).toEqual([
+      'Start node-2, which is down, with 0.2.0',
+      'Start node-3, which is down, with 0.1.0',
+      'Take a snapshot, and keep it on the nodes',
+      'End the drain of node-2, which runs 0.2.0',
+      expect.stringMatching(/^Drain node-[13], restart it with 0.2.0/),
+      expect.stringMatching(/^Drain node-[13], restart it with 0.2.0/),
+      'Wait until every space has all its copies',
     ]);
-    expect(lines).toContain('node-3 is back with 0.2.0');
-    expect(lines.at(-2)).toContain('2 nodes upgraded to 0.2.0');
+    expect(upgraded.out).toContain('2 nodes upgraded to 0.2.0');
     expect(await ops.json(['upgrade', 'status', '--json'])).toMatchObject({
       state: 'ready',
       nodes: ['node-1', 'node-2', 'node-3'].map((id) => ({ id, version: '0.2.0', state: 'alive' })),

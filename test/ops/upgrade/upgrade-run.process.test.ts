@@ -19,14 +19,25 @@ test('a release that there is not is refused before anything is touched', async 
   expect(refused.err).toContain('Unexpected --to `7.0.0`');
 });
 
-test('it begins with the node that is drained already, upgrades all, and no acknowledged write is lost', async () => {
+test('a drain that is not its own is refused by the plan and by the run', async () => {
+  expect((await ops.run(['node', 'drain', 'node-2', '--within', '60s'])).code).toBe(0);
+  for (const words of [['--dry-run'], []]) {
+    const refused = await ops.run(['upgrade', 'run', '--to', '0.2.0', ...words]);
+    expect(refused).toMatchObject({ code: 1, out: '' });
+    expect(refused.err).toContain('node-2 is drained, perhaps for other work');
+  }
+});
+
+test('under its mark, it begins with the node that is drained already, upgrades all, and no acknowledged write is lost', async () => {
   const history = join(await scratchFolder(), 'history.jsonl');
   const load = ['load', 'write', '--space', 'space-0', '--rate', '10', '--for', '5s'];
   const writing = ops.run([...load, '--history', history]);
-  expect((await ops.run(['node', 'drain', 'node-2', '--within', '60s'])).code).toBe(0);
+  expect((await ops.run(['maintenance', 'begin', 'node-2', '--why', 'trial'])).code).toBe(0);
 
-  const upgraded = await ops.run(['upgrade', 'run', '--to', 'v0.2.0', '--within', '90s', '--json']);
-  expect(upgraded).toMatchObject({ code: 0, err: '' });
+  const upgrade = ['upgrade', 'run', '--to', 'v0.2.0', '--within', '90s', '--during', 'trial'];
+  const upgraded = await ops.run([...upgrade, '--json']);
+  expect(upgraded, upgraded.err).toMatchObject({ code: 0 });
+  expect((await ops.run(['maintenance', 'end', 'node-2', '--why', 'trial'])).code).toBe(0);
   const { replaced, ...rest } = JSON.parse(upgraded.out) as { replaced: string[] };
   expect(rest).toEqual({ target: '0.2.0', started: [], finalized: false });
   expect(replaced[0]).toBe('node-2');
@@ -46,7 +57,7 @@ test('a second run finds nothing to do, and makes it final when asked to', async
   const again = await ops.run(['upgrade', 'run', '--to', '0.2.0', '--finalize']);
   expect(again).toMatchObject({
     code: 0,
-    out: 'All nodes run 0.2.0 already. Finalized: nodes can no longer go back to an older release\n',
+    out: expect.stringMatching(/\nAll nodes run 0.2.0 already. Finalized: nodes can no longer go /),
   });
   expect(await ops.json(['upgrade', 'status', '--json'])).toMatchObject({
     state: 'finalized',
