@@ -1,0 +1,109 @@
+// Property 4: which acknowledged writes the cluster must hold. A restore begins a new history, and a revert returns to one.
+import { listMembers } from './truth.ts';
+
+export class Ledger {
+  #histories = new Map();
+  #moments = new Map();
+  #acknowledged = new Set();
+  /** For each restore and revert that has begun, how many lost writes its plans have admitted. */
+  #admitted = new Map();
+  #current;
+
+  constructor(truth) {
+    this.#current = { id: findHistory(truth)?.history, writes: [] };
+    this.#histories.set(this.#current.id, this.#current);
+  }
+
+  get times() {
+    return [...this.#moments.keys()];
+  }
+
+  get restoredTo() {
+    return this.#current.restoredTo;
+  }
+
+  acknowledge(id) {
+    this.#acknowledged.add(id);
+    this.#current.writes.push(id);
+  }
+
+  noteMoment(time) {
+    this.#moments.set(time, { history: this.#current, writes: [...this.#current.writes] });
+  }
+
+  admit({ name, options }, count) {
+    const key = `${name} ${options.to}`;
+    this.#admitted.set(key, Math.max(count, this.#admitted.get(key) ?? 0));
+  }
+
+  forgetAdmissions() {
+    this.#admitted.clear();
+  }
+
+  /** Follows the cluster into another history. Returns what is wrong with that. */
+  follow(truth) {
+    const seen = findHistory(truth);
+    if (seen === undefined || seen.history === this.#current.id) return [];
+    // A cluster that has just been deployed begins its first history.
+if (this.#current.id === undefined) {
+this.#current.id = seen.history;
+this.#histories.set(seen.history, this.#current);
+return [];
+}
+const left = this.#current;
+    const known = this.#histories.get(seen.history);
+    const writes = this.#listWritesAt(seen.restoredTo) ?? [];
+    this.#current = known ?? {
+      id: seen.history,
+      restoredTo: seen.restoredTo,
+      parent: left,
+      writes,
+    };
+    this.#histories.set(seen.history, this.#current);
+    const isRevert = known !== undefined && known === left.parent;
+    // The moments of a history that was taken back now mean the history to which the cluster has returned.
+if (isRevert)
+for (const [time, { history }] of this.#moments) if (history === left) this.noteMoment(time);
+const work = isRevert ? `revert ${left.restoredTo}` : `restore ${seen.restoredTo}`;
+    const admitted = this.#admitted.get(work);
+    if (admitted === undefined) return [`the cluster has gone through a ${work} without a plan`];
+    const lost = left.writes.filter((id) => !this.#current.writes.includes(id));
+    return lost.length > admitted
+      ? [`the plan names ${admitted} lost writes, of ${lost.length}`]
+      : [];
+  }
+
+  /** Writes that are missing, and writes that a restore should have dropped. */
+  compare(truth) {
+    return this.#compare(truth, this.#current.writes);
+  }
+
+  compareWithMoment(truth, time) {
+    const writes = this.#listWritesAt(time);
+    if (writes === undefined) return [`there is nothing to restore at ${time}`];
+    return truth.writes ? this.#compare(truth, writes) : ['the writes cannot be read'];
+  }
+
+  #listWritesAt(time) {
+    const moment = this.#moments.get(time);
+    return moment && [...moment.writes];
+  }
+
+  #compare(truth, wanted) {
+    if (!truth.writes) return [];
+    const missing = wanted.filter((id) => !truth.writes.includes(id));
+    const extra = truth.writes.filter((id) => this.#acknowledged.has(id) && !wanted.includes(id));
+    return [
+      ...(missing.length > 0 ? [`${missing.join(', ')} is lost`] : []),
+      ...(extra.length > 0 ? [`${extra.join(', ')} is still there`] : []),
+    ];
+  }
+}
+
+/** A host in the history that the cluster serves. */
+function findHistory(truth) {
+  if (!truth.writes) return undefined;
+  const serving = listMembers(truth).filter((node) => truth.members[node] === 'alive');
+  const hosts = serving.map((node) => truth.hosts[node]).filter(({ process }) => process);
+  return hosts.every(({ history }) => history === hosts[0].history) ? hosts[0] : undefined;
+}
