@@ -14,7 +14,7 @@ const containers = 'test/containers/*.process.test.ts';
 const onMachines = [
   'test/{host,examples,lab}/*.process.test.ts',
   'test/package/engram.process.test.ts',
-  'test/ops/doctor/causes.process.test.ts',
+  'test/ops/{doctor/causes,sequences/machines}.process.test.ts',
   'test/content/{false-alarms,healthy-cluster,machines}.process.test.ts',
 ];
 /** The runner uses the whole machine for them, so nothing runs beside. They come early: they find the most. */

@@ -44,7 +44,12 @@ export function deploymentRules(
       return {
         title: `deploy a cluster on ${nodes.join(', ')}`,
         tasks: listTasks(nodes),
-        notes: [],
+        notes:
+          state.foundId === null
+            ? []
+            : [
+                'These hosts have formed the cluster already, so each step only does what is missing',
+              ],
       };
     },
     verify: ({ cluster, pinnedId }) => {

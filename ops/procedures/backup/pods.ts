@@ -92,7 +92,11 @@ export function podRevertRules(request: RestoreRequest): PodRules {
       );
       return judge(faults, reportRevert(request, record?.oldPods ?? [], record !== undefined));
     },
-    advise: (_before, task) => adviseOnRevert(task && (task.kind === 'swap' ? 'revert' : 'start')),
+    // Once a claim has its old volume again, the restore cannot be had without finishing the revert first.
+    advise: (_before, task) => ({
+      ...adviseOnRevert(task && (task.kind === 'swap' ? 'revert' : 'start')),
+      ways: 'run the same command again to finish taking the restore back; after that, you can restore again',
+    }),
   };
 }
 

@@ -1,7 +1,9 @@
 // The rules of `node restart`. The functions are pure.
 import { Refusal } from '../../cli/failure.ts';
 import type { Disk } from '../../client/disks.ts';
+import { refuseUnknownNode } from '../cluster.ts';
 import type { Advice, Plan, Result, Rules, Verdict } from '../rules.ts';
+import { catalog, findCopy } from './logs.ts';
 import type { Survey } from './order.ts';
 import { permitStop, type Standing } from './permission.ts';
 import { listFirst, planStart, type StartRequest } from './start.ts';
@@ -123,14 +125,22 @@ export function confirmRestart(
 
 function requireStartable(
   { node, reboot, during }: RestartRequest,
-  { enabled, halfRestore }: RestartState,
+  { enabled, halfRestore, survey }: RestartState,
 ): void {
+  if (enabled === 'disabled' && survey && isStranger(node, survey)) throw refuseUnknownNode(node);
   if (enabled?.startsWith('masked') || (reboot && enabled === 'disabled'))
     throw new Refusal(`refused: the service of ${node} is ${enabled}, so it would not come back`, {
       hint: 'find out who did that, and why, before you change it',
     });
   if (halfRestore !== null && during === undefined)
     throw new Refusal(`refused: ${halfRestore.what}`, { hint: halfRestore.hint });
+}
+
+/** The cluster serves, and none of its running nodes counts this one. It is a spare host, or was removed. */
+function isStranger(node: string, { nodes, led }: Survey): boolean {
+  const running = nodes.filter(({ state }) => state === 'running');
+  const voters = running.flatMap((one) => findCopy(one, catalog)?.voters ?? []);
+  return led.includes(catalog) && voters.length > 0 && !voters.includes(node);
 }
 
 /**

@@ -47,7 +47,7 @@ export function planRounds(nodes: readonly NodeSecrets[]): readonly RoundStep[] 
 }
 
 /** `done` counts the rounds that the node has completed. */
-function findProgress({ node, signs, accepts, needsRestart }: NodeSecrets): {
+function findProgress({ node, signs, accepts, isRunning, needsRestart }: NodeSecrets): {
   readonly done: number;
   readonly isInterrupted: boolean;
 } {
@@ -58,7 +58,9 @@ function findProgress({ node, signs, accepts, needsRestart }: NodeSecrets): {
         hint: 'find out who changed it; a replacement that was begun on another operator host must be finished there',
       },
     );
-  if (signs === 'old' && accepts === 'none') return { done: 0, isInterrupted: false };
+  // A node that another restart has left drained must come first too, because no other may stop until it is back.
+  if (signs === 'old' && accepts === 'none')
+    return { done: 0, isInterrupted: needsRestart && isRunning };
   const reached = order.findIndex(
     (round) => rounds[round].signs === signs && rounds[round].accepts === accepts,
   );

@@ -30,6 +30,11 @@ test('a node whose files were written, and that has not restarted, comes first',
   expect(planRounds([untouched('a'), interrupted])[0]).toEqual({ node: 'b', round: 'accept' });
 });
 
+test('a node that another restart has left drained comes first', () => {
+  const drained = { ...untouched('b'), needsRestart: true };
+  expect(planRounds([untouched('a'), drained])[0]).toEqual({ node: 'b', round: 'accept' });
+});
+
 test('a node that is down for another reason is refused', () => {
   expect(() => planRounds([untouched('a'), { ...untouched('b'), isRunning: false }])).toThrow(
     'refused: b is down',

@@ -1,7 +1,9 @@
 // Draws the next step of a sequence with regard to the state, so that a few steps reach deep states.
 import {
   archive,
-  backUp, backups, check,
+  backUp,
+  backups,
+  check,
   procedures,
   pruneExportsOn,
   readCommand,
@@ -34,10 +36,12 @@ export function drawSetting(dice) {
  */
 export function drawStep(dice, view) {
   if (!view.isDeployed) {
-const words = ['deploy', ...view.members];
-return { ...drawManner(dice, view, words), words };
-}
-const troubles = listTroubles(dice, view).filter(([, { kind, what }]) => kind !== 'trouble' || view.can.cause.includes(what));
+    const words = ['deploy', ...view.members];
+    return { ...drawManner(dice, view, words), words };
+  }
+  const troubles = listTroubles(dice, view).filter(
+    ([, { kind, what }]) => kind !== 'trouble' || view.can.cause.includes(what),
+  );
   if (dice.chance(view.troubles.length > 0 ? 0.18 : 0.25)) return dice.weigh(troubles);
   if (Object.keys(view.truth.exports).length > 0 && dice.chance(themes[view.theme].backup / 60))
     return { kind: 'prove', prunes: dice.chance(0.5), node: dice.pick(view.members) };
@@ -61,7 +65,10 @@ function drawManner(dice, view, words) {
     [5, { kind: 'run' }],
     [3, { kind: 'interrupt', point, signal, way, between: dice.chance(0.25) ? other : undefined }],
     [2, { kind: 'overlap', point, other, isRace: dice.chance(0.6) }],
-    [view.can.spoilTasks ? 2 : 0, { kind: 'spoil', spoil: { task: dice.fraction(), flaw, after: dice.below(5) }, way }],
+    [
+      view.can.spoilTasks ? 2 : 0,
+      { kind: 'spoil', spoil: { task: dice.fraction(), flaw, after: dice.below(5) }, way },
+    ],
   ]);
 }
 
@@ -97,8 +104,8 @@ function listUpgrades(dice, { truth, members }) {
   const back = dice.chance(0.5) && truth.version ? ['--to', truth.version] : [];
   return [
     [isBegun ? 1 : 4, run],
-[1, [...run, '--only', dice.pick(members)]],
-[1, [...run, '--finalize', '--destination', backups]],
+    [1, [...run, '--only', dice.pick(members)]],
+    [1, [...run, '--finalize', '--destination', backups]],
     [isBegun ? 1 : 2, [...run, '--finalize']],
     [isBegun ? 5 : 1, ['upgrade', 'rollback', ...back]],
     [isBegun ? 3 : 0.7, ['upgrade', 'finalize']],
@@ -186,10 +193,7 @@ function listTroubles(dice, { theme, truth, members, troubles }) {
     ],
     [onBackup, trouble({ what: 'export', snapshot: newest, isEverywhere: dice.chance(0.6) })],
     [truth.archived.includes(node) ? onBackup : 0, trouble({ what: 'segment' })],
-    [
-      isUnused && isWhole  ? liking.upgrade : 0,
-      trouble({ what: 'release', release }),
-    ],
+    [isUnused && isWhole ? liking.upgrade : 0, trouble({ what: 'release', release })],
     ...troubles.map((one) => [10, { kind: 'mend', trouble: one }]),
     [0.01, { kind: 'run', words: check, first: [] }],
   ];

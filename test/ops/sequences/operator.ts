@@ -54,18 +54,29 @@ export class Operator {
     return await this.finish(await this.begin(words, options));
   }
 
-  /** Property 6. A command that was killed has said nothing, and its help says to run it again. */
+  /**
+   * Property 6. A command that was killed has said nothing, and its help says to run it again. Returns the output of the
+   * last command.
+   */
   async recover({ command, before, operator }, output, way) {
-    const advice =
-      output.code === 137 ? { on: [command.words], back: [] } : readAdvice(output, command.words);
-    const advised = way === 'back' && advice.back.length > 0 ? advice.back : advice.on;
-    if (advised.length === 0)
-      this.#judge.report(6, command.name, ['it has stopped without advice']);
-    for (const words of advised.length > 0 ? advised : [command.words]) {
-      const isSame = `${words}` === `${command.words}`;
-      const origin = isSame ? before : this.#judge.truth;
-      await this.run(words, { operator, origin, isContinued: true });
+    const { words, name } = command;
+    const { on, back } =
+      output.code === 137 ? { on: [words], back: [] } : readAdvice(output, words);
+    if (on.length === 0) this.#judge.report(6, name, ['it has stopped without advice']);
+    const follow = async (commands) => {
+      const outputs = [];
+      for (const next of commands) {
+        const origin = `${next}` === `${words}` ? before : this.#judge.truth;
+        outputs.push(await this.run(next, { operator, origin, isContinued: true }));
+      }
+      return outputs.at(-1);
+    };
+    if (way === 'back' && back.length > 0) {
+      const last = await follow(back);
+      // A way back through the backups is no better than they are, and the sequence may have damaged or pruned them.
+      if (!/no suitable snapshot|archived logs do not reach/.test(last.text)) return last;
     }
+    return await follow(on.length > 0 ? on : [words]);
   }
 
   async #plan({ name, words }, operator) {

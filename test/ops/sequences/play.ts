@@ -32,12 +32,25 @@ export async function playSequence(seed, openWorld, { steps, onLine = () => {} }
       log,
     );
     judge.members ??= Object.keys(judge.truth.hosts).slice(0, setting.size);
-const operator = new Operator(world, judge, log);
+    const operator = new Operator(world, judge, log);
     await new Sequence({ dice, world, judge, operator, log }).play(setting.theme, steps);
     return { violations: judge.violations, tally: operator.tally, story };
   } finally {
     await world.close();
   }
+}
+
+/** The story up to the first violation, and how to see it again. */
+export function describeViolations(seed, { violations, story }) {
+  const told = story.slice(
+    0,
+    story.findIndex((line) => line.startsWith('!!!')),
+  );
+  return [
+    `Sequence ${seed}: ${violations[0]}. Replay it with SEED=${seed}.`,
+    ...told,
+    ...violations,
+  ].join('\n');
 }
 
 class Sequence {
@@ -61,7 +74,9 @@ class Sequence {
         truth,
         members,
         ledger,
-        troubles, isDeployed, last: this.#last,
+        troubles,
+        isDeployed,
+        last: this.#last,
         can: world.can,
       });
       const { words: _words, first = [], ...manner } = step;
@@ -75,7 +90,7 @@ class Sequence {
     if (this.#isStuck) return;
     this.log('\n### The end');
     if (!judge.isDeployed) await this.run({ words: ['deploy', ...judge.members] });
-while (judge.troubles.length > 0) await this.mend({ trouble: judge.troubles.at(-1) });
+    while (judge.troubles.length > 0) await this.mend({ trouble: judge.troubles.at(-1) });
     await judge.requireHealth(6, 'the end');
     await judge.judgeWrites('the end');
   }
@@ -94,18 +109,19 @@ while (judge.troubles.length > 0) await this.mend({ trouble: judge.troubles.at(-
     const run = await this.operator.begin(words, { point });
     if (run.isHeld) await run.process.signal(signal);
     const output = await this.operator.finish(run);
-    if (between && this.#isHalfDone(run, output)) await this.#runBetween(between);
-else if (between) return;
+    if (between && this.#isHalfDone(run, output)) await this.#runBetween(between, run);
+    else if (between) return;
     await this.#recover(run, output, way);
   }
 
   async spoil({ words, spoil, way }) {
     const run = await this.operator.begin(words, { spoil });
     const output = await this.operator.finish(run);
-// No advice is owed for a host that ignores an order. The command only must not call that a success.
-if (spoil.flaw === 'does nothing' && output.hasStopped && output.code !== 0) this.#isStuck = true;
-else await this.#recover(run, output, way);
-}
+    // No advice is owed for a host that ignores an order. The command only must not call that a success.
+    if (spoil.flaw === 'does nothing' && output.hasStopped && output.code !== 0)
+      this.#isStuck = true;
+    else await this.#recover(run, output, way);
+  }
 
   /** Two commands at once. The first is held at some point, and may or may not have taken its marks by then. */
   async overlap({ words, point, other, isRace }) {
@@ -197,9 +213,11 @@ else await this.#recover(run, output, way);
     const isExcluded =
       exclusive.includes(holder.command.name) ||
       `${holder.command.words}` === `${intruder.command.words}`;
+    const taken = marks.filter((mark) => !listMarks(holder.before).includes(mark));
+    // A command that has a task left to begin is at work, whether it has marked the nodes or not.
+    const { begun, listed } = readOutput({ text: holder.process.printed() });
     const isLocked =
-      marks.filter((mark) => !listMarks(holder.before).includes(mark)).length >=
-      judge.members.length;
+      taken.length >= judge.members.length || (begun.length > 0 && begun.length < listed.length);
     if (hasWorked && isExcluded && isLocked)
       judge.report(2, intruder.command.name, [
         `it has worked beside a running ${holder.command.name}`,
@@ -221,8 +239,10 @@ else await this.#recover(run, output, way);
   }
 
   /** Somebody types another command before the interrupted one is taken up again. */
-  async #runBetween({ words, operator }) {
-    const run = await this.operator.begin(words, { operator, isContinued: true });
+  async #runBetween({ words, operator }, interrupted) {
+    const origin =
+      `${words}` === `${interrupted.command.words}` ? interrupted.before : this.judge.truth;
+    const run = await this.operator.begin(words, { operator, origin, isContinued: true });
     const output = await this.operator.finish(run);
     if (output.code !== 0 && output.hasStopped) await this.operator.recover(run, output, 'on');
   }
@@ -231,19 +251,28 @@ else await this.#recover(run, output, way);
   async #recover(run, output, way) {
     const { judge } = this;
     const { name } = run.command;
-if (!this.#isHalfDone(run, output)) return;
-    await this.operator.recover(run, output, way);
+    if (!this.#isHalfDone(run, output)) return;
+    const last = await this.operator.recover(run, output, way);
     this.#forgetEndedTroubles();
+    // Work that needs a host which is off cannot end before that host is back.
+    const off = judge.troubles.find(({ what }) => what === 'off');
+    if (last.code !== 0 && off) {
+      judge.troubles = judge.troubles.filter((one) => one !== off);
+      await this.world.mend(off);
+      await judge.look();
+      await this.operator.recover(run, output, way);
+    }
     if (judge.excused.length < 2) this.#isStuck ||= !(await judge.requireHealth(6, name));
   }
 
   #isHalfDone(run, output) {
-const { truth } = this.judge;
-if (output.code === 0 || output.isRefusal || !procedures.includes(run.command.name)) return false;
-return output.hasStopped || listChanges(run.before, truth).length > 0 || holdsMarks(run, truth);
-}
+    const { truth } = this.judge;
+    if (output.code === 0 || output.isRefusal || !procedures.includes(run.command.name))
+      return false;
+    return output.hasStopped || listChanges(run.before, truth).length > 0 || holdsMarks(run, truth);
+  }
 
-/** A procedure may have started a stopped node, or rebuilt a damaged one. */
+  /** A procedure may have started a stopped node, or rebuilt a damaged one. */
   #forgetEndedTroubles() {
     const { judge } = this;
     judge.troubles = judge.troubles.filter(

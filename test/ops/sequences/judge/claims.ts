@@ -12,7 +12,10 @@ function eachMember({ after }, judge) {
 
 function allRun(facts, wanted, only) {
   return eachMember(facts, ({ release, link }, node) =>
-    unless((release === wanted && link === wanted) || node !== (only ?? node), `${node} runs ${release}, and links ${link}`),
+    unless(
+      (release === wanted && link === wanted) || node !== (only ?? node),
+      `${node} runs ${release}, and links ${link}`,
+    ),
   );
 }
 
@@ -90,27 +93,34 @@ const claims = {
     eachMember(facts, (_host, node) =>
       unless(facts.after.archived.includes(node), `the log of ${node} is not in the archive`),
     ),
-  prune({ command, output, origin, after, waysBack }) {
+  prune({ command, origin, after, wayBack }) {
     const isAnywhere = (id, truth) =>
       id in truth.exports ||
       Object.values(truth.hosts).some((host) => host.snapshots?.includes(id));
-    const gone = waysBack.filter((id) => isAnywhere(id, origin) && !isAnywhere(id, after));
+    const isGone = isAnywhere(wayBack, origin) && !isAnywhere(wayBack, after);
     const kept = eachMember({ after }, ({ isOn, snapshots }, node) => {
       const wanted = isOn ? origin.hosts[node].snapshots.slice(-command.options['keep-last']) : [];
       return wanted.flatMap((id) => unless(snapshots.includes(id), `${node} has lost ${id}`));
     });
-    const isSaid = /upgrade/.test(output.text);
-    return [...kept, ...unless(gone.length === 0 || isSaid, `the way back, ${gone}, is gone`)];
+
+    return [...kept, ...unless(!isGone, `the way back, ${wayBack}, is gone`)];
   },
   'prune-exports': ({ origin, after }) =>
     unless(
       Object.values(after.exports).includes(true) || !Object.values(origin.exports).includes(true),
       'the last whole export is gone',
     ),
-  restore: (facts) => [
-    ...serveOneHistory(facts),
-    ...facts.ledger.compareWithMoment(facts.after, Number(facts.command.options.to)),
-  ],
+  restore(facts) {
+    const { command, output, after, ledger, isContinued } = facts;
+    const time = Number(command.options.to);
+    // A run that only starts the restored nodes again may keep later writes, if it says so.
+    const keepsWrites =
+      isContinued && ledger.restoredTo === time && /writes since .* are kept/.test(output.text);
+    return [
+      ...serveOneHistory(facts),
+      ...(keepsWrites ? [] : ledger.compareWithMoment(after, time)),
+    ];
+  },
   revert(facts) {
     const { command, origin, after, isContinued, output } = facts;
     const time = Number(command.options.to);

@@ -23,8 +23,8 @@ export class Judge {
   #world;
   #log;
   #everMembers = new Set();
-  /** The snapshots that upgrades have named. */
-  #waysBack = [];
+  /** The snapshot that the last upgrade has named. */
+  #wayBack;
 
   constructor(world, truth, log) {
     this.#world = world;
@@ -33,9 +33,11 @@ export class Judge {
     this.#see(truth);
   }
 
-  get isDeployed() { return this.#everMembers.size > 0; }
+  get isDeployed() {
+    return this.#everMembers.size > 0;
+  }
 
-get excused() {
+  get excused() {
     return this.troubles.filter(({ what }) => what !== 'release').map(({ node }) => node);
   }
 
@@ -71,12 +73,12 @@ get excused() {
       this.report(2, name, compareWithPlan(plan, output));
     const shown = output.hasPlan ? output : plan;
     if (shown && !output.isRefusal) this.ledger.admit(command, countLostWrites(shown));
-    if (name === 'upgrade') this.#waysBack.push(...(output.text.match(/snap_[\d_]+/g) ?? []));
+    if (name === 'upgrade') this.#wayBack = /snap_[\d_]+/.exec(output.text)?.[0] ?? this.#wayBack;
     if (output.code === 0) {
       const facts = { command, output, origin, isContinued, ledger: this.ledger };
       const known = {
         everMembers: this.#everMembers,
-        waysBack: this.#waysBack,
+        wayBack: this.#wayBack,
         excused: this.excused,
       };
       await this.require(1, name, (after) => listFalseClaims({ ...facts, ...known, after }));
@@ -111,8 +113,8 @@ get excused() {
   }
 
   #judgeChanges({ name, plan, output, before, isContinued }) {
-const isLate = ({ what }) => isContinued && lateEffects.includes(what);
-const changes = listChanges(before, this.truth).filter((change) => !isLate(change));
+    const isLate = ({ what }) => isContinued && lateEffects.includes(what);
+    const changes = listChanges(before, this.truth).filter((change) => !isLate(change));
     const [marked, marks] = [listMarks(before), listMarks(this.truth)];
     const left = marks.filter((mark) => !marked.includes(mark));
     if (output.isRefusal || /before anything had changed/.test(output.text)) {

@@ -5,6 +5,8 @@ export class Ledger {
   #histories = new Map();
   #moments = new Map();
   #acknowledged = new Set();
+  /** Writes whose loss a plan has named once. A later restore may bring them back for a while. */
+  #dropped = new Set();
   /** For each restore and revert that has begun, how many lost writes its plans have admitted. */
   #admitted = new Map();
   #current;
@@ -45,29 +47,34 @@ export class Ledger {
     const seen = findHistory(truth);
     if (seen === undefined || seen.history === this.#current.id) return [];
     // A cluster that has just been deployed begins its first history.
-if (this.#current.id === undefined) {
-this.#current.id = seen.history;
-this.#histories.set(seen.history, this.#current);
-return [];
-}
-const left = this.#current;
+    if (this.#current.id === undefined) {
+      this.#current.id = seen.history;
+      this.#histories.set(seen.history, this.#current);
+      return [];
+    }
+    const left = this.#current;
     const known = this.#histories.get(seen.history);
     const writes = this.#listWritesAt(seen.restoredTo) ?? [];
     this.#current = known ?? {
       id: seen.history,
       restoredTo: seen.restoredTo,
-      parent: left,
+
       writes,
     };
     this.#histories.set(seen.history, this.#current);
-    const isRevert = known !== undefined && known === left.parent;
+    const isRevert = known !== undefined;
     // The moments of a history that was taken back now mean the history to which the cluster has returned.
-if (isRevert)
-for (const [time, { history }] of this.#moments) if (history === left) this.noteMoment(time);
-const work = isRevert ? `revert ${left.restoredTo}` : `restore ${seen.restoredTo}`;
-    const admitted = this.#admitted.get(work);
-    if (admitted === undefined) return [`the cluster has gone through a ${work} without a plan`];
-    const lost = left.writes.filter((id) => !this.#current.writes.includes(id));
+    if (isRevert)
+      for (const [time, { history }] of this.#moments) if (history === left) this.noteMoment(time);
+    const work = isRevert ? `revert ${left.restoredTo}` : `restore ${seen.restoredTo}`;
+    // A revert that was interrupted may have taken effect unseen, before this restore.
+    const unseen = isRevert ? 0 : (this.#admitted.get(`revert ${left.restoredTo}`) ?? 0);
+    const admitted = this.#admitted.get(work) + unseen;
+    if (!this.#admitted.has(work)) return [`the cluster has gone through a ${work} without a plan`];
+    const lost = left.writes.filter(
+      (id) => !this.#current.writes.includes(id) && !this.#dropped.has(id),
+    );
+    for (const id of lost) this.#dropped.add(id);
     return lost.length > admitted
       ? [`the plan names ${admitted} lost writes, of ${lost.length}`]
       : [];

@@ -16,7 +16,8 @@ export function readOutput({ code, text }) {
     hints: matches(/^hint: (.*)/),
     hasStopped,
     isRefusal: code !== 0 && !hasStopped && (code === 2 || /^refused: /m.test(text)),
-    saysNothingToDo: /nothing to do|nothing has changed$|already|\b0 snapshots/im.test(text),
+    saysNothingToDo:
+      /nothing to do|nothing has changed$|no data changes|already|\b0 snapshots/im.test(text),
   };
 }
 

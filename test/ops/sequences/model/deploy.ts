@@ -12,7 +12,14 @@ export function deploy(process, { nodes, options }) {
     const { link, configuration, seeds, data, secret } = login(site, node);
     const isOurs = configuration === 'deployed' && `${seeds}` === `${nodes}`;
     const kind = configuration ? (isOurs ? 'ours' : 'other') : 'none';
-    return { node, version: link, configuration: kind, data: !configuration && data ? 'wal' : null, errors: [], secret };
+    return {
+      node,
+      version: link,
+      configuration: kind,
+      data: !configuration && data ? 'wal' : null,
+      errors: [],
+      secret,
+    };
   };
   const onEach = async (change) => {
     for (const node of nodes) {
@@ -21,14 +28,19 @@ export function deploy(process, { nodes, options }) {
     }
   };
   const acts = {
-    configure: () => onEach((host) => Object.assign(host, { configuration: 'deployed', seeds: nodes })),
+    configure: () =>
+      onEach((host) => Object.assign(host, { configuration: 'deployed', seeds: nodes })),
     'start-all': () =>
       onEach((host) => {
         host.isEnabled = true;
         if (!host.process && host.configuration) site.start(host);
       }),
     async initialize() {
-      await waitFor(process, () => nodes.every((node) => site.hosts[node].process), 'The nodes did not find each other');
+      await waitFor(
+        process,
+        () => nodes.every((node) => site.hosts[node].process),
+        'The nodes did not find each other',
+      );
       if (!findWitness(site)) site.initialize(nodes.toSorted());
       await awaitAllCopies(process);
     },

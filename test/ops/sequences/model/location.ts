@@ -36,12 +36,20 @@ function openBackups(site, { data }) {
     const [first] = copies.values();
     if (first === undefined) return [];
     const { at, history, members, description } = first;
-    const about = { cluster_id: clusterId, cluster_epoch: history.epoch, nodes: members, description };
+    const about = {
+      cluster_id: clusterId,
+      cluster_epoch: history.epoch,
+      nodes: members,
+      description,
+    };
     const files = [{ group: 'space-0', name: 'file' }];
     return {
       ...{ snapshot: id, cutMs: at, clusterEpoch: history.epoch, history },
       manifest: { ...about, time: { wallMs: at }, groups: [{ group: 'space-0', sha256 }] },
-      exports: [...copies.keys()].map((node) => ({ folder: `${id}/${node}/`, manifest: { files } })),
+      exports: [...copies.keys()].map((node) => ({
+        folder: `${id}/${node}/`,
+        manifest: { files },
+      })),
       missingGroups: [],
       missingNodes: members.filter((node) => !copies.has(node)),
     };
@@ -57,17 +65,28 @@ function openBackups(site, { data }) {
     epoch: { number: data.history.epoch, recovery: data.history.recovery },
     sinceMs: data.restore ? data.since : null,
   };
-  return { place, backups: new Backups(place, snapshots, { logs: [...logs.values()] }, own ?? null) };
+  return {
+    place,
+    backups: new Backups(place, snapshots, { logs: [...logs.values()] }, own ?? null),
+  };
 }
 
 /** What `engram backup check` answers on this host. `chosen.entries` are those that a restore would replay. */
 export async function askBackups(site, host, untilMs) {
   const { backups } = openBackups(site, host);
-  const answer = { chosen: undefined, passedOver: [], faults: [], highestEpoch: backups.highestEpoch };
+  const answer = {
+    chosen: undefined,
+    passedOver: [],
+    faults: [],
+    highestEpoch: backups.highestEpoch,
+  };
   for (const one of backups.snapshots.filter(({ cutMs }) => cutMs <= (untilMs ?? cutMs))) {
     const { state, faults } = await backups.judge(one);
     if (state === 'restorable') {
-      const chosen = { ...measureReach(site, one, untilMs), isPresent: backups.standingOf(one) === 'present' };
+      const chosen = {
+        ...measureReach(site, one, untilMs),
+        isPresent: backups.standingOf(one) === 'present',
+      };
       return { ...answer, chosen, faults };
     }
     answer.passedOver.push({ snapshot: one.snapshot, reason: faults[0] });
@@ -75,10 +94,23 @@ export async function askBackups(site, host, untilMs) {
   return answer;
 }
 
-function measureReach(site, { snapshot, cutMs, history, manifest: { nodes }, missingNodes }, untilMs) {
-  const logs = [...site.backups.logs.values()].filter(({ manifest }) => manifest.cluster_epoch === nameHistory(history));
+function measureReach(
+  site,
+  { snapshot, cutMs, history, manifest: { nodes }, missingNodes },
+  untilMs,
+) {
+  const logs = [...site.backups.logs.values()].filter(
+    ({ manifest }) => manifest.cluster_epoch === nameHistory(history),
+  );
   const whole = logs.filter(({ isBroken }) => !isBroken);
-  const reach = (among) => Math.max(cutMs, findArchivedTime(among.map(({ manifest }) => manifest), nodes));
+  const reach = (among) =>
+    Math.max(
+      cutMs,
+      findArchivedTime(
+        among.map(({ manifest }) => manifest),
+        nodes,
+      ),
+    );
   const [longest] = whole.toSorted((left, right) => right.entries.length - left.entries.length);
   return {
     ...{ snapshot, cutMs, clusterId, epoch: history.epoch, nodes, missingNodes },
@@ -91,7 +123,8 @@ function measureReach(site, { snapshot, cutMs, history, manifest: { nodes }, mis
 
 export function backup({ site, print }) {
   const { members } = requireMajority(site);
-  if (!members.every((node) => site.isAlive(node))) throw new Failure('check-failed', 'A node is down');
+  if (!members.every((node) => site.isAlive(node)))
+    throw new Failure('check-failed', 'A node is down');
   const id = takeSnapshot(site, 'scheduled');
   exportSnapshot(site, id);
   site.pass(10);
@@ -99,7 +132,9 @@ export function backup({ site, print }) {
 }
 
 export function archive({ site, print }) {
-  const failed = listNodes(site).filter((node) => !(site.hosts[node].isOn && archiveLog(site, site.hosts[node])));
+  const failed = listNodes(site).filter(
+    (node) => !(site.hosts[node].isOn && archiveLog(site, site.hosts[node])),
+  );
   if (failed.length > 0) throw new Failure('check-failed', `${failed} has failed`);
   print('All logs are archived');
 }

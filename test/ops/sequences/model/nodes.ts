@@ -5,14 +5,25 @@ import { additionRules } from '../../../../ops/procedures/nodes/addition.ts';
 import { needsFreshStart, rebuildRules } from '../../../../ops/procedures/nodes/rebuild.ts';
 import { removalRules } from '../../../../ops/procedures/nodes/removal.ts';
 import { isAddition, replacementRules } from '../../../../ops/procedures/nodes/replacement.ts';
-import { awaitAllCopies, login, readCluster, readDisk, readProblems, requireCatalog, requireMajority, waitFor } from './readings.ts';
+import {
+  awaitAllCopies,
+  login,
+  readCluster,
+  readDisk,
+  readProblems,
+  requireCatalog,
+  requireMajority,
+  waitFor,
+} from './readings.ts';
 import { restartInTurn } from './restart.ts';
 import { clusterId, readCatalog } from './site.ts';
 
 /** The living members whose seed lists can be read. Pods have none. */
 function listSeeded(site, node) {
   if (site.statefulSet) return [];
-  const others = readCluster(site).members.filter(({ id, state }) => id !== node && state === 'alive');
+  const others = readCluster(site).members.filter(
+    ({ id, state }) => id !== node && state === 'alive',
+  );
   return others.map(({ id }) => site.hosts[id]);
 }
 
@@ -23,8 +34,13 @@ function listUnseeded(site, node) {
 function listUnfitness(site, node) {
   const host = site.hosts[node];
   if (!host?.isOn) return [`the login to ${node} fails`];
-  const members = readCluster(site).members.filter(({ state }) => state === 'alive').map(({ id }) => site.hosts[id]);
-  const isFit = site.statefulSet || host.process || members.some(({ lastRelease }) => lastRelease === host.link);
+  const members = readCluster(site)
+    .members.filter(({ state }) => state === 'alive')
+    .map(({ id }) => site.hosts[id]);
+  const isFit =
+    site.statefulSet ||
+    host.process ||
+    members.some(({ lastRelease }) => lastRelease === host.link);
   return [
     ...(isFit ? [] : [`${node} has engram ${host.link}`]),
     ...(readCatalog(host) ? [`${node} has data from an earlier installation`] : []),
@@ -49,14 +65,19 @@ async function actOnNewcomer(process, { node, replaces }, { kind }) {
   const { site, step } = process;
   const host = login(site, node);
   if (kind === 'start-new') {
-    Object.assign(host, { replaces, configuration: 'other', seeds: [...requireCatalog(site).members, node] });
+    Object.assign(host, {
+      replaces,
+      configuration: 'other',
+      seeds: [...requireCatalog(site).members, node],
+    });
     await step();
     if (site.statefulSet) host.link = site.statefulSet.image;
     if (site.statefulSet) site.statefulSet.replicas++;
     host.isEnabled = true;
     site.start(host);
   }
-  if (kind === 'await-member') await waitFor(process, () => site.isAlive(node), `${node} was not seen`);
+  if (kind === 'await-member')
+    await waitFor(process, () => site.isAlive(node), `${node} was not seen`);
   if (kind === 'add-seed')
     for (const other of listUnseeded(site, node)) {
       site.hosts[other].seeds = [...site.hosts[other].seeds, node];
@@ -67,13 +88,18 @@ async function actOnNewcomer(process, { node, replaces }, { kind }) {
 function observeDeparture(site, node) {
   const host = site.hosts[node];
   const { endsAt, isEnded } = requireCatalog(site).decommissions[node] ?? {};
-  const owner = { clusterId: readCatalog(host) ? clusterId : null, nodeId: host?.data ? node : null };
+  const owner = {
+    clusterId: readCatalog(host) ? clusterId : null,
+    nodeId: host?.data ? node : null,
+  };
   const set = site.statefulSet;
   return {
     cluster: readCluster(site),
     decommission: endsAt ? 'open' : isEnded ? 'ended' : 'none',
     host: host?.isOn && !set ? { mayRun: Boolean(host.process || host.isEnabled), ...owner } : null,
-    seededBy: listSeeded(site, node).flatMap(({ name, seeds }) => (seeds.includes(node) ? name : [])),
+    seededBy: listSeeded(site, node).flatMap(({ name, seeds }) =>
+      seeds.includes(node) ? name : [],
+    ),
     listedIn: null,
     pods: set && { set: 'node', replicas: set.replicas, exists: Boolean(host?.isEnabled) },
   };
@@ -111,7 +137,11 @@ export function add(process, { nodes: [node], options }) {
   const access = {
     observe: () => observeAddition(site, { node }),
     act: (task) => actOnNewcomer(process, { node }, task),
-    measure: () => ({ cluster: readCluster(site), unseeded: listUnseeded(site, node), share: { copies: 1, primaries: 0 } }),
+    measure: () => ({
+      cluster: readCluster(site),
+      unseeded: listUnseeded(site, node),
+      share: { copies: 1, primaries: 0 },
+    }),
   };
   return process.perform(additionRules({ node }), access, options);
 }
@@ -133,11 +163,13 @@ export function remove(process, { nodes: [node], options }) {
 
 export function replace(process, { nodes: [node, successor], options }) {
   const { site } = process;
-  if (site.statefulSet || node === successor) throw new Failure('usage', `${node} would keep its name`);
+  if (site.statefulSet || node === successor)
+    throw new Failure('usage', `${node} would keep its name`);
   const addition = { node: successor, replaces: node };
   const access = {
     observe: () => ({ ...observeAddition(site, addition), ...observeDeparture(site, node) }),
-    act: (task) => (isAddition(task) ? actOnNewcomer(process, addition, task) : actOnLeaving(process, node, task)),
+    act: (task) =>
+      isAddition(task) ? actOnNewcomer(process, addition, task) : actOnLeaving(process, node, task),
     measure: () => ({ ...observeDeparture(site, node), unseeded: listUnseeded(site, successor) }),
   };
   return process.perform(replacementRules(node, successor), access, options);
@@ -148,7 +180,13 @@ export function rebuild(process, { nodes: [node], options }) {
   if (site.statefulSet) throw new Failure('usage', `${node} is a pod`);
   const measure = () => ({ cluster: readCluster(site), disk: readDisk(site, node) });
   const readHost = () => {
-    const old = { path: '/data', clusterId, foreignFile: '', isMountPoint: false, spareKiB: 2 ** 20 };
+    const old = {
+      path: '/data',
+      clusterId,
+      foreignFile: '',
+      isMountPoint: false,
+      spareKiB: 2 ** 20,
+    };
     return { configuredId: node, staleKeys: [], data: login(site, node).data && old };
   };
   const access = {

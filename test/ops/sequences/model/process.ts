@@ -10,7 +10,7 @@ export class ModelProcess {
   isRunning = true;
   #lines = [];
   #operator;
-#mutate;
+  #mutate;
   #hold;
   #spoil;
   #task = 0;
@@ -25,7 +25,7 @@ export class ModelProcess {
   ended = this.#ended.promise;
 
   constructor(site, processes, { operator, hold, spoil, mutate }) {
- this.#mutate = mutate;
+    this.#mutate = mutate;
     this.site = site;
     this.processes = processes;
     this.pid = processes.push(this);
@@ -42,7 +42,11 @@ export class ModelProcess {
   step = async () => {
     await this.#advance();
     if (this.#isAbandoned) await new Promise(() => {});
-    if (this.#spoil?.flaw === 'fails' && this.#spoil.task === this.#task && this.#steps >= this.#spoil.after) {
+    if (
+      this.#spoil?.flaw === 'fails' &&
+      this.#spoil.task === this.#task &&
+      this.#steps >= this.#spoil.after
+    ) {
       this.#spoil = undefined;
       throw new Failure('could-not', 'The connection was lost');
     }
@@ -89,16 +93,21 @@ export class ModelProcess {
         this.#task++;
         this.#steps = 0;
         await this.step();
-        if (this.#spoil?.flaw !== 'does nothing' || this.#spoil.task !== this.#task) await act(task, run);
+        if (this.#spoil?.flaw !== 'does nothing' || this.#spoil.task !== this.#task)
+          await act(task, run);
         await this.step();
       },
     };
-    return runProcedure({ rules: this.#mutate(rules), access }, this.#openDesk(), { dryRun: options['dry-run'], during: options.during });
+    return runProcedure({ rules: this.#mutate(rules), access }, this.#openDesk(), {
+      dryRun: options['dry-run'],
+      during: options.during,
+    });
   }
 
   readMark = (node) => {
     const host = this.site.hosts[node];
-    if (!host?.isOn && !this.site.statefulSet) return { node, state: 'unknown', reason: 'the login has failed' };
+    if (!host?.isOn && !this.site.statefulSet)
+      return { node, state: 'unknown', reason: 'the login has failed' };
     const text = host?.mark;
     return text ? { node, state: 'active', mark: JSON.parse(text), text } : { node, state: 'none' };
   };
@@ -137,7 +146,8 @@ export class ModelProcess {
         const now = this.readMark(node);
         if (now.state === 'unknown') throw new Failure('could-not', `Could not log in to ${node}`);
         if (now.text !== text) throw new Refusal(`refused: the mark of ${node} has just changed`);
-        if (node in this.site.hosts) this.site.hosts[node].mark = mark ? JSON.stringify(mark) : undefined;
+        if (node in this.site.hosts)
+          this.site.hosts[node].mark = mark ? JSON.stringify(mark) : undefined;
       },
     };
     return {

@@ -10,7 +10,10 @@ export function login(site, node) {
 }
 
 export function findWitness(site) {
-  return site.leader ?? site.all.find((host) => host.process && readCatalog(host)?.members.includes(host.name));
+  return (
+    site.leader ??
+    site.all.find((host) => host.process && readCatalog(host)?.members.includes(host.name))
+  );
 }
 
 export function requireCatalog(site) {
@@ -41,12 +44,25 @@ export function readCluster(site) {
     const { isOn, process, hasFailed, lastRelease, data } = site.hosts[id];
     const hasLeft = isOn && !process && !hasFailed;
     const state = site.isAlive(id, witness) ? 'alive' : hasLeft ? 'left' : 'dead';
-    return { id, state, version: lastRelease, startedAt: process?.id ?? '', isDrained: Boolean(data?.isDrained) };
+    return {
+      id,
+      state,
+      version: lastRelease,
+      startedAt: process?.id ?? '',
+      isDrained: Boolean(data?.isDrained),
+    };
   };
   const listed = members.map(readMember);
   const isWhole = listed.every(({ state }) => state === 'alive');
   const hasMajority = site.leader !== undefined;
-  return { id: clusterId, hasMajority, copies, members: listed, removed, shortSpaces: isWhole ? [] : ['space-0'] };
+  return {
+    id: clusterId,
+    hasMajority,
+    copies,
+    members: listed,
+    removed,
+    shortSpaces: isWhole ? [] : ['space-0'],
+  };
 }
 
 export function readProblems(site) {
@@ -87,5 +103,9 @@ export async function waitFor({ site, step }, condition, failure) {
 }
 
 export function awaitAllCopies(process) {
-  return waitFor(process, (site) => readProblems(site).length === 0, 'The cluster did not become healthy');
+  return waitFor(
+    process,
+    (site) => readProblems(site).length === 0,
+    'The cluster did not become healthy',
+  );
 }

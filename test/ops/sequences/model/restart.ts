@@ -3,9 +3,24 @@ import { Failure } from '../../../../ops/cli/failure.ts';
 import { isBlocking, refuseMarked } from '../../../../ops/client/maintenance/store.ts';
 import { requireHealthy } from '../../../../ops/procedures/cluster.ts';
 import { restartAllRules } from '../../../../ops/procedures/nodes/restart-all.ts';
-import { confirmRestart, nameRestart, needsSurvey, planRestart, restartRules } from '../../../../ops/procedures/restart/rules.ts';
+import {
+  confirmRestart,
+  nameRestart,
+  needsSurvey,
+  planRestart,
+  restartRules,
+} from '../../../../ops/procedures/restart/rules.ts';
 import { rotationRules } from '../../../../ops/procedures/secret/rotation.ts';
-import { awaitAllCopies, listNodes, login, readCluster, readDamage, readDisk, readProblems, waitFor } from './readings.ts';
+import {
+  awaitAllCopies,
+  listNodes,
+  login,
+  readCluster,
+  readDamage,
+  readDisk,
+  readProblems,
+  waitFor,
+} from './readings.ts';
 
 function readStanding({ site, readMark }, node, during) {
   if (!site.hosts[node].process) return { kind: 'absent', presence: 'down' };
@@ -18,7 +33,12 @@ function readStanding({ site, readMark }, node, during) {
   }
   const unreachable = members.filter((one) => !site.isAlive(one));
   const groups = [{ name: 'the catalog', holders: members, unreachable, lagging: [] }];
-  return { kind: 'serving', groups, unreliable, isDrained: Boolean(site.hosts[node].data.isDrained) };
+  return {
+    kind: 'serving',
+    groups,
+    unreliable,
+    isDrained: Boolean(site.hosts[node].data.isDrained),
+  };
 }
 
 function readSurvey({ site, readMark }, node, during) {
@@ -29,7 +49,11 @@ function readSurvey({ site, readMark }, node, during) {
     return isOn && !hasFailed && !isMarked ? 'stopped' : 'held';
   };
   const names = [...new Set([node, ...listNodes(site)])];
-  const nodes = names.map((name) => ({ node: name, disk: readDisk(site, name), state: readState(name) }));
+  const nodes = names.map((name) => ({
+    node: name,
+    disk: readDisk(site, name),
+    state: readState(name),
+  }));
   return { nodes, led: site.leader ? ['_catalog', 'space-0'] : [] };
 }
 
@@ -42,7 +66,7 @@ function reachRestart(process, request) {
     return { standing, survey: needsSurvey(standing) ? readSurvey(process, node, during) : null };
   };
   const earlier = host.process;
-const undrain = () => {
+  const undrain = () => {
     if (host.hasOwnDrain && host.data) host.data.isDrained = false;
     host.hasOwnDrain = false;
   };
@@ -58,10 +82,15 @@ const undrain = () => {
     if (site.statefulSet) host.link = site.statefulSet.image;
     // systemd completes a restart whatever becomes of the command that has ordered it.
     if (host.configuration) site.start(host);
-    await waitFor(process, () => host.process && (!site.leader || site.isAlive(node)), `${node} did not come back`);
+    await waitFor(
+      process,
+      () => host.process && (!site.leader || site.isAlive(node)),
+      `${node} did not come back`,
+    );
   }
   return {
-    observe: () => ({ ...assess(),
+    observe: () => ({
+      ...assess(),
       enabled: host.isEnabled ? 'enabled' : 'disabled',
       halfRestore: null,
       configErrors: [],
@@ -73,9 +102,11 @@ const undrain = () => {
       if (task.kind === 'start') return site.start(site.hosts[task.node]);
       return task.kind === 'restart' ? restart(task) : undrain();
     },
-    measure: () => ({ absence: host.process && host.process !== earlier ? null : 'it has not started anew',
+    measure: () => ({
+      absence: host.process && host.process !== earlier ? null : 'it has not started anew',
       hasOwnDrain: Boolean(host.hasOwnDrain),
-      notes: [] }),
+      notes: [],
+    }),
   };
 }
 
@@ -93,7 +124,13 @@ export async function restartInTurn(process, node, during) {
 }
 
 export function restart(process, { nodes: [node], options }) {
-  const request = { ...ordinary, node, during: options.during, dryRun: Boolean(options['dry-run']), startsNewer: true };
+  const request = {
+    ...ordinary,
+    node,
+    during: options.during,
+    dryRun: Boolean(options['dry-run']),
+    startsNewer: true,
+  };
   return process.perform(restartRules(request), reachRestart(process, request), options);
 }
 
@@ -120,11 +157,18 @@ export function rotate(process, { options }) {
   const { site, step } = process;
   if (site.statefulSet) throw new Failure('usage', 'Pods share one secret');
   const readSecrets = (pair) => {
-    const name = (secret) => (secret ? ({ [pair.old]: 'old', [pair.new]: 'new' }[secret] ?? 'another') : 'none');
+    const name = (secret) =>
+      secret ? ({ [pair.old]: 'old', [pair.new]: 'new' }[secret] ?? 'another') : 'none';
     return listNodes(site).map((node) => {
       const host = login(site, node);
       const needsRestart = Boolean(host.hasNewFiles || host.hasOwnDrain);
-      return { node, signs: name(host.secret), accepts: name(host.accepted), isRunning: Boolean(host.process), needsRestart };
+      return {
+        node,
+        signs: name(host.secret),
+        accepts: name(host.accepted),
+        isRunning: Boolean(host.process),
+        needsRestart,
+      };
     });
   };
   async function writeRound(host, round, pair) {
@@ -139,18 +183,26 @@ export function rotate(process, { options }) {
       const problems = isBegun ? [] : readProblems(site);
       requireHealthy(problems);
       const names = listNodes(site);
-      const pair = site.desk.pair ?? { old: site.hosts[names[0]].secret, new: `secret-${site.nextId()}` };
+      const pair = site.desk.pair ?? {
+        old: site.hosts[names[0]].secret,
+        new: `secret-${site.nextId()}`,
+      };
       return { nodes: readSecrets(pair), isBegun, problems, damage: readDamage(site, names), pair };
     },
     async act({ kind, node, round }, { state: { pair }, during }) {
       if (kind === 'create-secret') site.desk.pair = pair;
-      else if (kind === 'adopt-secret') Object.assign(site.desk, { secret: site.desk.pair?.new, pair: undefined });
+      else if (kind === 'adopt-secret')
+        Object.assign(site.desk, { secret: site.desk.pair?.new, pair: undefined });
       else {
         await writeRound(login(site, node), round, pair);
         await restartInTurn(process, node, during);
       }
     },
-    measure: ({ pair }) => ({ cluster: readCluster(site), nodes: readSecrets(pair), isSaved: site.desk.secret === pair.new }),
+    measure: ({ pair }) => ({
+      cluster: readCluster(site),
+      nodes: readSecrets(pair),
+      isSaved: site.desk.secret === pair.new,
+    }),
   };
   return process.perform(rotationRules('cluster-secret'), access, options);
 }

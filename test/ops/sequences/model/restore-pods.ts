@@ -1,7 +1,11 @@
 // The access of `backup restore` and its revert to the pods of the model, which get new volumes and keep their old ones.
 import { Failure } from '../../../../ops/cli/failure.ts';
 import { chooseReader } from '../../../../ops/procedures/backup/nodes.ts';
-import { findRecord, podRestoreRules, podRevertRules } from '../../../../ops/procedures/backup/pods.ts';
+import {
+  findRecord,
+  podRestoreRules,
+  podRevertRules,
+} from '../../../../ops/procedures/backup/pods.ts';
 import { archiveLog, askBackups } from './location.ts';
 import { awaitAllCopies } from './readings.ts';
 import { countWrites, createRestored, measureNodes, readNodeData, readRequest } from './restore.ts';
@@ -19,9 +23,13 @@ export function restorePods(process, { options }) {
     const isAsked = !options.revert && hosts.length > 0 && !findRecord(request, { records });
     return {
       ...{ nowMs: site.now, records, hosts, trials: [], goneVolumes: [] },
-      claims: site.all.flatMap(({ name, data }) => (data ? { pod: name, epoch: data.claimEpoch ?? 0 } : [])),
+      claims: site.all.flatMap(({ name, data }) =>
+        data ? { pod: name, epoch: data.claimEpoch ?? 0 } : [],
+      ),
       counts: countWrites(site, request, hosts),
-      backup: isAsked ? await askBackups(site, site.hosts[chooseReader(hosts).node], request.targetMs) : undefined,
+      backup: isAsked
+        ? await askBackups(site, site.hosts[chooseReader(hosts).node], request.targetMs)
+        : undefined,
     };
   }
   async function replaceVolumes(choose) {
@@ -45,11 +53,15 @@ export function restorePods(process, { options }) {
       const volumes = new Map(site.all.map(({ name, data }) => [name, data]));
       set.restores.set(request.targetMs, { record, volumes, chosen: state.backup.chosen });
     },
-    stop: ({ record }) => replaceVolumes(({ data }) => (data?.claimEpoch === record.epoch ? data : null)),
+    stop: ({ record }) =>
+      replaceVolumes(({ data }) => (data?.claimEpoch === record.epoch ? data : null)),
     async fill({ record: { pods, epoch } }) {
       const kept = readKept();
       for (const pod of pods) {
-        site.hosts[pod].data ??= { ...createRestored(site, kept.chosen, { ...request, epoch }), claimEpoch: epoch };
+        site.hosts[pod].data ??= {
+          ...createRestored(site, kept.chosen, { ...request, epoch }),
+          claimEpoch: epoch,
+        };
         await step();
       }
       kept.record = { ...kept.record, stage: 'restored' };
@@ -68,7 +80,15 @@ export function restorePods(process, { options }) {
   const access = {
     observe,
     act: (task, run) => acts[task.kind](task, run),
-    measure: () => measureNodes(site, site.all.slice(0, set.replicas).map(({ name }) => name)),
+    measure: () =>
+      measureNodes(
+        site,
+        site.all.slice(0, set.replicas).map(({ name }) => name),
+      ),
   };
-  return process.perform((options.revert ? podRevertRules : podRestoreRules)(request), access, options);
+  return process.perform(
+    (options.revert ? podRevertRules : podRestoreRules)(request),
+    access,
+    options,
+  );
 }

@@ -1,6 +1,10 @@
 // The access of `backup restore`, its revert and `backup prune` to the hosts of the model.
 import { Failure } from '../../../../ops/cli/failure.ts';
-import { chooseReader, findRestore, listIncluded } from '../../../../ops/procedures/backup/nodes.ts';
+import {
+  chooseReader,
+  findRestore,
+  listIncluded,
+} from '../../../../ops/procedures/backup/nodes.ts';
 import { pruneRules } from '../../../../ops/procedures/backup/prune.ts';
 import { isRestored, restoreRules } from '../../../../ops/procedures/backup/restore.ts';
 import { revertRules } from '../../../../ops/procedures/backup/revert.ts';
@@ -33,7 +37,10 @@ export function countWrites(site, { targetMs }, hosts) {
     const { data } = site.hosts[node];
     if (data?.isDamaged) return { node, groups: [], gap: 'its log is damaged' };
     const writes = data?.entries.filter(({ at, write }) => write && at > targetMs).length ?? 0;
-    return { node, groups: writes > 0 ? [{ group: 'space-0', writes, firstAt: 'then', lastAt: 'now' }] : [] };
+    return {
+      node,
+      groups: writes > 0 ? [{ group: 'space-0', writes, firstAt: 'then', lastAt: 'now' }] : [],
+    };
   });
 }
 
@@ -59,7 +66,9 @@ function observeHosts(site, request) {
     nowMs: site.now,
     members,
     hosts: included.filter(({ isOn }) => isOn).map(readNodeData),
-    unreachable: included.flatMap(({ name, isOn }) => (isOn ? [] : { node: name, reason: 'no login' })),
+    unreachable: included.flatMap(({ name, isOn }) =>
+      isOn ? [] : { node: name, reason: 'no login' },
+    ),
     runningLeftOut: request.without.filter((node) => site.hosts[node]?.process),
   };
 }
@@ -83,25 +92,40 @@ function reachNodes(process, request) {
       onEach(nodes, (host) => {
         // A node that has this very restore, and has not run on it, keeps it.
         if (host.data?.restore?.epoch === epoch && !host.data.hasStarted) return;
-        swap(host, createRestored(site, state.backup.chosen, { ...request, epoch, previous: host.data }));
+        swap(
+          host,
+          createRestored(site, state.backup.chosen, { ...request, epoch, previous: host.data }),
+        );
       }),
     async revert({ swaps }) {
       for (const { node, epochs } of swaps)
-        await onEach(epochs.map(() => node), (host) => {
-          const { restore, previous } = host.data;
-          swap(host, previous);
-          host.reverted = [restore, ...(host.reverted ?? [])];
-        });
+        await onEach(
+          epochs.map(() => node),
+          (host) => {
+            const { restore, previous } = host.data;
+            swap(host, previous);
+            host.reverted = [restore, ...(host.reverted ?? [])];
+          },
+        );
     },
     async start({ nodes, isWhole }) {
       await onEach(nodes, (host) => host.process || site.start(host));
       if (isWhole) await awaitAllCopies(process);
-      else await waitFor(process, () => nodes.every((node) => site.hosts[node].process), 'A node did not start');
+      else
+        await waitFor(
+          process,
+          () => nodes.every((node) => site.hosts[node].process),
+          'A node did not start',
+        );
     },
   };
   return {
     act: (task, run) => acts[task.kind](task, run),
-    measure: ({ hosts }) => measureNodes(site, hosts.map(({ node }) => node)),
+    measure: ({ hosts }) =>
+      measureNodes(
+        site,
+        hosts.map(({ node }) => node),
+      ),
   };
 }
 
@@ -112,13 +136,22 @@ export function restore(process, { options }) {
     const seen = observeHosts(site, request);
     const { hosts, unreachable } = seen;
     const isAsked = hosts.length > 0 && unreachable.length === 0 && !isRestored(request, hosts);
-    const backup = isAsked ? await askBackups(site, site.hosts[chooseReader(hosts).node], request.targetMs) : undefined;
+    const backup = isAsked
+      ? await askBackups(site, site.hosts[chooseReader(hosts).node], request.targetMs)
+      : undefined;
     const members = backup?.chosen?.entries?.at(-1)?.catalog.members;
     const later = hosts.filter(({ node }) => members && !members.includes(node));
-    const trials = later.map(({ node }) => ({ node, lines: [`${node} has no part of the snapshot`] }));
+    const trials = later.map(({ node }) => ({
+      node,
+      lines: [`${node} has no part of the snapshot`],
+    }));
     return { ...seen, backup, trials, counts: countWrites(site, request, hosts) };
   }
-  return process.perform(restoreRules(request), { observe, ...reachNodes(process, request) }, options);
+  return process.perform(
+    restoreRules(request),
+    { observe, ...reachNodes(process, request) },
+    options,
+  );
 }
 
 export function revert(process, { options }) {
@@ -129,18 +162,33 @@ export function revert(process, { options }) {
     const restored = seen.hosts.filter((host) => findRestore(host, request.targetMs));
     return { ...seen, counts: countWrites(site, request, restored) };
   }
-  return process.perform(revertRules(request), { observe, ...reachNodes(process, request) }, options);
+  return process.perform(
+    revertRules(request),
+    { observe, ...reachNodes(process, request) },
+    options,
+  );
 }
 
 export function prune(process, { options }) {
   const { site } = process;
   if (site.statefulSet) throw new Failure('usage', 'Pods have no ssh');
-  const listOn = (node) => ({ node, ids: site.hosts[node].data?.snapshots.map(({ id }) => id) ?? [] });
+  const listOn = (node) => ({
+    node,
+    ids: site.hosts[node].data?.snapshots.map(({ id }) => id) ?? [],
+  });
   function observe() {
-    const { alive = [], away = [] } = Object.groupBy(readCluster(site).members, ({ state }) => (state === 'alive' ? state : 'away'));
-    const known = new Map(alive.flatMap(({ id }) => site.hosts[id].data.snapshots).map((one) => [one.id, one]));
+    const { alive = [], away = [] } = Object.groupBy(readCluster(site).members, ({ state }) =>
+      state === 'alive' ? state : 'away',
+    );
+    const known = new Map(
+      alive.flatMap(({ id }) => site.hosts[id].data.snapshots).map((one) => [one.id, one]),
+    );
     return {
-      snapshots: [...known.values()].map(({ id, description }) => ({ id, description, status: 'complete' })),
+      snapshots: [...known.values()].map(({ id, description }) => ({
+        id,
+        description,
+        status: 'complete',
+      })),
       hosts: alive.map(({ id }) => listOn(id)),
       absent: away.map(({ id }) => id),
     };

@@ -24,7 +24,14 @@ export class Site {
     const names = Array.from({ length: size + 2 }, (_, at) => `node-${first + at}`);
     const members = names.slice(0, size);
     for (const name of names)
-      this.hosts[name] = { name, isOn: true, link: release, secret: 'first', seeds: [], data: null };
+      this.hosts[name] = {
+        name,
+        isOn: true,
+        link: release,
+        secret: 'first',
+        seeds: [],
+        data: null,
+      };
     if (hasPods) this.statefulSet = { replicas: size, image: release, restores: new Map() };
     if (isEmpty) return;
     for (const name of members) {
@@ -69,7 +76,7 @@ export class Site {
       host.data ??= this.createData();
       host.process = { id: `start-${this.nextId()}`, release, secret, accepted };
       host.data.hasStarted = true;
-host.lastRelease = release;
+      host.lastRelease = release;
       host.hasNewFiles = false;
     }
     this.settle();
@@ -91,7 +98,10 @@ host.lastRelease = release;
   commit({ write, ...change }) {
     if (!this.leader) return false;
     const { data } = this.leader;
-    data.entries = [...data.entries, { at: this.now, write, catalog: { ...this.catalog, ...change } }];
+    data.entries = [
+      ...data.entries,
+      { at: this.now, write, catalog: { ...this.catalog, ...change } },
+    ];
     this.settle();
     return true;
   }
@@ -99,7 +109,9 @@ host.lastRelease = release;
   beginDecommission(node) {
     const { decommissions } = this.catalog;
     if (decommissions[node]?.endsAt) return;
-    this.commit({ decommissions: { ...decommissions, [node]: { endsAt: this.now + decommissionMs } } });
+    this.commit({
+      decommissions: { ...decommissions, [node]: { endsAt: this.now + decommissionMs } },
+    });
   }
 
   remove(node, decommission) {
@@ -114,7 +126,9 @@ host.lastRelease = release;
   /** Whether the majority sees the node as a living member. */
   isAlive(node, witness = this.leader) {
     const host = this.hosts[node];
-    return Boolean(witness && readCatalog(witness).members.includes(node) && arePeers(host, witness));
+    return Boolean(
+      witness && readCatalog(witness).members.includes(node) && arePeers(host, witness),
+    );
   }
 
   /** Elects a leader, which passes its log on, takes empty nodes in, and stops those that were removed. */
@@ -137,12 +151,18 @@ host.lastRelease = release;
         const { [host.name]: _earlier, ...others } = decommissions;
         const joined = [...members, host.name].toSorted();
         Object.assign(host.data, { history, entries });
-        this.commit({ members: joined, removed: removed.filter((one) => one !== host.name), decommissions: others });
+        this.commit({
+          members: joined,
+          removed: removed.filter((one) => one !== host.name),
+          decommissions: others,
+        });
         return;
       }
       Object.assign(host.data, { history, entries });
     }
-    const dismissed = this.all.filter((host) => !members.includes(host.name) && arePeers(host, this.leader));
+    const dismissed = this.all.filter(
+      (host) => !members.includes(host.name) && arePeers(host, this.leader),
+    );
     for (const host of dismissed) host.process = undefined;
     if (dismissed.includes(this.leader)) this.settle();
   }
@@ -159,6 +179,6 @@ function areTrusting({ process: one }, { process: other }) {
 
 function arePeers(host, other) {
   const [own, theirs] = [host.data?.history, other.data.history];
-const isSameHistory = own?.epoch === theirs.epoch && own.recovery === theirs.recovery;
-return Boolean(host.process) && isSameHistory && areTrusting(host, other);
+  const isSameHistory = own?.epoch === theirs.epoch && own.recovery === theirs.recovery;
+  return Boolean(host.process) && isSameHistory && areTrusting(host, other);
 }

@@ -8,7 +8,14 @@ export function takeSnapshot(site, description) {
   site.commit({ snapshots: [...snapshots, { id, description }] });
   const { history, entries } = site.leader.data;
   for (const node of members.filter((one) => site.isAlive(one)))
-    site.hosts[node].data.snapshots.push({ id, description, history, entries, at: site.now, members });
+    site.hosts[node].data.snapshots.push({
+      id,
+      description,
+      history,
+      entries,
+      at: site.now,
+      members,
+    });
   return id;
 }
 

@@ -5,7 +5,15 @@ import { rollbackRules } from '../../../../ops/procedures/upgrade/rollback.ts';
 import { wayBackDescription } from '../../../../ops/procedures/upgrade/state.ts';
 import { upgradeRules } from '../../../../ops/procedures/upgrade/upgrade.ts';
 import { releases } from '../draw.ts';
-import { awaitAllCopies, login, readCluster, readDamage, requireCatalog, requireMajority, waitFor } from './readings.ts';
+import {
+  awaitAllCopies,
+  login,
+  readCluster,
+  readDamage,
+  requireCatalog,
+  requireMajority,
+  waitFor,
+} from './readings.ts';
 import { restartInTurn } from './restart.ts';
 import { exportSnapshot, takeSnapshot } from './snapshots.ts';
 
@@ -40,7 +48,9 @@ async function switchNode(process, { node, release, awaitsCopies }, { state, dur
 }
 
 function finalizeCluster(site) {
-  const running = new Set(requireMajority(site).members.map((node) => site.hosts[node].process?.release));
+  const running = new Set(
+    requireMajority(site).members.map((node) => site.hosts[node].process?.release),
+  );
   if (running.size > 1) throw new Failure('could-not', 'The upgrade is not complete');
   site.commit({ version: [...running][0] });
 }
@@ -80,15 +90,24 @@ export function upgrade(process, { options }) {
   const { to, only, destination, finalize = false } = options;
   if (!releases.includes(to)) throw new Failure('usage', 'Expected a known release');
   const rules = upgradeRules({ to, only, destination, finalize });
-  return process.perform(rules, reachReleases(process, () => to), options);
+  return process.perform(
+    rules,
+    reachReleases(process, () => to),
+    options,
+  );
 }
 
 export function rollback(process, { options }) {
-  if (process.site.statefulSet) throw new Failure('usage', 'The release of a pod comes from its manifests');
+  if (process.site.statefulSet)
+    throw new Failure('usage', 'The release of a pod comes from its manifests');
   const access = reachReleases(process, () => requireCatalog(process.site).version);
   return process.perform(rollbackRules(options.to), access, options);
 }
 
 export function finalize(process, { options }) {
-  return process.perform(finalizeRules(options.destination), reachReleases(process, () => 'none'), options);
+  return process.perform(
+    finalizeRules(options.destination),
+    reachReleases(process, () => 'none'),
+    options,
+  );
 }

@@ -1,27 +1,32 @@
 // The model as the world of a sequence: hosts in memory, on which the product's own frame, lock and rules run.
-import { archive, backup, check, pruneExports } from './location.ts';
-import { prune, restore, revert } from './restore.ts';
-import { restorePods } from './restore-pods.ts';
+
 import { readCommand } from '../commands.ts';
 import { deploy } from './deploy.ts';
+import { archive, backup, check, pruneExports } from './location.ts';
 import { add, cancelDecommission, rebuild, remove, replace } from './nodes.ts';
 import { ModelProcess } from './process.ts';
 import { findWitness } from './readings.ts';
 import { restart, restartAll, rotate } from './restart.ts';
+import { prune, restore, revert } from './restore.ts';
+import { restorePods } from './restore-pods.ts';
 import { readCatalog, Site } from './site.ts';
 import { finalize, rollback, upgrade } from './upgrade.ts';
 
 const programs = {
   ...{ upgrade, rollback, finalize, deploy, rotate, restart, add, remove, replace, rebuild },
   ...{ backup, archive, check, prune, restore, revert },
-'prune-exports': pruneExports,
-'restart-all': restartAll,
+  'prune-exports': pruneExports,
+  'restart-all': restartAll,
   'node decommission': cancelDecommission,
 };
 
-/** `mutate` gets the name of a command and its rules, and may return others. */
+/** `mutate` gets the rules, the command and the site, and may return other rules. */
 export function openModel(setting, dice, mutate) {
-  const kind = dice.weigh([[8, {}], [1.2, { hasPods: true }], [0.8, { isEmpty: true }]]);
+  const kind = dice.weigh([
+    [8, {}],
+    [1.2, { hasPods: true }],
+    [0.8, { isEmpty: true }],
+  ]);
   return new Model(new Site({ ...setting, ...kind }), mutate);
 }
 
@@ -30,7 +35,7 @@ class Model {
   #mutate;
   #processes = [];
 
-  constructor(site, mutate = (_name, rules) => rules) {
+  constructor(site, mutate = (rules) => rules) {
     this.#site = site;
     this.#mutate = mutate;
     const onHosts = site.statefulSet ? [] : ['stopped', 'log', 'release'];
@@ -43,7 +48,10 @@ class Model {
     const site = this.#site;
     const witness = findWitness(site);
     const catalog = readCatalog(witness);
-    const states = catalog?.members.map((node) => [node, site.isAlive(node, witness) ? 'alive' : 'dead']);
+    const states = catalog?.members.map((node) => [
+      node,
+      site.isAlive(node, witness) ? 'alive' : 'dead',
+    ]);
     const isWhole = (copies) => [...copies.values()].some(({ isDamaged }) => !isDamaged);
     return {
       hosts: Object.fromEntries(site.all.map((host) => [host.name, lookAtHost(host, site)])),
@@ -51,8 +59,12 @@ class Model {
       version: catalog?.version,
       writes: site.leader?.data.entries.flatMap(({ write }) => write ?? []),
       isCopied: catalog?.members.every((node) => site.isAlive(node)),
-      exports: Object.fromEntries([...site.backups.exports].map(([id, copies]) => [id, isWhole(copies)])),
-      archived: site.all.flatMap(({ name, data }) => (site.backups.logs.get(data?.log)?.isBroken === false ? name : [])),
+      exports: Object.fromEntries(
+        [...site.backups.exports].map(([id, copies]) => [id, isWhole(copies)]),
+      ),
+      archived: site.all.flatMap(({ name, data }) =>
+        site.backups.logs.get(data?.log)?.isBroken === false ? name : [],
+      ),
     };
   }
 
@@ -76,11 +88,11 @@ class Model {
 
   start(words, options) {
     const command = readCommand(words);
-    const mutate = (rules) => this.#mutate(command.name, rules);
+    const mutate = (rules) => this.#mutate(rules, command, this.#site);
     const process = new ModelProcess(this.#site, this.#processes, { ...options, mutate });
     const isOfPods = this.#site.statefulSet && ['restore', 'revert'].includes(command.name);
-const program = isOfPods ? restorePods : programs[command.name];
-return process.launch(() => program(process, command));
+    const program = isOfPods ? restorePods : programs[command.name];
+    return process.launch(() => program(process, command));
   }
 
   cause({ what, node, snapshot, isEverywhere, release }) {
