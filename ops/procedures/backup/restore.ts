@@ -70,7 +70,7 @@ export function restoreRules(
         reportRestore(request, listIncluded(request, before.members), isKept),
       );
     },
-    advise: (_before, task) => adviseOnRestore(task?.kind),
+    advise: (_before, task) => addRebuild(request, task, adviseOnRestore(task?.kind)),
   };
 }
 
@@ -235,6 +235,20 @@ export function reportRestore(
   return {
     text: [...kept, `The cluster is restored to ${formatMoment(targetMs)}`].join('\n'),
     json: { target: targetMs / 1_000, nodes, reverted: false },
+  };
+}
+
+/** The start waits for every node, and the marks that stay would keep a damaged one from being rebuilt. */
+export function addRebuild(
+  request: RestoreRequest,
+  task: { readonly kind: string } | undefined,
+  advice: Advice,
+): Advice {
+  if (task?.kind !== 'start') return advice;
+  const rebuild = `engram-ops node rebuild NODE --during '${describeWork(request, []).why}'`;
+  return {
+    ...advice,
+    state: `${advice.state}. If one cannot start from its data, first run \`${rebuild}\``,
   };
 }
 

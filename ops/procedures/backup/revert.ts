@@ -1,4 +1,5 @@
 // The rules of `backup restore --revert` on hosts. Pure.
+import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
 import {
   type Advice,
@@ -22,7 +23,14 @@ import {
   requirePastMoment,
   wasInterrupted,
 } from './nodes.ts';
-import { countLeftOut, planStart, planStop, type StartTask, type StopTask } from './restore.ts';
+import {
+  addRebuild,
+  countLeftOut,
+  planStart,
+  planStop,
+  type StartTask,
+  type StopTask,
+} from './restore.ts';
 import {
   formatMoment,
   type Hosts,
@@ -62,7 +70,7 @@ export function revertRules(
       const wasRestored = tasks.length > 0 || hosts.some((host) => hasReverted(request, host));
       return judge(faults, reportRevert(request, listIncluded(request, members), wasRestored));
     },
-    advise: (_before, task) => adviseOnRevert(task?.kind),
+    advise: (_before, task) => addRebuild(request, task, adviseOnRevert(task?.kind)),
   };
 }
 
@@ -78,6 +86,7 @@ function planRevert(request: RestoreRequest, state: RevertState, past: Past): Pl
   const restored = hosts.filter((host) => findRestore(host, request.targetMs));
   if (restored.length === 0) return planWithoutSwap(title, request, state, past);
   requireEarlierData(request, hosts);
+  requireEarlierNodes(request, state, restored);
   const swap: RevertTask = {
     kind: 'revert',
     what: `Put the earlier data directory of ${joinNodes(restored)} back; the restored one is kept`,
@@ -118,6 +127,12 @@ function planWithoutSwap(
   const reason = 'no node has the data of that restore';
   if (!isInterrupted && hosts.every(({ isRunning }) => isRunning))
     return planNothing(title, reason);
+  // In a cluster that serves, and that nobody has marked, a stopped node has nothing to do with a restore.
+  const running = hosts.filter(({ isRunning }) => isRunning);
+  if (!past.isMarked && running.length * 2 > hosts.length)
+    throw new Refusal(`refused: ${reason}`, {
+      hint: '`engram-ops doctor --first` says why not all nodes are running',
+    });
   return { title, tasks: [planStart(request, state)], notes: [`No data changes: ${reason}`] };
 }
 
@@ -165,6 +180,23 @@ function findEarlierEpoch(request: RestoreRequest, host: NodeData): number | und
 /** A lower epoch was taken back before the node's present restore, so the operator cannot mean that. */
 function hasReverted({ targetMs }: RestoreRequest, { reverted, epoch }: NodeData): boolean {
   return reverted.some((restore) => restore.momentMs === targetMs && restore.epoch > epoch);
+}
+
+/** A node that has left since the restore is a member again in the earlier data, and would be waited for in vain. */
+function requireEarlierNodes(
+  { without }: RestoreRequest,
+  { members }: Hosts,
+  restored: readonly NodeData[],
+): void {
+  const former = new Set(restored.flatMap(({ restores }) => restores[0]?.nodes ?? []));
+  const absent = [...former].filter((node) => !members.includes(node) && !without.includes(node));
+  if (absent.length === 0) return;
+  throw new Refusal(
+    `refused: the earlier data may count on ${joinNames(absent)}, which the cluster does not list`,
+    {
+      hint: 'name them in --without, and remove them again afterward, with `engram-ops node remove NODE --dead`',
+    },
+  );
 }
 
 /** The nodes must be able to form one cluster again with the data that they would have. */

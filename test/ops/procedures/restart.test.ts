@@ -17,6 +17,7 @@ import {
   running,
   stopped,
   voters,
+  withMajority,
   withoutMajority,
 } from './restart-disks.ts';
 
@@ -300,4 +301,14 @@ test('the advice after a stop says which node may be out of service', () => {
   ]);
   for (const task of tasks)
     expect(advise(healthy, task).ways).toContain('`engram-ops node restart a` again');
+});
+
+test('a disabled host that the serving cluster does not count is not started', () => {
+  const survey = withMajority(
+    ...voters.map((node) => running(node, copyTo(10, { group: '_catalog' }))),
+    stopped('d', { kind: 'empty' }),
+  );
+  const spare = { ...down, enabled: 'disabled', survey };
+  expect(refusalOf(spare, { node: 'd' })).toContain('refused: d is not a node of this cluster');
+  expect(refusalOf({ ...spare, enabled: 'enabled' }, { node: 'd' })).toContain('not refused');
 });

@@ -58,6 +58,7 @@ class Sequence {
   /** The members at the newest backup. A restore across a change of members needs the operator's word. */
   #backedUp;
   #last;
+  #damagedLogs = [];
   #isStuck = false;
 
   constructor(parts) {
@@ -84,7 +85,7 @@ class Sequence {
       for (const words of first) await this.operator.run(words);
       await this[step.kind](step);
       this.#last = step.words ?? this.#last;
-      this.#forgetEndedTroubles();
+      this.#updateTroubles();
       if (listMarks(judge.truth).length === 0) ledger.forgetAdmissions();
     }
     if (this.#isStuck) return;
@@ -100,7 +101,14 @@ class Sequence {
     const output = await this.operator.finish(run);
     if (run.command.name === 'backup' && output.code === 0)
       this.#backedUp = `${this.judge.members}`;
-    if (run.plan?.code === 0 && output.code !== 0 && this.judge.troubles.length === 0)
+    const hadTroubles = this.judge.troubles.length > 0;
+    this.#updateTroubles();
+    if (
+      run.plan?.code === 0 &&
+      output.code !== 0 &&
+      !hadTroubles &&
+      this.judge.troubles.length === 0
+    )
       this.judge.report(2, run.command.name, ['its plan passes for work that fails']);
     await this.#recover(run, output, 'on');
   }
@@ -157,6 +165,8 @@ class Sequence {
 
   async trouble(trouble) {
     const { judge, world } = this;
+    if (trouble.what === 'log')
+      this.#damagedLogs.push(Object.assign(trouble, { log: judge.truth.hosts[trouble.node].log }));
     await world.cause(trouble);
     const isDown = ['off', 'stopped', 'log'].includes(trouble.what);
     if (isDown || trouble.what === 'release') judge.troubles.push(trouble);
@@ -253,15 +263,10 @@ class Sequence {
     const { name } = run.command;
     if (!this.#isHalfDone(run, output)) return;
     const last = await this.operator.recover(run, output, way);
-    this.#forgetEndedTroubles();
-    // Work that needs a host which is off cannot end before that host is back.
-    const off = judge.troubles.find(({ what }) => what === 'off');
-    if (last.code !== 0 && off) {
-      judge.troubles = judge.troubles.filter((one) => one !== off);
-      await this.world.mend(off);
-      await judge.look();
+    this.#updateTroubles();
+    if (last.code !== 0 && (await this.#removeObstacles(last)))
       await this.operator.recover(run, output, way);
-    }
+    this.#updateTroubles();
     if (judge.excused.length < 2) this.#isStuck ||= !(await judge.requireHealth(6, name));
   }
 
@@ -272,12 +277,28 @@ class Sequence {
     return output.hasStopped || listChanges(run.before, truth).length > 0 || holdsMarks(run, truth);
   }
 
-  /** A procedure may have started a stopped node, or rebuilt a damaged one. */
-  #forgetEndedTroubles() {
+  /** Work that needs a node cannot end while the sequence keeps it down. Returns whether there was such a node. */
+  async #removeObstacles(output) {
     const { judge } = this;
-    judge.troubles = judge.troubles.filter(
-      ({ what, node }) => what === 'release' || !judge.truth.hosts[node].process,
-    );
+    const obstacles = judge.troubles.filter(({ what }) => what !== 'release');
+    const during = /rebuild NODE --during '([^']+)'/.exec(output.text)?.[1];
+    for (const trouble of obstacles.filter(({ what }) => what !== 'log'))
+      await this.world.mend(trouble);
+    judge.troubles = judge.troubles.filter(({ what }) => what === 'release' || what === 'log');
+    await judge.look();
+    for (const { node } of obstacles.filter(({ what }) => what === 'log' && during))
+      await this.operator.run(['node', 'rebuild', node, '--during', during]);
+    return obstacles.length > 0;
+  }
+
+  /** A procedure may have started a stopped node, or replaced a damaged log. A revert may bring that log back. */
+  #updateTroubles() {
+    const { judge } = this;
+    const { hosts } = judge.truth;
+    const lasts = ({ what, node }) => what === 'release' || !hosts[node].process;
+    const isBack = (trouble) =>
+      !judge.troubles.includes(trouble) && hosts[trouble.node].log === trouble.log;
+    judge.troubles = [...judge.troubles, ...this.#damagedLogs.filter(isBack)].filter(lasts);
   }
 
   async #write() {

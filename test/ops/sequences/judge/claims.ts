@@ -99,7 +99,9 @@ const claims = {
       Object.values(truth.hosts).some((host) => host.snapshots?.includes(id));
     const isGone = isAnywhere(wayBack, origin) && !isAnywhere(wayBack, after);
     const kept = eachMember({ after }, ({ isOn, snapshots }, node) => {
-      const wanted = isOn ? origin.hosts[node].snapshots.slice(-command.options['keep-last']) : [];
+      if (!isOn) return [];
+      const all = [...new Set([...(origin.hosts[node].snapshots ?? []), ...snapshots])].toSorted();
+      const wanted = all.slice(-command.options['keep-last']);
       return wanted.flatMap((id) => unless(snapshots.includes(id), `${node} has lost ${id}`));
     });
 
