@@ -157,7 +157,7 @@ export async function countWrites(
     const own = parseAnswer(ownWrites, result);
     if (own !== undefined && clusterId !== undefined) {
       const groups = own.groups.map((row) => toGroupWrites(row, row.writes));
-      return { node, groups, ...(!own.complete && { gap: 'a part of its log is missing' }) };
+      return { node, groups, ...(!own.complete && { gap: 'a part of the log is missing' }) };
     }
     archived ??= run(node, words);
     const rows = parseAnswer(archivedWrites, await archived);
@@ -171,8 +171,8 @@ export async function countWrites(
 }
 
 function explainUncounted(result: ProcessResult, own: unknown): string {
-  if (own !== undefined) return 'it has no data';
-  return isUnknownToRelease(result) ? 'its release cannot count them' : 'its log cannot be read';
+  if (own !== undefined) return 'the data directory is empty';
+  return isUnknownToRelease(result) ? 'the release cannot count them' : 'the log cannot be read';
 }
 
 function toGroupWrites(

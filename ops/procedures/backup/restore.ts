@@ -128,7 +128,7 @@ function planRestore(request: RestoreRequest, state: RestoreState, past: Past): 
     {
       kind: 'archive',
       what: 'Archive the end of the logs, so that you can still choose a later moment',
-      nodes,
+      nodes: hosts.filter((host) => host.hasStarted && !host.isSwapping).map(({ node }) => node),
     },
     {
       kind: 'restore',
