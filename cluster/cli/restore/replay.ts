@@ -1,5 +1,6 @@
 /** From a snapshot and the archived logs to what every group has to become; or a sentence that says why not. */
 import { findArchivedTime } from '../../backup/histories.ts';
+import { clockToleranceMs } from '../../backup/log-archive.ts';
 import type { SnapshotManifest } from '../../backup/manifest.ts';
 import { planReplay, type ReplayedGroup, type ReplayPlan } from '../../backup/replay.ts';
 import { StartError } from '../../errors.ts';
@@ -66,8 +67,11 @@ export async function measureReach(
   const statedMs = Math.min(
     ...snapshot.groups.map(({ voters }) => findArchivedTime(manifests, voters)),
   );
+  // Nodes archive at different times, so a reach that ends where the archive of one node ends may be a little earlier.
+  const endsWithLog = manifests.some(({ through_ms }) => through_ms === toMs);
+  const isCutShort = statedMs > toMs + (endsWithLog ? clockToleranceMs : 0);
   // A manifest that cannot be read states no time, so it counts if the other logs do not get past the cut.
-  const isBroken = statedMs > toMs || (toMs === cutMs && archive.found.faults.length > 0);
+  const isBroken = isCutShort || (toMs === cutMs && archive.found.faults.length > 0);
   return { toMs, problem: untilMs === null ? null : plan.reason, isBroken, faults };
 }
 

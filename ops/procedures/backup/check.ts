@@ -15,7 +15,12 @@ export function judgeBackup(
   }: { readonly source: string; readonly nowMs: number; readonly limitMs: number },
 ): BackupVerdict {
   const { chosen, uncheckedOn } = answer;
-  const findings = listFindings(answer);
+  // Only the backup that counts is named, so that no reader or script takes the id of another one.
+  const unusable = `${answer.passedOver.length} newer snapshots cannot be restored; \`engram backup check\` on a node says why`;
+  const findings = [
+    ...(answer.passedOver.length > 0 && chosen !== undefined ? [unusable] : []),
+    ...listFindings(chosen === undefined ? answer : { ...answer, passedOver: [] }),
+  ];
   const fail = (...lines: readonly string[]): BackupVerdict => ({
     passed: false,
     lines: [...findings, ...lines, 'A backup is overdue'],

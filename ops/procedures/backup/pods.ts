@@ -178,7 +178,11 @@ function planNewRestore(request: RestoreRequest, state: PodState): Omit<Plan<Pod
       { kind: 'keep', what: keep, record },
       ...planReplacement(record),
     ],
-    notes: [...(backup ? noteChoice(backup) : []), ...describeLosses(state.counts, hosts)],
+    notes: [
+      ...noteOtherCluster(request, state),
+      ...(backup ? noteChoice(backup) : []),
+      ...describeLosses(state.counts, hosts),
+    ],
   };
 }
 
@@ -192,11 +196,18 @@ function requirePods({ clusterId }: RestoreRequest, { hosts, records }: PodState
     throw new Refusal('refused: no pod is running', {
       hint: 'the backups are read in a pod; see `kubectl get pods`, and check your context',
     });
-  requireOneCluster(hosts, clusterId);
+  requireOneCluster(hosts, undefined);
   if (clusterId === undefined && hosts.every((host) => host.clusterId === undefined))
     throw new Refusal('refused: the pods do not know which cluster they belong to', {
       hint: 'run `engram-ops config set ENGRAM_CLUSTER_ID ID`; `engram backup list` in a pod shows the ids',
     });
+}
+
+/** A drill restores the pinned cluster into the pods of a new one. */
+function noteOtherCluster({ clusterId }: RestoreRequest, { hosts }: PodState): readonly string[] {
+  const own = hosts.find((host) => host.clusterId !== undefined)?.clusterId;
+  if (own === undefined || clusterId === undefined || own === clusterId) return [];
+  return [`The pods have the data of cluster ${own}, and get that of cluster ${clusterId}`];
 }
 
 /** The record of a restore stays when a later one replaces its volumes. */

@@ -89,6 +89,28 @@ test('damage in the middle of the log is reported and not archived', async () =>
   await expect(world.backup()).rejects.toThrow('is damaged at byte 0');
 });
 
+test.each([
+  ['missing', (path: string) => rm(path)],
+  ['damaged', (path: string) => truncate(path, 20)],
+])('a segment that is %s in the archive is copied again', async (_, damage) => {
+  const world = await makeWorld();
+  await world.append(7);
+  await world.backup();
+  await damage(join(world.archive, (await world.manifest()).segments[1]?.name ?? ''));
+  expect(await world.backup()).toMatchObject({ ok: true, copied: 1, repaired: 1 });
+  expect(await world.records()).toEqual(world.recordsFrom(1, 7));
+});
+
+test('a damaged manifest is written again, with the segments that only the archive still has', async () => {
+  const world = await makeWorld();
+  await world.append(7);
+  await world.backup();
+  await rm(join(world.data, 'wal', (await world.segments())[0] ?? ''));
+  await writeFile(join(world.archive, 'wal.json'), '{');
+  expect(await world.backup()).toMatchObject({ ok: true, gaps: [] });
+  expect(await world.records()).toEqual(world.recordsFrom(1, 7));
+});
+
 test('an archive that was changed is not read', async () => {
   const world = await makeWorld();
   await world.append(3);

@@ -30,7 +30,11 @@ const snapshotAt = (cutMs: number): SnapshotManifest => ({
 });
 
 /** An export of a snapshot that was cut at this moment, as far as it matters here: its manifest. */
-async function exportAt(folder: string, cutMs: number): Promise<void> {
+async function exportAt(
+  folder: string,
+  cutMs: number,
+  more: Partial<SnapshotManifest> = {},
+): Promise<void> {
   const place = join(folder, `snap-${cutMs}`);
   await mkdir(place, { recursive: true });
   const manifest = encodeExport({
@@ -39,7 +43,7 @@ async function exportAt(folder: string, cutMs: number): Promise<void> {
     node_id: 'node-1',
     exported_at_ms: cutMs,
     files: [],
-    snapshot: snapshotAt(cutMs),
+    snapshot: { ...snapshotAt(cutMs), ...more },
   });
   await writeFile(join(place, 'export.json'), manifest);
 }
@@ -186,4 +190,35 @@ test('the snapshots of another cluster are no reason to remove a log', async () 
   await exportAt(node.snapshots, 6 * hour);
   expect(await node.prune()).toMatchObject({ pruned: 0 });
   expect(await node.manifest()).toMatchObject({ cluster_id: 'c2' });
+});
+
+test('a segment that is gone from the archive and the node fails every run, until there is a newer snapshot', async () => {
+  const node = await makeNode();
+  await node.backup();
+  const { name = '' } = (await node.manifest()).segments[0] ?? {};
+  await rm(join(node.archive, name));
+  await rm(join(node.data, 'wal', (await node.segments())[0] ?? ''));
+  await takeAt(node.ownSnapshots, hour);
+  expect(await node.backup()).toMatchObject({ ok: false, lost: [name] });
+  expect(await node.backup()).toMatchObject({ ok: false, lost: [name] });
+  await takeAt(node.ownSnapshots, 3 * hour);
+  expect(await node.backup()).toMatchObject({ ok: true, lost: [name] });
+});
+
+test('an export that cannot be restored is no reason to remove a log', async () => {
+  const node = await makeNode();
+  const group = { group: 'orders', epoch: 1, sequence: 1, root: '', memories: 0, bytes: 1 };
+  const groups = [{ ...group, voters: ['node-1'], learners: [], sha256: 'f'.repeat(64) }];
+  await exportAt(node.snapshots, 5 * hour, { groups });
+  expect(await node.prune()).toMatchObject({ ok: true, pruned: 0 });
+});
+
+test('the export from before an upgrade keeps its log for 30 days', async () => {
+  const node = await makeNode();
+  await exportAt(node.snapshots, hour, { description: 'before the upgrade to 0.3.0' });
+  await exportAt(node.snapshots, 7 * hour);
+  node.setNow(29 * 24 * hour);
+  expect(await node.prune()).toMatchObject({ pruned: 0 });
+  node.setNow(31 * 24 * hour);
+  expect((await node.prune()).pruned).toBeGreaterThan(0);
 });
