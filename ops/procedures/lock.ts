@@ -77,7 +77,8 @@ export class Lock {
   /** Only marks that this process holds are changed. */
   async release(ending: Ending): Promise<void> {
     const readings = await this.#marks.read(this.#before.map(({ node }) => node));
-    await Promise.all(readings.map((reading) => this.#unmark(reading, ending)));
+    // The first node is the last to be free, because the next command begins there.
+    for (const reading of readings.toReversed()) await this.#unmark(reading, ending);
     if (ending === 'done' && this.#borrowed && this.#during === undefined)
       this.notes.push(
         `this command did not set the maintenance mark, so it stays until ${this.#endCommand()}`,

@@ -35,6 +35,7 @@ function locate(group: string, path: string) {
 const status = z.object({
   status: z.string(),
   message: z.string().default(''),
+  reason: z.string().optional(),
   details: z
     .object({
       causes: z.array(z.object({ reason: z.string().optional(), message: z.string() })).optional(),
@@ -58,8 +59,8 @@ export async function request(
   patch?: object,
 ): Promise<string> {
   const { url, headers } = locate(group, path);
-  const failure = (why: string) =>
-    new Failure('could-not', `Kubernetes did not ${method} ${path}: ${why}`, { hint });
+  const failure = (why: string, code?: string) =>
+    new Failure('could-not', `Kubernetes did not ${method} ${path}: ${why}`, { hint, code });
   const { ok, text } = await fetch(url, {
     method,
     headers: { ...headers, ...(patch && { 'content-type': 'application/merge-patch+json' }) },
@@ -69,7 +70,8 @@ export async function request(
     .then(async (answer) => ({ ok: answer.ok, text: await answer.text() }))
     .catch((error: Error) => Promise.reject(failure(String(error.cause ?? error.message))));
   if (ok) return text;
-  throw failure(parse(status, text)?.message ?? text.slice(0, 200));
+  const refusal = parse(status, text);
+  throw failure(refusal?.message ?? text.slice(0, 200), refusal?.reason);
 }
 
 export async function read<Shape>(

@@ -1,5 +1,5 @@
 // The StatefulSet whose pods are the nodes. A node's id is the name of its pod.
-import { Refusal } from '../../cli/failure.ts';
+import { Failure, Refusal } from '../../cli/failure.ts';
 import { ports } from '../ports.ts';
 import type { Target } from '../targets.ts';
 import { execIn, read, request } from './api.ts';
@@ -7,6 +7,9 @@ import * as objects from './objects.ts';
 
 /** What engram-ops notes about a pod: its maintenance mark, or the drain of its restart. */
 type NoteKind = 'maintenance' | 'drain';
+
+/** The notes of all pods are in one object, so a change of another one makes a write fail too. */
+const noteAttempts = 8;
 
 export class StatefulSet {
   readonly name: string;
@@ -91,12 +94,19 @@ export class StatefulSet {
     from: string | undefined,
     to: string | null,
   ): Promise<void> {
-    const { text, resourceVersion } = await this.readNote(kind, pod);
-    if (text !== from)
-      throw new Refusal(`refused: the mark of ${pod} was changed by somebody else just now`);
-    await request('PATCH', 'api/v1', `configmaps/${this.name}-maintenance`, {
-      metadata: { resourceVersion, annotations: { [`${kind}.engram/${pod}`]: to } },
-    });
+    for (let attempt = 1; ; attempt += 1) {
+      const { text, resourceVersion } = await this.readNote(kind, pod);
+      if (text !== from)
+        throw new Refusal(`refused: the mark of ${pod} was changed by somebody else just now`);
+      const metadata = { resourceVersion, annotations: { [`${kind}.engram/${pod}`]: to } };
+      try {
+        await request('PATCH', 'api/v1', `configmaps/${this.name}-maintenance`, { metadata });
+        return;
+      } catch (error) {
+        const isConflict = error instanceof Failure && error.code === 'Conflict';
+        if (!isConflict || attempt === noteAttempts) throw error;
+      }
+    }
   }
 
   async deletePod(pod: string): Promise<void> {
