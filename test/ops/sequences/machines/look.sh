@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC1090,SC2016
 # Prints the truth of a test cluster, one fact on each line: HOST NAME VALUE. The arguments are the hosts that are on.
 . ~/.config/engram-ops.env
 
