@@ -7,5 +7,5 @@ export { decodeUtf8 } from '../io/utf8.ts';
 export { checkMemoryId } from '../model/check-memory.ts';
 export { findRelease, whyIncompatible } from '../model/release.ts';
 export { visibleText } from '../model/visible-text.ts';
-export type { CopyReport, DataReport, LogPosition } from './data-report.ts';
+export type { CopyReport, DataReport, LogPosition, RestoreReport } from './data-report.ts';
 export { type StartErrorName, startErrors } from './start-errors.ts';

@@ -1,5 +1,6 @@
 // Lays the evidence out in a given number of lines. Hosts that have the same trouble share one heading.
 import { groupBy } from '../model/change.ts';
+import { keepReason } from '../model/mask.ts';
 import type { Evidence } from './evidence.ts';
 import { type Lead, strengths } from './lead.ts';
 import type { HostState } from './state.ts';
@@ -83,7 +84,8 @@ function isSameHosts(left: readonly string[], right: readonly string[]): boolean
 }
 
 function shorten(text: string): string {
-  return text.length > rowLength ? `${text.slice(0, rowLength - 1)}…` : text;
+  if (text.length <= rowLength) return text;
+  return keepReason(text, rowLength) ?? `${text.slice(0, rowLength - 1)}…`;
 }
 
 /** Hosts whose errors differ only in figures and in their own names have the same trouble. */

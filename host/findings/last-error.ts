@@ -1,4 +1,5 @@
 // The last complaint in a service's log, whoever made it, and the finding to which it belongs.
+import { keepReason } from '../model/mask.ts';
 import type { HostMeaning } from './codes.ts';
 import { type Finding, isCritical, readDetails } from './finding.ts';
 import { findCurrentFailure, type UnitView } from './view.ts';
@@ -30,7 +31,8 @@ export function quoteLastError(host: UnitView, now: number): string | undefined 
       ? text.includes('"level":"error"')
       : !isRoutine(text, host.traits.unit);
     const isCurrent = !host.isServing || now - Date.parse(time) < recentMs;
-    return isComplaint && isCurrent ? `Last error, at ${time}: ${text.slice(0, longestQuote)}` : [];
+    if (!isComplaint || !isCurrent) return [];
+    return `Last error, at ${time}: ${keepReason(text, longestQuote) ?? text.slice(0, longestQuote)}`;
   });
   return complaints.at(-1);
 }

@@ -41,7 +41,23 @@ const quoteLengthMax = 300;
 
 /** Returns one short line without anything that controls a terminal. The words stay as they are. */
 export function quoteText(text: string): string {
-  return text.replace(/[\p{C}\s]+/gu, ' ').slice(0, quoteLengthMax);
+  const line = text.replace(/[\p{C}\s]+/gu, ' ');
+  return keepReason(line, quoteLengthMax) ?? line.slice(0, quoteLengthMax);
+}
+
+/** For example `"message":"refused"`, some other fields, and `"reason":"The disk is full"`, whose end may be missing. */
+const messageAndReason =
+  /^(.*?"(?:message|msg)":"(?:[^"\\]|\\.)*",)(.*?)("(?:reason|error|err|cause)":"(?:[^"\\]|\\.){1,600}"?)/;
+
+/**
+ * Shortens a line of a structured log that is longer than `lengthMax` to its message and its whole reason, which is
+ * what explains it. Returns undefined for any other line.
+ */
+export function keepReason(line: string, lengthMax: number): string | undefined {
+  const [, message, between, reason] =
+    (line.length > lengthMax && messageAndReason.exec(line)) || [];
+  if (message === undefined || message.length > lengthMax) return undefined;
+  return `${message}${between === '' ? '' : '…'}${reason}`;
 }
 
 /** The words of the result lines that runbooks branch on, in lower case. */

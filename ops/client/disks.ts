@@ -1,5 +1,5 @@
 // What is on a node's disk, whether the node runs or not. The node's own program reads it, as a start would.
-import type { CopyReport, DataReport } from '../../cluster/contract/functions.ts';
+import type { CopyReport, DataReport, RestoreReport } from '../../cluster/contract/functions.ts';
 import { visibleText } from '../../cluster/contract/functions.ts';
 import type { ProcessResult } from '../cli/run-program.ts';
 import type { Connection } from './connection.ts';
@@ -27,6 +27,8 @@ export type Disk =
   | {
       readonly kind: 'data';
       readonly history: History;
+      /** Absent unless this very disk was restored. */
+      readonly restore?: RestoreReport;
       /** In Unix milliseconds. */
       readonly lastWriteMs: number | null;
       readonly copies: readonly Copy[];
@@ -60,6 +62,7 @@ export function parseDisk({ code, out, err }: Pick<ProcessResult, 'code' | 'out'
   return {
     kind: 'data',
     history: { cluster: report.cluster_id, epoch: report.cluster_epoch, recovery: report.recovery },
+    ...(report.restore && { restore: report.restore }),
     lastWriteMs: report.last_write_ms,
     copies: report.groups,
   };

@@ -10,6 +10,7 @@ import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 import { acceptNotices, readAcceptances } from './accepted.ts';
 import { collect, type Memory } from './collect/collect.ts';
+import { addDisks } from './collect/disks.ts';
 import { examineCluster, type Source } from './examine.ts';
 import type { Facts } from './facts.ts';
 import { inspectCluster } from './inspect.ts';
@@ -57,13 +58,12 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     prometheus: findPrometheus(options.prometheus, connection),
   };
   const memory: Memory = new Map();
-  const look = async (order: LookOrder): Promise<Facts> => ({
-    expectedCluster,
-    during: options.during,
-    ...(statefulSet
+  const look = async (order: LookOrder): Promise<Facts> => {
+    const found = statefulSet
       ? await (await import('./collect/pods.ts')).collectPods(statefulSet, { ...wanted, order })
-      : await collect({ ...wanted, order, memory })),
-  });
+      : await collect({ ...wanted, order, memory });
+    return await addDisks({ expectedCluster, during: options.during, ...found }, connection);
+  };
   const terms = { connection, prometheus: wanted.prometheus, isPatient: request.first };
   const source: Source = {
     look,

@@ -25,6 +25,8 @@ type Meaning = HostMeaning & {
 const table = {
   'cluster-unexpected': {},
   'cluster-ids-differ': {},
+  'histories-differ': {},
+  'disks-damaged': {},
   'pod-absent': { explainsCrash: true },
   'pod-host-lost': { explainsCrash: true },
   'pod-unschedulable': { explainsCrash: true },

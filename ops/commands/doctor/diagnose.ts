@@ -18,6 +18,7 @@ import { clusterFindings } from './findings/cluster.ts';
 import { configurationFindings } from './findings/configuration.ts';
 import { addCorrection } from './findings/corrections.ts';
 import { dataFindings } from './findings/data.ts';
+import { diskFindings, putNewestFirst } from './findings/disks.ts';
 import { type Finding, finding } from './findings/finding.ts';
 import { dropStrangersViews, findStrangers, findUnclearIdentity } from './findings/identity.ts';
 import { foldMarked } from './findings/maintenance.ts';
@@ -46,6 +47,7 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
     ...podFindings(facts),
     ...releaseFindings(facts),
     ...dataFindings(facts),
+    ...diskFindings(facts),
     ...findStrangers(facts),
     ...configurationFindings(facts),
     ...compareSettings(facts),
@@ -54,11 +56,11 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
     ...checkClocks(views),
     ...views.flatMap(checkUnit),
   ].filter((one) => !isPlannedStop(one, facts));
-  const traffic = trafficFindings(
-    views,
-    facts,
-    listCriticalHosts(local.filter(({ code }) => meanings[code].explainsLostPackets)),
+  const refusing = local.flatMap(({ code, affects }) =>
+    code === 'histories-differ' ? affects : [],
   );
+  const deaf = listCriticalHosts(local.filter(({ code }) => meanings[code].explainsLostPackets));
+  const traffic = trafficFindings(views, facts, new Set([...deaf, ...refusing]));
   const causes = foldCrashes([...local, ...traffic], views, meanings);
   const silent = facts.nodes.filter(
     (node) => !listCriticalHosts(causes).has(node.id) && !isAway(node, facts),
@@ -72,8 +74,9 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
   // A node that the others miss refuses the probes too.
   const missed = listCriticalHosts(effects.filter(({ code }) => code === 'node-missing'));
   const unable = isDown ? facts.nodes.map(({ id }) => id) : [...explained, ...missed];
+  const corrected = known.map((one) => addCorrection(one, views));
   const found = [
-    ...known.map((one) => addCorrection(one, views)),
+    ...putNewestFirst(corrected, facts),
     ...effects,
     ...monitoringFindings(facts, new Set(unable)),
     ...removed.map(removal),

@@ -10,6 +10,7 @@ import {
   type Service,
   type Volume,
 } from '../../../host/index.ts';
+import type { Disk, History } from '../../client/disks.ts';
 import type { Mark } from '../../client/maintenance/mark.ts';
 import type { ClusterFacts, MonitoringFacts } from './cluster-facts.ts';
 import type { PodFacts } from './pod-facts.ts';
@@ -60,6 +61,8 @@ export type NodeFacts = {
   readonly api: ApiFacts;
   readonly host: HostFacts | null;
   readonly pod?: PodFacts;
+  /** Reading a disk is costly, so this is absent unless the other facts call for it. */
+  readonly disk?: Disk;
   /** Of maintenance. It may have expired. */
   readonly mark?: Mark | 'damaged' | undefined;
   /** Why there are no facts of the host. */
@@ -182,4 +185,8 @@ export type Data = {
   readonly cluster: string | null;
   readonly drainedSince: number | null;
   readonly denied: readonly DeniedPath[];
+  /** Absent without an identity. */
+  readonly history?: History;
+  /** The names or times of its files suggest that the log may not read back. */
+  readonly isLogSuspect?: boolean;
 };

@@ -63,6 +63,7 @@ const subjects: Readonly<Record<string, Subject>> = {
   program: { what: 'the program', answersBelow: Infinity },
   release: { what: 'the release' },
   check: { what: 'the configuration', answersBelow: notRunCode },
+  segments: { what: 'the files of the log' },
   udp: { what: 'the UDP connections' },
 };
 

@@ -77,6 +77,13 @@ print_identity() {
   [ ! -e "$1/node.json" ] || cat "$1/node.json"
 }
 
+# print_log_files DATA_DIRECTORY prints when each segment and checkpoint was created and last written.
+print_log_files() {
+  cd "$1" 2>/dev/null || return 0
+  stat -c '%W %Y %n' wal wal/wal-*.log checkpoints/checkpoint-*.jsonl 2>/dev/null
+  true
+}
+
 # ping_peers 'ADDRESS:PORT...' ENGRAM... begins every line with the number of its peer.
 # Releases up to 0.3.0 take one address at a time, and a name that does not resolve ends the ping of all.
 ping_peers() {

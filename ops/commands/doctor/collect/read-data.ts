@@ -3,10 +3,13 @@ import * as z from 'zod';
 import { linesOf, readDenied, type Sections } from '../../../../host/index.ts';
 import type { Data } from '../facts.ts';
 import { parseJson } from './json.ts';
+import { isLogSuspect } from './read-log-files.ts';
 
 const identity = z.object({
   node_id: z.string(),
   cluster_id: z.string().nullish(),
+  cluster_epoch: z.number().default(0),
+  recovery: z.string().default(''),
   drain: z.object({ startedAt: z.iso.datetime(), endedAt: z.string().nullish() }).nullish(),
 });
 
@@ -24,5 +27,15 @@ export function readData(sections: Sections): Data | null {
     cluster: stored?.cluster_id ?? null,
     drainedSince: drain && isOpen ? Date.parse(drain.startedAt) : null,
     denied: readDenied(sections),
+    ...(stored && {
+      history: {
+        cluster: stored.cluster_id ?? null,
+        epoch: stored.cluster_epoch,
+        recovery: stored.recovery,
+      },
+    }),
+    ...(sections.get('segments')?.code === 0 && {
+      isLogSuspect: isLogSuspect(linesOf(sections, 'segments')),
+    }),
   };
 }

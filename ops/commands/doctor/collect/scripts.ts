@@ -77,6 +77,7 @@ export function secondCommands(
     ...listFileCommands(config, settings, salt),
     ...listVolumeCommands(settings.data),
     identity: quoteWords('print_identity', settings.data),
+    segments: quoteWords('print_log_files', settings.data),
     access: quoteWords('print_denied', user, settings.data, 'wal/*', ...dataEntries),
     ...listNetworkCommands(installation, settings, peers),
   };

@@ -34,10 +34,8 @@ function checkContent(node: NodeFacts, data: Data | null): readonly Finding[] {
       }),
     ];
   }
-  const error = currentFailure(node)?.error ?? '';
-  if (!matchesError('log-damaged', error)) return [];
-  // A log that the node may not open is not damaged, and must not lead to a rebuild.
-  if (/EACCES|EPERM|EMFILE/.test(error)) return [];
+  const error = findLogDamage(node);
+  if (error === undefined) return [];
   return [
     finding('log-damaged', 'critical', node, {
       evidence: [error],
@@ -45,6 +43,14 @@ function checkContent(node: NodeFacts, data: Data | null): readonly Finding[] {
       details: { error },
     }),
   ];
+}
+
+/** Returns the error of a node that is down because it refuses its log. */
+export function findLogDamage(node: NodeFacts): string | undefined {
+  const error = currentFailure(node)?.error ?? '';
+  // A log that the node may not open is not damaged, and must not lead to a rebuild.
+  const isDamage = matchesError('log-damaged', error) && !/EACCES|EPERM|EMFILE/.test(error);
+  return isDamage ? error : undefined;
 }
 
 /** Compares the node's disk with the fastest other one. A node that is catching up is excused. */
