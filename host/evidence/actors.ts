@@ -21,6 +21,8 @@ const signalling =
 /** `install`, `sed -i`, `find … -delete` or a redirection to a file. */
 const writing =
   /\b(?:rm|mv|cp|ln|tee|install|rsync|gzip|xz|zstd|chown|chmod|chattr|setfacl|truncate|fallocate|flock|fsfreeze|u?mount|delete|sed -i)\b|> ?["$/](?!dev\/)/;
+/** `find /var -name '*.log' -delete`, or a `find` that runs a command on what it finds. */
+const sweeping = /\bfind\b.*(?:-delete|-exec|xargs)/;
 /** `ip route replace`, `iptables -A`, `nft add` or `tc qdisc`. */
 const networking =
   /\b(?:ip (?:-\S+ )*(?:r|a|l|n|x)\w* (?:\w+ )?(?:add|del|replace|set|flush)|ip6?tables|ipset|nft|ufw|conntrack|tc (?:qdisc|class)|ss -K)\b/;
@@ -75,8 +77,12 @@ function findWrites({ code, files }: Job, scene: Scene, entries: readonly Entry[
   const isOwn = (path: string) =>
     data.some((folder) => isBelow(path, folder)) ||
     used.some((one) => one === path || (isBelow(one, path) && mentions(path, scene.context.unit)));
+  // A clean-up of a whole tree names only its top. Many hosts have one, so it counts only if the data is the trouble.
+  const swept = code.filter((line) => sweeping.test(line)).flatMap(findPaths);
+  const isSwept = (path: string) =>
+    swept.includes(path) && data.some((folder) => isBelow(folder, path) && mentions(error, folder));
   const paths = [...new Set(code.flatMap(findPaths))].filter(
-    (path) => !files.includes(path) && (isOwn(path) || changed.includes(path)),
+    (path) => !files.includes(path) && (isOwn(path) || changed.includes(path) || isSwept(path)),
   );
   const isHit = (path: string) =>
     changed.some((one) => isBelow(one, path)) || mentions(error, path);

@@ -67,6 +67,9 @@ function findComplaints(scene: Scene, { lastError }: HostState, uptimes: Uptimes
     });
 }
 
+/** For example `volume reverted to snapshot nightly`, or `restored /srv from the backup`. */
+const reverting = /\b(?:reverted|restored|rolled back)\b/i;
+
 /** The kernel's priority for an error. */
 const errorPriority = 3;
 
@@ -83,13 +86,19 @@ function findRemarks(scene: Scene): readonly Lead[] {
       (isAboutService(entry) || (entry.source === 'kernel' && entry.priority <= errorPriority)),
   );
   return [...groupBy(remarks, ({ source }) => source)].map(([source, all]) => {
-    const last = all.at(-1) ?? all[0];
+    // That a tool has put something back says more than whatever it has logged since.
+    const reversal = scene.activity.journal.findLast(
+      (entry) =>
+        entry.source === source && entry.at > now.at - recentSeconds && reverting.test(entry.text),
+    );
+    const last = reversal ?? all.at(-1) ?? all[0];
     // Cron logs whole command lines, which may hold a password in any form.
     const said = source === 'CRON' ? `ran ${findPaths(last.text).join(' ')}` : last.text;
     return {
       hosts: [scene.host],
       label: 'Logged',
       object: isOtherUnit(scene, last.unit) && source !== 'CRON' ? last.unit : source,
+      ...(reversal && { identity: `${source}, reverting` }),
       text: `${formatClock(last.at, now.at)} ${quoteLog(`${source}: ${said}`)}`,
       details: [],
       strength: strengths.possible + 5,

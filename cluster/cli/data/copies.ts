@@ -1,6 +1,7 @@
 /** From the recovered state of a group to what `engram data --inspect` says about it. The functions are pure. */
 import type { CopyReport, EpochStart } from '../../contract/data-report.ts';
-import type { GroupId } from '../../model/ids.ts';
+import { entryTypes } from '../../model/entry.ts';
+import { catalogGroup, type GroupId } from '../../model/ids.ts';
 import { Log } from '../../replication/log.ts';
 import type { PersistentState } from '../../replication/state.ts';
 
@@ -29,9 +30,16 @@ function listEpochs({ base, entries }: PersistentState): readonly EpochStart[] {
   return starts;
 }
 
-/** By the clock of the primary that took it. Null if no group has an entry. */
-export function findLastWrite(states: readonly PersistentState[]): number | null {
-  const stamps = states.map(({ base, entries }) => (entries.at(-1) ?? base).hlc?.wallMs ?? 0);
+/**
+ * By the clock of the primary that took it. The entries that an election or the catalog writes do not count, because a
+ * mere start adds those. Null if there is none.
+ */
+export function findLastWrite(states: ReadonlyMap<GroupId, PersistentState>): number | null {
+  const stamps = [...states].map(([group, { base, entries }]) => {
+    if (group === catalogGroup) return 0;
+    const write = entries.findLast(({ type }) => type !== entryTypes.checkpoint);
+    return (write ?? base).hlc?.wallMs ?? 0;
+  });
   const newest = Math.max(0, ...stamps);
   return newest === 0 ? null : newest;
 }

@@ -44,7 +44,7 @@ async function readOnce(disk: Disk, path: string, pid: number | null): Promise<I
     return {
       problem: pid === null ? null : await findDeletedLog(path, pid),
       ...history(),
-      last_write_ms: findLastWrite([...storage.recovered.values()]),
+      last_write_ms: findLastWrite(storage.recovered),
       // A copy that has moved to another node leaves only its vote behind.
       groups: groups.filter(({ voters, filling }) => voters.length > 0 || filling),
     };

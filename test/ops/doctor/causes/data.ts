@@ -8,6 +8,11 @@ const volume = (options: string) =>
   `${keep}; mount -t tmpfs -o ${options} data ${data}; cp -a /root/data/. ${data}; rm -rf ${data}/reserve`;
 const unmount = `systemctl stop engram; cp -a ${data}/node.json ${data}/wal /root/data; umount -l ${data}; ${putBack}`;
 
+/** The node goes on writing to its segment, whose new name says that the first records are missing. */
+const [segment, renamed] = [1, 9].map((record) => `${data}/wal/wal-000000000000000${record}.log`);
+const hideLog = `mv ${segment} ${renamed}`;
+const returnLog = `mv ${renamed} ${segment}`;
+
 const earlierCluster = onHost(
   'the data of a cluster that the host had before',
   'data-of-another-cluster',
@@ -98,4 +103,28 @@ on node-2 <<<restart`,
     `${keep}; echo damage | dd of="$(ls ${data}/wal/* | head -n 1)" bs=1 seek=100 conv=notrunc status=none; restart`,
     putBack,
   ),
+  {
+    name: 'the log of a running node was renamed',
+    reports: ['log-damaged node-2'],
+    shows: /could not start again from its disk/,
+    make: `on node-2 <<<'${hideLog}'`,
+    end: `on node-2 <<<'${returnLog}'`,
+  },
+  {
+    name: 'the logs of two running nodes were renamed',
+    reports: ['disks-damaged cluster'],
+    shows: /could not start again from the disk: node-2, node-3/,
+    make: `for n in 2 3; do on node-$n <<<'${hideLog}'; done`,
+    end: `for n in 2 3; do on node-$n <<<'${returnLog}'; done`,
+  },
+  {
+    ...onHost(
+      'one node has the identity of a restore',
+      [],
+      /node-2: in cluster epoch 1/,
+      `${keep}; sed -i 's/"cluster_epoch":0,"recovery":""/"cluster_epoch":1,"recovery":"0a1b2c3d"/' ${data}/node.json`,
+      putBack,
+    ),
+    reports: ['histories-differ cluster', 'service-stopped node-2'],
+  },
 ];
