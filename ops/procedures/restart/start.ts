@@ -91,10 +91,12 @@ function refuseLosses(
   const [first] = losses;
   if (first === undefined) return undefined;
   const { holder } = first;
-  const isRunning = nodes.some((one) => one.node === holder && one.state === 'running');
-  const way = isRunning
-    ? `${holder} runs, but has not passed them on; \`engram-ops doctor\` looks for the cause`
-    : `start ${holder} first, with \`engram-ops node restart ${holder}\``;
+  const ways = {
+    running: `${holder} runs, but has not passed them on; \`engram-ops doctor\` looks for the cause`,
+    stopped: `start ${holder} first, with \`engram-ops node restart ${holder}\``,
+    held: `bring ${holder} back first; \`engram-ops doctor --node ${holder}\` says what keeps it down`,
+  };
+  const way = ways[nodes.find((one) => one.node === holder)?.state ?? 'held'];
   return new Refusal(
     `refused: starting ${node} would form a majority without writes that ${holder} has recorded as committed`,
     {

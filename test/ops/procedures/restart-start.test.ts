@@ -117,7 +117,7 @@ describe('a majority that lacks committed writes', () => {
     expect(refusalOf(setBack)).toBe(
       `refused: starting a would form a majority without writes that c has recorded as committed
   c has writes to the space orders that a and b lack
-hint: start c first, with \`engram-ops node restart c\`; to give these writes up for good, add --accept-loss
+hint: bring c back first; \`engram-ops doctor --node c\` says what keeps it down; to give these writes up for good, add --accept-loss
 `,
     );
   });
@@ -131,7 +131,9 @@ hint: start c first, with \`engram-ops node restart c\`; to give these writes up
   test('is avoided by the order, or refused if no other node may be started', () => {
     const survey = withoutMajority(stopped('a', 10), running('b', 20), stopped('c', 50));
     expect(start(survey).first).toEqual(['c']);
-    expect(refusalOf(survey, { startsNewer: false })).toMatch(/^refused: starting a/);
+    expect(refusalOf(survey, { startsNewer: false })).toMatch(
+      /^refused: starting a.*hint: start c first/s,
+    );
   });
 
   test('is refused while the newest node runs without being primary', () => {
