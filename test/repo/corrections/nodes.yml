@@ -42,7 +42,7 @@
 - id: 2e
   where: content/operations/cluster-management/unplanned-node-failure.md
   step: await-host
-  how: A dead node is fenced by the epochs of its spaces; a node whose data is gone is replaced under a new name, never restarted empty.
+  how: A dead node is fenced by the epochs of its spaces; a node whose data is gone is rebuilt or replaced, and its empty copies do not vote until they are filled.
 - id: 2f
   where: content/operations/cluster-management/unplanned-node-failure.md
   step: verify-alert
