@@ -3,7 +3,7 @@ import { Refusal } from '../../cli/failure.ts';
 import type { Disk } from '../../client/disks.ts';
 import { refuseUnknownNode } from '../cluster.ts';
 import type { Advice, Plan, Result, Rules, Verdict } from '../rules.ts';
-import { catalog, findCopy } from './logs.ts';
+import { catalog, findCopy, listCopies, type NodeDisk } from './logs.ts';
 import type { Survey } from './order.ts';
 import { permitStop, type Standing } from './permission.ts';
 import { listFirst, planStart, type StartRequest } from './start.ts';
@@ -127,7 +127,7 @@ function requireStartable(
   { node, reboot, during }: RestartRequest,
   { enabled, halfRestore, survey }: RestartState,
 ): void {
-  if (enabled === 'disabled' && survey && isStranger(node, survey)) throw refuseUnknownNode(node);
+  if (survey && isStranger(node, enabled, survey)) throw refuseUnknownNode(node);
   if (enabled?.startsWith('masked') || (reboot && enabled === 'disabled'))
     throw new Refusal(`refused: the service of ${node} is ${enabled}, so it would not come back`, {
       hint: 'find out who did that, and why, before you change it',
@@ -136,11 +136,19 @@ function requireStartable(
     throw new Refusal(`refused: ${halfRestore.what}`, { hint: halfRestore.hint });
 }
 
-/** The cluster serves, and none of its running nodes counts this one. It is a spare host, or was removed. */
-function isStranger(node: string, { nodes, led }: Survey): boolean {
-  const running = nodes.filter(({ state }) => state === 'running');
-  const voters = running.flatMap((one) => findCopy(one, catalog)?.voters ?? []);
-  return led.includes(catalog) && voters.length > 0 && !voters.includes(node);
+/**
+ * Whether the cluster serves, and does not count the node, which is a spare host or was removed. A node that is still
+ * trying to join is no stranger, and neither is one whose copy a space without a primary may need.
+ */
+function isStranger(node: string, enabled: string | null, { nodes, led }: Survey): boolean {
+  const listVoters = (one: NodeDisk) => findCopy(one, catalog)?.voters ?? [];
+  const voters = nodes.filter(({ state }) => state === 'running').flatMap(listVoters);
+  if (!led.includes(catalog) || voters.length === 0 || voters.includes(node)) return false;
+  const own = nodes.find((one) => one.node === node);
+  if (enabled === 'disabled' || own === undefined) return enabled === 'disabled';
+  return (
+    listVoters(own).includes(node) && listCopies(own).every(({ group }) => led.includes(group))
+  );
 }
 
 /**

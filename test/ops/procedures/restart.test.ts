@@ -312,3 +312,15 @@ test('a disabled host that the serving cluster does not count is not started', (
   expect(refusalOf(spare, { node: 'd' })).toContain('refused: d is not a node of this cluster');
   expect(refusalOf({ ...spare, enabled: 'enabled' }, { node: 'd' })).toContain('not refused');
 });
+
+test('a node that was removed while it was off is not started', () => {
+  const catalogOf = (members: readonly string[]) =>
+    copyTo(10, { group: '_catalog', voters: members });
+  const survey = withMajority(
+    ...voters.map((node) => running(node, catalogOf(voters))),
+    stopped('d', catalogOf(['a', 'b', 'd'])),
+  );
+  expect(refusalOf({ ...down, survey }, { node: 'd' })).toContain(
+    'refused: d is not a node of this cluster',
+  );
+});

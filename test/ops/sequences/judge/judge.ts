@@ -128,7 +128,8 @@ export class Judge {
 
   #see(truth) {
     this.truth = truth;
-    if (truth.members) this.members = listMembers(truth);
+    // Without a majority, the node that answers may be one that was removed long ago.
+    if (truth.writes) this.members = listMembers(truth);
     for (const node of listMembers(truth)) this.#everMembers.add(node);
     return truth;
   }

@@ -9,10 +9,11 @@ export class Ledger {
   #dropped = new Set();
   /** For each restore and revert that has begun, how many lost writes its plans have admitted. */
   #admitted = new Map();
+  #restores = 0;
   #current;
 
   constructor(truth) {
-    this.#current = { id: findHistory(truth)?.history, writes: [] };
+    this.#current = { id: findHistory(truth)?.history, number: 0, writes: [] };
     this.#histories.set(this.#current.id, this.#current);
   }
 
@@ -53,24 +54,14 @@ export class Ledger {
       return [];
     }
     const left = this.#current;
-    const known = this.#histories.get(seen.history);
-    const writes = this.#listWritesAt(seen.restoredTo) ?? [];
-    this.#current = known ?? {
-      id: seen.history,
-      restoredTo: seen.restoredTo,
-
-      writes,
-    };
-    this.#histories.set(seen.history, this.#current);
-    const isRevert = known !== undefined;
-    // The moments of a history that was taken back now mean the history to which the cluster has returned.
-    if (isRevert)
-      for (const [time, { history }] of this.#moments) if (history === left) this.noteMoment(time);
-    const work = isRevert ? `revert ${left.restoredTo}` : `restore ${seen.restoredTo}`;
-    // A revert that was interrupted may have taken effect unseen, before this restore.
-    const unseen = isRevert ? 0 : (this.#admitted.get(`revert ${left.restoredTo}`) ?? 0);
-    const admitted = this.#admitted.get(work) + unseen;
-    if (!this.#admitted.has(work)) return [`the cluster has gone through a ${work} without a plan`];
+    const isRevert =
+      this.#histories.has(seen.history) && this.#admitted.has(`revert ${left.restoredTo}`);
+    if (isRevert) this.#returnTo(this.#histories.get(seen.history));
+    else this.#begin(seen);
+    if (!isRevert && !this.#admitted.has(`restore ${seen.restoredTo}`))
+      return [`the cluster is in the history ${seen.history}, which no plan has announced`];
+    // An interrupted restore or revert may have taken effect unseen, so the plans since the last rest count together.
+    const admitted = [...this.#admitted.values()].reduce((sum, count) => sum + count);
     const lost = left.writes.filter(
       (id) => !this.#current.writes.includes(id) && !this.#dropped.has(id),
     );
@@ -89,6 +80,19 @@ export class Ledger {
     const writes = this.#listWritesAt(time);
     if (writes === undefined) return [`there is nothing to restore at ${time}`];
     return truth.writes ? this.#compare(truth, writes) : ['the writes cannot be read'];
+  }
+
+  #begin({ history, restoredTo }) {
+    const writes = this.#listWritesAt(restoredTo) ?? [];
+    this.#current = { id: history, number: ++this.#restores, restoredTo, writes };
+    this.#histories.set(history, this.#current);
+  }
+
+  /** The moments of the histories that are taken back now mean the one to which the cluster has returned. */
+  #returnTo(earlier) {
+    this.#current = earlier;
+    for (const [time, { history }] of this.#moments)
+      if (history.number > earlier.number) this.noteMoment(time);
   }
 
   #listWritesAt(time) {

@@ -34,7 +34,7 @@ export function listChanges(before, after) {
   }
   for (const id of Object.keys(before.exports))
     if (!(id in after.exports)) changes.push({ what: 'exports', to: `no ${id}` });
-  if (!before.members || !after.members) return changes;
+  if (!before.writes || !after.writes) return changes;
   if (before.version !== after.version) changes.push({ what: 'version', to: after.version });
   for (const node of Object.keys(after.hosts))
     if (node in before.members !== node in after.members)

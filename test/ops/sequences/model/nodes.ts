@@ -120,6 +120,8 @@ async function actOnLeaving(process, node, task) {
   if (task.kind === 'scale-down') {
     site.statefulSet.replicas = task.replicas;
     disable(site.hosts[node]);
+    // The page for a removal deletes the claim next.
+    site.hosts[node].data = null;
   }
   if (task.kind === 'forget' || task.kind === 'scale-down') {
     if (site.isAlive(node)) throw new Failure('could-not', `${node} is alive`);

@@ -146,7 +146,7 @@ export class Site {
     for (const host of this.all) {
       if (!host.process || !areTrusting(host, this.leader)) continue;
       const isEmpty = host.data.entries.length === 0;
-      if (!isEmpty && !arePeers(host, this.leader)) continue;
+      if (!isEmpty && !this.isAlive(host.name)) continue;
       if (isEmpty && !members.includes(host.name)) {
         const { [host.name]: _earlier, ...others } = decommissions;
         const joined = [...members, host.name].toSorted();
