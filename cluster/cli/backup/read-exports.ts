@@ -1,7 +1,8 @@
 /** Finds the exports in a place. */
 import { decodeExport, exportManifestName } from '../../backup/export-manifest.ts';
 import type { FoundExport } from '../../backup/exported.ts';
-import type { BackupPlace } from '../../io/backup-place.ts';
+import { StartError } from '../../errors.ts';
+import { type BackupPlace, FileMissing } from '../../io/backup-place.ts';
 
 export type Findings = {
   readonly exports: readonly FoundExport[];
@@ -14,11 +15,22 @@ export async function findExports(place: BackupPlace): Promise<Findings> {
   const unreadable: string[] = [];
   for (const path of await place.list()) {
     if (path !== exportManifestName && !path.endsWith(`/${exportManifestName}`)) continue;
-    const manifest = decodeExport(await readAll(place, path));
+    const bytes = await tryToRead(place, path);
+    const manifest = typeof bytes === 'string' ? null : decodeExport(bytes);
     if (manifest === null) unreadable.push(path);
     else exports.push({ folder: path.slice(0, -exportManifestName.length), manifest });
   }
   return { exports, unreadable };
+}
+
+/** The file, or a sentence. One file that cannot be read must not hide those of the other nodes. */
+export async function tryToRead(place: BackupPlace, path: string): Promise<Buffer | string> {
+  try {
+    return await readAll(place, path);
+  } catch (thrown) {
+    if (thrown instanceof FileMissing || thrown instanceof StartError) return thrown.message;
+    throw thrown;
+  }
 }
 
 export async function readAll(place: BackupPlace, path: string): Promise<Buffer> {

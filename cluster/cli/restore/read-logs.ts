@@ -9,13 +9,12 @@ import {
 } from '../../backup/log-archive.ts';
 import type { SnapshotManifest } from '../../backup/manifest.ts';
 import { type NodeTails, TailReader } from '../../backup/replay.ts';
-import { StartError } from '../../errors.ts';
-import { type BackupPlace, FileMissing } from '../../io/backup-place.ts';
+import type { BackupPlace } from '../../io/backup-place.ts';
 import { parseClusterEpoch } from '../../model/cluster-epoch.ts';
 import type { Entry, SnapshotMarker } from '../../model/entry.ts';
 import { readRecord } from '../../replication/record.ts';
 import { decodeRecord } from '../../wal/record.ts';
-import { readAll } from '../backup/read-exports.ts';
+import { tryToRead } from '../backup/read-exports.ts';
 
 export type FoundLog = { readonly folder: string; readonly manifest: LogManifest };
 
@@ -188,13 +187,4 @@ export function decodeRecords(bytes: Uint8Array, first: number): readonly LogRec
     offset += decoded.bytes;
   }
   return records;
-}
-
-async function tryToRead(place: BackupPlace, path: string): Promise<Buffer | string> {
-  try {
-    return await readAll(place, path);
-  } catch (thrown) {
-    if (thrown instanceof FileMissing || thrown instanceof StartError) return thrown.message;
-    throw thrown;
-  }
 }

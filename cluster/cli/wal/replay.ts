@@ -1,6 +1,6 @@
 /** `engram wal-replay`. */
 import { readCheckpoint } from '../../backup/checkpoint.ts';
-import type { GroupImage } from '../../backup/image.ts';
+import { type GroupImage, ImageDamaged } from '../../backup/image.ts';
 import type { ReplayedGroup } from '../../backup/replay.ts';
 import { type RestoredRecord, recoveryOf } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
@@ -74,7 +74,9 @@ async function apply(work: WalReplayWork, { env, wallMs }: BackupEdges): Promise
   const groups = renameGroups(all, renames).filter(({ copiesAtEnd }) =>
     copiesAtEnd.voters.includes(config.nodeId),
   );
-  const checkpoint = await readCheckpoint(disk, dataFolder(root.path).checkpoints);
+  const checkpoint = await readCheckpoint(disk, dataFolder(root.path).checkpoints).catch(
+    explainDamage,
+  );
   const images = groups.map((group) => toImage(group, atCut(group, checkpoint?.images ?? [])));
   const record: RestoredRecord = {
     ...fresh,
@@ -89,6 +91,13 @@ async function apply(work: WalReplayWork, { env, wallMs }: BackupEdges): Promise
   await giveToOwner(root, root.path);
   const note = faults.map((one) => `note: ${one}, so the logs of the other nodes stand in\n`);
   return { ...report(work, groups, record), ...(note.length > 0 && { note: note.join('') }) };
+}
+
+function explainDamage(thrown: unknown): never {
+  if (!(thrown instanceof ImageDamaged)) throw thrown;
+  throw new StartError(thrown.message, {
+    hint: 'restore this node again, with `engram restore --until`',
+  });
 }
 
 function atCut(group: ReplayedGroup, images: readonly GroupImage[]): GroupImage | null {

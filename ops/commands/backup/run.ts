@@ -86,14 +86,14 @@ async function prune(
   const [reader = ''] = nodes;
   const run = (words: readonly string[]) =>
     runOn(reader, `engram backup ${words.map(quoteWord).join(' ')}`, connection);
-  const { scope } = await listOwnExports(run, destination, {
-    clusterId: await findClusterId(connection),
-    nodes,
-  });
-  const text = await readOn(
-    reader,
-    ['prune', '--source', destination, ...scope, ...rule, '--json'],
-    connection,
-  );
+  const clusterId = await findClusterId(connection);
+  const words = ['prune', '--source', destination, ...rule, '--json'];
+  // Listing reads every export, so it is only done where the cluster cannot be named.
+  const canName =
+    clusterId !== undefined && (await run(['prune', '--help'])).out.includes('--cluster-id');
+  const { scope } = canName
+    ? { scope: ['--cluster-id', clusterId] }
+    : await listOwnExports(run, destination, { clusterId, nodes });
+  const text = await readOn(reader, [...words, ...scope], connection);
   return JSON.parse(text) as Pruned;
 }

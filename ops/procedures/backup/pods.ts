@@ -60,6 +60,9 @@ export type PodTask = { readonly what: string; readonly record: PodRecord } & (
 
 type PodRules = Rules<PodState, PodTask, readonly NodeOutcome[]>;
 
+const endsEarlyRestore =
+  'The pods have their earlier volumes, so only the marks of the restore are removed';
+
 export function podRestoreRules(request: RestoreRequest): PodRules {
   return {
     work: (state) => describePodWork(request, state),
@@ -85,12 +88,13 @@ export function podRevertRules(request: RestoreRequest): PodRules {
   return {
     work: (state) => describePodWork(request, state),
     plan: (state, past) => planRevert(request, state, past),
-    verify: (outcomes, before) => {
+    verify: (outcomes, before, { notes }) => {
       const record = findRecord(request, before);
       const faults = listHistoryFaults(outcomes, ({ node, epoch }) =>
         epoch === record?.epoch ? `${node} still has the restored data` : undefined,
       );
-      return judge(faults, reportRevert(request, record?.oldPods ?? [], record !== undefined));
+      const wasBegun = record !== undefined || notes.includes(endsEarlyRestore);
+      return judge(faults, reportRevert(request, record?.oldPods ?? [], wasBegun));
     },
     // Once a claim has its old volume again, the restore cannot be had without finishing the revert first.
     advise: (_before, task) => ({
@@ -254,6 +258,7 @@ function planRevert(request: RestoreRequest, state: PodState, past: Past): Plan<
   const record = findRecord(request, state);
   if (record === undefined) {
     requireNoRestore(request, state, past);
+    if (wasInterrupted(request, past)) return { title, tasks: [], notes: [endsEarlyRestore] };
     return planNothing(title, 'no restore to that moment has changed the pods');
   }
   requireLastRestore(record, state, 'take back the last restore first, with its own time in --to');

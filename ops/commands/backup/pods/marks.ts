@@ -1,6 +1,6 @@
 // The maintenance marks of pods, reached with the operator's own kubectl. They are annotations of one ConfigMap.
 import * as z from 'zod';
-import { Failure, Refusal } from '../../../cli/failure.ts';
+import { describeReason, Failure, Refusal } from '../../../cli/failure.ts';
 import { interpretText } from '../../../client/maintenance/store.ts';
 import type { Marks } from '../../../procedures/lock.ts';
 import { listErrors, readObject, tryKubectl } from './kubectl.ts';
@@ -18,7 +18,8 @@ const annotated = z.object({
 
 const nameKey = (pod: string): string => `maintenance.engram/${pod}`;
 
-async function readMetadata(): Promise<z.infer<typeof annotated>['metadata']> {
+/** Throws if the marks cannot be reached. */
+export async function readMarkStore(): Promise<z.infer<typeof annotated>['metadata']> {
   const found = await readObject(['configmap', configMap]);
   if (found !== undefined) return annotated.parse(found).metadata;
   throw new Failure(
@@ -32,12 +33,16 @@ async function readMetadata(): Promise<z.infer<typeof annotated>['metadata']> {
 
 export const podMarks: Pick<Marks, 'read' | 'write'> = {
   async read(pods) {
-    const { annotations } = await readMetadata();
-    return pods.map((pod) => interpretText(pod, annotations[nameKey(pod)]));
+    const store = await readMarkStore().catch(describeReason);
+    return pods.map((node) =>
+      typeof store === 'string'
+        ? { node, state: 'unknown', reason: store }
+        : interpretText(node, store.annotations[nameKey(node)]),
+    );
   },
   async write({ node, text }, mark) {
     for (let attempt = 1; ; attempt += 1) {
-      const { resourceVersion, annotations } = await readMetadata();
+      const { resourceVersion, annotations } = await readMarkStore();
       if (annotations[nameKey(node)] !== text)
         throw new Refusal(`refused: the mark of ${node} was changed by somebody else just now`);
       const changed = { [nameKey(node)]: mark && `${JSON.stringify(mark)}\n` };

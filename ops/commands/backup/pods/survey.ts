@@ -15,6 +15,7 @@ import { listRestoreWords, type RunEngram } from '../engram-words.ts';
 import { parseNodeData, podDataRoot, readFoldersScript } from '../node-data.ts';
 import { kubectl, readObject, tryKubectl } from './kubectl.ts';
 import { type Claim, claimList, nameRecord, parseRecord, type RestoreRecord } from './manifests.ts';
+import { readMarkStore } from './marks.ts';
 
 export type PodRestore = {
   readonly request: RestoreRequest;
@@ -33,6 +34,8 @@ const configMaps = z.object({
 
 export async function observePods(restore: PodRestore, earlier?: PodState): Promise<PodState> {
   const { request, isRevert } = restore;
+  // No pod may be stopped without a mark.
+  await readMarkStore();
   const records = await listRecords(request);
   const claims = (await listClaims()).map((claim) => ({
     pod: namePod(claim),

@@ -221,6 +221,9 @@ describe('a revert', () => {
 
   test('has nothing to do if the restore has changed nothing', () => {
     expect(plan({ records: [later] }, interrupted).tasks).toEqual([]);
+    expect(rules.verify(measure(makeNodes()), observe(), plan({}, interrupted))).toMatchObject({
+      result: { json: { reverted: true } },
+    });
     expect(rules.verify(measure(makeNodes()), observe(), plan())).toMatchObject({
       result: { json: { reverted: false } },
     });
