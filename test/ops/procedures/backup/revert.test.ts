@@ -133,8 +133,15 @@ describe('without a node that has the restore', () => {
     expect(verify(hosts, hosts)).toEqual(usual);
   });
 
+  test('a node that is down in a running cluster is started only under a mark', () => {
+    const hosts = makeNodes({}, {}, { isRunning: false });
+    expect(refuse(hosts)).toContain('hint: `engram-ops doctor --first`');
+    expect(plan(hosts, { ...unmarked, isMarked: true }).tasks).toHaveLength(1);
+    expect(plan(hosts.slice(1)).tasks).toHaveLength(1);
+  });
+
   test('a restore that had only stopped the nodes is ended by starting them', () => {
-    expect(plan(makeNodes({}, {}, { isRunning: false })).tasks).toMatchObject([{ kind: 'start' }]);
+    expect(plan(makeNodes({ isRunning: false })).tasks).toMatchObject([{ kind: 'start' }]);
     const hosts = makeNodes(restoredBy(other), restoredBy(other), empty);
     expect(plan(hosts, interrupted).tasks).toMatchObject([{ kind: 'start' }]);
     expect(verify(makeNodes(), makeNodes(), interrupted)).toEqual(usual);
@@ -188,9 +195,10 @@ test('the request and the hosts are checked as for a restore', () => {
   expect(refuseWith(['db-c'], { runningLeftOut: ['db-c'] })).toContain('still runs');
 });
 
-test('a former node that the restore has left out can be named again', () => {
+test('a former node of the earlier data must be left out', () => {
   const without = revertRules({ ...request, without: ['db-d'] });
   const hosts = makeNodes(restoredBy(makeRestore({ nodes: [...nodes, 'db-d'] })));
+  expect(refuse(hosts)).toMatch(/may count on db-d.*\nhint: name them in --without/);
   expect(without.plan(observe(hosts), unmarked).notes[0]).toContain('Left out: db-d');
   expect(without.plan(observe(makeNodes()), interrupted).tasks).toHaveLength(1);
 });
@@ -219,5 +227,11 @@ test('a stop at any point says the state, and both ways out', () => {
       'not confirmed',
     ].map((part) => expect.stringContaining(part)),
   );
+  expect(advice.map(({ state }) => state.includes('node rebuild'))).toEqual([
+    false,
+    false,
+    true,
+    false,
+  ]);
   for (const { ways } of advice) expect(ways).toMatch(/again.*leave out --revert/);
 });
