@@ -10,6 +10,7 @@ import { Judge } from './judge/judge.ts';
 import { readOutput } from './judge/output.ts';
 import { listAilments, listChanges, listMarks } from './judge/truth.ts';
 import { holdsMarks, Operator } from './operator.ts';
+import { Troubles } from './troubles.ts';
 
 /** While one of these works, nobody else may work on any node. */
 const exclusive = ['upgrade', 'rollback', 'restore', 'revert', 'rotate', 'restart-all', 'remove'];
@@ -42,27 +43,21 @@ export async function playSequence(seed, openWorld, { steps, onLine = () => {} }
 
 /** The story up to the first violation, and how to see it again. */
 export function describeViolations(seed, { violations, story }) {
-  const told = story.slice(
-    0,
-    story.findIndex((line) => line.startsWith('!!!')),
-  );
-  return [
-    `Sequence ${seed}: ${violations[0]}. Replay it with SEED=${seed}.`,
-    ...told,
-    ...violations,
-  ].join('\n');
+  const end = story.findIndex((line) => line.startsWith('!!!'));
+  const title = `Sequence ${seed}: ${violations[0]}. Replay it with SEED=${seed}.`;
+  return [title, ...story.slice(0, end), ...violations].join('\n');
 }
 
+/** Each kind of step that draw.ts knows is a method. */
 class Sequence {
   #writes = 0;
   /** The members at the newest backup. A restore across a change of members needs the operator's word. */
   #backedUp;
   #last;
-  #damagedLogs = [];
   #isStuck = false;
 
   constructor(parts) {
-    Object.assign(this, parts);
+    Object.assign(this, parts, { troubles: new Troubles(parts) });
   }
 
   async play(theme, steps) {
@@ -85,7 +80,7 @@ class Sequence {
       for (const words of first) await this.operator.run(words);
       await this[step.kind](step);
       this.#last = step.words ?? this.#last;
-      this.#updateTroubles();
+      this.troubles.update();
       if (listMarks(judge.truth).length === 0) ledger.forgetAdmissions();
     }
     if (this.#isStuck) return;
@@ -102,13 +97,9 @@ class Sequence {
     if (run.command.name === 'backup' && output.code === 0)
       this.#backedUp = `${this.judge.members}`;
     const hadTroubles = this.judge.troubles.length > 0;
-    this.#updateTroubles();
-    if (
-      run.plan?.code === 0 &&
-      output.code !== 0 &&
-      !hadTroubles &&
-      this.judge.troubles.length === 0
-    )
+    this.troubles.update();
+    const isExcused = hadTroubles || this.judge.troubles.length > 0;
+    if (run.plan?.code === 0 && output.code !== 0 && !isExcused)
       this.judge.report(2, run.command.name, ['its plan passes for work that fails']);
     await this.#recover(run, output, 'on');
   }
@@ -164,53 +155,11 @@ class Sequence {
   }
 
   async trouble(trouble) {
-    const { judge, world } = this;
-    if (trouble.what === 'log')
-      this.#damagedLogs.push(Object.assign(trouble, { log: judge.truth.hosts[trouble.node].log }));
-    await world.cause(trouble);
-    const isDown = ['off', 'stopped', 'log'].includes(trouble.what);
-    if (isDown || trouble.what === 'release') judge.troubles.push(trouble);
-    const hasMajority = judge.excused.length < 2;
-    if (isDown)
-      await world.lookUntil(
-        (truth) => !hasMajority || (truth.members?.[trouble.node] !== 'alive' && truth.writes),
-      );
-    await judge.look();
+    await this.troubles.cause(trouble);
   }
 
-  /** A host boots, a service starts or a release is unpacked again. A damaged log takes a rebuild. */
   async mend({ trouble }) {
-    const { judge, world } = this;
-    const { what, node } = trouble;
-    const isMember = judge.members.includes(node);
-    if (what === 'log' && isMember) {
-      for (const other of judge.troubles.filter((one) => one !== trouble))
-        await this.mend({ trouble: other });
-      await this.operator.run(['node', 'rebuild', node]);
-    }
-    judge.troubles = judge.troubles.filter((one) => one !== trouble);
-    const before = judge.truth;
-    if (what !== 'log' && (isMember || what !== 'stopped')) await world.mend(trouble);
-    // A node that a restore has left out must be rebuilt, as the page says.
-    const { history } = (await judge.look()).hosts[node];
-    const isLeftOut =
-      isMember &&
-      what === 'off' &&
-      judge.members.some(
-        (one) => before.hosts[one].process && before.hosts[one].history !== history,
-      );
-    if (isLeftOut) await this.operator.run(['node', 'rebuild', node]);
-    if (judge.excused.length === 0)
-      this.#isStuck = !(await judge.requireHealth(6, `after '${what}'`));
-    const joined = listChanges(before, judge.truth).filter(
-      (change) => change.what === 'membership',
-    );
-    judge.report(
-      2,
-      'a boot',
-      joined.map((change) => `${change.node} is a member again by itself`),
-    );
-    await judge.judgeWrites(`after '${what}'`);
+    if (!(await this.troubles.mend(trouble))) this.#isStuck = true;
   }
 
   /** `holder` is held while it works, and `intruder` runs to its end meanwhile. */
@@ -263,10 +212,10 @@ class Sequence {
     const { name } = run.command;
     if (!this.#isHalfDone(run, output)) return;
     const last = await this.operator.recover(run, output, way);
-    this.#updateTroubles();
-    if (last.code !== 0 && (await this.#removeObstacles(last)))
+    this.troubles.update();
+    if (last.code !== 0 && (await this.troubles.removeObstacles(last)))
       await this.operator.recover(run, output, way);
-    this.#updateTroubles();
+    this.troubles.update();
     if (judge.excused.length < 2) this.#isStuck ||= !(await judge.requireHealth(6, name));
   }
 
@@ -275,30 +224,6 @@ class Sequence {
     if (output.code === 0 || output.isRefusal || !procedures.includes(run.command.name))
       return false;
     return output.hasStopped || listChanges(run.before, truth).length > 0 || holdsMarks(run, truth);
-  }
-
-  /** Work that needs a node cannot end while the sequence keeps it down. Returns whether there was such a node. */
-  async #removeObstacles(output) {
-    const { judge } = this;
-    const obstacles = judge.troubles.filter(({ what }) => what !== 'release');
-    const during = /rebuild NODE --during '([^']+)'/.exec(output.text)?.[1];
-    for (const trouble of obstacles.filter(({ what }) => what !== 'log'))
-      await this.world.mend(trouble);
-    judge.troubles = judge.troubles.filter(({ what }) => what === 'release' || what === 'log');
-    await judge.look();
-    for (const { node } of obstacles.filter(({ what }) => what === 'log' && during))
-      await this.operator.run(['node', 'rebuild', node, '--during', during]);
-    return obstacles.length > 0;
-  }
-
-  /** A procedure may have started a stopped node, or replaced a damaged log. A revert may bring that log back. */
-  #updateTroubles() {
-    const { judge } = this;
-    const { hosts } = judge.truth;
-    const lasts = ({ what, node }) => what === 'release' || !hosts[node].process;
-    const isBack = (trouble) =>
-      !judge.troubles.includes(trouble) && hosts[trouble.node].log === trouble.log;
-    judge.troubles = [...judge.troubles, ...this.#damagedLogs.filter(isBack)].filter(lasts);
   }
 
   async #write() {
