@@ -2,7 +2,7 @@
   where: cluster/cli/backup/export.ts
   how: An export runs on the node whose files it carries, takes the node's id from its configuration, and refuses a place that holds another node's export.
 - id: 4g
-  where: cluster/backup/exported.ts
+  where: cluster/cli/backup/prune.ts
   how: What may go is older than a stated age and not among a stated number of the newest snapshots that can be restored; a dry run says what that is.
 - id: 4j
   where: ops/commands/backup/snapshots.ts
