@@ -1,7 +1,7 @@
 // What a world shows when it is looked at without the product's help.
 //
 // hosts      for each name: isOn, process, release, link, isEnabled, isDrained, secret, accepted, seeds, mark, history,
-//            restoredTo, log, snapshots. Only a node that answers has a process and a release.
+//            restoredTo, log, snapshots. Only a node that has come up has a process and a release.
 // members    the state of each node, as the cluster lists it. It is undefined if no node answers, and so is `version`.
 // writes     what the primaries hold. It is undefined if a space has no primary.
 // isCopied   every space has all its copies, and they are equal

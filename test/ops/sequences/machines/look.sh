@@ -5,7 +5,7 @@
 on_host='
 cd /etc/engram
 echo "link $(basename "$(readlink /opt/engram/current)")"
-systemctl show engram -p UnitFileState -p InvocationID | tr = " "
+systemctl show engram -p UnitFileState -p ActiveState -p InvocationID | tr = " "
 [ ! -e cluster-secret ] || echo "secret $(cksum < cluster-secret)"
 [ ! -e cluster-secret.accepted ] || echo "accepted $(cksum < cluster-secret.accepted)"
 echo "seeds $(grep -s seed_nodes engram.toml)"
@@ -17,7 +17,7 @@ echo snapshots $(ls /var/lib/engram/data/snapshots 2> /dev/null)'
 look_at() {
   ssh "$1" sudo sh <<< "$on_host"
   local api=http://$1:7432/api/v1
-  curl -s --max-time 2 -H "Authorization: Bearer $ENGRAM_API_KEY" -w '\t%{url}\n' "http://$1:7432/health" \
+  curl -s --max-time 4 -H "Authorization: Bearer $ENGRAM_API_KEY" -w '\t%{url}\n' "http://$1:7432/health" \
     "$api/cluster/upgrade/status" "$api/cluster/spaces" "$api/memories?space=space-"{0,1}"&consistency=local&limit=1000" |
     tr -d '\n' | sed -E 's#([^\t]*)\thttp://[^/]*/(api/v1/)?(health|cluster/upgrade/status|cluster/spaces|memories\?space=(space-.)&consistency=local&limit=1000)#\3 \1\n#g'
 }

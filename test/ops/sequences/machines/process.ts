@@ -19,6 +19,7 @@ const waiting = [
   'backup',
 ];
 const taskMs = 700;
+const aftermathMs = 1_500;
 const limitMs = 240_000;
 
 /** `hold` stops the process after a `part` of the `task` with this number. Task 0 is the time before the first. */
@@ -32,9 +33,11 @@ export function startCommand(bash, words, { operator, hold, planMs }) {
     received += chunk;
   });
   const printed = () => received.slice(received.indexOf('\n') + 1);
-  const ended = child.then(({ exitCode }) => {
+  const ended = child.then(async ({ exitCode }) => {
     isOver = true;
     clearTimeout(deadline);
+    // A script that has reached a host runs to its end there, and must not be charged to the next command.
+    if (exitCode >= 128) await sleep(aftermathMs);
     return { code: exitCode, text: printed() };
   });
   const send = (name) =>

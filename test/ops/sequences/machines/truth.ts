@@ -3,14 +3,15 @@
 /** A damaged file of the backups is cut to this many bytes. */
 export const stumpBytes = 20;
 
-export function parseTruth(text, names, off) {
+/** `served` collects the processes that have answered. Such a one counts while it runs, even if it is slow once. */
+export function parseTruth(text, { names, off, served }) {
   const facts = Object.fromEntries([...names, 'backups'].map((name) => [name, {}]));
   for (const line of text.split('\n')) {
     const [, host, name, value] = /^(\S+) (\S+) ?(.*)/.exec(line) ?? [];
     if (host) facts[host][name] = value;
   }
   const hosts = Object.fromEntries(
-    names.map((name) => [name, off.has(name) ? { isOn: false } : parseHost(facts[name])]),
+    names.map((name) => [name, off.has(name) ? { isOn: false } : parseHost(facts[name], served)]),
   );
   return { hosts, ...parseCluster(facts, names), ...parseBackups(facts.backups, hosts) };
 }
@@ -19,13 +20,15 @@ function parseJson(text) {
   return text?.startsWith('{') && text.endsWith('}') ? JSON.parse(text) : undefined;
 }
 
-function parseHost(facts) {
+function parseHost(facts, served) {
   const health = parseJson(facts.health);
+  const running = facts.ActiveState === 'active' ? facts.InvocationID : undefined;
+  if (health && running) served.add(running);
   const identity = parseJson(facts['node.json']);
   const restored = parseJson(facts['restored.json']);
   return {
     isOn: true,
-    process: health && facts.InvocationID,
+    process: served.has(running) ? running : undefined,
     release: health?.version,
     link: facts.link,
     isEnabled: facts.UnitFileState === 'enabled',

@@ -32,6 +32,7 @@ class Machines {
   #names;
   #control;
   #off = new Set();
+  #served = new Set();
   #serving = [];
   #writes = 0;
   /** How long the last plan took, which is about as long as a run looks before it takes its marks. */
@@ -49,7 +50,11 @@ class Machines {
 
   async look() {
     const on = this.#names.filter((name) => !this.#off.has(name));
-    const truth = parseTruth((await this.#bash(lookScript, on)).stdout, this.#names, this.#off);
+    const truth = parseTruth((await this.#bash(lookScript, on)).stdout, {
+      names: this.#names,
+      off: this.#off,
+      served: this.#served,
+    });
     this.#serving = on.filter(
       (name) => truth.members?.[name] === 'alive' && truth.hosts[name].process,
     );
