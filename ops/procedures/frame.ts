@@ -33,22 +33,48 @@ const verifyMs = 30_000;
 const detailsMax = 12;
 const detailLength = 400;
 
-export async function runProcedure<State, Part extends Task, Outcome>(
+export function runProcedure<State, Part extends Task, Outcome>(
   procedure: Procedure<State, Part, Outcome>,
   desk: Desk,
   options: RunOptions,
 ): Promise<void> {
-  const { rules, access } = procedure;
+  return desk.interruptible(async (interrupted) => {
+    const { state, work, lock, plan } = await Promise.race([
+      interrupted,
+      prepare(procedure, desk, options),
+    ]).catch(async (error: unknown) => {
+      throw explainEarlyStop(await findCause(error, interrupted));
+    });
+    if (options.dryRun && plan.summary) for (const note of plan.notes) desk.note(note);
+    if (options.dryRun) return printResult(desk, options, plan.summary ?? listPlan(plan));
+    const run = new LockedRun(procedure, desk, options, lock);
+    const result = await run.complete(state, interrupted);
+    if (work.changesHosts && run.hasActed) await desk.record();
+    printResult(desk, options, result);
+  });
+}
+
+async function prepare<State, Part extends Task, Outcome>(
+  { rules, access }: Procedure<State, Part, Outcome>,
+  desk: Desk,
+  options: RunOptions,
+) {
   const state = await access.observe();
   const work = rules.work(state);
   const lock = new Lock(desk.marks, work, options.during);
-  const plan = rules.plan(state, await lock.check());
-  if (options.dryRun && plan.summary) for (const note of plan.notes) desk.note(note);
-  if (options.dryRun) return printResult(desk, options, plan.summary ?? listPlan(plan));
-  const run = new LockedRun(procedure, desk, options, lock);
-  const result = await desk.interruptible((interrupted) => run.complete(state, interrupted));
-  if (work.changesHosts && run.hasActed) await desk.record();
-  printResult(desk, options, result);
+  return { state, work, lock, plan: rules.plan(state, await lock.check()) };
+}
+
+/** A signal also ends the programs that a task has started, and their failure may be noticed first. */
+function findCause(error: unknown, interrupted: Promise<never>): Promise<unknown> {
+  return Promise.race([interrupted, Promise.resolve(error)]).catch((stop: unknown) => stop);
+}
+
+function explainEarlyStop(cause: unknown): unknown {
+  if (!(cause instanceof Failure && cause.kind === 'interrupted')) return cause;
+  return new Failure('interrupted', 'Interrupted before this run had changed anything', {
+    hint: 'run the same command again when you are ready',
+  });
 }
 
 class LockedRun<State, Part extends Task, Outcome> {
@@ -83,8 +109,7 @@ class LockedRun<State, Part extends Task, Outcome> {
       return await this.#work(earlier, (step) => Promise.race([interrupted, step]));
     } catch (error) {
       ending = this.hasActed ? 'half done' : 'untouched';
-      // A signal also ends the programs that a task has started, and their failure may be noticed first.
-      const cause = await Promise.race([interrupted, Promise.resolve(error)]).catch((stop) => stop);
+      const cause = await findCause(error, interrupted);
       throw cause instanceof Failure ? this.#explain(cause) : cause;
     } finally {
       await this.#lock.release(ending);
@@ -137,12 +162,8 @@ class LockedRun<State, Part extends Task, Outcome> {
     return requireResult(verdict, plan);
   }
 
-  #explain(failure: Failure): Failure {
-    const isInterrupted = failure.kind === 'interrupted';
-    if (this.#progress === undefined)
-      return isInterrupted
-        ? new Failure('interrupted', 'Interrupted before anything had changed')
-        : failure;
+  #explain(failure: Failure): unknown {
+    if (this.#progress === undefined) return explainEarlyStop(failure);
     const { state, plan, at } = this.#progress;
     const task = plan.tasks[at];
     const advice = this.#rules.advise(state, task);
@@ -150,7 +171,7 @@ class LockedRun<State, Part extends Task, Outcome> {
       ? `in step ${at + 1} of ${plan.tasks.length}: ${task.what}`
       : 'after its last step, while it was checking the result';
     const marks = this.#lock.keepsMarks ? ['The nodes stay marked as under maintenance'] : [];
-    if (!isInterrupted)
+    if (failure.kind !== 'interrupted')
       return addAdvice(failure, [`The run has stopped ${where}`, advice.state, ...marks], advice);
     return new Failure('interrupted', `Interrupted ${where}`, {
       details: [advice.state, ...marks],

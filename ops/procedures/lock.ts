@@ -156,7 +156,8 @@ export class Lock {
 
   #chooseRemainder(before: MarkReading, held: Mark, ending: Ending): Mark | null {
     const { holder: _holder, ...unheld } = held;
-    if (this.#isBorrowed(before)) return unheld;
+    // A person may also have set a mark of their own in its place meanwhile.
+    if (this.#isBorrowed(before) || !held.automatic) return unheld;
     if (ending === 'untouched') return before.state === 'active' ? (before.mark ?? null) : null;
     return ending === 'half done' && this.keepsMarks ? unheld : null;
   }

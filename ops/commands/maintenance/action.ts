@@ -72,7 +72,9 @@ async function markNodes(
 ): Promise<void> {
   for (const [at, reading] of readings.entries()) {
     try {
-      await writeMark(connection, reading, mark);
+      // A command that is working under the mark keeps others out, also when the mark gets a new end.
+      const holder = reading.state === 'active' ? reading.mark?.holder : undefined;
+      await writeMark(connection, reading, holder ? { ...mark, holder } : mark);
     } catch (error) {
       const fresh = readings.slice(0, at).filter(({ state }) => state !== 'active');
       for (const one of await readMarks(

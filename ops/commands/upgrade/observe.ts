@@ -43,15 +43,17 @@ export async function observeUpgrade(
   const release = chooseRelease(versions);
   const old = versions.nodes.filter((node) => !hasRelease(node, release));
   const { environment } = connection;
-  const hosts = old.flatMap(({ id, host }) => (host ? { node: id, environment } : []));
-  const [defects, damage] = await Promise.all([
-    readDefects(hosts, release),
+  const listHosts = (nodes: readonly UpgradingNode[]) =>
+    nodes.flatMap(({ id, host }) => (host ? { node: id, environment } : []));
+  const [defects, oldDefects, damage] = await Promise.all([
+    readDefects(listHosts(old), release),
+    release === versions.version ? [] : readDefects(listHosts(versions.nodes), versions.version),
     readDamage(
       connection,
       old.map(({ id }) => id),
     ),
   ]);
-  return { ...versions, defects, damage };
+  return { ...versions, defects, damage, withoutOldRelease: oldDefects.map(({ node }) => node) };
 }
 
 async function readNode(connection: Connection, member: Member): Promise<UpgradingNode> {

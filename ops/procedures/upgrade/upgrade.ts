@@ -57,7 +57,7 @@ export function upgradeRules(request: UpgradeRequest): Rules<UpgradeState, Upgra
         ...listFaults(outcome, listDeviations(chosen, target)),
         ...(isOpen ? [`the cluster's version is still ${outcome.version}`] : []),
       ];
-      return judge(faults, conclude(outcome, target, tasks));
+      return judge(faults, conclude(outcome, target, tasks, describeObstacle(before)));
     },
     advise: (before, task) => {
       const goOn = 'run the same command again to go on';
@@ -92,7 +92,8 @@ function planUpgrade(state: UpgradeState, past: Past, request: UpgradeRequest): 
   }
   if (changes.length === 0)
     return planNothing(title, `${request.only ?? 'every node'} runs ${target} already`);
-  const notes = ['Every node can go back until you finalize', describeWayBack(request.destination)];
+  const undo = describeObstacle(state) ?? 'Every node can go back until you finalize';
+  const notes = [undo, describeWayBack(request.destination)];
   return { title, tasks: [...changes, awaitCopies], notes: isOpen ? notes : [] };
 }
 
@@ -194,17 +195,24 @@ function requireInService(nodes: readonly UpgradingNode[], isBegun: boolean): vo
     });
 }
 
+/** What stands in the way of a rollback, if anything does. */
+function describeObstacle({ version, withoutOldRelease = [] }: UpgradeState): string | undefined {
+  if (withoutOldRelease.length === 0) return undefined;
+  return `${joinNames(withoutOldRelease)} cannot go back until ${version} is intact there, and in SHA256SUMS`;
+}
+
 function conclude(
   { version, nodes }: Versions,
   target: string,
   tasks: readonly UpgradeTask[],
+  obstacle = 'each node can still go back to the old release',
 ): Result {
   const replaced = tasks.flatMap((task) => (task.kind === 'switch' ? task.node : []));
   const started = tasks.flatMap((task) => (task.kind === 'start' ? task.node : []));
   const finalized = version === target;
   const left = nodes.filter((node) => node.version !== target).map(({ id }) => id);
   const json = { target, started, replaced, finalized };
-  const canGoBack = 'Not finalized: each node can still go back to the old release';
+  const canGoBack = `Not finalized: ${obstacle}`;
   if (left.length > 0) {
     const share = `${nodes.length - left.length} of ${nodes.length} nodes`;
     const text = `${target} runs on ${share}, and not on ${joinNames(left)}. ${canGoBack}`;

@@ -258,7 +258,10 @@ describe('a run that stops early', () => {
       hint: expect.stringContaining('--during paint'),
     });
     await world.run({ work, operator: 'bob', during: 'paint' });
-    expect([world.marks(), world.pasts.at(-1)]).toEqual([{}, { isBegun: true, isMarked: true }]);
+    expect([world.marks(), world.pasts.at(-1)]).toEqual([
+      {},
+      { isBegun: true, isMarked: true, begunAs: 'paint' },
+    ]);
   });
 
   test('leaves the marks as they were if no task has begun', async () => {
@@ -266,13 +269,35 @@ describe('a run that stops early', () => {
     const world = createWorld({ a: left, b: markOf({ until: '2000-01-01T00:00:00Z' }) });
     const observe = async (earlier) => (earlier ? new Promise(() => world.interrupt()) : []);
     await expect(world.run({ work: { keepsMarks: true }, access: { observe } })).rejects.toThrow(
-      'Interrupted before anything had changed',
+      'Interrupted before this run had changed anything',
     );
     expect(world.marks()).toEqual({ a: left });
   });
 });
 
+test.for([{}, { dryRun: true }])(
+  'an interruption of the first look, with %o, says so',
+  async (options) => {
+    const world = createWorld();
+    const observe = () => new Promise(() => world.interrupt());
+    await expect(world.run({ ...options, access: { observe } })).rejects.toMatchObject({
+      kind: 'interrupted',
+      message: 'Interrupted before this run had changed anything',
+    });
+  },
+);
+
 describe('the lock', () => {
+  test('leaves a mark that a person has made their own during the work', async () => {
+    const world = createWorld();
+    const act = async ({ node }) => {
+      world.stored.set(node, JSON.stringify(markOf({ holder: holderOf({ pid: 1 }) })));
+      world.painted.push(node);
+    };
+    await world.run({ access: { act } });
+    expect(world.marks()).toEqual({ a: markOf(), b: markOf() });
+  });
+
   test.for(['ann', 'bob'])(
     'lets one of two runs work that begin at once, the other being %s',
     async (operator) => {

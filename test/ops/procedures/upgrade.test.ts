@@ -202,6 +202,15 @@ describe('an upgrade', () => {
     });
   });
 
+  test('promises no rollback where the old release is not intact', () => {
+    const before = stateOf({}, { withoutOldRelease: ['c'] });
+    const plan = rulesOf().plan(before, fresh);
+    expect(plan.notes[0]).toMatch(/^c cannot go back until 0.1.0 is intact/);
+    expect(rulesOf().verify(stateOf(allUpgraded), before, plan).result.text).toContain(
+      'Not finalized: c cannot go back',
+    );
+  });
+
   test('names all that is not as it should be', () => {
     const after = stateOf({
       a: { ...upgraded, isDrained: true },
