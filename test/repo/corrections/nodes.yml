@@ -72,7 +72,7 @@
   where: content/guides/runbook-format.md
   how: What contains fences stands between four backticks, and a test runs the examples.
 - id: 2g
-  where: ops/commands/node/add/steps.ts
+  where: ops/commands/node/add/access.ts
   how: The id must be another than that from before. The time follows from the bytes, and the step has a deadline.
 - id: 2i
   where: content/operations/cluster-management/add-a-node.md
