@@ -80,7 +80,7 @@ function describeHistory(group: readonly NodeFacts[], now: number): readonly str
     `${names}: restored at ${formatTime(at, now)} from ${snapshot}${target}, cluster epoch ${epoch}${written}`,
     ...(places.length === 0
       ? []
-      : [`The data from before that restore was moved to ${list(places)}`]),
+      : [`The earlier data was moved to a before-restore folder: ${list(places)}`]),
   ];
 }
 
