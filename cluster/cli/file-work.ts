@@ -1,5 +1,5 @@
 /** The commands that work on files: `engram backup`, `config`, `data`, `restore`, `wal-backup` and `wal-replay`. */
-import type { BackupEdges, BackupOutput } from './backup/run.ts';
+import type { BackupEdges, BackupOutput } from './backup/edges.ts';
 import type { FileWork } from './program.ts';
 
 export async function runFileWork(work: FileWork, edges: BackupEdges): Promise<BackupOutput> {

@@ -2,8 +2,8 @@
 import type { ExportedSnapshot } from '../../backup/exported.ts';
 import { momentText } from '../moment.ts';
 import type { BackupWork } from './arguments.ts';
+import type { BackupOutput } from './edges.ts';
 import type { Backups, Choice } from './restorable.ts';
-import type { BackupOutput } from './run.ts';
 
 export async function checkBackups(
   { untilMs, json }: Extract<BackupWork, { kind: 'backup-check' }>,

@@ -5,8 +5,8 @@ import { isBeforeUpgrade } from '../../backup/way-back.ts';
 import type { BackupPlace } from '../../io/backup-place.ts';
 import { momentText } from '../moment.ts';
 import type { BackupWork, PruneRule } from './arguments.ts';
+import type { BackupOutput } from './edges.ts';
 import type { Backups } from './restorable.ts';
-import type { BackupOutput } from './run.ts';
 
 type PrunePlan = {
   readonly going: readonly ExportedSnapshot[];

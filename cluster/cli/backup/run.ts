@@ -9,6 +9,7 @@ import { momentText } from '../moment.ts';
 import { loadConfigToRead } from '../node-config.ts';
 import type { BackupWork } from './arguments.ts';
 import { checkBackups } from './check.ts';
+import type { BackupEdges, BackupOutput } from './edges.ts';
 import { exportSnapshot } from './export.ts';
 import { describeClusters, readHostData, requireOneCluster } from './own-exports.ts';
 import { openPlace } from './place.ts';
@@ -16,20 +17,6 @@ import { pruneExports } from './prune.ts';
 import { type Findings, findExports } from './read-exports.ts';
 import { Backups, type Verdict } from './restorable.ts';
 import { faultsOf } from './verify.ts';
-
-export type BackupOutput = {
-  readonly text: string;
-  /** False: what was verified cannot be trusted. */
-  readonly ok: boolean;
-  /** For standard error. */
-  readonly note?: string;
-};
-
-export type BackupEdges = {
-  readonly env: Readonly<Record<string, string | undefined>>;
-  /** Unix milliseconds. */
-  readonly wallMs: number;
-};
 
 export async function runBackup(work: BackupWork, edges: BackupEdges): Promise<BackupOutput> {
   const place = await openPlace(work.place);

@@ -9,7 +9,7 @@ import { findRelease, newestRelease } from '../../model/release.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { TlsFiles } from '../../node/secret-files.ts';
 import { openSecurity } from '../../node/security.ts';
-import type { BackupEdges, BackupOutput } from '../backup/run.ts';
+import type { BackupEdges, BackupOutput } from '../backup/edges.ts';
 import type { ConfigCheck } from './arguments.ts';
 import { becomeUser, unitOf } from './unit.ts';
 

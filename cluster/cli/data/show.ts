@@ -6,7 +6,7 @@ import { createSystemDisk } from '../../io/system-disk.ts';
 import { readIdentity } from '../../node/disk/identity.ts';
 import { runningPid } from '../../node/disk/running.ts';
 import { damagedDataHint } from '../../node/disk/storage.ts';
-import type { BackupEdges, BackupOutput } from '../backup/run.ts';
+import type { BackupEdges, BackupOutput } from '../backup/edges.ts';
 import type { DataWork } from './arguments.ts';
 import { describeInspection } from './describe.ts';
 import { inspectData } from './inspect.ts';

@@ -4,7 +4,7 @@ import type { RestoredRecord } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
 import type { Disk } from '../../io/disk.ts';
 import { createSystemDisk } from '../../io/system-disk.ts';
-import type { BackupEdges, BackupOutput } from '../backup/run.ts';
+import type { BackupEdges, BackupOutput } from '../backup/edges.ts';
 import { loadNodeConfig } from '../node-config.ts';
 import type { RevertWork } from './arguments.ts';
 import { findFreePath, findPrevious, isFolder, readRestored, requireStopped } from './data-root.ts';

@@ -9,9 +9,9 @@ import type {
   RestoreRequest,
   WriteCount,
 } from '../../procedures/backup/state.ts';
+import { listLines } from '../../procedures/snapshot/on-node.ts';
 import { isUnknownToRelease, listSurveyWords, type RunEngram } from './engram-words.ts';
 import { listOwnExports } from './exports.ts';
-import { listLines } from './on-node.ts';
 
 const checked = z.object({
   chosen: z

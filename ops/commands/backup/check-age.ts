@@ -7,9 +7,9 @@ import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
 import { judgeBackup } from '../../procedures/backup/check.ts';
 import { chooseReader } from '../../procedures/backup/nodes.ts';
+import { carryMs } from '../../procedures/snapshot/on-node.ts';
 import { askBackups } from './ask-engram.ts';
 import { askHealth, describeEpoch, runEngramOnHosts } from './hosts.ts';
-import { carryMs } from './on-node.ts';
 
 type Options = ConnectOptions & { readonly source: string; readonly maxAge: string };
 

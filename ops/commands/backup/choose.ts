@@ -15,9 +15,9 @@ import { chooseReader, requireHosts, requireLeftOut } from '../../procedures/bac
 import { chooseEpoch, isRestored, requireAllNodes } from '../../procedures/backup/restore.ts';
 import { formatMoment } from '../../procedures/backup/state.ts';
 import { note } from '../../procedures/desk.ts';
+import { carryMs } from '../../procedures/snapshot/on-node.ts';
 import { askBackups } from './ask-engram.ts';
 import { observeHosts, runEngramOnHosts } from './hosts.ts';
-import { carryMs } from './on-node.ts';
 
 type Options = ConnectOptions & {
   readonly source: string;

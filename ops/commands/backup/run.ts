@@ -8,9 +8,9 @@ import { findClusterId } from '../../client/cluster-id.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
 import { connect } from '../../connect/connect.ts';
+import { readOn, runOn } from '../../procedures/snapshot/on-node.ts';
+import { exportSnapshot, takeSnapshot } from '../../procedures/snapshot/take.ts';
 import { listOwnExports } from './exports.ts';
-import { readOn, runOn } from './on-node.ts';
-import { exportSnapshot, takeSnapshot } from './take.ts';
 
 export type BackupRunOptions = ConnectOptions & {
   readonly destination: string;

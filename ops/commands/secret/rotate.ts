@@ -11,6 +11,7 @@ import { requireHealthy } from '../../procedures/cluster.ts';
 import { readCluster, readDamage, readProblems } from '../../procedures/cluster-state.ts';
 import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
+import { restartInTurn } from '../../procedures/restart/turn.ts';
 import type { Access } from '../../procedures/rules.ts';
 import {
   type RotationOutcome,
@@ -19,7 +20,6 @@ import {
   rotationRules,
 } from '../../procedures/secret/rotation.ts';
 import type { NodeSecrets, Round, Secret } from '../../procedures/secret/rounds.ts';
-import { restartInTurn } from '../node/restart/turn.ts';
 import {
   checksum,
   readSecret,

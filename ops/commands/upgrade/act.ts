@@ -8,15 +8,15 @@ import { retryConflicts } from '../../client/retry-conflicts.ts';
 import { findMember } from '../../procedures/cluster.ts';
 import { awaitAllCopies, readCluster, type Within } from '../../procedures/cluster-state.ts';
 import type { WorkOptions } from '../../procedures/desk.ts';
+import { restartInTurn } from '../../procedures/restart/turn.ts';
 import type { Run } from '../../procedures/rules.ts';
+import { exportSnapshot, takeSnapshot } from '../../procedures/snapshot/take.ts';
 import {
   requireIntact,
   type Versions,
   wayBackDescription,
 } from '../../procedures/upgrade/state.ts';
 import type { UpgradeTask } from '../../procedures/upgrade/tasks.ts';
-import { exportSnapshot, takeSnapshot } from '../backup/take.ts';
-import { restartInTurn } from '../node/restart/turn.ts';
 import { readDefects, switchRelease } from './releases.ts';
 
 export type UpgradeSite = {

@@ -25,9 +25,9 @@ import {
   type RebuildTask,
   rebuildRules,
 } from '../../../procedures/nodes/rebuild.ts';
+import { restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
 import { listStaleKeys } from '../../../procedures/stale-keys.ts';
-import { restartInTurn } from '../restart/turn.ts';
 
 type Options = WorkOptions & { readonly within: string; readonly otherCluster?: boolean };
 

@@ -23,8 +23,8 @@ import {
   restartAllRules,
 } from '../../../procedures/nodes/restart-all.ts';
 import { hasOwnDrain } from '../../../procedures/restart/drain.ts';
+import { restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
-import { restartInTurn } from './turn.ts';
 
 type Options = WorkOptions & { readonly rebootSince?: string; readonly within: string };
 

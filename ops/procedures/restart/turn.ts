@@ -1,6 +1,6 @@
 // The restart of one node as a task of a longer procedure, which holds the lock.
-import { note, type WorkOptions } from '../../../procedures/desk.ts';
-import { restartSilently } from '../../../procedures/restart/restart.ts';
+import { note, type WorkOptions } from '../desk.ts';
+import { restartSilently } from './restart.ts';
 
 export async function restartInTurn(
   node: string,

@@ -6,7 +6,7 @@ import { waitFor } from '../../client/cluster-client.ts';
 import type { Connection } from '../../client/connection.ts';
 import { getPath, send } from '../../client/node-api.ts';
 import { answering } from '../../client/targets.ts';
-import type { Within } from '../../procedures/cluster-state.ts';
+import type { Within } from '../cluster-state.ts';
 import { listLines, readOn, runOn } from './on-node.ts';
 
 export type TakenSnapshot = {
