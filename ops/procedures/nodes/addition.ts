@@ -74,9 +74,12 @@ export function additionRules(
         json: { node, joined, share, seedsChanged },
       });
     },
-    advise: () => ({
+    // A node that was a member before this run may have been one for years, so removing it is no way back.
+    advise: ({ cluster }) => ({
       state: `The other nodes serve as before. ${node} may be a member already, and hold copies, so do not just stop it`,
-      ways: `run the same command again to go on, or \`engram-ops node remove ${node}\` to go back once it is a member`,
+      ways: findMember(cluster, node)
+        ? 'run the same command again to go on'
+        : `run the same command again to go on, or \`engram-ops node remove ${node}\` to go back once it is a member`,
     }),
   };
 }

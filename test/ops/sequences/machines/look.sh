@@ -5,7 +5,8 @@
 on_host='
 cd /etc/engram
 echo "link $(basename "$(readlink /opt/engram/current)")"
-systemctl show engram -p UnitFileState -p ActiveState -p InvocationID | tr = " "
+echo "enabled $(systemctl is-enabled engram)"
+systemctl show engram -p ActiveState -p InvocationID | tr = " "
 [ ! -e cluster-secret ] || echo "secret $(cksum < cluster-secret)"
 [ ! -e cluster-secret.accepted ] || echo "accepted $(cksum < cluster-secret.accepted)"
 echo "seeds $(grep -s seed_nodes engram.toml)"

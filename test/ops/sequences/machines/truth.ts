@@ -31,7 +31,7 @@ function parseHost(facts, served) {
     process: served.has(running) ? running : undefined,
     release: health?.version,
     link: facts.link,
-    isEnabled: facts.UnitFileState === 'enabled',
+    isEnabled: facts.enabled === 'enabled',
     isDrained: Boolean(identity?.drain) && (health?.draining ?? true),
     secret: facts.secret,
     accepted: facts.accepted,
