@@ -20,7 +20,9 @@ import { listNodes, readValidConfig } from '../../client/maintenance/nodes.ts';
 import { type DuringOption, isBlocking, readMarks } from '../../client/maintenance/store.ts';
 import { mayServe, type Presence, permitStop, type Standing } from './permission.ts';
 
-export type Subject = Host & DuringOption & { readonly connection: Connection };
+/** `patienceMs`: how long to wait for the cluster to be able to spare the node, if longer than usual. */
+export type Subject = Host &
+  DuringOption & { readonly connection: Connection; readonly patienceMs?: number };
 
 export type Assessment = { readonly standing: Standing; readonly look: ViewRound };
 
@@ -46,7 +48,8 @@ export async function assessNode(subject: Subject): Promise<Assessment> {
     assessment = await assess();
     return isPermitted();
   };
-  if (!isPermitted()) await waitUntil(isPermittedNow, { timeoutMs: calmMs, intervalMs: 1_000 });
+  const timeoutMs = Math.max(calmMs, subject.patienceMs ?? 0);
+  if (!isPermitted()) await waitUntil(isPermittedNow, { timeoutMs, intervalMs: 1_000 });
   return assessment;
 }
 

@@ -28,6 +28,9 @@ type Options = ConnectOptions &
     readonly acceptLoss?: boolean;
   };
 
+/** In a round of restarts, the node before this one may fall behind once more while its caches are cold. */
+const turnMs = 60_000;
+
 export async function restartNode(name: string, options: Options): Promise<void> {
   const { connection, request, access } = await prepare(name, options, true);
   const rules: Rules<Observation, RestartTask, RestartOutcome> = restartRules(request);
@@ -79,6 +82,7 @@ async function prepare(name: string, options: Options, startsNewer: boolean) {
       hint: 'leave out --reboot',
     });
   const request: RestartRequest = { node, reboot, wait, dryRun, during, acceptsLoss, startsNewer };
-  const subject = { node, connection, environment: connection.environment, during };
+  const patienceMs = startsNewer || dryRun ? 0 : Math.min(withinMs, turnMs);
+  const subject = { node, connection, environment: connection.environment, during, patienceMs };
   return { connection, request, access: new RestartAccess(subject, request, withinMs) };
 }
