@@ -19,7 +19,7 @@ export default defineConfig({
       'test/host/**/*.test.ts',
       // They test the rules in `host/findings/` and `host/evidence/`.
       'test/ops/doctor/*.test.ts',
-      'test/ops/{procedures,secret}/*.test.ts',
+      'test/ops/{procedures,secret}/**/*.test.ts',
     ],
     exclude: [
       // The taint tracker runs in its test's own process, which starts bash only to learn the right answers.

@@ -52,7 +52,7 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
   procedures: {
     // The frame, its lock and the plans. What reaches hosts and nodes is tested on clusters.
     sources: procedureRules,
-    tests: ['test/ops/procedures/*.test.ts', 'test/ops/secret/rounds.test.ts'],
+    tests: ['test/ops/procedures/**/*.test.ts', 'test/ops/secret/rounds.test.ts'],
     minimumPercent: 80,
   },
 };

@@ -29,6 +29,7 @@ function toJson({ chosen, passedOver, faults }: Choice, backups: Backups) {
       cluster_epoch: chosen.one.clusterEpoch,
       present_history: backups.standingOf(chosen.one) === 'present',
       nodes: chosen.one.manifest.nodes,
+      holders: chosen.reach.holders ?? chosen.one.manifest.nodes,
       missing_nodes: chosen.one.missingNodes,
       reach_ms: chosen.reach.toMs,
       logs_broken: chosen.reach.isBroken,

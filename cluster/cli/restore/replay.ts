@@ -49,6 +49,8 @@ export type Reach = {
   readonly problem: string | null;
   /** Later logs were archived, but too many of them are missing or damaged. */
   readonly isBroken: boolean;
+  /** The nodes that a restore to the wanted moment gives data to; absent unless logs were replayed up to it. */
+  readonly holders?: readonly string[];
   readonly faults: readonly string[];
 };
 
@@ -62,7 +64,10 @@ export async function measureReach(
   if (untilMs === cutMs) return { toMs: cutMs, problem: null, isBroken: false, faults: [] };
   const wantedMs = untilMs ?? Number.POSITIVE_INFINITY;
   const { plan, faults, manifests } = await planFromArchive(snapshot, archive, wantedMs);
-  if (plan.kind === 'plan') return { toMs: wantedMs, problem: null, isBroken: false, faults };
+  if (plan.kind === 'plan') {
+    const holders = [...new Set(plan.groups.flatMap(({ copiesAtEnd }) => copiesAtEnd.voters))];
+    return { toMs: wantedMs, problem: null, isBroken: false, holders: holders.sort(), faults };
+  }
   const toMs = plan.range?.toMs ?? cutMs;
   const statedMs = Math.min(
     ...snapshot.groups.map(({ voters }) => findArchivedTime(manifests, voters)),

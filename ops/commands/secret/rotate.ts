@@ -11,6 +11,7 @@ import { requireHealthy } from '../../procedures/cluster.ts';
 import { readCluster, readDamage, readProblems } from '../../procedures/cluster-state.ts';
 import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
+import { hasOwnDrain } from '../../procedures/restart/drain.ts';
 import { restartInTurn } from '../../procedures/restart/turn.ts';
 import type { Access } from '../../procedures/rules.ts';
 import {
@@ -75,11 +76,18 @@ async function observeSecrets(
     throw error;
   });
   const names = hosts.map(({ node }) => node);
-  const [damage, pair] = await Promise.all([
+  const [foreignDrain, damage, pair] = await Promise.all([
+    isBegun ? undefined : findForeignDrain(connection),
     earlier?.damage ?? readDamage(connection, names),
     isBegun ? readPair(path) : createPair(hosts),
   ]);
-  return { nodes: nameSecrets(hosts, pair), isBegun, problems, damage, pair };
+  return { nodes: nameSecrets(hosts, pair), isBegun, problems, damage, foreignDrain, pair };
+}
+
+async function findForeignDrain(connection: Connection): Promise<string | undefined> {
+  for (const { id, isDrained } of (await readCluster(connection)).members)
+    if (isDrained && !(await hasOwnDrain(connection, id))) return id;
+  return undefined;
 }
 
 async function readHosts(connection: Connection): Promise<readonly SecretFiles[]> {

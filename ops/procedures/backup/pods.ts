@@ -162,7 +162,7 @@ function planRestore(request: RestoreRequest, state: PodState, past: Past): Plan
 function planNewRestore(request: RestoreRequest, state: PodState): Omit<Plan<PodTask>, 'title'> {
   const { hosts, backup } = state;
   requirePods(request, state);
-  const { snapshot, cutMs, nodes } = requireSnapshot(request.source, backup);
+  const { snapshot, cutMs, nodes, holders = nodes } = requireSnapshot(request.source, backup);
   if (backup) requireLogs(request, backup);
   requireTrials(state.trials);
   const record: PodRecord = {
@@ -171,7 +171,7 @@ function planNewRestore(request: RestoreRequest, state: PodState): Omit<Plan<Pod
     snapshot,
     cutMs,
     epoch: choosePodEpoch(state),
-    pods: nodes.toSorted(),
+    pods: holders.toSorted(),
     oldPods: state.claims.map(({ pod }) => pod),
   };
   const archive = 'Archive the end of the logs, so that you can still choose a later moment';
@@ -242,7 +242,7 @@ function planReplacement(record: PodRecord): readonly PodTask[] {
   ];
 }
 
-/** A pod that has joined since the snapshot starts empty, and one that has left since is a member again. */
+/** A pod that has joined since the moment starts empty, and one that has left since is a member again. */
 function countPods({ pods, oldPods }: PodRecord): number {
   return Math.max(pods.length, oldPods.length);
 }

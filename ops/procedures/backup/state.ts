@@ -52,6 +52,8 @@ export type ChosenSnapshot = {
   /** The nodes that have a part of it, and those of them whose export is missing. */
   readonly nodes: readonly string[];
   readonly missingNodes: readonly string[];
+  /** The nodes that held copies at the wanted moment. An older release cannot tell. */
+  readonly holders?: readonly string[] | undefined;
   /** How far the archived logs were found to reach. It is `cutMs` without any. */
   readonly reachMs: number;
   /** Later logs were archived, but too many of them are missing or damaged. */

@@ -3,6 +3,7 @@ import {
   type Cluster,
   type Damage,
   listGaps,
+  refuseDrained,
   requireHealthy,
   requireStartable,
 } from '../cluster.ts';
@@ -16,6 +17,8 @@ export type RotationState = {
   /** The failed checks of `engram-ops health`. They are made only before a replacement has begun. */
   readonly problems: readonly string[];
   readonly damage: readonly Damage[];
+  /** A node whose drain no restart has left behind. The others could not stop while it lasts. */
+  readonly foreignDrain?: string | undefined;
 };
 
 export type RotationOutcome = {
@@ -45,8 +48,9 @@ export function rotationRules(path: string): Rules<RotationState, RotationTask, 
       keepsMarks: true,
       changesHosts: true,
     }),
-    plan: ({ nodes, isBegun, problems, damage }) => {
+    plan: ({ nodes, isBegun, problems, damage, foreignDrain }) => {
       requireHealthy(problems);
+      if (foreignDrain !== undefined) throw refuseDrained(foreignDrain);
       requireStartable(damage);
       const restarts = planRounds(nodes).map(
         ({ node, round }): RotationTask => ({

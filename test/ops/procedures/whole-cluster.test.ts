@@ -119,6 +119,7 @@ describe('a new secret', () => {
   test.for([
     ['not healthy', { problems: ['b lags'] }],
     ['could not start again', { damage }],
+    ['b is drained', { foreignDrain: 'b' }],
   ] as const)('is refused: %s', ([reason, more]) => {
     expect(refusalOf(() => rules.plan(stateOf(more), fresh))).toContain(reason);
   });

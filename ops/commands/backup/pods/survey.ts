@@ -157,8 +157,9 @@ async function tryBackups(
     ...chosen,
     epoch: choosePodEpoch({ ...state, backup }),
   });
-  // A pod that has joined since the snapshot has no part of it.
-  const { node } = state.hosts.find((host) => chosen.nodes.includes(host.node)) ?? reader;
+  // A pod that has joined since the moment has no part of it.
+  const holders = chosen.holders ?? chosen.nodes;
+  const { node } = state.hosts.find((host) => holders.includes(host.node)) ?? reader;
   const run = runEngramInPods(restore, ['ENGRAM_DATA_DIR=/var/lib/engram/dry-run']);
   return { backup, trials: await tryRestore(run, [node], words) };
 }

@@ -118,6 +118,8 @@ test('a moment behind the archive is not reached, and the moment of a snapshot n
     ok: false,
     result: { chosen: { logs_broken: false, reach_ms: toMs(10) + 1_000 } },
   });
+  const { chosen } = (await cluster.check(' --until @9')).result;
+  expect(chosen.holders).toEqual(['node-1', 'node-2', 'node-3']);
   for (const node of ['node-1', 'node-2']) await cluster.damageLog(node, -1, null);
   expect(await cluster.check(' --until @3')).toMatchObject({ ok: true });
 });

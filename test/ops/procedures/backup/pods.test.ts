@@ -49,6 +49,16 @@ function observe(more: Partial<PodState> = {}): PodState {
 }
 
 describe('a restore', () => {
+  test('leaves out a pod that was removed between the snapshot and the moment', () => {
+    const { backup } = observe();
+    const chosen = { ...backup?.chosen, nodes: [...nodes, 'engram-3'], holders: nodes };
+    const plan = podRestoreRules(request).plan(observe({ backup: { ...backup, chosen } }), {
+      isBegun: false,
+      isMarked: false,
+    });
+    expect(plan.tasks.at(-1)).toMatchObject({ count: 3, record: { pods: nodes } });
+  });
+
   const rules = podRestoreRules(request);
   const plan = (more: Partial<PodState> = {}, past = unmarked) => rules.plan(observe(more), past);
   const kindsOf = (...given: Parameters<typeof plan>) =>

@@ -112,12 +112,14 @@ function measureReach(
       ),
     );
   const [longest] = whole.toSorted((left, right) => right.entries.length - left.entries.length);
+  const entries = longest?.entries.filter(({ at }) => at <= untilMs);
   return {
     ...{ snapshot, cutMs, clusterId, epoch: history.epoch, nodes, missingNodes },
     reachMs: reach(whole),
     areLogsBroken: reach(whole) < reach(logs),
     problem: reach(whole) < untilMs ? 'The logs end earlier' : undefined,
-    entries: longest?.entries.filter(({ at }) => at <= untilMs),
+    entries,
+    holders: entries?.at(-1)?.catalog.members,
   };
 }
 
