@@ -3,11 +3,17 @@ import { hostname } from 'node:os';
 import { recordHosts } from '../../host/index.ts';
 import { interruptible } from '../cli/interruption.ts';
 import { print } from '../cli/output.ts';
-import { identifyProcess, isAlive, pidView } from '../cli/process-identity.ts';
+import { identifyProcess } from '../cli/process-identity.ts';
 import { waitUntil } from '../cli/wait.ts';
 import type { Connection, ConnectOptions } from '../client/connection.ts';
 import { listNodes } from '../client/maintenance/nodes.ts';
-import { type DuringOption, readMarks, writeMark } from '../client/maintenance/store.ts';
+import {
+  type DuringOption,
+  isHolderRunning,
+  nameMachine,
+  readMarks,
+  writeMark,
+} from '../client/maintenance/store.ts';
 import { reachRecorders } from '../client/recorder.ts';
 import type { Desk } from './frame.ts';
 import type { Marks } from './lock.ts';
@@ -34,15 +40,13 @@ export function openDesk(connection: Connection): Desk {
 
 /** For marks that are not reached through a connection to the cluster. */
 export function createDesk(store: Pick<Marks, 'read' | 'write'>, record: Desk['record']): Desk {
-  // Containers may share a host name, and yet not see each other's processes.
-  const machine = `${hostname()} ${pidView()}`;
   const { pid } = process;
   return {
     marks: {
       ...store,
       operator: nameOperator(),
-      process: { machine, pid, started: identifyProcess(pid)?.started ?? '' },
-      isRunning: (holder) => (holder.machine === machine ? isAlive(holder) : undefined),
+      process: { machine: nameMachine(), pid, started: identifyProcess(pid)?.started ?? '' },
+      isRunning: isHolderRunning,
       now: Date.now,
     },
     print,

@@ -8,7 +8,7 @@ import type { Past, Work } from './rules.ts';
 /** The operator's process, and the place where the marks are kept. */
 export type Marks = {
   readonly operator: string;
-  readonly process: Omit<Holder, 'work'>;
+  readonly process: Omit<Holder, 'work' | 'keepsMarks'>;
   /** Undefined for a process on another machine. */
   isRunning(holder: Holder): boolean | undefined;
   now(): number;
@@ -131,7 +131,7 @@ export class Lock {
   }
 
   async #mark(reading: MarkReading, mark: Mark): Promise<void> {
-    const holder = { ...this.#marks.process, work: this.#work.why };
+    const holder = { ...this.#marks.process, work: this.#work.why, keepsMarks: this.keepsMarks };
     this.#before.push(reading);
     try {
       await this.#marks.write(reading, { ...mark, holder });

@@ -12,6 +12,8 @@ export type Holder = {
   readonly started: string;
   /** The reason that its work would give, which differs from that of a mark that a person has set. */
   readonly work: string;
+  /** Its work leaves a state that needs the mark even if the process is gone. */
+  readonly keepsMarks?: boolean;
 };
 
 export type Mark = {

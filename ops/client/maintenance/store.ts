@@ -1,10 +1,12 @@
 // Where marks are kept: in a file on each host, or for pods in the annotations of a ConfigMap.
+import { hostname } from 'node:os';
 import { dirname } from 'node:path';
 import { describeReason, Refusal } from '../../cli/failure.ts';
+import { isAlive, pidView } from '../../cli/process-identity.ts';
 import type { Connection } from '../connection.ts';
 import { replaceHostFile } from '../host-file.ts';
 import { requireHost, runOverSsh } from '../ssh.ts';
-import { describeMark, hasExpired, type Mark, markPath, parseMark } from './mark.ts';
+import { describeMark, type Holder, hasExpired, type Mark, markPath, parseMark } from './mark.ts';
 
 export type DuringOption = { readonly during?: string | undefined };
 
@@ -53,11 +55,29 @@ async function readMark(
   return { node, state: 'unknown', reason: reason || `the login ended with ${code}` };
 }
 
+/** Containers may share a host name, and yet not see each other's processes. */
+export function nameMachine(): string {
+  return `${hostname()} ${pidView()}`;
+}
+
+/** Undefined for a process on another machine. */
+export function isHolderRunning(holder: Holder): boolean | undefined {
+  return holder.machine === nameMachine() ? isAlive(holder) : undefined;
+}
+
+/** A command cannot remove its mark if it is killed, or if the host is off when it ends. The mark ends with it all the same. */
+function expireAbandoned(reading: MarkReading): MarkReading {
+  const { automatic, holder } = reading.mark ?? {};
+  const isAbandoned =
+    automatic && holder && !holder.keepsMarks && isHolderRunning(holder) === false;
+  return isAbandoned ? { ...reading, state: 'expired' } : reading;
+}
+
 export function readMarks(
   connection: Connection,
   nodes: readonly string[],
 ): Promise<readonly MarkReading[]> {
-  return Promise.all(nodes.map((node) => readMark(connection, node)));
+  return Promise.all(nodes.map((node) => readMark(connection, node).then(expireAbandoned)));
 }
 
 /** Null removes the mark. Throws if it has changed since the reading. */

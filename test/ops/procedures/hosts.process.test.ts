@@ -43,6 +43,12 @@ o node add node-4 --within 90s; o node remove node-4`);
     expect(back).toContain('node-4 added');
   });
 
+  test('the marks of a killed command stop no other command on the same machine', async () => {
+    await run(`is_marked() { ! o maintenance check node-3; }
+engram-ops node restart-all > /dev/null & await is_marked; kill -KILL $!; wait $! || true
+o maintenance list | grep '^expired: node-3'; await o health; o node restart-all; o maintenance check --all`);
+  });
+
   test('of two upgrades of one node that begin at once, one works', async () => {
     const upgrade = 'o upgrade run --to 0.3.0 --only node-2';
     const both = await run(`${upgrade} & ${upgrade} & wait; o maintenance check --all`);

@@ -17,6 +17,7 @@ import type {
   AdditionState,
   AdditionTask,
 } from '../../../procedures/nodes/addition.ts';
+import type { Run } from '../../../procedures/rules.ts';
 import { editSeeds, findMissingSeed, readSeedLists, type SeedList } from '../seeds.ts';
 import { composeConfiguration, listUnfitness, readIntent, writeIntent } from './newcomer.ts';
 
@@ -90,13 +91,15 @@ export async function measureAddition({ connection, node }: Addition): Promise<A
 export function actOnNewcomer(
   addition: Addition,
   { kind }: AdditionTask,
-  cluster: Cluster,
+  { state: { cluster }, tell }: Run<AdditionState>,
 ): Promise<void> {
   switch (kind) {
     case 'start-new':
       return start(addition, cluster);
     case 'await-member':
-      return awaitMember(addition);
+      return awaitMember(addition).then(() =>
+        tell(`${addition.node} is a member, and every node sees it alive`),
+      );
     case 'rebalance':
       return rebalance(addition);
     case 'add-seed':

@@ -19,7 +19,7 @@ export async function nodeAdd(node: string, options: Options): Promise<void> {
       rules: additionRules(addition),
       access: {
         observe: async () => observeAddition(addition, await readCluster(connection, node)),
-        act: (task, { state }) => actOnNewcomer(addition, task, state.cluster),
+        act: (task, run) => actOnNewcomer(addition, task, run),
         measure: () => measureAddition(addition),
       },
     },

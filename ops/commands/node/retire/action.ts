@@ -72,8 +72,8 @@ export async function replaceNode(
       ]);
       return { ...arrival, ...departure };
     },
-    act: (task, { state }) =>
-      isAddition(task) ? actOnNewcomer(addition, task, state.cluster) : actOnLeaving(leaving, task),
+    act: (task, run) =>
+      isAddition(task) ? actOnNewcomer(addition, task, run) : actOnLeaving(leaving, task),
     measure: async () => {
       const departure = await measureDeparture(leaving);
       const lists = await readSeedLists(connection, departure.cluster, successor);
