@@ -66,10 +66,9 @@ export function isHolderRunning(holder: Holder): boolean | undefined {
 }
 
 /** A command cannot remove its mark if it is killed, or if the host is off when it ends. The mark ends with it all the same. */
-function expireAbandoned(reading: MarkReading): MarkReading {
+export function expireAbandoned(reading: MarkReading, isRunning = isHolderRunning): MarkReading {
   const { automatic, holder } = reading.mark ?? {};
-  const isAbandoned =
-    automatic && holder && !holder.keepsMarks && isHolderRunning(holder) === false;
+  const isAbandoned = automatic && holder && !holder.keepsMarks && isRunning(holder) === false;
   return isAbandoned ? { ...reading, state: 'expired' } : reading;
 }
 
@@ -77,7 +76,9 @@ export function readMarks(
   connection: Connection,
   nodes: readonly string[],
 ): Promise<readonly MarkReading[]> {
-  return Promise.all(nodes.map((node) => readMark(connection, node).then(expireAbandoned)));
+  return Promise.all(
+    nodes.map((node) => readMark(connection, node).then((one) => expireAbandoned(one))),
+  );
 }
 
 /** Null removes the mark. Throws if it has changed since the reading. */

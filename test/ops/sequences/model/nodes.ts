@@ -213,7 +213,8 @@ export function rebuild(process, { nodes: [node], options }) {
 /** `node decommission --cancel`, which the advice of an interrupted removal names. */
 export function cancelDecommission({ site, print, readMark }, { nodes: [node] }) {
   const { decommissions } = requireMajority(site);
-  if (readMark(node).mark) throw new Failure('check-failed', `${node} is under maintenance`);
+  if (readMark(node).state === 'active')
+    throw new Failure('check-failed', `${node} is under maintenance`);
   if (decommissions[node]?.isEnded) throw new Failure('could-not', `${node} has left already`);
   site.commit({ decommissions: { ...decommissions, [node]: {} } });
   print(`${node} stays`);

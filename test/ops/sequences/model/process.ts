@@ -1,5 +1,6 @@
 // One command in the model. It runs the product's frame, and can be held, interrupted or killed at each of its steps.
 import { describeFailure, exitCodes, Failure, Refusal } from '../../../../ops/cli/failure.ts';
+import { expireAbandoned } from '../../../../ops/client/maintenance/store.ts';
 import { runProcedure } from '../../../../ops/procedures/frame.ts';
 
 const stepMs = 50;
@@ -109,7 +110,9 @@ export class ModelProcess {
     if (!host?.isOn && !this.site.statefulSet)
       return { node, state: 'unknown', reason: 'the login has failed' };
     const text = host?.mark;
-    return text ? { node, state: 'active', mark: JSON.parse(text), text } : { node, state: 'none' };
+    if (!text) return { node, state: 'none' };
+    const isRunning = ({ pid }) => this.processes[pid - 1].isRunning;
+    return expireAbandoned({ node, state: 'active', mark: JSON.parse(text), text }, isRunning);
   };
 
   async #advance() {
