@@ -1,6 +1,6 @@
 /** The nodes that should be there: the catalog says who belongs to the cluster, SWIM only who has been heard. Pure. */
 import { compareIds, type NodeId } from '../../model/ids.ts';
-import { isReachable, type Member } from '../../model/member.ts';
+import type { Member } from '../../model/member.ts';
 
 /**
  * The members that an operator wants to see: those that take part, and those that should. A dead or left member without
@@ -13,7 +13,7 @@ export function membersOfCluster(
   removed: readonly NodeId[] = [],
 ): readonly Member[] {
   const takesPart = (member: Member): boolean =>
-    isReachable(member) && !removed.includes(member.id);
+    (member.state === 'alive' || member.state === 'suspect') && !removed.includes(member.id);
   return withUnheard(members, voters).filter(
     (member) => takesPart(member) || voters.includes(member.id),
   );
