@@ -31,6 +31,7 @@ function change(given: {
       nodes: () => nodes,
       decommissioning: () => [],
       spaces: () => [],
+      setting: () => undefined,
     },
   };
   const deps = {

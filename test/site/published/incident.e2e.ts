@@ -174,7 +174,7 @@ test('a link in a new tab continues the incident, and both tabs write one log', 
   await expect(other.page.locator('[data-after="start-service"]')).toContainText(
     'All findings and their fixes',
   );
-  await other.paste('kv7 restarted');
+  await other.paste('kv7 was asked to start\nkv7 restarted');
   await expect(one.bar).toContainText('Find the cause, again');
   expect(await one.readLog()).toMatch(
     /service-stopped kv7[\s\S]*NODE=kv7\n[\s\S]*\n {2}kv7 restarted\n/,
@@ -202,7 +202,7 @@ test('a link with a node and a remedy begins there', async ({ page: reader }) =>
   const operator = new Operator(reader);
   await operator.open(`${page}?NODE=db-b#restart-the-node`);
   expect((await operator.copyNext()).command).toMatch(/^NODE=db-b\nengram-ops node restart/);
-  await operator.paste('db-b restarted');
+  await operator.paste('db-b was asked to start\ndb-b restarted');
   expect((await operator.copyNext()).id).toBe('diagnose');
 });
 
