@@ -8,7 +8,7 @@ export const podDataRoot = '/var/lib/engram/data';
 /** For `sh -c`, with the data directory as `$1`. Prints one line for each folder, with tabs between its fields. */
 export const readFoldersScript = `for folder in "$1" "$1".before-restore-* "$1".restor*; do
   [ -d "$folder" ] || continue
-  printf '%s\\t%s' "\${folder#"$1"}" "$(ls "$folder/wal" 2> /dev/null | head -n 1)"
+  printf '%s\\t%s\\t%s' "$1" "$folder" "$(ls "$folder/wal" 2> /dev/null | head -n 1)"
   for file in node.json restored.json; do printf '\\t'; cat "$folder/$file" 2> /dev/null | tr -d '\\n\\t'; done
   echo
 done`;
@@ -57,9 +57,9 @@ export function parseNodeData(node: string, isRunning: boolean, text: string): N
 }
 
 function parseFolder(line: string): Folder {
-  const [suffix = '', log = '', identity = '', record = ''] = line.split('\t');
+  const [root = '', path = '', log = '', identity = '', record = ''] = line.split('\t');
   return {
-    suffix,
+    suffix: path.slice(root.length),
     hasLog: log !== '',
     identity: parseFields(identity),
     record: storedRecord.safeParse(parseFields(record)).data,
