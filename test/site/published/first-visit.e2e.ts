@@ -22,13 +22,18 @@ test('a visitor clicks through a recorded incident, one command at a time', asyn
     await button.click();
   }
   await expect(end).toBeVisible();
-  await expect(page.locator('mark')).toContainText([/critical/, /restarted/, /No problem found/]);
+  await expect(page.locator('mark')).toContainText([
+    /critical/,
+    /was asked to start/,
+    /No problem found/,
+  ]);
   await expectNoViolation(page);
 });
 
 test('a procedure shows only the fields of its platform', async ({ page }) => {
   await page.goto('/operations/rolling-upgrades/rolling-upgrade/');
-  await page.getByText('Change the defaults').click();
+  // The opening asks for BACKUPS, so the defaults are not folded away.
+  await expect(page.getByLabel('BACKUPS', { exact: true })).toBeVisible();
   await expect(page.getByLabel('MANIFESTS', { exact: true })).toBeHidden();
   await page.getByRole('tab', { name: 'Kubernetes' }).first().click();
   await expect(page.getByLabel('MANIFESTS', { exact: true })).toBeVisible();
