@@ -44,7 +44,7 @@ describeInModes('an upgrade in %s isolation whose nodes are down', (mode) => {
     await done('node', 'kill', 'node-3');
 
     const upgraded = await ops.run(toTarget);
-    expect(upgraded, upgraded.err).toMatchObject({ code: 0 });
+    expect(upgraded).toMatchObject({ code: 0, err: '' });
     expect(upgraded.out.match(/(?<=^\[\d\/\d\] ).*/gm)).toEqual([
       'Start node-2, which is down, with 0.2.0',
       'Start node-3, which is down, with 0.1.0',

@@ -37,6 +37,11 @@ test('under its mark, it begins with the node that is drained already, upgrades 
   const upgrade = ['upgrade', 'run', '--to', 'v0.2.0', '--within', '90s', '--during', 'trial'];
   const upgraded = await ops.run([...upgrade, '--json']);
   expect(upgraded, upgraded.err).toMatchObject({ code: 0 });
+  expect(upgraded.err.trimEnd().split('\n')).toEqual([
+    'note: Every node can go back until you finalize',
+    expect.stringMatching(/^note: This run exports no snapshot/),
+    'note: node-2 was drained before, and stays drained',
+  ]);
   expect((await ops.run(['maintenance', 'end', 'node-2', '--why', 'trial'])).code).toBe(0);
   const { replaced, ...rest } = JSON.parse(upgraded.out) as { replaced: string[] };
   expect(rest).toEqual({ target: '0.2.0', started: [], finalized: false });
