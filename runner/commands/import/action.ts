@@ -159,6 +159,7 @@ function describeNextSteps(all: readonly Imported[], to: string): string {
   const advice = [
     'In each runbook, correct the risk, duration, prerequisites and rollback.',
     'Replace each `risk=unknown`, and check each change with a read-only step.',
+    'Give the page a fixture, or `local: true` if its steps may change this host.',
     'Output must match its sample. On a test system, `runbook update` rewrites it.',
     'Write a server as `bash background`, with its ready line in a `text expect` block.',
     'Give `skip="the reason"` to a step that cannot run in a test.',

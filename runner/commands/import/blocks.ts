@@ -3,33 +3,28 @@ import { isSiteWord } from '../../parse/site-words.ts';
 import { readExpectedLine } from './expected-line.ts';
 import { fromProse, type ProseContext } from './from-prose.ts';
 import { harnessNotes } from './harness.ts';
-import { type Exchange, type ImportNote, step, unknownRisk } from './page.ts';
-import { hasUnknownPrompt, readPrompts, withPlainSpaces } from './prompts.ts';
+import {
+  type Block,
+  type Converted,
+  type Exchange,
+  type ImportNote,
+  statedRisk,
+  step,
+  unknownRisk,
+} from './page.ts';
+import { hasUnknownPrompt, isTranscript } from './prompts.ts';
+import { savedScript } from './restraint.ts';
 import { areRunmeWords, readRunmeWords } from './runme-words.ts';
-
-export interface Block {
-  readonly fence: string;
-  /** In lower case. */
-  readonly language: string;
-  readonly info: string;
-  readonly content: readonly string[];
-  /** Line of the opening fence. */
-  readonly line: number;
-}
-
-export interface Converted {
-  readonly lines: readonly string[];
-  readonly steps: number;
-}
+import { isScript } from './untyped.ts';
 
 export const scrut = /^(?:scrut|testcase)$/;
-const sessions = /^(?:console|shell-?session|sh-session|terminal)$/;
+export const sessions = /^(?:console|shell-?session|sh-session|terminal)$/;
 const scripts = /^(?:sh|bash|shell|zsh|shell-?script)$/;
 
 /** Languages besides shells that runme executes. */
 const interpreted = /^(?:js|javascript|ts|typescript|py|python|go|rb|ruby|php|perl|lua|rust)$/;
 
-function isShell(language: string): boolean {
+export function isShell(language: string): boolean {
   return sessions.test(language) || scripts.test(language);
 }
 
@@ -39,12 +34,12 @@ export function leaveOut(block: Block, notes: ImportNote[]): Converted | undefin
   const hasMeaning = /(?:^|\s)(?:run|expect|by=\S+)(?:\s|$)/.test(block.info);
   if (!isShell(language)) return hasMeaning ? asExample(block, language) : undefined;
   notes.push({ line, message: `scrut does not run this \`${language}\` block, so it is skipped` });
-  const isTranscript = content.find((text) => text.trim() !== '')?.startsWith('$ ') === true;
-  const words = `${isTranscript ? 'console' : 'bash'} skip="not run by scrut" ${unknownRisk}`;
+  const hasPrompt = content.find((text) => text.trim() !== '')?.startsWith('$ ') === true;
+  const words = `${hasPrompt ? 'console' : 'bash'} skip="not run by scrut" ${unknownRisk}`;
   return { lines: [fence + words, ...content, fence], steps: 1 };
 }
 
-function asExample({ fence, content }: Block, language: string): Converted {
+export function asExample({ fence, content }: Block, language: string): Converted {
   return { lines: [fence + language, ...content, fence], steps: 0 };
 }
 
@@ -59,28 +54,42 @@ export function convertBlock(block: Block, context: ProseContext): Converted | u
   }
   // To runme, a prompt is decoration, and every line is a command.
   if (isShell(language) && areRunmeWords(info))
-    return fromRunme({ ...block, content: content.map((text) => text.replace(/^\$ /, '')) }, notes);
+    return fromRunme(
+      { ...block, content: content.map((text) => text.replace(/^\$ /, '')) },
+      context,
+    );
   if (interpreted.test(language) && areRunmeWords(info))
     notes.push({ line, message: `a \`${language}\` block does not run in a runbook` });
-  return isShell(language) || language === '' ? fromShellBlock(block, context) : undefined;
+  return holdsCommands(block) ? fromShellBlock(block, context) : undefined;
 }
 
-function fromShellBlock(block: Block, context: ProseContext): Converted | undefined {
-  const { language, info, line } = block;
-  const transcript = readPrompts(block.content.map(withPlainSpaces), sessions.test(language));
-  const first = transcript.content.find((text) => text.trim() !== '' && !text.startsWith('#'));
-  if (language === '' && !first?.startsWith('$ ')) return undefined;
-  const result = fromProse({ ...transcript, line, risk: statedRisk(info) }, context);
-  if (result === 'output') return asExample(block, 'text');
-  if (result !== undefined) {
-    for (const message of readRunmeWords(withoutSiteWords(info)).lost)
-      context.notes.push({ line, message });
-    return { lines: result.flatMap((each) => ['', ...each]).slice(1), steps: result.length };
+/** Whether the block is fenced, and its language or its prompts say that it is for a shell. */
+export function holdsCommands({ fence, language, content }: Block): boolean {
+  return isShell(language) || (fence !== '' && language === '' && isTranscript(content));
+}
+
+function fromShellBlock(block: Block, context: ProseContext): Converted {
+  const { fence, language, info, content, line } = block;
+  const { notes, captions } = context;
+  const hasPrompts = isTranscript(content);
+  if (!hasPrompts && isScript(content.join('\n'), info, captions)) {
+    notes.push({ line, message: savedScript.note });
+    const title = /\b(?:title|file|filename)=(?:"[^"]*"|[\w./~-]+)/.exec(info) ?? [];
+    const words = ['bash', ...title, unknownRisk, savedScript.word].join(' ');
+    return { lines: [fence + words, ...content, fence], steps: 1 };
   }
-  const message = hasUnknownPrompt(block.content)
+  // In a session, `# ` may be the prompt of root, and the lines below it are then output.
+  const isUnclear = sessions.test(language) && !hasPrompts && hasUnknownPrompt(content);
+  const converted = isUnclear ? undefined : fromProse(block, context);
+  if (converted !== undefined) {
+    for (const message of readRunmeWords(withoutSiteWords(info)).lost)
+      notes.push({ line, message });
+    return converted;
+  }
+  const message = hasUnknownPrompt(content)
     ? 'this block has an unknown prompt or only comments, so it is not a step: write prompts as `$ `'
     : 'this block does not look like complete commands, so it is not a step: make it `bash` if it is one';
-  context.notes.push({ line, message });
+  notes.push({ line, message });
   return asExample(block, 'text');
 }
 
@@ -116,23 +125,16 @@ function convertExpected(written: string, line: number, notes: ImportNote[]): st
   return text;
 }
 
-function fromRunme({ fence, info, content, line }: Block, notes: ImportNote[]): Converted {
+function fromRunme(block: Block, { notes, restraint }: ProseContext): Converted {
+  const { fence, info, content, line } = block;
   const { words, lost } = readRunmeWords(info);
-  for (const message of lost) notes.push({ line, message });
-  return {
-    lines: [
-      `${fence}${['bash', ...words, statedRisk(info) ?? unknownRisk].join(' ')}`,
-      ...content,
-      fence,
-    ],
-    steps: 1,
-  };
+  const isSkipped = words.some((word) => word.startsWith('skip='));
+  const added = isSkipped ? undefined : restraint;
+  for (const message of [lost, added?.note ?? []].flat()) notes.push({ line, message });
+  const all = ['bash', words, added?.word ?? [], statedRisk(info) ?? unknownRisk].flat();
+  return { lines: [fence + all.join(' '), ...content, fence], steps: 1, lacksSample: !isSkipped };
 }
 
 function trimEnd(lines: readonly string[]): readonly string[] {
   return lines.slice(0, lines.findLastIndex((line) => line !== '') + 1);
-}
-
-function statedRisk(info: string): string | undefined {
-  return /(?:^|\s)(risk=(?:read-only|mutating|destructive))(?:\s|$)/.exec(info)?.[1];
 }

@@ -2,136 +2,110 @@
 // may hold something other than commands.
 import { certainlyOnlyReads } from '../../check/changes/certain-reads.ts';
 import { readCommands } from '../../check/shell/commands.ts';
-import { beginsWithProgram, entersShell, leavesShell } from './hosts.ts';
+import { entersShell, leavesShell, worksFromAnyHost } from './hosts.ts';
+import { indentOf } from './lines.ts';
 import {
+  type Block,
+  type Converted,
   type ImportNote,
-  literalLine,
-  longerFence,
   readOnlyRisk,
-  transcript,
+  statedRisk,
   unknownRisk,
 } from './page.ts';
 import { Placeholders } from './placeholders.ts';
-import type { Transcript } from './prompts.ts';
-import type { Reader } from './reader.ts';
-import { type Circumstances, chooseRestraint } from './restraint.ts';
-import { introducesOutput } from './wording.ts';
+import {
+  isComplete,
+  isTranscript,
+  removeIndent,
+  type Shown,
+  splitAtPrompts,
+  withPlainSpaces,
+} from './prompts.ts';
+import { type Restraint, restrainRemote, restrainTemplate } from './restraint.ts';
+import { findTemplate } from './untyped.ts';
+import { writeCompared, writeUncompared } from './write-step.ts';
 
-interface Shown {
-  readonly code: readonly string[];
-  readonly output: readonly string[];
-  readonly line: number;
-  /** The attribute that the original block has. */
-  readonly risk?: string | undefined;
-}
-
-interface ShellBlock extends Transcript, Pick<Shown, 'risk'> {
-  /** That of its opening fence. */
-  readonly line: number;
-}
-
-export interface ProseContext extends Circumstances {
-  readonly reader: Reader;
+export interface ProseContext {
   readonly placeholders: Placeholders;
   readonly notes: ImportNote[];
+  /** The page is for an alert, so the receiver runs its read-only steps on a host of its own. */
+  readonly isForAlert: boolean;
+  /** The number of shells that the commands so far have entered and not left. */
+  readonly shells: { open: number };
+  /** The code spans of the paragraph above the block. */
+  readonly captions: readonly string[];
+  /** What keeps the whole block from running. */
+  readonly restraint: Restraint | undefined;
+  /** The block below, if it shows the output of this one. */
+  readonly sample: Block | undefined;
 }
-
-/** The sentence above output that is only shown, and not compared. */
-export const exampleLeadIn = 'Example output:';
-
-/** Beyond this many lines, a command is taken to be unfinished. */
-const longestCommand = 300;
 
 /** Matches a setting of a Hugo site, such as `{{< param version >}}`. */
 const siteSetting = /\{\{[<%] *param +"?([\w.]+)"? *[>%]\}\}/g;
 
-/** Returns the lines of each step, or `output` if the text says that the block is that. Undefined if it holds no commands. */
-export function fromProse(
-  { content: written, remoteLines, line, risk }: ShellBlock,
-  context: ProseContext,
-): readonly (readonly string[])[] | 'output' | undefined {
-  const content = written.map((text) => text.replaceAll(siteSetting, '<$1>'));
-  const first = content.find((text) => !isRemark(text)) ?? '';
-  const hasPrompts = isPrompt(first);
-  if (!hasPrompts && !beginsWithProgram(first) && introducesOutput(context.reader.leadIn))
-    return 'output';
-  const shown = hasPrompts
-    ? splitAtPrompts(content, line + 1)
-    : [{ code: content, output: [], line }];
-  if (!shown.every(({ code }) => isComplete(code) && (hasPrompts || namesPrograms(code))))
-    return undefined;
-  return shown.map((each) => {
-    const isElsewhere = context.isElsewhere || remoteLines.has(each.line - line - 1);
-    return writeCommand({ ...each, risk }, { ...context, isElsewhere });
-  });
+/** Returns undefined if the block holds no commands. */
+export function fromProse(block: Block, context: ProseContext): Converted | undefined {
+  const own = readShown(block);
+  if (own === undefined) return undefined;
+  const sample = own.some(({ output }) => output.length > 0) ? undefined : context.sample;
+  const shown = sample ? addOutput(own, sample, context.isForAlert) : own;
+  const steps = shown.map((each) => writeCommand(each, block, { ...context, sample }));
+  return {
+    lines: steps.flatMap(({ lines }) => ['', ...lines]).slice(1),
+    steps: steps.length,
+    hasTakenSample: sample !== undefined,
+    lacksSample: steps.at(-1)?.lacksSample === true,
+  };
 }
 
-/** Returns the lines of a step. */
-export function writeCommand(shown: Shown, context: ProseContext): readonly string[] {
-  const { reader, placeholders, notes, isForAlert } = context;
-  const note = (message: string) => notes.push({ line: shown.line, message });
-  const { lines: code, left } = placeholders.replace(shown.code);
-  for (const text of left)
-    note(`\`${text}\` is in a quoted here-document, so it did not become a parameter`);
-  const script = code.join('\n');
-  const risk = shown.risk ?? (certainlyOnlyReads(script) ? readOnlyRisk : unknownRisk);
-  const isElsewhere = context.isElsewhere || reader.isLoggedIn;
-  const restraint = chooseRestraint(script, risk === readOnlyRisk, { ...context, isElsewhere });
-  if (restraint !== undefined) note(restraint.note);
-  if (leavesShell(script)) reader.leaveHost();
-  else if (entersShell(script)) reader.enterHost();
+function readShown({ content, line }: Block): readonly Shown[] | undefined {
+  const lines = content.map((text) => withPlainSpaces(text).replaceAll(siteSetting, '<$1>'));
+  if (isTranscript(lines)) {
+    const shown = splitAtPrompts(lines, line + 1);
+    return shown.every(({ code }) => isComplete(code)) ? shown : undefined;
+  }
+  const code = removeIndent(lines, indentOf(lines[0] ?? ''));
+  if (!isComplete(code) || !namesPrograms(code)) return undefined;
+  return [{ comments: [], code, output: [], line, isRemote: false }];
+}
 
-  const exitCode = Number(/^\[(\d+)\]$/.exec(shown.output.at(-1) ?? '')?.[1] ?? 0);
-  const output = exitCode === 0 ? shown.output : shown.output.slice(0, -1);
+/** A block of output shows what all commands above it print, so they become one step if it is compared. */
+function addOutput(shown: readonly Shown[], sample: Block, isExample: boolean): readonly Shown[] {
+  const start = isExample ? shown.length - 1 : 0;
+  const [first, ...others] = shown.slice(start) as [Shown, ...Shown[]];
+  const joined = {
+    ...first,
+    code: [...first.code, ...others.flatMap(({ comments, code }) => [...comments, ...code])],
+    output: sample.content,
+    isRemote: [first, ...others].some(({ isRemote }) => isRemote),
+  };
+  return [...shown.slice(0, start), joined];
+}
+
+function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Converted {
+  const { placeholders, notes, isForAlert, shells, sample } = context;
+  const { lines: code, left } = placeholders.replace(shown.code);
+  const script = code.join('\n');
+  const template = left[0] ?? findTemplate(script);
+  const isElsewhere = isForAlert || shown.isRemote || shells.open > 0;
+  // Any page can be linked to an alert, whose diagnosis would then show the receiver's own host.
+  const isSafe = certainlyOnlyReads(script) && (isElsewhere || worksFromAnyHost(script));
+  const risk = statedRisk(info) ?? (isSafe ? readOnlyRisk : unknownRisk);
+  const restraint =
+    context.restraint ??
+    (template === undefined ? undefined : restrainTemplate(script, template)) ??
+    restrainRemote(script, risk === readOnlyRisk, isElsewhere);
+  if (restraint !== undefined) notes.push({ line: shown.line, message: restraint.note });
+  if (entersShell(script)) shells.open++;
+  if (leavesShell(script) && shells.open > 0) shells.open--;
+
   // The output on an alert's page is that of another incident, and could never match.
   const isCompared = restraint === undefined && !isForAlert;
-  if (isCompared && output.length > 0) {
-    const sample = output.map((text) => (text.trim() === '...' ? '...' : literalLine(text)));
-    return transcript({ code, exitCode, output: sample }, risk);
-  }
-  const exit = isCompared && exitCode !== 0 ? `exit=${exitCode}` : undefined;
-  const words = ['bash', risk, restraint?.word ?? exit ?? []].flat().join(' ');
-  const fence = longerFence([...code, ...output]);
-  const example = ['', exampleLeadIn, '', `${fence}text`, ...output, fence];
-  return [fence + words, ...code, fence, ...(output.length > 0 ? example : [])];
-}
-
-function splitAtPrompts(content: readonly string[], firstLine: number): readonly Shown[] {
-  const starts = content.flatMap((text, index) => (isPrompt(text) ? [index] : []));
-  let remarks = content.slice(0, starts[0]);
-  return starts.map((start, index) => {
-    const [first = '', ...below] = content.slice(start, starts[index + 1]);
-    const code = [first.replace(/^\s*\$ +/, '')];
-    // Below a line that ends in a backslash, `> file` may be a redirection.
-    const hasSecondPrompt =
-      /^>(?: |$)/.test(below[0] ?? '') &&
-      !(/\\\s*$/.test(first) && /^> *[^\s-]\S*$/.test(below[0] ?? ''));
-    for (const text of below.slice(0, longestCommand)) {
-      if (hasSecondPrompt && /^>(?: |$)/.test(text)) code.push(text.slice(2));
-      else if (isComplete(code)) break;
-      else code.push(text);
-    }
-    const rest = below.slice(code.length - 1);
-    // Comments directly above the next prompt belong to it.
-    const isLast = index === starts.length - 1;
-    const end = rest.findLastIndex((text) => (isLast ? text.trim() !== '' : !isRemark(text))) + 1;
-    const above = remarks.filter((text) => text.trim() !== '');
-    remarks = rest.slice(end);
-    const output = rest.slice(0, end);
-    const line = firstLine + start;
-    return output.every(isRemark)
-      ? { code: [...above, ...code, ...output], output: [], line }
-      : { code: [...above, ...code], output, line };
-  });
-}
-
-function isComplete(code: readonly string[]): boolean {
-  const { lines, isOpen } = new Placeholders('').replace(code);
-  return (
-    !isOpen &&
-    !/(?:\\|\||&&)\s*$/.test(code.at(-1) ?? '') &&
-    readCommands(lines.join('\n')).length > 0
-  );
+  const lines =
+    isCompared && shown.output.length > 0
+      ? writeCompared({ ...shown, code }, risk, sample)
+      : writeUncompared({ ...shown, code }, [risk, restraint?.word ?? []].flat());
+  return { lines, steps: 1, lacksSample: isCompared && shown.output.length === 0 };
 }
 
 /** Tables, logs, YAML, queries and the prompts of other shells are often valid shell syntax, but name no program. */
@@ -142,12 +116,4 @@ function namesPrograms(code: readonly string[]): boolean {
     ({ words: [first, second] }) =>
       first === undefined || (program.test(first.text) && second?.text !== '='),
   );
-}
-
-function isPrompt(text: string): boolean {
-  return /^\s*\$ /.test(text);
-}
-
-function isRemark(text: string): boolean {
-  return /^\s*(?:#|$)/.test(text);
 }

@@ -9,6 +9,8 @@ export interface Line {
   readonly origin: number;
   /** It is in a tab other than the first, so a reader follows it instead of what stands above. */
   readonly isAlternative?: boolean;
+  /** The construct of a site generator that it is in, if that was not converted. */
+  readonly enclosure?: string;
 }
 
 export function splitSource(source: string): readonly Line[] {

@@ -20,7 +20,7 @@ export function summarizeNotes(notes: readonly PlacedNote[]): string {
   const groups = Map.groupBy(notes, ({ message }) =>
     message.replace(/(?<=^copied but not converted).*/, '').replaceAll(/`[^`]*`/g, ''),
   );
-  const weigh = (kind: string) => Number(/not converted$|another host|forbid/.test(kind));
+  const weigh = (kind: string) => Number(/not converted$|another host|skipped|template/.test(kind));
   const kinds = [...groups]
     .toSorted(([a, some], [b, others]) => weigh(b) - weigh(a) || others.length - some.length)
     .map(([, own]) => own);

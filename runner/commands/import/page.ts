@@ -15,6 +15,27 @@ export interface ImportedPage {
   readonly notes: readonly ImportNote[];
 }
 
+/** A code block of the original page. */
+export interface Block {
+  readonly fence: string;
+  /** In lower case. */
+  readonly language: string;
+  readonly info: string;
+  readonly content: readonly string[];
+  /** Line of the opening fence. */
+  readonly line: number;
+}
+
+/** What takes the place of a block. */
+export interface Converted {
+  readonly lines: readonly string[];
+  readonly steps: number;
+  /** The lines include the block of output below. */
+  readonly hasTakenSample?: boolean;
+  /** Its last step runs, and its output is not compared with anything. */
+  readonly lacksSample?: boolean;
+}
+
 /** A command with its output, as a terminal shows them. */
 export interface Exchange {
   /** Without prompts. */
@@ -29,6 +50,11 @@ export interface Exchange {
 export const unknownRisk = 'risk=unknown';
 
 export const readOnlyRisk = 'risk=read-only';
+
+/** Returns the attribute `risk` from the words behind a block's language. */
+export function statedRisk(info: string): string | undefined {
+  return /(?:^|\s)(risk=(?:read-only|mutating|destructive))(?:\s|$)/.exec(info)?.[1];
+}
 
 /** Standard output and standard error come together, as in a transcript. */
 export function transcript(
@@ -47,14 +73,18 @@ export function transcript(
 }
 
 /** Only standard output is compared. */
-export function step({ code, output, exitCode }: Exchange): readonly string[] {
+export function step(
+  { code, output, exitCode }: Exchange,
+  risk = unknownRisk,
+  language = 'text',
+): readonly string[] {
   const fence = longerFence([...code, ...output]);
   return [
-    `${fence}bash ${unknownRisk}${exitCode === 0 ? '' : ` exit=${exitCode}`}`,
+    `${fence}bash ${risk}${exitCode === 0 ? '' : ` exit=${exitCode}`}`,
     ...code,
     fence,
     '',
-    `${fence}text expect`,
+    `${fence}${language} expect`,
     // The prompt needs no backslash here.
     ...output.map((line) => line.replace(/^\\(?=\\*[$>](?: |$))/, '')),
     fence,

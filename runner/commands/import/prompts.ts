@@ -1,49 +1,85 @@
-// Rewrites the prompts of a transcript as `$ `.
-import { beginsWithProgram } from './hosts.ts';
+// Splits a transcript at its prompts into commands and their output.
+import { readCommands } from '../../check/shell/commands.ts';
+import { indentOf } from './lines.ts';
+import { Placeholders } from './placeholders.ts';
 
-/** Matches `ops@web-1:~$ ` and `[root@web-1 log]# `. */
-const hostPrompt = /^\s*\[?[\w.-]+@([\w.-]+)(?:[: ][^\s$#\]]*)?\]? ?[$#%] +/;
-/** The prompt of root looks like a comment. */
-const rootPrompt = /^\s*[#%] +/;
-const ownHost = /^(?:localhost|local|host|hostname|laptop|desktop|workstation)$/i;
-const prose = /\s(?:a|an|the|to|is|are|must|should|will|and|of|if|your|this|that)\s|[.:]$/i;
-
-export interface Transcript {
-  readonly content: readonly string[];
-  /** The indexes of the lines whose prompt names another host. */
-  readonly remoteLines: ReadonlySet<number>;
+/** A command as a page shows it. */
+export interface Shown {
+  /** The comments above its prompt. */
+  readonly comments: readonly string[];
+  readonly code: readonly string[];
+  readonly output: readonly string[];
+  readonly line: number;
+  /** Whether its prompt names a host. */
+  readonly isRemote: boolean;
 }
 
-/** `isSession`: the block's language says that it shows prompts and output. */
-export function readPrompts(lines: readonly string[], isSession: boolean): Transcript {
-  const remoteLines = new Set<number>();
-  const hasRoot = hasRootPrompts(lines, isSession);
-  const first = lines.find((text) => !/^\s*(?:#|$)/.test(text)) ?? '';
-  const isTranscript = hasRoot || hostPrompt.test(first) || /^\s*\$ /.test(first);
-  const content = lines.map((text, index) => {
-    if (!isTranscript) return text;
-    const host = hostPrompt.exec(text)?.[1];
-    if (host !== undefined && !ownHost.test(host)) remoteLines.add(index);
-    if (host !== undefined) return text.replace(hostPrompt, '$ ');
-    return hasRoot ? text.replace(rootPrompt, '$ ') : text;
-  });
-  return { content, remoteLines };
+/** Matches `$ `, `ops@web-1:~$ ` and `[root@web-1 log]# `. A lone `# ` may also begin a comment, so it is no prompt. */
+const prompt = /^\s*(?:\$|(\[?[\w.-]+@[\w.-]+(?:[: ][^\s$#\]]*)?\]?) ?[$#%]) +/;
+
+/** Beyond this many lines, a command is taken to be unfinished. */
+const longestCommand = 300;
+
+export function isTranscript(lines: readonly string[]): boolean {
+  return prompt.test(lines.find((text) => !isComment(text)) ?? '');
 }
 
-/** A command that was commented out must not come back, so all must speak for a prompt. */
-function hasRootPrompts(lines: readonly string[], isSession: boolean): boolean {
-  const written = lines.filter((text) => text.trim() !== '');
-  const isCommand = (text: string): boolean =>
-    rootPrompt.test(text)
-      ? beginsWithProgram(text.replace(rootPrompt, '')) && !prose.test(text)
-      : false;
-  const output = written.filter((text) => !rootPrompt.test(text));
-  return (
-    isSession &&
-    isCommand(written[0] ?? '') &&
-    written.every((text) => !rootPrompt.test(text) || isCommand(text)) &&
-    !output.some((text) => beginsWithProgram(text) || /^\s*\$ /.test(text))
+export function splitAtPrompts(lines: readonly string[], firstLine: number): readonly Shown[] {
+  const indent = indentOf(lines.find((text) => prompt.test(text)) ?? '');
+  // A prompt that is indented further is a part of the output, as in a program's help.
+  const starts = lines.flatMap((text, index) =>
+    prompt.test(text) && indentOf(text).length <= indent.length ? [index] : [],
   );
+  let above = lines.slice(0, starts[0]);
+  return starts.map((start, index) => {
+    const own = removeIndent(lines.slice(start, starts[index + 1]), indent);
+    const code = readCode(own);
+    const rest = own.slice(code.length);
+    // Comments directly above the next prompt belong to it.
+    const isLast = index === starts.length - 1;
+    const end = rest.findLastIndex((text) => (isLast ? text.trim() !== '' : !isComment(text))) + 1;
+    const comments = above.map((text) => text.trim()).filter((text) => text !== '');
+    above = rest.slice(end);
+    const output = rest.slice(0, end);
+    const isRemote = prompt.exec(own[0] ?? '')?.[1] !== undefined;
+    const shown = { comments, code, output, line: firstLine + start, isRemote };
+    return output.every(isComment) ? { ...shown, code: [...code, ...output], output: [] } : shown;
+  });
+}
+
+/** Returns the lines of the command that begins in the first line, without prompts. */
+function readCode([first = '', ...below]: readonly string[]): readonly string[] {
+  const code = [first.replace(prompt, '')];
+  // Below a line that ends in a backslash, `> file` may be a redirection.
+  const hasSecondPrompt =
+    /^>(?: |$)/.test(below[0] ?? '') &&
+    !(/\\\s*$/.test(first) && /^> *[^\s-]\S*$/.test(below[0] ?? ''));
+  for (const text of below.slice(0, longestCommand)) {
+    if (hasSecondPrompt && /^>(?: |$)/.test(text)) code.push(text.slice(2));
+    else if (isComplete(code)) break;
+    else code.push(text);
+  }
+  return code;
+}
+
+/** Takes the indentation from all lines, unless one of them lacks it. */
+export function removeIndent(lines: readonly string[], indent: string): readonly string[] {
+  const isIndented = lines.every((text) => text.startsWith(indent) || text.trim() === '');
+  return isIndented ? lines.map((text) => text.slice(indent.length)) : lines;
+}
+
+export function isComplete(code: readonly string[]): boolean {
+  const { lines, isOpen } = new Placeholders('').replace(code);
+  return (
+    !isOpen &&
+    !/(?:\\|\||&&)\s*$/.test(code.at(-1) ?? '') &&
+    readCommands(lines.join('\n')).length > 0
+  );
+}
+
+/** Whether the line is a comment, or empty. */
+function isComment(text: string): boolean {
+  return /^\s*(?:#|$)/.test(text);
 }
 
 /** Whether a block that was not understood seems to begin with some other prompt, such as `# ` or `mysql> `. */

@@ -1,5 +1,6 @@
 // Decides whether a step must be kept from running where and when a run would come to it.
-import { concernsOwnHost, entersShell, leavesShell, worksFromAnyHost } from './hosts.ts';
+import { entersShell, leavesShell, worksFromAnyHost } from './hosts.ts';
+import type { Line } from './lines.ts';
 
 export interface Restraint {
   /** The attribute of the step. */
@@ -7,43 +8,56 @@ export interface Restraint {
   readonly note: string;
 }
 
-export interface Circumstances {
-  /** The text tells the reader not to run it. */
-  readonly isForbidden: boolean;
-  /** The text or a prompt says that the reader is on another host. */
-  readonly isElsewhere: boolean;
-  /** The page is for an alert, so the receiver runs its read-only steps on a host of its own. */
-  readonly isForAlert: boolean;
-  readonly isAlternative: boolean;
-}
+export const savedScript: Restraint = {
+  word: 'skip="a script to save"',
+  note: 'this block is a script to save, so it is skipped: add a step that writes the file',
+};
 
-export function chooseRestraint(
-  code: string,
-  isReadOnly: boolean,
-  { isForbidden, isElsewhere, isForAlert, isAlternative }: Circumstances,
-): Restraint | undefined {
-  if (isForbidden)
-    return {
-      word: 'skip="the text warns against it"',
-      note: 'the text seems to forbid this command, so it is skipped: remove `skip=` if it should run',
-    };
+/** For a block that begins in this line, and that not every reader sees. */
+export function restrainHidden({ isAlternative, enclosure }: Line): Restraint | undefined {
   if (isAlternative)
     return {
       word: 'skip="an alternative to the first tab"',
       note: 'only the first tab runs, and this step is skipped: move `skip=` to test another tab',
     };
+  if (enclosure === undefined) return undefined;
+  return {
+    word: 'skip="may be hidden, or one of several"',
+    note: `\`${enclosure}\` around this block may hide it, so it is skipped: remove \`skip=\` if every reader runs it`,
+  };
+}
+
+/** Matches a command that says where later ones act, such as `cd`, an assignment or `kubectl config use-context`. */
+const setsPlace = /(?:^|[;&])\s*(?:(?:cd|pushd|export|source|\.|oc project) |\w+=)|-context /m;
+
+export function restrainTemplate(code: string, template: string): Restraint {
+  const word = setsPlace.test(code) ? 'by=hand' : 'skip="has an unfilled template"';
+  return {
+    word,
+    note: `\`${template}\` is an unfilled template, so this step does not run: make it a parameter, and remove \`${nameOf(word)}\``,
+  };
+}
+
+/** `isElsewhere`: the reader is not on the host of the run. */
+export function restrainRemote(
+  code: string,
+  onlyReads: boolean,
+  isElsewhere: boolean,
+): Restraint | undefined {
   if (entersShell(code) || leavesShell(code))
     return {
       word: 'by=hand',
       note: 'this command enters or leaves another shell, so it is a step by hand',
     };
-  const isRemote =
-    (isElsewhere && !worksFromAnyHost(code)) || (isForAlert && concernsOwnHost(code));
-  if (!isRemote) return undefined;
+  if (!isElsewhere || worksFromAnyHost(code)) return undefined;
   // A run can go on without a look at the other host, but not without a change there.
-  const word = isReadOnly ? 'skip="meant for another host"' : 'by=hand';
+  const word = onlyReads ? 'skip="meant for another host"' : 'by=hand';
   return {
     word,
-    note: `this seems meant for another host: put \`ssh HOST\` before it, and remove \`${isReadOnly ? 'skip=' : word}\``,
+    note: `this may be meant for another host: put \`ssh HOST\` before it if it is, and remove \`${nameOf(word)}\``,
   };
+}
+
+function nameOf(word: string): string {
+  return word.replace(/".*/, '');
 }

@@ -1,4 +1,5 @@
 // Runs one page and passes the result of every step to a hook.
+import { isImported } from '../../model/imported.ts';
 import type { Plan } from '../../model/plan.ts';
 import { type RunbookReport, type StepReport, waitsForPerson } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
@@ -32,7 +33,7 @@ export async function runPage(
   for (const plan of plans) {
     /** The steps that did not hold, with their files. */
     const doubted = new Map<Step, string>();
-    const { report, heldBack } = await runPlan(plan, {
+    const { report, heldBack } = await runPlan(withoutDefaultRisks(plan), {
       ...{ env, signal, ...(gate && { gate }) },
       emit: (event) => {
         if (event.kind === 'step-finished') context.onStep(event.report);
@@ -51,6 +52,20 @@ export async function runPage(
   return { reports };
 }
 
+/**
+ * Returns the plan in which the `risk=unknown` of an imported page counts as no stated risk, unless it runs on a target.
+ * As on other pages, a stale sample then holds back only the steps that are stated or known to change something.
+ */
+function withoutDefaultRisks(plan: Plan): Plan {
+  if (plan.target !== undefined || !isImported(plan.runbook)) return plan;
+  const reset = (step: Step): Step =>
+    step.risk === 'unknown' ? { ...step, risk: 'read-only' } : step;
+  return {
+    ...plan,
+    phases: plan.phases.map((phase) => ({ ...phase, steps: phase.steps.map(reset) })),
+  };
+}
+
 /** If the fixture failed or a step has no verdict, the run does not tell anything about the page. */
 function refusalOf(report: RunbookReport): string | undefined {
   const { outcome, reason, steps } = report;
@@ -62,6 +77,8 @@ function refusalOf(report: RunbookReport): string | undefined {
     ? (reason ?? 'Nothing was executed')
     : undefined;
 }
+
+const onFixture = '; on a fixture, the run would go on';
 
 /** The sample of a check stays too: it may be the guard of a change, and would let the next run through. */
 function doubtOf(
@@ -79,7 +96,7 @@ function doubtOf(
       : 'and a person takes over below it';
     const isOnPath = file === plan.runbook.file && check.remedy === undefined;
     const advice = isOnPath ? `take it with \`--step ${check.id}\`` : 'correct the sample yourself';
-    return `Step \`${check.id}\` (${file}:${check.span.line}) failed, ${below}; if its new output is right, ${advice}`;
+    return `Step \`${check.id}\` (${file}:${check.span.line}) failed, ${below}; if its new output is right, ${advice}${heldBack ? onFixture : ''}`;
   }
   // No sample makes a remedy help, or a page escalate.
   if (report.outcome !== 'fail' || !hasOwnTrouble(report)) return undefined;

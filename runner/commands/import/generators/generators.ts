@@ -10,12 +10,13 @@ import {
   replaceLine,
 } from '../lines.ts';
 import { openAside } from './asides.ts';
+import { markEnclosures } from './enclosures.ts';
 import { convertMkdocs } from './mkdocs.ts';
 import { convertTags } from './tags.ts';
 
 /** `body` has no front matter. */
 export function convertGenerators(body: readonly Line[]): readonly Line[] {
-  return convertLines(revealFences(convertTags(convertMkdocs(body))));
+  return markEnclosures(convertLines(revealFences(convertTags(convertMkdocs(body)))));
 }
 
 const fence = /^\s*(?:```|~~~|:::)/;

@@ -5,7 +5,7 @@ import { openAside } from './asides.ts';
 /** Matches `!!! tip`, `???+ note inline "Title"` and `!!! warning Title`. */
 const admonition = /^\s*(?:!!!|\?\?\?\+?) *([\w-]+)(?: inline(?: end)?)?(?: +"?(.*?)"?)?\s*$/;
 /** Matches `=== "Debian"`. With `===!`, a new group of tabs begins. */
-const tab = /^\s*===([!+]*) +"(.*)"\s*$/;
+const tab = /^\s*===([!+]*) +["'](.*)["']\s*$/;
 
 const opensBox = ({ text }: Line): boolean => admonition.test(text) || tab.test(text);
 

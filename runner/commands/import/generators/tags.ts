@@ -5,20 +5,28 @@ import { openAside } from './asides.ts';
 const asides =
   'admonition|alert|callout|caution|danger|hint|important|info|note|notice|pageinfo|tip|warning';
 const shortcodes = `${asides}|details|expand|figure|highlight|tab|tabpane|tabs`;
+const components = 'Admonition|Tab|TabItem|Tabs';
 /** Matches `{{% alert title="Note" %}}`, `{{< /tab >}}` and `<TabItem value="a">`, unless it is quoted as code. */
 const tag = new RegExp(
-  `(?<!\`)(\\{\\{[<%] */?(?:${shortcodes})(?: .*?)?[>%]\\}\\}|</?(?:Tabs|TabItem|Admonition)(?: [^<>]*)?>)`,
+  `(?<!\`)(\\{\\{[<%] */?(?:${shortcodes})(?: .*?)?[>%]\\}\\}|</?(?:${components})(?: (?:"[^"]*"|[^<>"])*)?>)`,
 );
+/** Matches a line that begins with such a tag. */
+const tagStart = new RegExp(`^\\s*(?:\\{\\{[<%] *(?:${shortcodes})|<(?:${components}))(?: |$)`);
 
 interface Tag {
   readonly name: string;
   readonly isClosing: boolean;
+  /** It closes itself, as `<Tab />` does. */
+  readonly isEmpty: boolean;
+  /** It is a shortcode in `{{< >}}`, whose content Hugo does not take for Markdown. */
+  readonly isRaw: boolean;
   /** Those without a name have their position as the key, from 0. */
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-export function convertTags(body: readonly Line[]): readonly Line[] {
-  if (!body.some(({ text }) => tag.test(text))) return body;
+export function convertTags(written: readonly Line[]): readonly Line[] {
+  if (!written.some(({ text }) => tag.test(text))) return written;
+  const body = joinTags(written);
   const fenced = findFencedLines(body);
   const writer = new TagWriter();
   return body.flatMap((line, index) => {
@@ -37,6 +45,27 @@ export function convertTags(body: readonly Line[]): readonly Line[] {
   });
 }
 
+/** Puts each tag that has several lines on one. */
+function joinTags(body: readonly Line[]): readonly Line[] {
+  const fenced = findFencedLines(body);
+  const joined: Line[] = [];
+  for (let index = 0; index < body.length; index++) {
+    const line = body[index] as Line;
+    let { text } = line;
+    let last = index;
+    const isUnfinished = () => tagStart.test(text) && !tag.test(text);
+    while (!fenced.has(index) && isUnfinished() && body[last + 1]?.text.trim())
+      text += ` ${body[++last]?.text.trim()}`;
+    // A tag that cannot be read stays as it is.
+    if (isUnfinished()) joined.push(line);
+    else {
+      joined.push({ ...line, text });
+      index = last;
+    }
+  }
+  return joined;
+}
+
 function readTag(text: string): Tag {
   const [, slash, name = '', rest = ''] =
     /^(?:\{\{[<%] *|<)(\/?)(\w+)(.*?)\/?(?:[>%]\}\}|>)$/.exec(text) ?? [];
@@ -48,17 +77,26 @@ function readTag(text: string): Tag {
   return {
     name: name.toLowerCase(),
     isClosing: slash === '/',
+    isEmpty: /\/(?:[>%]\}\}|>)$/.test(text),
+    isRaw: text.startsWith('{{<'),
     attributes: Object.fromEntries(attributes),
   };
 }
 
+interface TabGroup {
+  /** Undefined if the tag of the group could not be read. */
+  readonly opening?: Tag;
+  isPastFirstTab: boolean;
+}
+
 class TagWriter {
-  /** For each open group of tabs, the number of its tabs so far. */
-  readonly #tabs: number[] = [];
+  readonly #groups: TabGroup[] = [];
+  #isInCodeTab = false;
   #openAsides = 0;
 
   mark(line: Line): Line {
-    return this.#tabs.some((count) => count > 1) ? { ...line, isAlternative: true } : line;
+    const isAlternative = this.#groups.some(({ isPastFirstTab }) => isPastFirstTab);
+    return isAlternative ? { ...line, isAlternative } : line;
   }
 
   write(found: Tag): readonly string[] {
@@ -66,8 +104,8 @@ class TagWriter {
     switch (name) {
       case 'tabs':
       case 'tabpane':
-        if (isClosing) this.#tabs.pop();
-        else this.#tabs.push(0);
+        if (isClosing) this.#groups.pop();
+        else this.#groups.push({ opening: found, isPastFirstTab: false });
         return [''];
       case 'tab':
       case 'tabitem':
@@ -81,13 +119,22 @@ class TagWriter {
     }
   }
 
-  #writeTab({ isClosing, attributes }: Tag): readonly string[] {
-    if (isClosing) return [''];
-    if (this.#tabs.length > 0) this.#tabs.push((this.#tabs.pop() ?? 0) + 1);
+  #writeTab(tab: Tag): readonly string[] {
+    if (this.#groups.length === 0) this.#groups.push({ isPastFirstTab: false });
+    const group = this.#groups.at(-1) as TabGroup;
+    group.isPastFirstTab ||= tab.isClosing || tab.isEmpty;
+    if (tab.isClosing) {
+      const lines = this.#isInCodeTab ? [codeFence, ''] : [''];
+      this.#isInCodeTab = false;
+      return lines;
+    }
     const title = ['label', 'header', 'name', 'title', 'tabName', 'value', '0']
-      .map((key) => attributes[key])
+      .map((key) => tab.attributes[key])
       .find((text) => text !== undefined);
-    return title === undefined ? [''] : ['', `**${title}**`, ''];
+    const language = findCodeLanguage(tab, group.opening, title);
+    this.#isInCodeTab = language !== undefined;
+    const heading = title === undefined ? [''] : ['', `**${title}**`, ''];
+    return language === undefined ? heading : [...heading, codeFence + language];
   }
 
   #writeAside({ name, isClosing, attributes }: Tag): readonly string[] {
@@ -98,6 +145,22 @@ class TagWriter {
     const kind = attributes['color'] ?? attributes['type'] ?? attributes[0] ?? name;
     return [openAside(kind, attributes['title']), ''];
   }
+}
+
+/** The fence around the content of a code tab, which may show a fence itself. */
+const codeFence = '````';
+
+/** Returns undefined if the content of the tab is Markdown. In Docsy's `tabpane`, it is code by default. */
+function findCodeLanguage(tab: Tag, group: Tag | undefined, title = ''): string | undefined {
+  const { codelang, lang, langEqualsHeader, text, code } = {
+    ...group?.attributes,
+    ...tab.attributes,
+  };
+  if (tab.isEmpty) return undefined;
+  if (codelang !== undefined) return codelang;
+  if (!tab.isRaw || text === 'true' || code === 'false') return undefined;
+  if (langEqualsHeader === 'true') return tab.attributes['lang'] ?? title.toLowerCase();
+  return lang ?? (group?.name === 'tabpane' ? '' : undefined);
 }
 
 function writeImage({ attributes: { alt, caption, title, src = '' } }: Tag): string {

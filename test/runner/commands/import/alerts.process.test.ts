@@ -32,8 +32,10 @@ const project = {
   ].join('\n'),
   'wiki/CartStuck.md': `# CartStuck
 
-- Look at it with \`kubectl -n $NAMESPACE describe deployment $NAME\`.
-- Look at its host with \`kubectl get node <host>\`.
+\`\`\`shell
+$ kubectl -n $NAMESPACE describe deployment $NAME
+$ kubectl get node <host>
+\`\`\`
 
 \`\`\`shell
 $ kubectl -n $NAMESPACE delete pod $BROKEN

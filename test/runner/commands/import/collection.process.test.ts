@@ -78,8 +78,9 @@ test('a page still runs when its steps state their risks, and `check` says what 
 });
 
 test('a parameter needs no value if only a skipped step uses it', async () => {
-  const page = `${block('sh', 'uptime')}\nDo not run this:\n\n${block('sh', 'ls <folder>')}`;
-  const { cwd } = await imported({ 'look.md': page, 'needs.md': block('sh', 'ls <folder>') });
+  const page = `${block('sh risk=read-only', 'uptime')}\n${block('sh', 'ls <folder>/{{ version }}')}`;
+  const needs = block('sh risk=read-only', 'ls <folder>');
+  const { cwd } = await imported({ 'look.md': page, 'needs.md': needs });
   expect(await runCli(cwd, ['run', 'new/look.md'])).toMatchObject({ exitCode: 0 });
   expect(await runCli(cwd, ['run', 'new/needs.md'])).toMatchObject({ exitCode: 2 });
 });

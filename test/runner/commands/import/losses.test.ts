@@ -21,7 +21,7 @@ test('a block in a list is converted where it stands', () => {
     '1. Ask:\n\n   ```sh\n   $ date \\\n     -u\n   now\n   ```\n',
     'page',
   );
-  expect(text).toContain('   ```console risk=read-only\n   $ date \\\n   >   -u\n   now\n   ```\n');
+  expect(text).toContain('   ```console risk=unknown\n   $ date \\\n   >   -u\n   now\n   ```\n');
 });
 
 test.for([
