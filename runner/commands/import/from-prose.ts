@@ -88,9 +88,7 @@ function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Con
   const script = code.join('\n');
   const template = left[0] ?? findTemplate(script);
   const isElsewhere = isForAlert || shown.isRemote || shells.open > 0;
-  // Any page can be linked to an alert, whose diagnosis would then show the receiver's own host.
-  const isSafe = certainlyOnlyReads(script) && (isElsewhere || worksFromAnyHost(script));
-  const risk = statedRisk(info) ?? (isSafe ? readOnlyRisk : unknownRisk);
+  const risk = statedRisk(info) ?? chooseRisk(script, isElsewhere);
   const restraint =
     context.restraint ??
     (template === undefined ? undefined : restrainTemplate(script, template)) ??
@@ -106,6 +104,15 @@ function writeCommand(shown: Shown, { info }: Block, context: ProseContext): Con
       ? writeCompared({ ...shown, code }, risk, sample)
       : writeUncompared({ ...shown, code }, [risk, restraint?.word ?? []].flat());
   return { lines, steps: 1, lacksSample: isCompared && shown.output.length === 0 };
+}
+
+/**
+ * A command that reads the local host is only marked read-only where it is skipped. Any page can be linked to an alert,
+ * whose diagnosis would then show the receiver's own host.
+ */
+function chooseRisk(script: string, isElsewhere: boolean): string {
+  const isSafe = certainlyOnlyReads(script) && (isElsewhere || worksFromAnyHost(script));
+  return isSafe ? readOnlyRisk : unknownRisk;
 }
 
 /** Tables, logs, YAML, queries and the prompts of other shells are often valid shell syntax, but name no program. */
