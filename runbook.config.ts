@@ -55,6 +55,6 @@ export const config: RunbookConfig = {
   },
   targets: {
     // The cluster that `engram-ops` is configured for on this host.
-    production: { policy: { unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' } },
+    production: { policy: 'production' },
   },
 };

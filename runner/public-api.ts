@@ -11,6 +11,7 @@ export type {
 } from './model/drill.ts';
 export type { RunEvent } from './model/event.ts';
 export type { Plan, PlannedPhase } from './model/plan.ts';
+export type { PolicyConfig, PolicyDecision } from './model/policy.ts';
 export type { RunbookReport, RunReport, StepReport, Totals } from './model/report.ts';
 export type { Runbook, RunbookFacts, Section, Step, StepRisk } from './model/runbook.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
@@ -21,12 +22,9 @@ export type {
   AlertsConfig,
   DrillConfig,
   InputsConfig,
-  PolicyConfig,
-  PolicyDecision,
   RunbookConfig,
   SiteConfig,
   TargetConfig,
   TemplateSectionConfig,
 } from './project/config/runbook-config.ts';
-export { runRunbooks } from './project/runs/guarded-run.ts';
-export type { RunOptions } from './run/run.ts';
+export { type RunOptions, runRunbooks } from './run/run.ts';

@@ -19,7 +19,7 @@ replace_pod() { kubectl delete pod "$1" --ignore-not-found --wait=false && event
 
 # follow PAGE OPTION…: runs a published page, as on a live system.
 follow() {
-  echo 'export const config = { targets: { own: {} } };' >runbook.config.mjs
+  echo 'export const config = { targets: { own: { policy: "open" } } };' >runbook.config.mjs
   [ -d operations ] || cp -R "$PROJECT/content/operations" .
   "$PROJECT/runner/bin/runbook" run "operations/$1.md" --target own "${@:2}" >&2
 }

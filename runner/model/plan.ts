@@ -1,4 +1,5 @@
 import type { Proof } from './audit.ts';
+import { policyOf, type StatedPolicy } from './policy.ts';
 import type { Route } from './route.ts';
 import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
 import { classOf, isChange } from './step-class.ts';
@@ -81,6 +82,8 @@ export interface Plan {
   readonly workingFolder?: WorkingFolder;
   /** Whether the steps act on a system that nothing puts back afterwards. Absent: no. */
   readonly isLive?: boolean;
+  /** Whether the page or the config says `local: true`, so that steps may change the caller's host. Absent: no. */
+  readonly isLocal?: boolean;
   /** Parts of the page that a test would run, and this live run does not. Absent: none. */
   readonly leftOut?: readonly LeftOut[];
   /** If present, the steps run there, without a fixture. */
@@ -110,8 +113,8 @@ export interface PlannedTarget {
   readonly prefix: readonly string[];
   /** Environment variables of the shell. */
   readonly env: Readonly<Record<string, string>>;
-  /** Whether its policy asks for, or refuses, steps that nobody classed. Absent: no. */
-  readonly guardsUnclassed?: boolean;
+  /** Absent: every step that is not marked read-only needs a confirmation. */
+  readonly policy?: StatedPolicy;
 }
 
 export interface LeftOut {
@@ -123,7 +126,13 @@ export interface LeftOut {
 
 /** Whether the run must treat the step as a change. */
 export function mayChange(step: Step, { target }: Plan): boolean {
-  return isChange(step) || (target?.guardsUnclassed === true && classOf(step) === 'unclassed');
+  const guardsUnclassed = target !== undefined && policyOf(target.policy).unclassed !== 'run';
+  return isChange(step) || (guardsUnclassed && classOf(step) === 'unclassed');
+}
+
+/** Whether the run is a test: it has a fixture or a scenario, and no target. */
+export function isTest({ fixture, scenario, target }: Plan): boolean {
+  return target === undefined && (fixture !== undefined || scenario !== undefined);
 }
 
 /** Those of the page, then those of the scenario. */

@@ -23,6 +23,8 @@ export interface PlanOptions {
   readonly disputedLabels?: readonly string[];
   /** Target to use instead of the page's fixture. Default: the fixture, or the local shell. */
   readonly target?: PlannedTarget;
+  /** Whether a page without a fixture or a target may change this host. Default: only if the page says so. */
+  readonly local?: boolean;
   /** Whether the drill runs. Default: not on a named target, where the failure is real. Without it the run is live. */
   readonly drill?: boolean;
   /** A person or an assistant takes the steps one at a time. Default: no. */
@@ -120,12 +122,22 @@ export function planRun(
       ...(options.secrets ?? []),
       ...linked.flatMap((other) => secretNames(other, undefined, [])),
     ]),
-    ...(options.workingFolder && { workingFolder: options.workingFolder }),
+    ...findPlace(page, options),
     ...(isLive && { isLive }),
     ...(leftOut.length > 0 && { leftOut }),
-    ...(options.target && { target: options.target }),
   };
   return withSeed(plan, stepsOf(around, ['setup']), options.seed);
+}
+
+function findPlace(
+  { runbook: facts }: Runbook,
+  { target, workingFolder, local }: PlanOptions,
+): Pick<Plan, 'target' | 'workingFolder' | 'isLocal'> {
+  return {
+    ...(workingFolder && { workingFolder }),
+    ...((local || facts?.local) && { isLocal: true }),
+    ...(target && { target }),
+  };
 }
 
 function findRollbackStart(page: Runbook, options: PlanOptions): Pick<Plan, 'rollbackFrom'> {

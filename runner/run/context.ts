@@ -15,6 +15,7 @@ import type { RunValues } from './values.ts';
 import type { StepVisit } from './visit.ts';
 
 export interface GateVisit extends StepVisit {
+  readonly plan: Plan;
   /** Parameters and captures. Not masked. */
   readonly values: Readonly<Record<string, string>>;
   /** The parameters that the step uses, and that no longer have the value with which the run began. */
@@ -72,7 +73,7 @@ export interface RunbookContext {
   readonly keepsExamples?: boolean;
   /** Reports of tests get a trace for the record, with or without the output of the steps. Default: they get none. */
   readonly tracing?: 'output' | 'digests' | undefined;
-  /** Asked before each of the page's steps in a run without `lead`. Default: all may run. */
+  /** Asked before each of the page's steps in a run without `lead`. Without either, no step runs that needs a confirmation. */
   readonly gate?: StepGate;
   /** Wraps each phase that is not skipped. Default: none. */
   readonly aroundPhase?: PhaseHook | undefined;

@@ -12,6 +12,7 @@ import { expandValues } from '../model/scenario.ts';
 import type { Tracer } from '../record/tracer.ts';
 import type { Halt } from '../walk/draft.ts';
 import { BackgroundJobs } from './background-jobs.ts';
+import { findObjection } from './consent.ts';
 import type { RunbookContext } from './context.ts';
 import type { Briefing, Diagnosis } from './hand-over.ts';
 import { NoShell } from './no-shell.ts';
@@ -126,6 +127,12 @@ export class RunState {
     if (session instanceof NoShell) {
       const report = this.notRun(phase, step, 'error', session.reason);
       return { report, captured: {}, isShellLost: true, hasHeld: false, goesOn: false };
+    }
+    const isAttended = this.context.gate !== undefined || this.context.lead !== undefined;
+    const objection = findObjection(step, this.plan, isAttended);
+    if (objection !== undefined) {
+      const report = this.notRun(phase, step, 'error', objection);
+      return { report, captured: {}, isShellLost: false, hasHeld: false, goesOn: false };
     }
     const { hasLeaked, ...ran } = await runInShell(this, { phase, step }, session, options);
     // The fixture and the Cause plant the secrets, so they may print them.

@@ -58,7 +58,7 @@ export interface RunOptions {
   readonly wrong?: readonly { readonly plan: Plan; readonly reason: string }[];
   /** Where passes are kept, so that an unchanged run is not executed again. Default: everything is executed. */
   readonly verdicts?: VerdictStore;
-  /** Asked before each step of a page. Default: all may run. */
+  /** Asked before each step of a page. Without it, no step runs that the target's policy wants confirmed. */
   readonly gate?: StepGate | undefined;
   /** Reports the output of steps that pass, too. Default false. */
   readonly keepsOutput?: boolean;

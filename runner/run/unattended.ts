@@ -131,7 +131,14 @@ async function take(
   const askedAt = performance.now();
   const refusal =
     phase.kind === 'steps'
-      ? await run.context.gate?.({ ...visit, values, replaced: [...replaced.keys()], read, mask })
+      ? await run.context.gate?.({
+          ...visit,
+          plan: run.plan,
+          values,
+          replaced: [...replaced.keys()],
+          read,
+          mask,
+        })
       : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
   if (step.isByHand) return takeByHand(run, visit, session);

@@ -1,8 +1,8 @@
 // The options of `runbook guide` with the parsed page.
 
+import type { AllowedClass } from '../model/policy.ts';
 import type { Runbook } from '../model/runbook.ts';
 import type { Library } from '../plan/library.ts';
-import type { AllowedClass } from '../project/config/policy.ts';
 import type { OpenedPages, PageOptions } from '../project/pages/open-pages.ts';
 import type { PlanningOptions } from '../project/runs/select-runs.ts';
 import type { Io } from '../system/io.ts';

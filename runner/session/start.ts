@@ -5,8 +5,8 @@ import { closestWord } from '../model/closest-word.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { firstOpenStep } from '../present/resume.ts';
-import { decide } from '../project/config/policy.ts';
 import type { ResolvedTarget } from '../project/config/targets.ts';
+import { decide } from '../run/consent.ts';
 import type { Found } from './find-journal.ts';
 import type { GuideCommandOptions, GuideRequest } from './guide-request.ts';
 import { isSamePlace } from './journal-file.ts';
@@ -64,24 +64,20 @@ export function withoutLoopsAbove(plan: Plan, steps: readonly Step[], startAt?: 
 export async function consent(
   target: ResolvedTarget,
   how: {
+    readonly plan: Plan;
     readonly steps: readonly Step[];
     readonly options: GuideCommandOptions;
     readonly asking: Asking;
   },
 ): Promise<boolean> {
-  const { allow = [], confirm } = how.options;
+  const { confirm } = how.options;
   if (confirm === target.name) return true;
   if (confirm !== undefined) {
     throw new UserError(
       `Unexpected \`--confirm ${confirm}\`, expected the name of the target, \`${target.name}\``,
     );
   }
-  const needs = how.steps.some(
-    (step) =>
-      step.skipReason === undefined &&
-      !step.isByHand &&
-      decide(step, target.policy, allow) === 'confirm',
-  );
+  const needs = how.steps.some((step) => decide(step, how.plan) === 'confirm');
   if (needs) await confirmTarget(target.name, how.asking);
   return needs;
 }

@@ -62,9 +62,3 @@ export async function findInRemedy(
   const ahead = listStepsAhead(walk.program, walk.state, Object.fromEntries(known));
   return [step, ...ahead.map((each) => each.step)].find(isWanted);
 }
-
-export function describeRefused(refused: Step, current: Step): string {
-  const later =
-    refused === current ? '' : `, such as \`${refused.id}\`, which this remedy needs later`;
-  return `refuses ${classOf(refused)} steps${later}`;
-}

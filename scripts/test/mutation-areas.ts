@@ -18,7 +18,7 @@ export const procedureRules = [
 
 export const mutationAreas: Readonly<Record<string, MutationArea>> = {
   policy: {
-    sources: ['runner/project/config/policy.ts', 'runner/model/step-class.ts'],
+    sources: ['runner/model/policy.ts', 'runner/run/consent.ts', 'runner/model/step-class.ts'],
     tests: ['test/runner/cli/policy-rules.test.ts'],
     minimumPercent: 95,
   },

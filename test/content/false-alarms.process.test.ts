@@ -39,7 +39,7 @@ test.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
     );
     const config = {
       site: { folder: join(root, 'content') },
-      targets: { live: { shell: up.operator_shell } },
+      targets: { live: { policy: 'open', shell: up.operator_shell } },
     };
     const folder = await scratchFolder({
       'config.mjs': `export const config = ${JSON.stringify(config)};`,

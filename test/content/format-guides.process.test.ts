@@ -46,7 +46,7 @@ function examplesOf(guide: string): readonly Example[] {
 
 const frontMatter = `---
 title: Example
-runbook: { risk: low, duration: 1m, prerequisites: [], rollback: Nothing to undo. }
+runbook: { risk: low, duration: 1m, prerequisites: [], rollback: Nothing to undo., local: true }
 ---
 `;
 

@@ -104,7 +104,7 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
     folder = await mkdtemp(join(tmpdir(), 'pages-'));
     const kind = ['--hosts', 'machines', '--profile', 'fast', '--keys', '--tls', '--ttl', '30m'];
     const { shell } = await ops.json<Up>(['cluster', 'up', ...kind, '--json']);
-    const live = { shell, env: folderVariables };
+    const live = { policy: 'open', shell, env: folderVariables };
     const config = { env: { ENGRAM_OPS_HOME: ops.home }, targets: { live } };
     for (const part of ['operations', '_shared'])
       await cp(join(root, 'content', part), join(folder, part), { recursive: true });

@@ -32,7 +32,7 @@ ready
 async function run(text: string) {
   const folder = await scratchFolder({
     'page.md': text,
-    'runbook.config.mjs': 'export const config = { template: [] };\n',
+    'runbook.config.mjs': 'export const config = { template: [], local: true };\n',
   });
   return runCli(folder, ['run', join(folder, 'page.md')]);
 }

@@ -20,7 +20,7 @@ const notify = (status: string) =>
     'mutating',
   );
 const files = {
-  'runbook.config.mjs': `export const config = { template: [], pages: ['docs'], inputs: { files: ['*.yml'] }, targets: { prod: {} },
+  'runbook.config.mjs': `export const config = { template: [], local: true, pages: ['docs'], inputs: { files: ['*.yml'] }, targets: { prod: {} },
     alerts: { rules: ['rul*.yml'], folder: 'docs', url: 'https://sre.example/', generator: 'none' } }`,
   'rules.yml':
     'groups: [{ rules: [{ alert: Full, expr: up, annotations: { runbook_url: "https://sre.example/full.md" } }] }]',
@@ -51,11 +51,11 @@ const calls: readonly Call[] = [
   ['runbook run --alert alert.json --target prod', '{"n":4}'],
   ['runbook merge r.json', '✓ 5 passed'],
   [
-    `echo 'export const config = { template: [], site: { folder: "docs" } }' > site.mjs; runbook record r.json --config site.mjs`,
+    `echo 'export const config = { template: [], local: true, site: { folder: "docs" } }' > site.mjs; runbook record r.json --config site.mjs`,
     'Recorded 1 run',
   ],
   [
-    `echo 'export const config = { template: [], record: "runbook-record.json", inputs: { files: ["*.yml"] } }' > own.mjs; runbook judge docs --config own.mjs`,
+    `echo 'export const config = { template: [], local: true, record: "runbook-record.json", inputs: { files: ["*.yml"] } }' > own.mjs; runbook judge docs --config own.mjs`,
     'The record',
   ],
   [

@@ -66,7 +66,7 @@ beforeAll(async () => {
     join(folder, 'runbook.config.ts'),
     [
       "import type { RunbookConfig } from 'runbook-runner';",
-      "export const config: RunbookConfig = { env: { GREETING: 'hello' }, template: [] };",
+      "export const config: RunbookConfig = { env: { GREETING: 'hello' }, template: [], local: true };",
       '',
     ].join('\n'),
   );

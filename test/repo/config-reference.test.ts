@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { allowedClasses, policyOf } from '../../runner/model/policy.ts';
 import { runbookConfigSchema } from '../../runner/project/config/config-schema.ts';
-import { allowedClasses, policyOf } from '../../runner/project/config/policy.ts';
 
 const page = readFileSync(
   resolve(import.meta.dirname, '../../content/reference/runbook-config.md'),

@@ -84,7 +84,8 @@ test('one scenario can be recorded by itself, for the demo', async () => {
 test('a run of one step cannot be recorded, even in a project of one page', async () => {
   const page = disk + disk.slice(disk.indexOf('```bash')).replace('name=free', 'name=second');
   const root = await scratchFolder({
-    'runbook.config.mjs': "export const config = { template: [], site: { folder: 'docs' } };",
+    'runbook.config.mjs':
+      "export const config = { template: [], local: true, site: { folder: 'docs' } };",
     'docs/disk.md': page.replace(', fixture: none', ''),
   });
   await runCli(root, ['run', 'docs/disk.md', '--step', 'free', '--report', report]);

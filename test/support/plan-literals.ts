@@ -79,5 +79,6 @@ export function sketchPlan(sketch: PlanSketch): Plan {
     timeoutMs: sketch.timeoutMs ?? 60_000,
     parameters: {},
     secrets: [],
+    isLocal: true,
   };
 }

@@ -2,11 +2,16 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import type { Violation } from '../../check/rule.ts';
 import { toDiagnostics } from '../../check/to-diagnostics.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { spanInLine } from '../../parse/source-text.ts';
+import type { RunbookConfig } from '../../project/config/runbook-config.ts';
+import type { LoadedPage } from '../../project/pages/load-pages.ts';
 import type { OpenedPages } from '../../project/pages/open-pages.ts';
 import { compareShared } from '../../project/pages/shared-sections.ts';
+import { checkUntested } from '../../project/pages/untested.ts';
+import { planPage } from '../../project/runs/plan-page.ts';
 import { readLayout } from '../../site/layout.ts';
 import { SiteLinks } from '../../site/site-links.ts';
 
@@ -31,11 +36,17 @@ export function checkAcrossFiles(
     const findings = [
       ...compareShared(absolute, text).findings,
       ...((page && links?.check(absolute, text, page.runbook.runbook !== undefined)) ?? []),
-      ...(page?.untested ? [page.untested] : []),
+      ...(page?.lacksTest ? findUntested(page, settings.config) : []),
     ];
     return toDiagnostics(findings, file, rules);
   });
   return [...clashes, ...ofPages];
+}
+
+function findUntested(page: LoadedPage, { local = false }: RunbookConfig): readonly Violation[] {
+  if (page.runbook.runbook === undefined) return [];
+  const untested = checkUntested(planPage(page, { local }).plans);
+  return untested ? [untested] : [];
 }
 
 /** Returns the paths of the files that it has changed. */

@@ -1,9 +1,9 @@
 // Completions that do not come from the grammar: files, and names from pages and the config.
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { allowedClasses } from '../../model/policy.ts';
 import { branchesOf } from '../../plan/branches.ts';
 import { loadConfig } from '../../project/config/config.ts';
-import { allowedClasses } from '../../project/config/policy.ts';
 import { localTarget } from '../../project/config/targets.ts';
 import type { LoadedPage } from '../../project/pages/load-pages.ts';
 import { openPages, tagsOf } from '../../project/pages/open-pages.ts';

@@ -68,10 +68,7 @@ function refuseKind({ runbook, scenarios = [] }: LoadedPage, path: string): void
 
 /** Without a fixture, the practice run would act on this host. */
 function refusePractice(page: LoadedPage, { settings }: OpenedPages): void {
-  const isForReal =
-    page.needsScenario === true ||
-    page.untested !== undefined ||
-    settings.config.defaultTarget !== undefined;
+  const isForReal = page.needsScenario === true || settings.config.defaultTarget !== undefined;
   if (page.fixture !== undefined || !isForReal) return;
   throw new UserError(
     `\`${page.runbook.file}\` has no fixture to practice on`,

@@ -6,9 +6,10 @@ import { classOf, isChange } from '../../model/step-class.ts';
 import { briefingLines, fillIn } from '../../present/briefing.ts';
 import type { Choice } from '../../present/screens.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import { decide, describeRefusal } from '../../run/consent.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from '../../session/briefer.ts';
-import { describeRefused, findInRemedy, mayRequestUndo } from '../../session/undo-notes.ts';
+import { findInRemedy, mayRequestUndo } from '../../session/undo-notes.ts';
 import { wrapText } from '../../session/wrap-text.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -36,6 +37,8 @@ interface ChosenRow {
 }
 
 export class Dialogue {
+  /** Whether the run has come to a step that it may not execute. */
+  hasRefused = false;
   readonly #options: SessionOptions;
   readonly #skippedSections = new Map<Section, string>();
   readonly #prompts: Prompts;
@@ -195,8 +198,11 @@ export class Dialogue {
 
   /** A run whose main path needs no confirmation gets it at the first remedy that does. */
   async #confirm(turn: StepTurn): Promise<boolean> {
-    const { target, policy } = this.#options;
-    if (this.#isConfirmed || !(await findInRemedy(turn, (step) => policy(step) === 'confirm')))
+    const { target, plan } = this.#options;
+    if (
+      this.#isConfirmed ||
+      !(await findInRemedy(turn, (step) => decide(step, plan) === 'confirm'))
+    )
       return true;
     this.#isConfirmed = (await this.#prompts.ask(`Type \`${target}\` to run › `)) === target;
     if (!this.#isConfirmed) await this.#say('That is not the name of the target; nothing was run.');
@@ -204,13 +210,16 @@ export class Dialogue {
   }
 
   #needsConsent(step: Step): boolean {
-    return isChange(step) || step.isByHand === true || this.#options.policy(step) !== 'run';
+    return isChange(step) || step.isByHand === true || decide(step, this.#options.plan) !== 'run';
   }
 
   async #gate(turn: StepTurn, { missing, obstacle }: Brief): Promise<Gate> {
     const { step } = turn;
     const rest = this.#restOfSection(turn);
-    const refused = await findInRemedy(turn, (each) => this.#options.policy(each) === 'refuse');
+    const refused = await findInRemedy(
+      turn,
+      (each) => decide(each, this.#options.plan) === 'refuse',
+    );
     const isLacking = missing.length > 0 && this.#needsConsent(step);
     if (refused) await this.#tellRefusal(refused, step);
     else if (obstacle) await this.#say(...this.wrapped(safeLine(`${obstacle}.`)));
@@ -253,9 +262,8 @@ export class Dialogue {
   }
 
   async #tellRefusal(step: Step, current: Step): Promise<void> {
-    const { target } = this.#options;
-    const text = `The policy of \`${target}\` ${describeRefused(step, current)}. To run them anyway, use \`--allow ${classOf(step)}\`.`;
-    await this.#say(...this.wrapped(text));
+    this.hasRefused = true;
+    await this.#say(...this.wrapped(`${describeRefusal(step, this.#options.plan, current)}.`));
   }
 
   /** Only the main path has sections that can be skipped. */

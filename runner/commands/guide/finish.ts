@@ -76,7 +76,8 @@ export async function finishGuide(request: GuideRequest, end: GuideEnd): Promise
   const hasRun = [...main, ...own.filter(({ phase }) => phase === 'steps')].some(({ id }) =>
     hasVerdict(results, id),
   );
-  return exitCodeOf([...results, ...around], hasRun);
+  const code = exitCodeOf([...results, ...around], hasRun);
+  return code === exitCodes.pass && session.hasRefused ? exitCodes.handOver : code;
 }
 
 /** For a journal whose process was killed after the last step, but before the final entry. */

@@ -8,7 +8,6 @@ import type { Step } from '../../model/runbook.ts';
 import type { EarlyEnd } from '../../present/journal-entry.ts';
 import type { ScreenStyle } from '../../present/screens.ts';
 import { passesIn, usualDuration } from '../../present/usual-duration.ts';
-import { decide } from '../../project/config/policy.ts';
 import { type ResolvedTarget, resolveTarget } from '../../project/config/targets.ts';
 import { rejectUnusedApproval } from '../../project/runs/enforce-policy.ts';
 import { environmentOf } from '../../project/runs/prepare-runs.ts';
@@ -51,7 +50,7 @@ import { GuideSession } from './session.ts';
 export async function guidePage(request: GuideRequest): Promise<number> {
   const { opened, options, terminal, io } = request;
   const { allow = [], confirm } = options;
-  const target = resolveTarget(options.target, opened.settings.config);
+  const target = resolveTarget(options.target, opened.settings.config, allow);
   if (target === undefined) {
     rejectUnusedApproval({ allow, ...(confirm !== undefined && { confirm }) });
   }
@@ -71,7 +70,8 @@ export async function guidePage(request: GuideRequest): Promise<number> {
   const lists = await askForLostLists(start, { found, asking });
   const plan = { ...start.plan, parameters: { ...whole.parameters, ...lists } };
   const isConfirmed =
-    target === undefined || (await consent(target, { steps: stepsOf(plan), options, asking }));
+    target === undefined ||
+    (await consent(target, { plan, steps: stepsOf(plan), options, asking }));
   const journal = openWriter(request, found);
   const opening = { ...start, plan, place, steps: stepsOf(plan), journal, found };
   writeOpening(request, { ...opening, steps: all });
@@ -114,7 +114,6 @@ async function leadThrough(
 ): Promise<number> {
   const { runbook, options, terminal, io } = request;
   const { target, variables, look, lists, isConfirmed } = parts;
-  const { allow = [] } = options;
   const isRollback = options.rollback === true || options.undo === true;
   const before = {
     earlier: found?.progress,
@@ -135,7 +134,7 @@ async function leadThrough(
     prose,
     ...(target !== undefined && { target: target.name }),
     isConfirmed,
-    policy: (step) => (target && !step.isByHand ? decide(step, target.policy, allow) : 'run'),
+    plan,
     wayBack: back,
     resumed: resumed && found && { ...resumed, done: found.progress.done },
     usualMs: usualOf(request),

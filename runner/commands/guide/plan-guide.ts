@@ -11,7 +11,6 @@ import { settleParameters } from '../../plan/parameters.ts';
 import { type PlanOptions, planRun, withDrill } from '../../plan/plan-run.ts';
 import { alertNotes } from '../../project/alerts/alert-values.ts';
 import type { ResolvedTarget } from '../../project/config/targets.ts';
-import { unclassedNote } from '../../project/runs/enforce-policy.ts';
 import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
 import { refuseUndeclared } from '../../project/runs/refuse-runs.ts';
 import { planningOptions } from '../../project/runs/select-runs.ts';
@@ -63,10 +62,7 @@ export async function planGuide(
   const secrets = await askForSecrets(found, given, asking);
   const plan = planRun(runbook, around, { ...known, given: { ...given, ...secrets } });
   refuseLabelsAsCode(plan, base, options.fromLink);
-  const planned = plan.phases.flatMap(({ steps }) => steps);
-  await asking.terminal.print(
-    alertNotes([plan], { ...known, given }) + unclassedNote(planned, target),
-  );
+  await asking.terminal.print(alertNotes([plan], { ...known, given }));
   const restored = { ...found?.progress.variables, ...plan.parameters, ...secrets };
   return { ...plan, timeoutMs: unlimitedMs, parameters: restored };
 }

@@ -1,9 +1,9 @@
 // Options and dependencies of a guided run.
 
+import type { Plan } from '../../model/plan.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import type { ScreenStyle } from '../../present/screens.ts';
 import type { WayBack } from '../../present/way-back.ts';
-import type { PolicyDecision } from '../../project/config/runbook-config.ts';
 import type { Briefer } from '../../session/briefer.ts';
 import type { Resumption } from '../../session/checkpoint-reader.ts';
 import type { RunRecord } from '../../session/run-record.ts';
@@ -26,7 +26,7 @@ export interface SessionOptions {
   readonly target?: string;
   /** Whether the name of the target has been typed. */
   readonly isConfirmed: boolean;
-  readonly policy: (step: Step) => PolicyDecision;
+  readonly plan: Plan;
   /** Usual duration in milliseconds; undefined if unknown. */
   readonly usualMs: (step: Step) => number | undefined;
   /** First step to run. Default: the first step. */

@@ -44,6 +44,10 @@ export class GuideSession {
     this.#catchUp = options.resumed && 'result';
   }
 
+  get hasRefused(): boolean {
+    return this.#dialogue.hasRefused;
+  }
+
   /** Handles one step, from its description to the decision about the next one. */
   readonly lead = async (turn: StepTurn): Promise<StepDecision> => {
     const { signal, steps, startAt, asksAbove } = this.#options;

@@ -132,9 +132,6 @@ export const firstConfig = (more: string): FirstFile => ({
   path: 'runbook.config.mjs',
   text: `// Settings for all runbooks of this repository. Every key is optional.
 
-// What may run on a target. A step without \`risk=\` is unclassed: nobody has said that it changes nothing.
-const policy = /** @type {const} */ ({ unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' });
-
 /** @type {import('${packageName}').RunbookConfig} */
 export const config = {
 ${more}  // Each run starts in an empty folder, so that pages cannot affect each other or this repository.
@@ -142,8 +139,9 @@ ${more}  // Each run starts in an empty folder, so that pages cannot affect each
   // Other places where the pages can run: \`runbook run PAGE --target production --param LOGS=/var/log/app\`.
   targets: {
     // This host. To reach another one, add a command such as \`shell: 'ssh ops@bastion'\`.
-    production: { policy },
-    // staging: { shell: 'ssh ops@staging', policy },
+    // This policy refuses destructive steps, and asks before all others that are not marked read-only.
+    production: { policy: 'production' },
+    // staging: { shell: 'ssh ops@staging' },
   },
 };
 `,

@@ -6,7 +6,6 @@ import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import { resolveTarget } from '../../project/config/targets.ts';
 import { openPages, type PageOptions } from '../../project/pages/open-pages.ts';
-import { unclassedNote } from '../../project/runs/enforce-policy.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import type { Io } from '../../system/io.ts';
 import { version } from '../../system/version.ts';
@@ -32,12 +31,8 @@ export async function mcpCommand(
 ): Promise<number> {
   // Reports a wrong path or target before the assistant connects.
   const live = { ...options, isLive: true };
-  const { settings, pages } = await openPages(paths, live, io);
+  const { settings } = await openPages(paths, live, io);
   const target = resolveTarget(options.target, settings.config);
-  const steps = pages
-    .flatMap(({ runbook }) => runbook.sections)
-    .flatMap((section) => section.steps);
-  await io.stderr.write(unclassedNote(steps, target));
   await removeStaleRuns();
   const catalog = new Catalog(paths, live, io);
   const sessions = new PageSessions(target, io);
@@ -55,5 +50,6 @@ export async function mcpCommand(
   ended.abort();
   await Promise.allSettled([...hungUp, interrupted]);
   await sessions.endAll().finally(() => handle.close());
-  return io.signal.aborted ? exitCodes.interrupted : exitCodes.pass;
+  if (io.signal.aborted) return exitCodes.interrupted;
+  return sessions.hasRefused ? exitCodes.handOver : exitCodes.pass;
 }

@@ -8,7 +8,6 @@ import type { Plan } from '../../model/plan.ts';
 import type { Omission, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import type { EarlyEnd } from '../../present/journal-entry.ts';
-import type { ResolvedTarget } from '../../project/config/targets.ts';
 import type { RunbookResult } from '../../run/context.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import type { StepDecision, StepTurn } from '../../run/step-controller.ts';
@@ -57,7 +56,6 @@ interface Turn extends StepTurn {
 export interface SessionOf {
   readonly plan: Plan;
   readonly env: Readonly<Record<string, string>>;
-  readonly target: ResolvedTarget | undefined;
   readonly isRollback: boolean;
   readonly io: Io;
 }
@@ -88,7 +86,7 @@ export class PageSession {
   /** Whether the run was ended with steps left. */
   #isCutShort = false;
 
-  constructor({ plan, env, target, isRollback, io }: SessionOf) {
+  constructor({ plan, env, isRollback, io }: SessionOf) {
     const { cwd } = io;
     const steps = plan.phases.flatMap((phase) =>
       phase.file === plan.runbook.file ? phase.steps : [],
@@ -100,7 +98,7 @@ export class PageSession {
     const journal = JournalWriter.create(this.journal, cwd, hint);
     this.#writer = journal;
     const variables = new Variables(plan, journal, maskerOf(plan, env));
-    this.gate = new StepGate({ plan, target, variables, cwd });
+    this.gate = new StepGate({ plan, variables, cwd });
     this.#briefer = new Briefer({ plan, steps, journal, variables, cwd });
     this.#record = new RunRecord({ journal, variables, briefer: this.#briefer });
     const witness = witnessOf(plan, io);

@@ -26,6 +26,8 @@ export interface GivenValues {
 }
 
 export class PageSessions {
+  /** Whether a run that has ended was asked for a step that it may not execute. */
+  hasRefused = false;
   readonly #target: ResolvedTarget | undefined;
   readonly #io: Io;
   readonly #open = new Map<string, PageSession>();
@@ -77,7 +79,6 @@ export class PageSessions {
       plan,
       isRollback: rollback,
       env: environmentOf(opened, this.#io),
-      target: this.#target,
       io: this.#io,
     });
     const id = randomWord();
@@ -94,6 +95,7 @@ export class PageSessions {
   async end(id: string): Promise<string> {
     const session = this.get(id);
     this.#open.delete(id);
+    this.hasRefused ||= session.gate.hasRefused;
     const ending = session.end();
     this.#ending.add(ending);
     await ending.finally(() => this.#ending.delete(ending));

@@ -4,12 +4,12 @@ import type { Plan } from '../../model/plan.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass, isChange } from '../../model/step-class.ts';
 import { fillIn } from '../../present/briefing.ts';
-import { decide } from '../../project/config/policy.ts';
-import { localTarget, type ResolvedTarget } from '../../project/config/targets.ts';
+import { localTarget } from '../../project/config/targets.ts';
+import { decide, describeRefusal } from '../../run/consent.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import { type Asked, answerTo, askApproval, dropRequest } from '../../session/approvals.ts';
 import type { Brief } from '../../session/briefer.ts';
-import { describeRefused, findInRemedy } from '../../session/undo-notes.ts';
+import { findInRemedy } from '../../session/undo-notes.ts';
 import type { Variables } from '../../session/variables.ts';
 
 export type Held =
@@ -25,12 +25,13 @@ export type Held =
 
 export interface GateOf {
   readonly plan: Plan;
-  readonly target: ResolvedTarget | undefined;
   readonly variables: Variables;
   readonly cwd: string;
 }
 
 export class StepGate {
+  /** Whether the assistant has named a step that may not run here. */
+  hasRefused = false;
   readonly #of: GateOf;
   /** The open request, and the state that it describes. */
   #open: (Asked & { readonly state: string }) | undefined;
@@ -40,15 +41,14 @@ export class StepGate {
   }
 
   get target(): string {
-    return this.#of.target?.name ?? localTarget;
+    return this.#of.plan.target?.name ?? localTarget;
   }
 
   /** What happens when the assistant names the step. */
   decisionFor(step: Step): 'runs' | 'needs approval' | 'refused' | 'skipped' {
     if (step.skipReason !== undefined) return 'skipped';
     if (step.isByHand) return 'needs approval';
-    const { target } = this.#of;
-    const decision = target === undefined ? 'run' : decide(step, target.policy, []);
+    const decision = decide(step, this.#of.plan);
     if (decision === 'refuse') return 'refused';
     return decision === 'confirm' || isChange(step) ? 'needs approval' : 'runs';
   }
@@ -58,10 +58,11 @@ export class StepGate {
     const { step } = turn;
     const decision = this.decisionFor(step);
     const refused = await findInRemedy(turn, (each) => this.decisionFor(each) === 'refused');
-    const obstacle = refused
-      ? `The policy of target \`${this.target}\` ${describeRefused(refused, step)}`
-      : brief.obstacle;
-    if (obstacle !== undefined) return { kind: 'refused', reason: obstacle };
+    if (refused !== undefined) {
+      this.hasRefused = true;
+      return { kind: 'refused', reason: describeRefusal(refused, this.#of.plan, step) };
+    }
+    if (brief.obstacle !== undefined) return { kind: 'refused', reason: brief.obstacle };
     if (brief.missing.length > 0 && (classOf(step) !== 'read-only' || step.isByHand)) {
       const names = brief.missing.map((name) => `\`${name}\``).join(', ');
       const reason = `The step uses ${names}, which no step of this run has set`;

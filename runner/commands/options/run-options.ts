@@ -1,6 +1,6 @@
 // Options of `runbook run` that select the runbooks, the target and the mode.
 import { type Command, Option } from 'commander';
-import { allowedClasses } from '../../project/config/policy.ts';
+import { allowedClasses } from '../../model/policy.ts';
 import { assignment, collect, jobs, riskClass, shard, wholeNumber } from './values.ts';
 
 export const tagOption = [

@@ -1,6 +1,6 @@
 // Parsers for option values. Invalid values are reported as commander's own usage errors.
 import { InvalidArgumentError } from 'commander';
-import { type AllowedClass, allowedClasses } from '../../project/config/policy.ts';
+import { type AllowedClass, allowedClasses } from '../../model/policy.ts';
 import type { Shard } from '../../project/pages/select.ts';
 
 /** Collects the values of a repeatable option. */

@@ -4,10 +4,10 @@ import { UserError } from '../../errors.ts';
 import { maskPlan } from '../../mask/mask-report.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { Plan, PlannedPhase } from '../../model/plan.ts';
+import type { AllowedClass } from '../../model/policy.ts';
 import { planRun } from '../../plan/plan-run.ts';
 import { unsetVariables } from '../../plan/unset-variables.ts';
 import { findDiagnosticsSite } from '../../project/config/diagnostics-site.ts';
-import { type AllowedClass, decide, policyOf } from '../../project/config/policy.ts';
 import { resolveTarget } from '../../project/config/targets.ts';
 import { onlyPage, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
 import {
@@ -16,6 +16,7 @@ import {
   printDiagnostics,
   summarize,
 } from '../../project/pages/print-diagnostics.ts';
+import { checkUntested } from '../../project/pages/untested.ts';
 import { formatPlan } from '../../project/runs/format-plan.ts';
 import { planPage } from '../../project/runs/plan-page.ts';
 import { plannedValues } from '../../project/runs/planned-values.ts';
@@ -30,6 +31,7 @@ import {
   type PlanningOptions,
   planningOptions,
 } from '../../project/runs/select-runs.ts';
+import { decide } from '../../run/consent.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 
@@ -48,7 +50,7 @@ export async function planCommand(
 ): Promise<number> {
   const opened = await openPages([path], options, io);
   const { diagnostics, sources } = opened;
-  const target = resolveTarget(options.target, opened.settings.config);
+  const target = resolveTarget(options.target, opened.settings.config, options.allow);
   if (countSeverities(diagnostics).errors > 0) {
     await printDiagnostics(onlyErrors(diagnostics), sources, {
       output: io.stderr,
@@ -73,11 +75,15 @@ export async function planCommand(
   // All scenarios of a page follow the same steps, so they are shown only when one is named.
   const isNamed = scenarios.some(({ scenario }) => scenario?.file === path);
   const asRead = () => [
-    planRun(page.runbook, undefined, { ...planning, library: page.library, drill: false }),
+    planRun(page.runbook, undefined, {
+      ...planning,
+      library: page.library,
+      drill: false,
+      local: true,
+    }),
   ];
   const all = isNamed ? scenarios : page.needsScenario ? asRead() : own;
   const plans = limitRuns(all, options);
-  const policy = target?.policy ?? policyOf('open');
   const print = options.json ? asJson : asText;
   const env = environmentOf(opened, io);
   const masked = plans.map((plan) => maskPlan(plan, maskerOf(plan, env)));
@@ -85,10 +91,10 @@ export async function planCommand(
     print(masked, {
       color: wantsColor(io.stdout, io.env),
       valuesOf: (plan) => plannedValues(plan, planning, problems),
-      decide: (step) => decide(step, policy, options.allow ?? []),
     }),
   );
-  if (page.untested) await io.stderr.write(`note: ${page.untested.message}\n`);
+  const untested = checkUntested(own);
+  if (untested) await io.stderr.write(`note: ${untested.message}\nhint: ${untested.hint}\n`);
   // The plan is printed before the error, because it shows what the missing values are needed for.
   refuseProblems([...problems, ...plans.flatMap(unsetVariables)]);
   return exitCodes.pass;
@@ -97,34 +103,35 @@ export async function planCommand(
 interface Printing {
   readonly color: boolean;
   readonly valuesOf: (plan: Plan) => ReturnType<typeof plannedValues>;
-  readonly decide: Parameters<typeof formatPlan>[1]['decide'];
 }
 
-function asText(plans: readonly Plan[], { color, valuesOf, decide: decideStep }: Printing): string {
+function asText(plans: readonly Plan[], { color, valuesOf }: Printing): string {
   return plans
-    .map((plan) => formatPlan(plan, { values: valuesOf(plan), decide: decideStep }, color))
+    .map((plan) =>
+      formatPlan(plan, { values: valuesOf(plan), decide: (step) => decide(step, plan) }, color),
+    )
     .join('\n');
 }
 
-function asJson(plans: readonly Plan[], { valuesOf, decide: decideStep }: Printing): string {
+function asJson(plans: readonly Plan[], { valuesOf }: Printing): string {
   // In this document `decision` is that of the policy, so the table of a step is called `table`.
-  const judged = <Part extends Pick<PlannedPhase, 'steps'>>(part: Part) => ({
+  const judged = <Part extends Pick<PlannedPhase, 'steps'>>(part: Part, plan: Plan) => ({
     ...part,
     steps: part.steps.map((step) => ({
       ...step,
       table: step.decision,
-      decision: decideStep(step),
+      decision: decide(step, plan),
     })),
   });
   const shown = plans.map((plan) => ({
     ...plan,
     values: valuesOf(plan),
-    phases: plan.phases.map(judged),
+    phases: plan.phases.map((phase) => judged(phase, plan)),
     ...(plan.route && {
       route: {
         ...plan.route,
         courses: Object.fromEntries(
-          Object.entries(plan.route.courses).map(([key, course]) => [key, judged(course)]),
+          Object.entries(plan.route.courses).map(([key, course]) => [key, judged(course, plan)]),
         ),
       },
     }),

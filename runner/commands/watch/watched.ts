@@ -8,8 +8,8 @@ import { resolveFixture } from '../../plan/resolve-fixture.ts';
 import { foldersUpwards, linkCandidates } from '../../plan/resolve-link.ts';
 import { configFileNames } from '../../project/config/config.ts';
 import { collectFiles, collectFolders, type PageFile } from '../../project/pages/collect-files.ts';
+import { scenarioFolder } from '../../project/pages/load-scenarios.ts';
 import type { OpenedPages } from '../../project/pages/open-pages.ts';
-import { scenarioFolder } from '../../project/pages/scenario-folders.ts';
 
 /** By absolute path of a file, the pages and scenarios that depend on it. */
 export type Dependents = ReadonlyMap<string, ReadonlySet<string> | 'all'>;

@@ -9,6 +9,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   path: true,
   env: true,
   folder: true,
+  local: true,
   template: true,
   secrets: true,
   alerts: true,

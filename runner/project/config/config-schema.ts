@@ -93,6 +93,7 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   path: z.array(z.string().min(1)).exactOptional(),
   env: variables.exactOptional(),
   folder: z.enum(['caller', 'page', 'new']).exactOptional(),
+  local: z.boolean().exactOptional(),
   template: z.array(templateSection).exactOptional(),
   secrets: z.array(variableName).exactOptional(),
   alerts: z

@@ -1,5 +1,6 @@
 // The type of `export const config` in a config file. Plain types, so that a config needs no dependencies.
 import type { WorkingFolder } from '../../model/plan.ts';
+import type { StatedPolicy } from '../../model/policy.ts';
 
 /** Unknown keys are errors. */
 export interface RunbookConfig {
@@ -12,6 +13,8 @@ export interface RunbookConfig {
    * is removed after the run, so that pages cannot disturb each other. Default: `caller`.
    */
   readonly folder?: WorkingFolder;
+  /** Whether pages without a fixture or a target may change the host that runs them. Default: only those that say `local: true`. */
+  readonly local?: boolean;
   /** Required sections of every runbook, in order; empty: none. Default: six, from When to use to Success metrics. */
   readonly template?: readonly (string | TemplateSectionConfig)[];
   /** Environment variables whose values are masked in all output. Default: none. */
@@ -121,20 +124,8 @@ export interface TargetConfig {
   readonly env?: Readonly<Record<string, string>>;
   /** Environment variables whose values are masked in all output, in addition to `secrets`. Default: none. */
   readonly secrets?: readonly string[];
-  /** Which steps may run. `production`: confirm mutating steps, refuse destructive ones. Default: `open`, all. */
-  readonly policy?: 'open' | 'production' | PolicyConfig;
+  /** Which steps may run. `open`: all. `production`: refuse destructive steps, and confirm the others that are not read-only. Default: confirm all that are not read-only. */
+  readonly policy?: StatedPolicy;
   /** The labels of the alerts that are about it, such as `{ cluster: 'production' }`. Other alerts are not diagnosed on it. Default: all alerts are. */
   readonly labels?: Readonly<Record<string, string>>;
 }
-
-export interface PolicyConfig {
-  /** Steps without `risk=` in which no change is recognised. Default: `run`. */
-  readonly unclassed?: PolicyDecision;
-  /** Steps that change the target. Default: as `unclassed`. */
-  readonly mutating?: PolicyDecision;
-  /** Steps that destroy something on the target. Never freer than `mutating`, which is the default. */
-  readonly destructive?: PolicyDecision;
-}
-
-/** What happens to steps of a risk class: they run, run after a confirmation, or the whole run is refused. */
-export type PolicyDecision = 'run' | 'confirm' | 'refuse';

@@ -3,13 +3,10 @@ import { UserError } from '../../errors.ts';
 import { splitShellWords } from '../../execute/shell-words.ts';
 import { closestWord } from '../../model/closest-word.ts';
 import type { PlannedTarget } from '../../model/plan.ts';
-import { type Policy, policyOf } from './policy.ts';
+import { type AllowedClass, allowClasses, policyOf } from '../../model/policy.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
 export interface ResolvedTarget extends PlannedTarget {
-  readonly policy: Policy;
-  /** The policy guards changes, and the config does not say what becomes of steps that nobody classed. */
-  readonly trustsByDefault: boolean;
   /** Environment variables whose values are masked. */
   readonly secrets: readonly string[];
 }
@@ -17,25 +14,23 @@ export interface ResolvedTarget extends PlannedTarget {
 /** The target that always exists: the local shell, with the pages' fixtures. */
 export const localTarget = 'local';
 
-/** Without a name, the config's `defaultTarget`. Undefined: `local`. */
+/** Without a name, the config's `defaultTarget`. Undefined: `local`. `allowed` comes from `--allow`. */
 export function resolveTarget(
   given: string | undefined,
   { targets = {}, defaultTarget }: RunbookConfig,
+  allowed: readonly AllowedClass[] = [],
 ): ResolvedTarget | undefined {
   const name = given ?? defaultTarget;
   if (name === undefined || name === localTarget) return undefined;
   const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (found === undefined) throw unknownTarget(name, Object.keys(targets));
   const { shell, env = {}, secrets = [], policy } = found;
-  const decisions = policyOf(policy);
-  const isStated = typeof policy === 'object' && policy.unclassed !== undefined;
   return {
     name,
     prefix: splitPrefix(shell, name),
     env,
     secrets,
-    policy: decisions,
-    trustsByDefault: !isStated && decisions.destructive !== 'run',
+    policy: allowClasses(policyOf(policy), allowed),
   };
 }
 

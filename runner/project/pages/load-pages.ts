@@ -1,7 +1,6 @@
 // Reads, parses and checks all pages with their fixtures, scenarios and linked pages before anything runs.
 
 import { dirname } from 'node:path';
-import type { Violation } from '../../check/rule.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { checkLeaks, type ScenarioFiles } from '../../plan/check-scenario.ts';
@@ -13,7 +12,6 @@ import { Links } from './load-links.ts';
 import { type FoundScenario, Scenarios } from './load-scenarios.ts';
 import { Translations } from './load-translations.ts';
 import { type LoadOptions, PageFiles, type ReadFile } from './page-files.ts';
-import { ScenarioFolders } from './scenario-folders.ts';
 
 export interface LoadedPage {
   readonly runbook: Runbook;
@@ -25,8 +23,8 @@ export interface LoadedPage {
   readonly scenarios?: readonly ScenarioFiles[];
   /** Whether only scenarios may test it, its own or those of pages that lead to it. Absent: it runs by itself. */
   readonly needsScenario?: boolean;
-  /** Why it must not run on this host. Absent: it may. */
-  readonly untested?: Violation;
+  /** Whether it has neither a fixture nor a scenario, although pages around it have scenarios. Absent: no. */
+  readonly lacksTest?: boolean;
 }
 
 export interface LoadedPages {
@@ -46,8 +44,6 @@ export interface PagesOptions extends LoadOptions {
   readonly keepsTranslations?: boolean;
   /** Absolute paths of the folders that were searched for pages. With any, a scenario without a page is an error. */
   readonly within?: readonly string[];
-  /** Absolute paths of the folders with the project's pages. Default: none. */
-  readonly project?: readonly string[];
 }
 
 /** A scenario among `files` stands for its page with only the scenarios that are named. */
@@ -73,7 +69,6 @@ export async function loadPages(
   for (const folder of new Set(isLive ? [] : [...whole, ...within])) await scenarios.search(folder);
   const byPage = Map.groupBy(scenarios.known, ({ page }) => page);
   const coverage = await mapCoverage(scenarios.known, links);
-  const project = new ScenarioFolders(options.project);
   const pages: LoadedPage[] = [];
   for (const [file, chosen] of wanted) {
     const own = chosen === 'all' ? (byPage.get(file) ?? []) : chosen;
@@ -81,15 +76,15 @@ export async function loadPages(
     const isBare = file.runbook.runbook?.fixture === undefined;
     const tests = isBare ? coverage.get(file.runbook.file) : undefined;
     if (tests) file.diagnostics.push(...checkLeaks(file.runbook, tests));
-    const needsTest = isBare && !tests && !isLive && !findOriginal(read.site, file.absolute);
-    const untested = needsTest && (await findUntested(file, library, project));
+    const lacksTest =
+      isBare && !tests && scenarios.known.length > 0 && !findOriginal(read.site, file.absolute);
     pages.push({
       runbook: file.runbook,
       ...(fixture && { fixture }),
       ...(library && { library }),
       ...(own.length > 0 && { scenarios: own }),
       ...((chosen !== 'all' || tests) && { needsScenario: true }),
-      ...(untested && { untested }),
+      ...(lacksTest && { lacksTest }),
     });
   }
   const orphans = (byPage.get(undefined) ?? []).filter(({ file }) => !wanted.has(file));
@@ -145,15 +140,6 @@ export function describeOrphans({ orphans = [] }: LoadedPages): string {
   return orphans
     .map((file) => `note: a scenario has no page; \`runbook check ${file}\` says why\n`)
     .join('');
-}
-
-async function findUntested(
-  { runbook: page, absolute }: ReadFile,
-  library: Library | undefined,
-  project: ScenarioFolders,
-): Promise<Violation | undefined> {
-  if (!page.runbook || page.runbook.local || !project.surround(absolute)) return undefined;
-  return (await import('./untested.ts')).checkUntestedPage(page, library);
 }
 
 function byPlace(a: Diagnostic, b: Diagnostic): number {

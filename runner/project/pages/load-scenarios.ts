@@ -9,7 +9,8 @@ import { findOriginal } from '../../site/layout.ts';
 import { collectFiles } from './collect-files.ts';
 import type { Links } from './load-links.ts';
 import { locator, type PageFiles, type ReadFile, readPage } from './page-files.ts';
-import { scenarioFolder } from './scenario-folders.ts';
+
+export const scenarioFolder = '_scenarios';
 
 export interface FoundScenario extends ScenarioFiles {
   readonly file: ReadFile;

@@ -1,6 +1,5 @@
 // Loads config, files and pages; the first step of most commands.
 
-import { resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { readLayout } from '../../site/layout.ts';
 import type { Io } from '../../system/io.ts';
@@ -50,9 +49,6 @@ export async function openPages(
     site: readLayout(settings.config, settings.folder),
     keepsTranslations: options.keepsTranslations === true,
     within: collectFolders(collections, io.cwd),
-    project: settings.file
-      ? (settings.config.pages ?? ['.']).map((path) => resolve(settings.folder, path))
-      : collections.map((path) => resolve(io.cwd, path)),
     ...(template && { template }),
     ...(alerts && { alerts }),
     ...(settings.config.rules && { rules: settings.config.rules }),

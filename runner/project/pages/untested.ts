@@ -1,50 +1,23 @@
-// Finds the step with which a page without scenario or fixture would change the host that tests it.
-import { onlyReads } from '../../check/changes/only-reads.ts';
+// Finds the step with which a page would change the caller's own host, although nobody has allowed that.
 import type { Violation } from '../../check/rule.ts';
-import { allSteps } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
-import { routedSteps } from '../../model/route.ts';
-import type { Runbook, Step } from '../../model/runbook.ts';
-import { classOf, describeClass, isChange } from '../../model/step-class.ts';
-import type { Library } from '../../plan/library.ts';
-import { planRuns } from '../../plan/plan-run.ts';
+import { describeClass } from '../../model/step-class.ts';
+import { findRefusedStep, suggestLocal } from '../../run/consent.ts';
 
-/** `listPlans` is called only if the page has no change of its own. */
-function findChange(page: Runbook, listPlans: () => readonly Plan[]): Violation | undefined {
-  const own = allSteps(page).find(mayChangeHost);
-  if (own !== undefined) return describeUntested(page, own, page.file);
-  for (const { phases, route } of listPlans())
-    for (const { file, steps } of [...phases, ...routedSteps(route)]) {
-      const step = steps.find(mayChangeHost);
-      if (step !== undefined) return describeUntested(page, step, file);
-    }
+/** `plans` are the runs of one page. On a target, its policy decides instead. */
+export function checkUntested(plans: readonly Plan[]): Violation | undefined {
+  for (const plan of plans) {
+    const refused = plan.target === undefined ? findRefusedStep(plan) : undefined;
+    if (refused === undefined) continue;
+    const { step, file } = refused;
+    const isOwn = file === plan.runbook.file;
+    const { line, column } = isOwn ? step.span : { line: 1, column: 1 };
+    return {
+      code: 'check/untested',
+      span: { line, column, endLine: line, endColumn: column + 3 },
+      message: `\`${plan.runbook.file}\` is untested, so it does not run on this host: it has no scenario or fixture, and step \`${step.id}\`${isOwn ? '' : ` of \`${file}\``} is ${describeClass(step)}`,
+      hint: `${suggestLocal(step)}; otherwise add a scenario or a fixture, or pass \`--target\``,
+    };
+  }
   return undefined;
-}
-
-export function checkUntestedPage(
-  page: Runbook,
-  library: Library | undefined,
-): Violation | undefined {
-  return findChange(page, () => planRuns(page, undefined, { library }).plans);
-}
-
-export function checkUntestedPlan(plan: Plan): Violation | undefined {
-  return findChange(plan.runbook, () => [plan]);
-}
-
-function mayChangeHost(step: Step): boolean {
-  if (step.skipReason !== undefined || step.isByHand === true) return false;
-  return isChange(step) || (classOf(step) === 'unclassed' && !onlyReads(step));
-}
-
-function describeUntested(page: Runbook, step: Step, file: string): Violation {
-  const isOwn = file === page.file;
-  const { line, column } = isOwn ? step.span : { line: 1, column: 1 };
-  const mark = isChange(step) ? '' : 'mark the step `risk=read-only` if it is, or ';
-  return {
-    code: 'check/untested',
-    span: { line, column, endLine: line, endColumn: column + 3 },
-    message: `\`${page.file}\` is untested, so it does not run on this host: it has no scenario or fixture, and step \`${step.id}\`${isOwn ? '' : ` of \`${file}\``} is ${describeClass(step)}`,
-    hint: `${mark}add a scenario; if you mean this host, add \`local: true\` below \`runbook:\`, or name a target of the config with \`--target\``,
-  };
 }

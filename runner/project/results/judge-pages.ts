@@ -9,6 +9,7 @@ import { type Judgment, judgeRecord } from '../../record/judge.ts';
 import { expectedDuration } from '../../run/expected-duration.ts';
 import type { Io } from '../../system/io.ts';
 import { type OpenedPages, openPages } from '../pages/open-pages.ts';
+import { checkUntested } from '../pages/untested.ts';
 import { planPage } from '../runs/plan-page.ts';
 import { splitWrongPages } from '../runs/wrong-pages.ts';
 import { readRecords } from './records.ts';
@@ -45,12 +46,12 @@ export function estimateCosts({ runs }: Judgment): (plan: Plan) => number {
 }
 
 /** Whether or not this system could execute them. */
-function planAll({ pages }: OpenedPages): readonly Plan[] {
+function planAll({ pages, settings }: OpenedPages): readonly Plan[] {
   return pages
-    .filter(({ runbook, untested }) => runbook.runbook !== undefined && untested === undefined)
+    .filter(({ runbook }) => runbook.runbook !== undefined)
     .flatMap((page) => {
-      const { plans, scenarios } = planPage(page, {});
-      return [...plans, ...scenarios];
+      const { plans, scenarios } = planPage(page, { local: settings.config.local === true });
+      return checkUntested(plans) ? scenarios : [...plans, ...scenarios];
     });
 }
 

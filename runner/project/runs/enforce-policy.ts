@@ -3,12 +3,12 @@ import { UserError } from '../../errors.ts';
 import { maskPlan } from '../../mask/mask-report.ts';
 import { maskerOf } from '../../mask/plan-masker.ts';
 import type { Plan } from '../../model/plan.ts';
-import type { Step } from '../../model/runbook.ts';
+import type { AllowedClass } from '../../model/policy.ts';
 import { classOf, describeClass } from '../../model/step-class.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import { type JudgedStep, listGuardedSteps, listRefusedClasses } from '../../run/consent.ts';
 import type { Io } from '../../system/io.ts';
-import { type AllowedClass, applyPolicy, classesOf, type JudgedStep } from '../config/policy.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 
 export interface Consent {
@@ -37,15 +37,9 @@ export async function enforcePolicy(
       `Unexpected \`--confirm ${consent.confirm}\`, expected the name of the target, \`${target.name}\``,
     );
   }
-  const steps = applyPolicy(plans, target.policy, consent.allow);
+  const steps = listGuardedSteps(plans);
   const refused = steps.filter(({ decision }) => decision === 'refuse');
   if (refused.length > 0) throw refusal(refused, target);
-  await io.stderr.write(
-    unclassedNote(
-      steps.map(({ step }) => step),
-      target,
-    ),
-  );
   const open = steps.filter(({ decision }) => decision === 'confirm');
   if (open.length === 0 || consent.confirm !== undefined) return true;
   const masked = plans.map((plan) => maskPlan(plan, maskerOf(plan, io.env)));
@@ -56,21 +50,14 @@ export function canAsk({ stdin, stderr, env }: Io): boolean {
   return stdin.isTerminal && stderr.isTerminal && !env['CI'];
 }
 
-/** One line if a policy that guards changes lets some of these steps run only because nobody classed them. */
-export function unclassedNote(steps: readonly Step[], target: ResolvedTarget | undefined): string {
-  const { length } = steps.filter(
-    (step) => step.skipReason === undefined && classOf(step) === 'unclassed',
+function refusal(refused: readonly JudgedStep[], target: ResolvedTarget): UserError {
+  const classes = listRefusedClasses(
+    refused.map(({ step }) => step),
+    target,
   );
-  if (target?.trustsByDefault !== true || length === 0) return '';
-  return `note: the policy of \`${target.name}\` lets ${count(length, 'step')} without \`risk=\` run; \`unclassed: 'confirm'\` in the policy would ask first\n`;
-}
-
-function refusal(refused: readonly JudgedStep[], { name, policy }: ResolvedTarget): UserError {
-  const all = new Set(refused.flatMap(({ step }) => classesOf(step)));
-  const classes = [...all].filter((stepClass) => policy[stepClass] === 'refuse');
   const flags = classes.map((risk) => `\`--allow ${risk}\``).join(' ');
   return new UserError(
-    `The policy of target \`${name}\` refuses ${count(refused.length, `${classes.join(' or ')} step`)}; nothing was run\n${listSteps(refused)}`,
+    `The policy of target \`${target.name}\` refuses ${count(refused.length, `${classes.join(' or ')} step`)}; nothing was run\n${listSteps(refused)}`,
     `to run ${refused.length === 1 ? 'it' : 'them'}, pass ${flags} and confirm the run`,
   );
 }

@@ -2,13 +2,13 @@
 import pc from 'picocolors';
 import { describeWhen } from '../../model/decision.ts';
 import type { Plan, PlannedPhase } from '../../model/plan.ts';
+import type { PolicyDecision } from '../../model/policy.ts';
 import { type Route, routedSteps, stepKey, type Transition } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass } from '../../model/step-class.ts';
 import { describeExpectation } from '../../report/describe-expectation.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
-import type { PolicyDecision } from '../config/runbook-config.ts';
 import { describeLeftOut } from './left-out.ts';
 import type { PlannedValue } from './planned-values.ts';
 
@@ -160,7 +160,7 @@ function formatStep(
 
 function riskOf(step: Step, decide: PlanFacts['decide']): string {
   const decision = decide(step);
-  if (decision === 'run') return classOf(step) === 'unclassed' ? step.risk : describeClass(step);
+  if (decision === 'run') return describeClass(step);
   return `${describeClass(step)} (${decision === 'confirm' ? 'needs confirmation' : 'refused'})`;
 }
 

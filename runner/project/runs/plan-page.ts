@@ -4,6 +4,7 @@ import { type PlannedRuns, type PlanOptions, planRuns } from '../../plan/plan-ru
 import { planScenario } from '../../plan/plan-scenario.ts';
 import { unsetVariables } from '../../plan/unset-variables.ts';
 import type { LoadedPage } from '../pages/load-pages.ts';
+import { checkUntested } from '../pages/untested.ts';
 import type { Refusal } from './refuse-runs.ts';
 
 export interface PageRuns extends PlannedRuns {
@@ -55,8 +56,9 @@ export function completeRuns(
 
 function listCandidates(page: LoadedPage, options: PlanOptions): readonly Candidate[] {
   const { plans, problems, scenarios } = planPage(page, options);
+  const untested = checkUntested(plans);
   const findProblems = (plan: Plan) =>
-    page.untested ? [page.untested] : [...problems, ...unsetVariables(plan)];
+    untested ? [untested] : [...problems, ...unsetVariables(plan)];
   return [
     ...plans.map((plan) => ({ page, plan, problems: findProblems(plan) })),
     ...scenarios.map((plan) => ({ page, plan, problems: [] })),

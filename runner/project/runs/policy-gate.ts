@@ -1,15 +1,14 @@
 // Applies a target's policy to a remedy when a run reaches it. A remedy is allowed whole, or not begun.
 
-import type { Step } from '../../model/runbook.ts';
-import { classOf, describeClass } from '../../model/step-class.ts';
+import { classOf } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
 import { hideLikelySecret } from '../../present/briefing.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
+import { decide, describeRefusal, describeStep, type JudgedStep } from '../../run/consent.ts';
 import type { GateVisit, StepGate } from '../../run/context.ts';
 import type { Io } from '../../system/io.ts';
 import type { Program } from '../../walk/program.ts';
 import { listStepsAhead } from '../../walk/steps-ahead.ts';
-import { classesOf, decide, type JudgedStep } from '../config/policy.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 import { type Consent, canAsk, listSteps } from './enforce-policy.ts';
 
@@ -17,7 +16,7 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
   /** For each run, the steps that the person has agreed to, as they were shown. */
   const agreed = new WeakMap<Program, Set<string>>();
   return async (visit) => {
-    const { step, file, isRouted, replaced, walk, values } = visit;
+    const { plan, step, file, isRouted, replaced, walk, values } = visit;
     if (classOf(step) === 'read-only' || step.isByHand || (!isRouted && replaced.length === 0))
       return undefined;
     const steps = [
@@ -25,10 +24,10 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
       ...listStepsAhead(walk.program, walk.state, values),
     ].map((each) => ({
       ...each,
-      decision: decide(each.step, target.policy, consent.allow),
+      decision: decide(each.step, plan),
     }));
     const refused = steps.find(({ decision }) => decision === 'refuse');
-    if (refused !== undefined) return describeRefusal(refused.step, step, target);
+    if (refused !== undefined) return describeRefusal(refused.step, plan, step);
     const open = steps.filter(({ decision }) => decision === 'confirm');
     if (open[0] === undefined || consent.confirm !== undefined) return undefined;
     if (!canAsk(io))
@@ -51,17 +50,6 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
     for (const text of texts) agreed.set(walk.program, known.add(call + text));
     return undefined;
   };
-}
-
-/** `current`: the step that does not run because of it. */
-function describeRefusal(refused: Step, current: Step, { name, policy }: ResolvedTarget): string {
-  const classes = classesOf(refused).filter((each) => policy[each] === 'refuse');
-  return `The policy of target \`${name}\` refuses ${describeStep(refused, current)}; \`--allow ${classes.join(' --allow ')}\` lets it run`;
-}
-
-function describeStep(step: Step, current: Step): string {
-  const part = step === current ? '' : `, which this remedy needs after \`${current.id}\``;
-  return `the ${describeClass(step)} step \`${step.id}\`${part}`;
 }
 
 /** An answer covers a later step only while its values are those that were shown. */

@@ -2,12 +2,12 @@
 
 import { resolve } from 'node:path';
 import type { Plan } from '../../model/plan.ts';
+import type { AllowedClass } from '../../model/policy.ts';
 import type { StepGate } from '../../run/context.ts';
 import { shellEnvironment } from '../../system/environment.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import { findDiagnosticsSite } from '../config/diagnostics-site.ts';
-import type { AllowedClass } from '../config/policy.ts';
 import { resolveTarget } from '../config/targets.ts';
 import { describeOrphans } from '../pages/load-pages.ts';
 import { type OpenedPages, openPages, type PageOptions } from '../pages/open-pages.ts';
@@ -57,7 +57,7 @@ export async function prepareRuns(
   before: (plans: readonly Plan[]) => Promise<void> = async () => undefined,
 ): Promise<PreparedRuns | number> {
   const all = await openPages(paths, options, io);
-  const target = resolveTarget(options.target, all.settings.config);
+  const target = resolveTarget(options.target, all.settings.config, options.allow);
   const consent = consentOf(options);
   if (target === undefined) rejectUnusedApproval(consent);
   if (all.orphans?.length) await io.stderr.write(describeOrphans(all));

@@ -131,12 +131,13 @@ export function planningOptions(
     ...(rollback && { rollback }),
     secrets: [...(settings.config.secrets ?? []), ...(target?.secrets ?? [])],
     ...(settings.config.folder && { workingFolder: settings.config.folder }),
+    ...(settings.config.local && { local: true }),
     ...(target && { target: plannedTarget(target) }),
   };
 }
 
-function plannedTarget({ name, prefix, env, policy }: ResolvedTarget): PlannedTarget {
-  return { name, prefix, env, ...(policy.unclassed !== 'run' && { guardsUnclassed: true }) };
+function plannedTarget({ secrets: _, ...target }: ResolvedTarget): PlannedTarget {
+  return target;
 }
 
 /** A fixture given as an argument is an error; fixtures in a folder are skipped. */

@@ -30,7 +30,7 @@ test('of a page with `run: marked` only the marked blocks run', async () => {
 describe('`rules` in the config', () => {
   const steps = `## Steps\n\n${block('bash', 'echo 42')}`;
   const config = (rules: string): string =>
-    `export const config = { template: [], rules: ${rules} };\n`;
+    `export const config = { template: [], local: true, rules: ${rules} };\n`;
 
   test.each([
     ["{ 'check/only-exit-code': 'off' }", 0, /^no diagnostics in 1 file\n$/],
@@ -48,7 +48,7 @@ test('`check --sarif` is what code scanning reads', async () => {
   const folder = await scratchFolder({
     'docs/a page.md': page(`## Steps\n\n${block('bash timout=5s', 'date')}`),
     'runbook.config.ts':
-      "export const config = { template: [], docs: 'https://docs.example/x' };\n",
+      "export const config = { template: [], local: true, docs: 'https://docs.example/x' };\n",
   });
   const { exitCode, stdout } = await runCli(folder, ['check', 'docs', '--sarif']);
   expect(exitCode).toBe(2);
@@ -83,7 +83,7 @@ test.each([
   const cwd = join(await scratchFolder({}), 'scratch');
   await mkdir(join(cwd, 'docs'), { recursive: true });
   const notes = join(cwd, 'notes');
-  const config = { template: [], folder, env: { NOTES: notes } };
+  const config = { template: [], local: true, folder, env: { NOTES: notes } };
   const steps = block('bash name=where', 'pwd > "$NOTES"\ntouch mark');
   const teardown = block('bash', 'rm mark');
   const body = `## Steps\n\n${steps}## Teardown\n\n${teardown}`;

@@ -14,7 +14,7 @@ const note = (text: string, more = '') =>
 const parameter = (keys: string) =>
   `  parameters:\n    NODE: { description: A node., example: a, ${keys} }\n`;
 const config =
-  "export const config = { template: [], rules: { 'check/unverified-change': 'off', 'check/sleep': 'off' }, targets: { here: {}, there: { shell: 'env' }, prod: { policy: 'production' } } };";
+  "export const config = { template: [], local: true, rules: { 'check/unverified-change': 'off', 'check/sleep': 'off' }, targets: { here: { policy: 'open' }, there: { policy: 'open', shell: 'env' }, prod: { policy: 'production' } } };";
 
 async function run(body: string, { words = '--target here', facts = '', files = {} } = {}) {
   const { folder, effects } = await livePage(body, facts, {

@@ -37,7 +37,7 @@ test('a wrong request is shown beside what was expected, without secrets', async
   );
   const files = {
     'runbook.config.mjs':
-      "export const config = { template: [], rules: { 'check/unverified-change': 'off' }, secrets: ['NODE'] };",
+      "export const config = { template: [], local: true, rules: { 'check/unverified-change': 'off' }, secrets: ['NODE'] };",
   };
   const { said } = await ask('hunter$((2000 + 2))', '$HIT', { files });
   expect(said).toContain('the page asked');

@@ -19,7 +19,7 @@ describe('the config', () => {
       'docs/a.md': asks,
       'set-up/tools/hello': '#!/bin/sh\necho from bin\n',
       'set-up/other.config.ts':
-        "export const config = { path: ['tools'], env: { GREETING: 'hi' }, template: [] };\n",
+        "export const config = { path: ['tools'], env: { GREETING: 'hi' }, template: [], local: true };\n",
     });
     const { chmod } = await import('node:fs/promises');
     await chmod(join(folder, 'set-up/tools/hello'), 0o755);
@@ -58,7 +58,8 @@ describe('runbook check', () => {
         '  alerts: [Leaked, Leakd]\n',
       ),
       'rules/keys.yml': 'groups: [{ name: keys, rules: [{ alert: Leaked, expr: up == 0 }] }]\n',
-      'runbook.config.ts': "export const config = { template: [], alerts: ['rules/*.yml'] };\n",
+      'runbook.config.ts':
+        "export const config = { template: [], local: true, alerts: ['rules/*.yml'] };\n",
     });
     const { exitCode, stdout } = await runCli(folder, ['check', 'a.md']);
     expect(exitCode).toBe(2);
@@ -70,7 +71,7 @@ describe('runbook check', () => {
     const folder = await scratchFolder({
       'a.md': page('## Steps\n\n```bash timout=3s\ndate\n```\n'),
       'runbook.config.ts':
-        "export const config = { template: [], docs: 'https://docs.example/' };\n",
+        "export const config = { template: [], local: true, docs: 'https://docs.example/' };\n",
     });
     const { stdout } = await runCli(folder, ['check', 'a.md']);
     expect(stdout).toMatch(

@@ -20,7 +20,7 @@ const files = {
   'docs/.hidden.md': page(body),
   'part-1.json': '{}',
   'runbook.config.mjs':
-    "export const config = { template: [], targets: { staging: { shell: 'ssh ops@staging' } } };\n",
+    "export const config = { template: [], local: true, targets: { staging: { shell: 'ssh ops@staging' } } };\n",
 };
 
 describe('the words at the cursor', () => {

@@ -6,7 +6,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { page, runCli } from './run-cli.ts';
 
 const asks = page('## Steps\n\n```bash\necho "$GREETING"\n```\n\n```text expect\nhi\n```\n');
-const greets = "export const config = { env: { GREETING: 'hi' }, template: [] };\n";
+const greets = "export const config = { env: { GREETING: 'hi' }, template: [], local: true };\n";
 const wrong = 'error: Unexpected ';
 
 describe('a config', () => {
@@ -71,7 +71,7 @@ describe('a wrong config', () => {
     ['{ paths: [] }', 'key `paths` in `runbook.config.ts`, expected `path`'],
     [
       '{ colour: true }',
-      'key `colour` in `runbook.config.ts`, expected `path`, `env`, `folder`, `template`, `secrets`, `alerts`, `docs`, `site`, `drill`, `rules`, `maxChangeLines`, `reuse`, `inputs`, `usage`, `pages`, `record`, `whatChanged`, `defaultTarget` or `targets`',
+      'key `colour` in `runbook.config.ts`, expected `path`, `env`, `folder`, `local`, `template`, `secrets`, `alerts`, `docs`, `site`, `drill`, `rules`, `maxChangeLines`, `reuse`, `inputs`, `usage`, `pages`, `record`, `whatChanged`, `defaultTarget` or `targets`',
     ],
     ['{ path: 3 }', 'value of `path` in `runbook.config.ts`, expected array, received number'],
     [

@@ -68,7 +68,7 @@ test('a good control outlasts an edit of the page, and no other', async () => {
 });
 
 test('a good control outlasts a change of the inputs and a failure of the page, but no other seed or variable', async () => {
-  const config = `export const config = { template: [], rules: { 'check/unverified-change': 'off' }, inputs: { files: ['program.txt'], env: ['FLAVOR'] } };`;
+  const config = `export const config = { template: [], local: true, rules: { 'check/unverified-change': 'off' }, inputs: { files: ['program.txt'], env: ['FLAVOR'] } };`;
   const { runbook, folder } = await createProject({
     page: step('false'),
     setup: step('echo "$RUNBOOK_SEED" >seed'),

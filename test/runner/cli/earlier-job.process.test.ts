@@ -11,7 +11,7 @@ test.for(['', "shell: 'env'"])(
   'a step is not blamed for a job of an earlier one (%s)',
   async (shell) => {
     const cwd = await scratchFolder({
-      'runbook.config.mjs': `export const config = { targets: { here: { ${shell} } } }`,
+      'runbook.config.mjs': `export const config = { targets: { here: { policy: 'open', ${shell} } } }`,
       'page.md': `---\ntitle: Job\nrunbook: { risk: low, duration: 1m, prerequisites: [], rollback: None. }\n---\n${step('mkfifo go; (cat go; absent-program; false; true) &> /dev/null &')}${step('echo > go; wait')}`,
     });
     const { exitCode, all } = await execa(program, ['run', 'page.md', '--target', 'here'], {

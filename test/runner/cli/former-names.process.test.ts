@@ -9,7 +9,8 @@ const decision = (link: string) =>
   `\`\`\`bash name=ask risk=read-only\necho full\n\`\`\`\n\n| If it reports | Then |\n| --- | --- |\n| \`full\` | Continue with [the fix](${link}) |\n\n`;
 
 const files = {
-  'runbook.config.mjs': "export const config = { template: [], site: { folder: 'docs' } };\n",
+  'runbook.config.mjs':
+    "export const config = { template: [], local: true, site: { folder: 'docs' } };\n",
   'docs/_former-names.json': JSON.stringify({
     'disks/full.md': { 'clean-up': 'free-space', 'step-wipe': 'free-space' },
   }),

@@ -81,7 +81,7 @@ describe('runbook init', () => {
 
   test('keeps a config that is there, one of a folder above included', async () => {
     const folder = await scratchFolder({
-      'runbook.config.ts': 'export const config = { template: [] };\n',
+      'runbook.config.ts': 'export const config = { template: [], local: true };\n',
       '.git/HEAD': '',
       'team/README.md': '',
     });

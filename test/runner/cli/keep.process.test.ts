@@ -80,7 +80,7 @@ test("the caller's secrets are not stored, and Teardown asks for those that it u
   const env = { OWN: 'hunter2002', CLOUD_TOKEN: 'hunter2003', DB: 'pg://a:hunter2004@db' };
   const files = {
     'runbook.config.mjs':
-      "export const config = { template: [], rules: { 'check/unverified-change': 'off' }, secrets: ['OWN'] };",
+      "export const config = { template: [], local: true, rules: { 'check/unverified-change': 'off' }, secrets: ['OWN'] };",
   };
   const kept = await keep({ files, teardown: step('echo "$OWN" | tee -a effects') }, '', env);
   const stored = readdirSync(kept.temporary, { recursive: true, withFileTypes: true })

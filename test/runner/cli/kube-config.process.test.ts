@@ -74,7 +74,7 @@ describe('the kubeconfig of a run', () => {
       'clusters/staging': config,
       'a.md': switches(),
       'runbook.config.mjs':
-        "export const config = { template: [], targets: { staging: { env: { KUBECONFIG: 'clusters/staging' } } } };\n",
+        "export const config = { template: [], local: true, targets: { staging: { policy: 'open', env: { KUBECONFIG: 'clusters/staging' } } } };\n",
     });
     const { exitCode } = await runCli(folder, ['run', 'a.md', '--target', 'staging'], {
       HOME: folder,

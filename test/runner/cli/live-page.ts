@@ -12,11 +12,12 @@ export const check = (name: string, printed: string, expected = printed): string
   fence(`bash name=${name} risk=read-only`, `echo ${printed}`) + fence('text expect', expected);
 
 const config = `export const config = {
-  template: [],
+  template: [], local: true,
   rules: { 'check/sleep': 'off', 'check/unbounded-wait': 'off', 'check/unverified-change': 'off' },
   targets: {
-    here: {},
-    there: { shell: 'env' },
+    here: { policy: 'open' },
+    there: { policy: 'open', shell: 'env' },
+    plain: {},
     production: { policy: 'production' },
     half: { policy: { mutating: 'refuse' } },
     upside: { policy: { mutating: 'confirm', destructive: 'run' } },

@@ -35,13 +35,21 @@ test('the author’s `risk=read-only` outranks what is recognised', async () => 
   });
 });
 
-test('a policy that says nothing of unclassed steps runs them, and tells so in one line', async () => {
-  const { runbook } = await livePage(`## Steps\n\n${effect('ran', '')}`);
-  const { exitCode, effects, stderr } = await runbook('run a.md --target production');
-  expect({ exitCode, effects }).toEqual({ exitCode: 0, effects: ['ran'] });
-  expect(stderr.split('\n').filter((line) => line.includes('unclassed'))).toHaveLength(1);
-  expect((await runbook('run a.md --target here')).stderr).not.toContain('unclassed');
-});
+test.for(['plain', 'production', 'half'])(
+  'the target `%s` runs an unclassed step only after a confirmation',
+  async (name) => {
+    const { runbook } = await livePage(`## Steps\n\n${effect('ran', '')}`);
+    expect(await runbook(`run a.md --target ${name}`)).toMatchObject({
+      exitCode: 2,
+      effects: [],
+      stderr: expect.stringContaining(`--confirm ${name}`),
+    });
+    expect(await runbook(`run a.md --target ${name} --confirm ${name}`)).toMatchObject({
+      exitCode: 0,
+      effects: ['ran'],
+    });
+  },
+);
 
 test('a refused step in a second page, or in a named branch, keeps everything from running', async () => {
   const first = `## Steps\n\n${effect('first')}${check('verify', 'done')}`;

@@ -79,9 +79,9 @@ test('a service stays behind ssh, and the run does not wait for it', async () =>
   onTestFinished(() => server.stop());
   const enter = fence('bash', 'cd "$HERE"');
   const { runbook, folder } = await livePage(`## Steps\n\n${enter}${start()}`);
-  const far = { shell: server.prefix.join(' '), env: { HERE: folder } };
+  const far = { policy: 'open', shell: server.prefix.join(' '), env: { HERE: folder } };
   const rules = { 'check/sleep': 'off', 'check/unverified-change': 'off' };
-  const config = JSON.stringify({ template: [], rules, targets: { far } });
+  const config = JSON.stringify({ template: [], local: true, rules, targets: { far } });
   writeFileSync(join(folder, 'runbook.config.mjs'), `export const config = ${config};`);
   expect(await runbook('run a.md --target far')).toMatchObject({ exitCode: 0 });
   await expectServing(folder);

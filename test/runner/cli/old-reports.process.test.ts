@@ -14,7 +14,7 @@ const files = {
   'wrong.md': text.replace('risk=', 'rsk='),
   'broken.mjs': 'export const config = {',
   'runbook.config.mjs':
-    "export const config = { template: [], targets: { live: { policy: 'production' } } };",
+    "export const config = { template: [], local: true, targets: { live: { policy: 'production' } } };",
   'out/r.xml': 'green',
   'out/r.json': 'green',
   'out/r.md': 'green',

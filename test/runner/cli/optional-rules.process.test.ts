@@ -21,7 +21,7 @@ async function checkPages(settings: string, bodies: readonly string[], env = {})
     ...Object.fromEntries(
       bodies.map((body, at) => [`${at}.md`, page(`## Steps\n\n${body}`, facts)]),
     ),
-    'runbook.config.mjs': `export const config = { template: [], ${settings} };`,
+    'runbook.config.mjs': `export const config = { template: [], local: true, ${settings} };`,
   });
   const { stdout, stderr } = await runCli(folder, ['check', '.', '--json'], env);
   const found = (JSON.parse(stdout) as CheckDocument).diagnostics.filter(({ code }) =>

@@ -4,7 +4,8 @@ import type { RunReport, StepReport } from '../../../runner/model/report.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, runCli } from './run-cli.ts';
 
-const config = "export const config = { template: [], targets: { far: { shell: 'env' } } };\n";
+const config =
+  "export const config = { template: [], local: true, targets: { far: { policy: 'open', shell: 'env' } } };\n";
 
 /** Attributes, code, and what is said about the step. */
 const cases: readonly (readonly [string, string, RegExp])[] = [
@@ -87,7 +88,8 @@ test.each(['pretty', 'github', 'markdown', 'junit', 'tap'])(
   async (reporter) => {
     const folder = await scratchFolder({
       'page.md': page('```bash\nls "$TOKEN" # made-up-value\necho saved\n```\n'),
-      'runbook.config.mjs': "export const config = { template: [], secrets: ['TOKEN'] };\n",
+      'runbook.config.mjs':
+        "export const config = { template: [], local: true, secrets: ['TOKEN'] };\n",
     });
     const { exitCode, stdout } = await runCli(folder, ['run', '.', '--reporter', reporter], {
       TOKEN: 'made-up-value',

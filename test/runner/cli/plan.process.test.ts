@@ -6,7 +6,7 @@ import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';
 
 const config = {
   'runbook.config.mjs': `export const config = {
-  template: [],
+  template: [], local: true,
   targets: { prod: { shell: "ssh 'ops@prod 1'", policy: 'production' } },
 };
 `,
@@ -28,7 +28,7 @@ describe('a plan', () => {
   at most 1 min 30 s for the steps
 
 Steps  a.md
-  Steps › look  a.md:19  read-only, until it passes, at most 5.0 s, every 500 ms
+  Steps › look  a.md:19  unclassed, until it passes, at most 5.0 s, every 500 ms
     $ cat key |
         head
     expect exit code 0
@@ -81,14 +81,14 @@ Teardown, always run, in a new shell  a.md
         UP  captured by _fixtures/nodes.md
 
       Fixture setup, in the local shell  _fixtures/nodes.md
-        Setup › up  _fixtures/nodes.md:8  read-only, at most 1 min
+        Setup › up  _fixtures/nodes.md:8  unclassed, at most 1 min
           $ echo x
           expect exit code 0
           expect 1 line of text (line 12)
           capture UP
 
       Steps  a.md
-        Steps › watch  a.md:18  read-only, in the background, ready in at most 10.0 s
+        Steps › watch  a.md:18  unclassed, in the background, ready in at most 10.0 s
           $ tail -f log
           expect exit code 0
           expect 1 line of text (line 22)
@@ -96,7 +96,7 @@ Teardown, always run, in a new shell  a.md
           $ drain "$NODE" "$SIZE"
           expect exit code 0
           expect no output (line 30)
-        Steps › verify  a.md:33  read-only, until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s
+        Steps › verify  a.md:33  unclassed, until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s
           $ check "$NODE"
           expect exit code 0
           expect 1 line of text (line 37)
@@ -109,14 +109,14 @@ Teardown, always run, in a new shell  a.md
         UP  captured by _fixtures/nodes.md
 
       Fixture setup, in the local shell  _fixtures/nodes.md
-        Setup › up  _fixtures/nodes.md:8  read-only, at most 1 min
+        Setup › up  _fixtures/nodes.md:8  unclassed, at most 1 min
           $ echo x
           expect exit code 0
           expect 1 line of text (line 12)
           capture UP
 
       Steps  a.md
-        Steps › watch  a.md:18  read-only, in the background, ready in at most 10.0 s
+        Steps › watch  a.md:18  unclassed, in the background, ready in at most 10.0 s
           $ tail -f log
           expect exit code 0
           expect 1 line of text (line 22)
@@ -124,7 +124,7 @@ Teardown, always run, in a new shell  a.md
           $ drain "$NODE" "$SIZE"
           expect exit code 0
           expect no output (line 30)
-        Steps › verify  a.md:33  read-only, until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s
+        Steps › verify  a.md:33  unclassed, until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s
           $ check "$NODE"
           expect exit code 0
           expect 1 line of text (line 37)
@@ -132,7 +132,7 @@ Teardown, always run, in a new shell  a.md
           $ undo "$TOKEN"
           expect exit code 0
           expect no output (line 45)
-        Steps › look  a.md:48  read-only, at most 1 min
+        Steps › look  a.md:48  unclassed, at most 1 min
           $ look
           expect exit code 0
           expect 1 line of text (line 52)
@@ -162,9 +162,9 @@ Teardown, always run, in a new shell  a.md
       stdout.split('\n').filter((line) => line.includes(' › ') || /^ {2}at most/.test(line)),
     ).toEqual([
       '  at most 10 min for the steps, on target prod (ssh ops@prod 1)',
-      '  Steps › watch  a.md:18  read-only, in the background, ready in at most 10.0 s',
+      '  Steps › watch  a.md:18  unclassed (needs confirmation), in the background, ready in at most 10.0 s',
       '  Steps › drain  a.md:26  mutating (needs confirmation), at most 1 min',
-      '  Steps › verify  a.md:33  read-only, until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s',
+      '  Steps › verify  a.md:33  unclassed (needs confirmation), until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s',
       '  Steps › undo  a.md:41  destructive (refused), at most 1 min',
     ]);
     const allowed = await runCli(folder, [...args, ...given, '--allow', 'destructive']);

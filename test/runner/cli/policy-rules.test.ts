@@ -1,17 +1,22 @@
 // Which class a step has, and what a policy decides for it.
 import { expect, test } from 'vitest';
+import type { Plan } from '../../../runner/model/plan.ts';
+import {
+  allowClasses,
+  allowedClasses,
+  policyOf,
+  type StatedPolicy,
+} from '../../../runner/model/policy.ts';
 import type { Step } from '../../../runner/model/runbook.ts';
 import { classOf, describeClass, isChange } from '../../../runner/model/step-class.ts';
-import {
-  allowedClasses,
-  applyPolicy,
-  classesOf,
-  decide,
-  policyOf,
-} from '../../../runner/project/config/policy.ts';
+import { classesOf, decide, listGuardedSteps } from '../../../runner/run/consent.ts';
 import { sketchPlan, sketchStep } from '../../support/plan-literals.ts';
 
 const step = (facts: Partial<Step>): Step => sketchStep({ code: 'true', ...facts });
+const under = (policy: StatedPolicy, plan = sketchPlan({ steps: [] })): Plan => ({
+  ...plan,
+  target: { name: 'live', prefix: [], env: {}, policy },
+});
 const deletes = { recognised: { risk: 'destructive', command: 'kubectl delete' } } as const;
 const applies = { recognised: { risk: 'mutating', command: 'kubectl apply' } } as const;
 
@@ -38,31 +43,31 @@ test.for<[Partial<Step>, string, string, readonly string[]]>([
 });
 
 test.for<[Parameters<typeof policyOf>[0], string]>([
-  [undefined, 'run run run'],
+  [undefined, 'confirm confirm confirm'],
   ['open', 'run run run'],
-  ['production', 'run confirm refuse'],
-  [{}, 'run run run'],
-  [{ unclassed: 'confirm' }, 'confirm confirm confirm'],
-  [{ mutating: 'confirm' }, 'run confirm confirm'],
-  [{ destructive: 'refuse' }, 'run run refuse'],
-  [{ mutating: 'refuse', destructive: 'confirm' }, 'run refuse refuse'],
+  ['production', 'confirm confirm refuse'],
+  [{}, 'confirm confirm confirm'],
+  [{ unclassed: 'run' }, 'run confirm confirm'],
+  [{ unclassed: 'refuse' }, 'refuse refuse refuse'],
+  [{ mutating: 'run' }, 'confirm run confirm'],
+  [{ destructive: 'refuse' }, 'confirm confirm refuse'],
+  [{ destructive: 'run' }, 'confirm confirm confirm'],
+  [{ mutating: 'refuse', destructive: 'confirm' }, 'confirm refuse refuse'],
 ])('the policy %j decides: %s', ([policy, decisions]) => {
   expect(allowedClasses.map((name) => policyOf(policy)[name]).join(' ')).toBe(decisions);
 });
 
 test('--allow turns the refusal of its own class into a question, and nothing else', () => {
   const production = policyOf('production');
-  const destructive = step({ risk: 'destructive' });
-  expect(decide(destructive, production, [])).toBe('refuse');
-  expect(decide(destructive, production, ['mutating'])).toBe('refuse');
-  expect(decide(destructive, production, ['destructive'])).toBe('confirm');
-  expect(decide(step({}), production, ['unclassed'])).toBe('run');
+  expect(allowClasses(production, ['unclassed', 'mutating'])).toEqual(production);
+  expect(allowClasses(production, ['destructive']).destructive).toBe('confirm');
+  expect(allowClasses(policyOf('open'), allowedClasses)).toEqual(policyOf('open'));
 });
 
 test('a policy that refuses unclassed steps refuses recognised changes too, but no read-only step', () => {
-  const policy = policyOf({ unclassed: 'refuse', mutating: 'run' });
-  expect(decide(step(applies), policy, [])).toBe('refuse');
-  expect(decide(step({ isMarkedReadOnly: true }), policy, [])).toBe('run');
+  const plan = under({ unclassed: 'refuse', mutating: 'run' });
+  expect(decide(step(applies), plan)).toBe('refuse');
+  expect(decide(step({ isMarkedReadOnly: true }), plan)).toBe('run');
 });
 
 test('every step that would run is judged once, in every plan', () => {
@@ -75,10 +80,10 @@ test('every step that would run is judged once, in every plan', () => {
     ],
   });
   const second = sketchPlan({ setup: ['up', { code: 'wipe', risk: 'destructive' }], steps: [] });
-  const judged = applyPolicy([first, second], policyOf('production'), []);
+  const judged = listGuardedSteps([first, second].map((plan) => under('production', plan)));
   expect(judged.map(({ file, step, decision }) => `${file} ${step.code} ${decision}`)).toEqual([
-    'fixture.md up run',
-    'page.md look run',
+    'fixture.md up confirm',
+    'page.md look confirm',
     'fixture.md wipe refuse',
   ]);
 });

@@ -6,7 +6,7 @@ import { createProject, decide, does } from './one-scenario.ts';
 import { runCli } from './run-cli.ts';
 
 const config = `export const config = {
-  template: [],
+  template: [], local: true,
   record: 'record.json',
   site: { folder: '.' },
   rules: { 'check/unverified-change': 'off' },

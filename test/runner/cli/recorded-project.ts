@@ -66,6 +66,7 @@ function scenario(state: string, keys = '', more = ''): string {
 
 const config = {
   template: [],
+  local: true,
   path: ['bin'],
   folder: 'new',
   pages: ['docs'],

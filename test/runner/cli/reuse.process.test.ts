@@ -8,9 +8,9 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';
 
 const config = `export const config = {
-  template: [], reuse: true, path: ['bin'], env: { MODE: 'quick' }, secrets: ['TOKEN'],
+  template: [], local: true, reuse: true, path: ['bin'], env: { MODE: 'quick' }, secrets: ['TOKEN'],
   inputs: { files: ['bin', 'settings/*.toml'], env: ['FLAVOUR', 'TOKEN'] },
-  targets: { staging: {} },
+  targets: { staging: { policy: 'open' } },
 };\n`;
 
 const facts = `  fixture: word

@@ -58,7 +58,7 @@ ${body}`;
 }
 
 /** `export const config` that asks for no section. */
-export const noTemplate = 'export const config = { template: [] };\n';
+export const noTemplate = 'export const config = { template: [], local: true };\n';
 
 export function readIfThere(path: string): string | undefined {
   try {

@@ -9,7 +9,7 @@ import { page, readIfThere, runCli } from './run-cli.ts';
 
 const token = 'Q2xLm7Rv4Kd8Zp1Wc6Ty3Hn5Bs0Ej7Ua2Gi9Oq4Xk8Mr1Vd6Nf3Yh5Cz0Lw7Pb2St9Jk4Ae8';
 const config = `export const config = {
-  template: [],
+  template: [], local: true,
   secrets: ['TOKEN', 'PASSWORD'],
   targets: {
     keyed: {

@@ -7,7 +7,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, runCli } from './run-cli.ts';
 
 const config = `export const config = {
-  template: [], secrets: ['TOKEN'], targets: { live: {} },
+  template: [], local: true, secrets: ['TOKEN'], targets: { live: { policy: 'open' } },
   site: { folder: 'docs', routes: ['/calculator/'], examples: true },
 };`;
 const project = (files: Record<string, string>) =>

@@ -17,11 +17,11 @@ const body = [
   step('name=verify risk=read-only', '! ls burnt 2>/dev/null'),
 ].join('');
 const config = `export const config = {
-  template: [],
+  template: [], local: true,
   targets: {
     production: { policy: 'production' },
     staging: { policy: { mutating: 'confirm' } },
-    open: {},
+    open: { policy: 'open' },
     odd: { shell: 'ssh $HOST' },
   },
 };
@@ -149,11 +149,12 @@ describe('a target', () => {
       '  fixture: up\n',
     );
   const placed = `export const config = {
-  template: [],
+  template: [], local: true,
   env: { COLOUR: 'red', SIZE: 'small' },
   secrets: ['API_KEY'],
   targets: {
     there: {
+      policy: 'open',
       shell: "env 'PLACE=over there'",
       env: { COLOUR: 'blue', PASSPHRASE: 'open sesame' },
       secrets: ['PASSPHRASE'],

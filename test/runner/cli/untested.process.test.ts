@@ -1,4 +1,4 @@
-// In a project with scenarios, a page that nothing tests does not change the host of its writer.
+// A page that nothing tests does not change the host of its writer.
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseRunbook, planRuns, runRunbooks } from '../../../runner/public-api.ts';
@@ -19,7 +19,8 @@ const linkTo = (link: string) =>
 
 async function project(files: Record<string, string>) {
   const cwd = await scratchFolder({
-    'runbook.config.mjs': 'export const config = { template: [], targets: { here: {} } };',
+    'runbook.config.mjs':
+      'export const config = { template: [], targets: { here: { policy: "open" } } };',
     ...files,
   });
   const effects = () => readIfThere(join(cwd, 'effects'));
@@ -58,10 +59,12 @@ describe('an untested page', () => {
     expect(await call('run docs/p.md')).toEqual(refused);
   });
 
-  test('is refused if the scenarios are in another folder of the project', async () => {
-    const others = { 'db/tested.md': tested, 'db/_scenarios/s.md': scenario('Down') };
-    const { call } = await project({ ...others, 'web/p.md': page(change) });
-    expect(await call('run web')).toEqual(refused);
+  test('is refused in a project without scenarios too, where `check` does not warn', async () => {
+    const { call } = await project({ 'web/p.md': page(change) });
+    const ran = await call('run web');
+    expect(ran).toEqual(refused);
+    expect(ran.output).toContain('`local: true`');
+    expect((await call('check web')).output).not.toContain('untested');
   });
 
   test('is named by `watch`, as is a scenario without a page, and the others run', async () => {
@@ -76,7 +79,7 @@ describe('an untested page', () => {
     expect(effects()).toBeUndefined();
   });
 
-  test('is refused by the library, unless the caller names a target', async () => {
+  test('is refused by the library, unless the caller names a target whose policy is open', async () => {
     const text = page(fence('bash', 'echo wipe >"$EFFECTS"') + look);
     const { cwd, effects } = await project({ ...base, 'docs/p.md': text });
     const { runbook } = parseRunbook({ path: join(cwd, 'docs/p.md'), text });
@@ -84,11 +87,14 @@ describe('an untested page', () => {
     const options = { env, signal: new AbortController().signal, environment: {} };
     const run = async (place = {}) => {
       for await (const event of runRunbooks(planRuns(runbook, undefined, place).plans, options))
-        if (event.kind === 'run-finished') expect(event.report.outcome).toBe('pass');
+        if (event.kind === 'run-finished') return event.report.runbooks[0]?.steps[0]?.reason;
+      throw new Error('The run has no report');
     };
-    await expect(run()).rejects.toThrow('untested');
+    const target = { name: 'here', prefix: [], env: {} };
+    expect(await run()).toContain('`local: true`');
+    expect(await run({ target })).toContain("`policy: 'open'`");
     expect(effects()).toBeUndefined();
-    await run({ target: { name: 'here', prefix: [], env: {} } });
+    await run({ target: { ...target, policy: 'open' } });
     expect(effects()).toBe('wipe\n');
   });
 
@@ -111,10 +117,9 @@ test.for([
     { ...base, 'docs/q.md': page(`## Look\n\n${check('see', 'ok')}## Fix\n\n${change}`) },
     linkTo('q.md#look'),
   ],
-  ['there is no scenario yet', { '_scenarios/README.md': 'Later.' }, page(change)],
   [
-    'the scenarios belong to another project',
-    { 'other/runbook.config.mjs': '', 'other/_scenarios/s.md': scenario('Down') },
+    'the config says so',
+    { ...base, 'runbook.config.mjs': 'export const config = { template: [], local: true };' },
     page(change),
   ],
 ] as const)('a page runs on this host if %s', async ([, files, text]) => {

@@ -8,7 +8,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { cliEnvironment, main, node, noTemplate, page, runCli } from './run-cli.ts';
 
 const text = page('## Steps\n\n```bash\necho "$CITY"\n```\n\n```text expect\nKöln\n```\n');
-const config = "export const config = {\n  template: [], env: { CITY: 'Köln' } };\n";
+const config = "export const config = {\n  template: [], local: true, env: { CITY: 'Köln' } };\n";
 const utf16 = (source: string): Buffer => Buffer.from(source, 'utf16le');
 
 test.for([

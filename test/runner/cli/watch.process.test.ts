@@ -139,7 +139,7 @@ describe('runbook watch', () => {
 
   test('a config concerns all, and takes effect', async () => {
     const config = (word: string): string =>
-      `export const config = { template: [], env: { WORD: '${word}' } };\n`;
+      `export const config = { template: [], local: true, env: { WORD: '${word}' } };\n`;
     const folder = await scratchFolder({
       'docs/a.md': page('## Steps\n\n```bash\necho "$WORD"\n```\n\n```text expect\nright\n```\n'),
       'runbook.config.mjs': config('wrong'),

@@ -145,6 +145,7 @@ async function folderOf(world: World): Promise<string> {
   const folder = await scratchFolder({ 'a.md': page(pageBody(world)) });
   const config = {
     template: [],
+    local: true,
     env: { HERE: folder },
     rules: { 'check/unverified-change': 'off' },
     targets: { live: { policy: world.policy } },

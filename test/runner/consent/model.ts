@@ -104,15 +104,11 @@ const classesOf: Readonly<Record<ModelStep['kind'], readonly Class[]>> = {
 
 function rankOf({ policy }: World, name: Class): number {
   if (policy === 'open') return 0;
-  if (policy === 'production') return classes.indexOf(name);
-  const stated = classes.map((each) => decisions.indexOf(policy[each] as Decision));
-  const [unclassed = -1, mutating = -1, destructive = -1] = stated;
-  const change = mutating < 0 ? Math.max(unclassed, 0) : mutating;
-  return {
-    unclassed: Math.max(unclassed, 0),
-    mutating: change,
-    destructive: Math.max(change, destructive),
-  }[name];
+  if (policy === 'production') return name === 'destructive' ? 2 : 1;
+  const rank = (each: Class) => decisions.indexOf(policy[each] ?? 'confirm');
+  const unclassed = rank('unclassed');
+  const mutating = policy.mutating ? rank('mutating') : Math.max(1, unclassed);
+  return { unclassed, mutating, destructive: Math.max(mutating, rank('destructive')) }[name];
 }
 
 export function decisionOf(world: World, { kind }: ModelStep, allow = world.allow): Decision {

@@ -146,6 +146,7 @@ for (const [name, usual, drive, fixed] of [
       const world = { ...drawn, ...fixed, steps: [] };
       const config = {
         template: [],
+        local: true,
         rules: { 'check/unverified-change': 'off' },
         targets: { live: { policy: world.policy } },
       };

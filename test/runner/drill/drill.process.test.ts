@@ -27,7 +27,7 @@ async function drill(changes: Partial<typeof usual> = {}, interruptAt?: string) 
     ...changes,
   };
   const cwd = await scratchFolder({
-    'runbook.config.mjs': `export const config = { template: [], drill: { within: '${within}', diagnosed: [${diagnosed}], checks: ['check.mjs'] },
+    'runbook.config.mjs': `export const config = { template: [], local: true, drill: { within: '${within}', diagnosed: [${diagnosed}], checks: ['check.mjs'] },
       alerts: { rules: ['rules.yml'], folder: 'docs', url: 'https://sre.example/', generator: 'none' },
       defaultTarget: 'live', targets: { live: { shell: 'false' } } }`,
     'check.mjs': `export const check = ({ first }) => ${check}`,

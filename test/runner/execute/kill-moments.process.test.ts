@@ -115,7 +115,7 @@ const files: Readonly<Record<string, string>> = {
   'local/_fixtures/server.md': fixture,
   'local/page.md': page(', fixture: server'),
   'remote/page.md': page(''),
-  'remote/runbook.config.mjs': `export const config = { targets: { host: { shell: "bash -c 'exec \\"$@\\"' --" } } };\n`,
+  'remote/runbook.config.mjs': `export const config = { targets: { host: { policy: 'open', shell: "bash -c 'exec \\"$@\\"' --" } } };\n`,
 };
 
 let folder = '';

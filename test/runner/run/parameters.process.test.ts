@@ -77,7 +77,12 @@ test('a value of the fixture that does not fit is an error, and nothing of the p
 });
 
 test('a named target starts with its own variables', async () => {
-  const target = { name: 'staging', prefix: ['env', 'B=prefix'], env: { A: 'of the target' } };
+  const target = {
+    name: 'staging',
+    prefix: ['env', 'B=prefix'],
+    env: { A: 'of the target' },
+    policy: 'open',
+  } as const;
   const step = prints('echo "$A $B"', 'of the target prefix');
   const report = await run({ steps: [step], teardown: [step] }, { target });
   expect(stepLines(report)).toEqual(['steps step-1 pass', 'teardown step-1 pass']);

@@ -23,7 +23,12 @@ afterAll(() => {
 });
 
 async function runOnTarget(sketch: PlanSketch) {
-  const target = { name: 'staging', prefix: server.prefix, env: { TOKEN: 'open sesame' } };
+  const target = {
+    name: 'staging',
+    prefix: server.prefix,
+    env: { TOKEN: 'open sesame' },
+    policy: 'open',
+  } as const;
   const plan = { ...sketchPlan(sketch), target, parameters: { NODE: 'n-1' }, secrets: ['TOKEN'] };
   const { report } = await runPlans([plan]);
   const [runbook] = report.runbooks;

@@ -7,7 +7,7 @@ import { main, node, runCli } from '../cli/run-cli.ts';
 
 test('the runner does to sample pages what its own runbook says', async () => {
   const folder = await scratchFolder({
-    'runbook.config.ts': "export const config = { template: [], path: ['bin'] };\n",
+    'runbook.config.ts': "export const config = { template: [], local: true, path: ['bin'] };\n",
   });
   for (const name of ['runner.md', 'pages'])
     await cp(join(import.meta.dirname, name), join(folder, name), { recursive: true });

@@ -79,7 +79,7 @@ export const diskFiles = {
   'disk.md': diskPage,
   alert: 'node-7 is full\n',
   'runbook.config.mjs': `export const config = {
-  template: [],
+  template: [], local: true,
   targets: { prod: { policy: 'production' } },
 };
 `,

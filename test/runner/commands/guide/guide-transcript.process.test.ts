@@ -59,7 +59,7 @@ test('the transcript of the guide page is a real one', async () => {
   const folder = await scratchFolder({
     'disk-full.md': runbook,
     alert: 'node-7 is full\n',
-    'runbook.config.mjs': 'export const config = { template: [] };\n',
+    'runbook.config.mjs': 'export const config = { template: [], local: true };\n',
   });
   const screen = openGuide(folder, ['disk-full.md'], { columns: 80 });
   await screen.waitFor(prompt);

@@ -233,7 +233,7 @@ describe('a step in the background', () => {
       'serve.md': page(
         '## Steps\n\n```bash name=serve background\necho ready; until [ -e go ]; do sleep 0.01; done; touch gone; exit 3\n```\n\n```text expect\nready\n```\n\n```bash name=look\ntouch go; until [ -e gone ]; do :; done; sleep 0.5; echo up\n```\n\n```text expect\nup\n```\n',
       ),
-      'runbook.config.mjs': 'export const config = { template: [] };\n',
+      'runbook.config.mjs': 'export const config = { template: [], local: true };\n',
     });
     const screen = openGuide(folder, ['serve.md']);
     for (const _ of ['serve', 'look']) {

@@ -17,7 +17,7 @@ describe('a target', () => {
     await screen.waitFor('leave it unset) ›');
     screen.answer('');
     await screen.waitFor(
-      'The policy of `prod` refuses destructive steps. To run them anyway, use `--allow destructive`.',
+      'The policy of target `prod` refuses the destructive step `wipe-disk`; `--allow destructive` lets it',
     );
     await screen.waitFor(prompt);
     screen.answer('wipe-disk');

@@ -24,11 +24,11 @@ export const enter = step(
 );
 
 const config = `export const config = {
-  template: [],
+  template: [], local: true,
   secrets: ['TOKEN'],
   targets: {
     prod: { shell: 'env', policy: 'production' },
-    staging: { shell: process.env.STAGING ?? 'env' },
+    staging: { policy: 'open', shell: process.env.STAGING ?? 'env' },
     careful: { policy: { unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' } },
   },
 };

@@ -58,7 +58,7 @@ export function routedFiles(state: string, config = ''): Record<string, string> 
     'alert.json': JSON.stringify({ alerts: [{ labels: { alertname: 'NodeDown', node: 'db-a' } }] }),
     state: `${state}\n`,
     'runbook.config.mjs': `export const config = {
-  template: [],
+  template: [], local: true,
   rules: { 'check/unverified-change': 'off' },
   pages: ['docs'],
   docs: 'https://docs.example',

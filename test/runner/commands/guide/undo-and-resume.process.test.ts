@@ -72,7 +72,7 @@ describe('an undo', () => {
     const target = '--target production --confirm production';
     await guide(target, 'y');
     expect(await guide('--undo', 'undo-raise')).toContain('is for `production`');
-    expect(await guide(`${target} --undo`, 'undo-raise')).toContain('refuses destructive steps');
+    expect(await guide(`${target} --undo`, 'undo-raise')).toContain('refuses the destructive step');
     await guide(`${target} --undo --allow destructive`, 'undo-raise');
     expect(effects()).toEqual(['1']);
   });

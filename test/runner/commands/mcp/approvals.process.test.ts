@@ -51,7 +51,7 @@ test('the class of a step and the policy decide, also in Teardown', async () => 
   expect((await page.run('plain')).data).toMatchObject({ state: 'needs-approval' });
   await page.skip('plain');
   await page.skip('unknown');
-  expect((await page.run('known')).text).toContain('refuses destructive steps');
+  expect((await page.run('known')).text).toContain('`--allow destructive` lets it run');
 });
 
 test('the approver sees the values of the step, and the checks that failed or were skipped', async () => {

@@ -32,7 +32,7 @@ const files = {
   'docs/disk.md': page(`## Steps\n\n${fence('bash', 'df')}`),
   'secret.md': page(`## Steps\n\n${fence('bash', 'date')}`),
   'runbook.config.mjs':
-    "export const config = { template: [], targets: { live: { policy: { mutating: 'refuse' } } } };\n",
+    "export const config = { template: [], local: true, targets: { live: { policy: { unclassed: 'run', mutating: 'refuse' } } } };\n",
 };
 
 const labels = { instance: 'node-2', severity: 'critical' };
@@ -110,7 +110,9 @@ describe('an assistant', () => {
     const { data } = await call('start_runbook', start);
     await call('run_step', { run: data['run'], step: 'look' });
     const refused = await call('run_step', { run: data['run'], step: 'restart' });
-    expect(refused.text).toContain('The policy of target `live` refuses mutating steps');
+    expect(refused.text).toContain(
+      'The policy of target `live` refuses the mutating step `restart`',
+    );
     expect(readIfThere(join(folder, '.runbook/approvals'))).toBeUndefined();
   });
 });

@@ -47,7 +47,7 @@ async function receive({
     'tool.sh': `echo "\${CLUSTER:-default}" >effects`,
     'b.env': 'export CLUSTER=b',
     'runbook.config.mjs':
-      "export const config = { template: [], targets: { prod: { labels: { cluster: 'prod' } } } };",
+      "export const config = { template: [], local: true, targets: { prod: { labels: { cluster: 'prod' } } } };",
   });
   const chat = await startChat();
   const words = ['receive', '--listen', '0', '--post-to', url ?? chat.url, ...args];

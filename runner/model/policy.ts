@@ -1,0 +1,54 @@
+// A policy says which classes of steps may run on a target.
+import type { StepClass } from './step-class.ts';
+
+/** What happens to steps of a risk class: they run, run after a confirmation, or the whole run is refused. */
+export type PolicyDecision = 'run' | 'confirm' | 'refuse';
+
+/** A class that is left out is asked about, or refused if the class before it is. */
+export interface PolicyConfig {
+  /** Steps without `risk=` in which no change is recognised. Default: `confirm`. */
+  readonly unclassed?: PolicyDecision;
+  /** Steps that change the target. Default: `confirm`, or `refuse` if `unclassed` is. */
+  readonly mutating?: PolicyDecision;
+  /** Steps that destroy something on the target. Never freer than `mutating`. Default: `confirm`. */
+  readonly destructive?: PolicyDecision;
+}
+
+/** A policy as the config writes it. */
+export type StatedPolicy = 'open' | 'production' | PolicyConfig;
+
+/** Read-only steps are always allowed. */
+export type Policy = Readonly<Record<Exclude<StepClass, 'read-only'>, PolicyDecision>>;
+
+export type AllowedClass = keyof Policy;
+
+export const allowedClasses: readonly AllowedClass[] = ['unclassed', 'mutating', 'destructive'];
+
+const presets: Readonly<Record<'open' | 'production', Policy>> = {
+  open: { unclassed: 'run', mutating: 'run', destructive: 'run' },
+  production: { unclassed: 'confirm', mutating: 'confirm', destructive: 'refuse' },
+};
+
+const strictness: readonly PolicyDecision[] = ['run', 'confirm', 'refuse'];
+
+export function strictest(...decisions: readonly PolicyDecision[]): PolicyDecision {
+  return strictness.findLast((decision) => decisions.includes(decision)) ?? 'run';
+}
+
+export function policyOf(policy: StatedPolicy = {}): Policy {
+  if (typeof policy === 'string') return presets[policy];
+  const { unclassed = 'confirm', destructive = 'confirm' } = policy;
+  const { mutating = strictest('confirm', unclassed) } = policy;
+  return { unclassed, mutating, destructive: strictest(mutating, destructive) };
+}
+
+/** Returns the policy after `--allow`, which turns the refusal of a class into a question. */
+export function allowClasses(policy: Policy, allowed: readonly AllowedClass[]): Policy {
+  const relax = (name: AllowedClass): PolicyDecision =>
+    policy[name] === 'refuse' && allowed.includes(name) ? 'confirm' : policy[name];
+  return {
+    unclassed: relax('unclassed'),
+    mutating: relax('mutating'),
+    destructive: relax('destructive'),
+  };
+}
