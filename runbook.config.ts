@@ -50,7 +50,7 @@ export const config: RunbookConfig = {
     commands: 'scripts/programs/files.ts',
     env: [
       ...['ENGRAM_TEST_HOSTS', 'ENGRAM_TEST_PROFILE', 'ENGRAM_TEST_TLS', 'ENGRAM_TEST_MONITORING'],
-      ...['ENGRAM_ISOLATION', 'ENGRAM_BIN'],
+      'ENGRAM_BIN',
     ],
   },
   targets: {

@@ -32,7 +32,8 @@ export async function withCluster(
   const run = execa({ env: { ENGRAM_OPS_HOME: home } });
   try {
     const { nodes, isolation, profile, spare = 0 } = choice;
-    const options = ['--nodes', `${nodes}`, '--isolation', isolation, '--profile', profile];
+    const hosts = isolation === 'namespace' ? 'namespaces' : isolation;
+    const options = ['--nodes', `${nodes}`, '--hosts', hosts, '--profile', profile];
     if (spare > 0) options.push('--spare', `${spare}`);
     const { stdout } = await run(program, ['cluster', 'up', ...options, '--json']);
     const up = JSON.parse(stdout) as { cluster: string; started_ms: number };

@@ -10,11 +10,9 @@ import { type RunbookReport, type RunReport, runReportSchema } from '../../runne
 import { findFailedGuard } from '../../runner/model/report.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
 import { failedGuard } from '../../scripts/test/full/verdict.ts';
-import { type Mode, root } from '../ops/support/ops.ts';
+import { hostsOf, type Mode, root } from '../ops/support/ops.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { firstSeed } from '../support/seeds.ts';
-
-const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
 
 /** Idle machines would live as long as this process, so they are ended. */
 export async function expectNoClusterIn(home: string): Promise<void> {

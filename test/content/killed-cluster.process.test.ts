@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
-import { root } from '../ops/support/ops.ts';
+import { hostsOf, root } from '../ops/support/ops.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const page = 'content/_scenarios/upgrades/whole-upgrade.md';
 
-test.each(['namespace', 'loopback'])(
+test.each(['namespace', 'loopback'] as const)(
   'a %s cluster killed in the middle of a run',
   async (isolation) => {
     const home = await scratchFolder();
@@ -21,7 +21,7 @@ test.each(['namespace', 'loopback'])(
       cwd: root,
       reject: false,
       all: true,
-      env: { NO_COLOR: '1', ENGRAM_OPS_HOME: clusters, ENGRAM_ISOLATION: isolation },
+      env: { NO_COLOR: '1', ENGRAM_OPS_HOME: clusters, ENGRAM_TEST_HOSTS: hostsOf[isolation] },
     })(process.execPath, ['runner/cli/main.ts', 'run', page, '--report', report]);
 
     let printed = '';

@@ -10,7 +10,7 @@ let settings = '';
 
 beforeAll(async () => {
   keeper = await createOps();
-  const up = ['cluster', 'up', '--isolation', 'loopback', '--profile', 'fast', '--json'];
+  const up = ['cluster', 'up', '--hosts', 'loopback', '--profile', 'fast', '--json'];
   const { nodes } = await keeper.json<{ nodes: { url: string }[] }>(up);
   settings = join(keeper.home, '..', `${keeper.home.split('/').at(-1)}-settings`);
   // This operator has the API only.

@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
-import { createOps, describeInModes, type Ops, root, type Status, type Up } from './support/ops.ts';
+import {
+  createOps,
+  describeInModes,
+  hostsOf,
+  type Ops,
+  root,
+  type Status,
+  type Up,
+} from './support/ops.ts';
 
 beforeEach(() => requirePrograms('pgrep'));
 
@@ -20,8 +28,8 @@ describeInModes('a cluster in %s isolation', (mode) => {
       'up',
       '--nodes',
       '3',
-      '--isolation',
-      mode,
+      '--hosts',
+      hostsOf[mode],
       '--profile',
       'fast',
       '--json',

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { createOps, type Mode, needsNamespaces, type Ops, root } from './support/ops.ts';
+import { createOps, hostsOf, type Mode, needsNamespaces, type Ops, root } from './support/ops.ts';
 
 /** Nodes have their own overlay on these folders, so a write there succeeds without reaching the host. */
 const isCheckoutTemporary = /^\/(tmp|var\/tmp|dev\/shm)\//.test(root);
@@ -15,7 +15,15 @@ const place = (script: string) => ops.run(['cluster', 'exec', '--', 'bash', '-c'
 function useCluster(mode: Mode): void {
   beforeAll(async () => {
     ops = await createOps();
-    const up = await ops.run(['cluster', 'up', '--nodes', '2', '--isolation', mode, '--no-start']);
+    const up = await ops.run([
+      'cluster',
+      'up',
+      '--nodes',
+      '2',
+      '--hosts',
+      hostsOf[mode],
+      '--no-start',
+    ]);
     expect(up.code, up.err).toBe(0);
     said = up.err;
   });

@@ -4,7 +4,14 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
-import { createOps, describeInModes, needsNamespaces, type Ops, type Up } from './support/ops.ts';
+import {
+  createOps,
+  describeInModes,
+  hostsOf,
+  needsNamespaces,
+  type Ops,
+  type Up,
+} from './support/ops.ts';
 
 const fast = ['--profile', 'fast', '--nodes', '3', '--json'];
 
@@ -19,7 +26,7 @@ async function supervisorOf(ops: Ops, name: string): Promise<number> {
 }
 
 describeInModes('in %s isolation', (mode) => {
-  const up = ['cluster', 'up', '--isolation', mode, ...fast];
+  const up = ['cluster', 'up', '--hosts', hostsOf[mode], ...fast];
 
   test('down leaves nothing', async () => {
     const ops = await freshOps();
@@ -200,8 +207,8 @@ test('a namespace cluster and a loopback cluster run side by side', {
 }, async () => {
   const ops = await freshOps();
   const [one, two] = await Promise.all(
-    ['namespace', 'loopback'].map((mode) =>
-      ops.json<Up>(['cluster', 'up', '--isolation', mode, '--name', mode, ...fast]),
+    (['namespace', 'loopback'] as const).map((mode) =>
+      ops.json<Up>(['cluster', 'up', '--hosts', hostsOf[mode], '--name', mode, ...fast]),
     ),
   );
   expect([one?.isolation, two?.isolation]).toEqual(['namespace', 'loopback']);
@@ -209,9 +216,9 @@ test('a namespace cluster and a loopback cluster run side by side', {
 
 test('homes do not see each other', { tags: 'full' }, async () => {
   const [one, two] = [await freshOps(), await freshOps()];
-  await one.json(['cluster', 'up', '--isolation', 'loopback', ...fast]);
+  await one.json(['cluster', 'up', '--hosts', 'loopback', ...fast]);
   expect((await two.run(['cluster', 'list'])).out).toBe('No cluster is running\n');
-  const other = await two.json<Up>(['cluster', 'up', '--isolation', 'loopback', ...fast]);
+  const other = await two.json<Up>(['cluster', 'up', '--hosts', 'loopback', ...fast]);
   expect(other.cluster).toBe('engram');
   expect((await two.run(['cluster', 'down', '--all'])).out).toBe('Stopped engram\n');
   expect((await one.run(['cluster', 'status'])).code).toBe(0);
@@ -219,16 +226,7 @@ test('homes do not see each other', { tags: 'full' }, async () => {
 
 test('clusters that start at the same time get different names and addresses', async () => {
   const ops = await freshOps();
-  const words = [
-    'cluster',
-    'up',
-    '--isolation',
-    'loopback',
-    '--no-start',
-    '--nodes',
-    '1',
-    '--json',
-  ];
+  const words = ['cluster', 'up', '--hosts', 'loopback', '--no-start', '--nodes', '1', '--json'];
   const ups = await Promise.all(Array.from({ length: 6 }, () => ops.json<Up>(words)));
   expect(new Set(ups.map(({ cluster }) => cluster)).size).toBe(6);
   expect(new Set(ups.map(({ nodes }) => nodes[0]?.url)).size).toBe(6);

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
-import { createOps, describeInModes, type Ops, type Up } from './support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops, type Up } from './support/ops.ts';
 
 type Summary = {
   readonly verdict: string;
@@ -30,7 +30,7 @@ describeInModes('a mixed load in %s isolation', (mode) => {
 
   beforeAll(async () => {
     ops = await createOps();
-    await ops.json<Up>(['cluster', 'up', '--isolation', mode, '--profile', 'fast', '--json']);
+    await ops.json<Up>(['cluster', 'up', '--hosts', hostsOf[mode], '--profile', 'fast', '--json']);
   });
   afterAll(() => ops.dispose());
 

@@ -5,7 +5,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { scratchFolder } from '../support/scratch.ts';
-import { createOps, describeInModes, type Ops, type Status, type Up } from './support/ops.ts';
+import {
+  createOps,
+  describeInModes,
+  hostsOf,
+  type Ops,
+  type Status,
+  type Up,
+} from './support/ops.ts';
 
 type Summary = {
   attempted: number;
@@ -50,8 +57,8 @@ describeInModes('load in %s isolation', (mode) => {
     await ops.json<Up>([
       'cluster',
       'up',
-      '--isolation',
-      mode,
+      '--hosts',
+      hostsOf[mode],
       '--profile',
       'fast',
       '--spaces',
@@ -215,8 +222,8 @@ describeInModes('load in %s isolation', (mode) => {
     await ops.json<Status>([
       'cluster',
       'up',
-      '--isolation',
-      mode,
+      '--hosts',
+      hostsOf[mode],
       '--profile',
       'fast',
       '--spaces',

@@ -5,7 +5,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { requirePrograms } from '../support/needs.ts';
-import { createOps, describeInModes, type Ops, type Ran, type Status } from './support/ops.ts';
+import {
+  createOps,
+  describeInModes,
+  hostsOf,
+  type Ops,
+  type Ran,
+  type Status,
+} from './support/ops.ts';
 
 beforeEach(() => requirePrograms('pgrep'));
 
@@ -26,8 +33,8 @@ describeInModes('nodes in %s isolation', (mode) => {
       'up',
       '--nodes',
       '3',
-      '--isolation',
-      mode,
+      '--hosts',
+      hostsOf[mode],
       '--profile',
       'fast',
       '--json',

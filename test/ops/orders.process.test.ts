@@ -9,7 +9,7 @@ afterEach(() => ops.dispose());
 
 async function bringUp(nodes: number): Promise<void> {
   ops = await createOps();
-  const size = ['--nodes', String(nodes), '--isolation', 'loopback', '--profile', 'fast'];
+  const size = ['--nodes', String(nodes), '--hosts', 'loopback', '--profile', 'fast'];
   await ops.json(['cluster', 'up', ...size, '--json']);
   await ops.json(['spaces', 'create', 'notes', 'plans', 'tasks', '--json']);
   const complete = async () => (await ops.run(['replication', 'status'])).code === 0;

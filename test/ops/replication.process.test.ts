@@ -2,13 +2,13 @@
 // What an operator asks when a copy is missing, late or silent: `swim ping` and `replication …`.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
-import { createOps, describeInModes, type Ops } from './support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops } from './support/ops.ts';
 
 describeInModes('copies and pings in %s isolation', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps();
-    const up = ['cluster', 'up', '--isolation', mode, '--profile', 'fast', '--json'];
+    const up = ['cluster', 'up', '--hosts', hostsOf[mode], '--profile', 'fast', '--json'];
     await ops.json(up);
     await ops.json(['spaces', 'create', 'notes', '--json']);
     await complete();

@@ -8,7 +8,7 @@ import { readHistory, readsOf } from '../../ops/load/history.ts';
 import { judgeStaleness, type Staleness } from '../../ops/load/staleness.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { scratchFolder } from '../support/scratch.ts';
-import { createOps, describeInModes, type Ops, type Up } from './support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops, type Up } from './support/ops.ts';
 
 type Verdict = { readonly lost: number; readonly staleness: Staleness };
 
@@ -24,7 +24,7 @@ describeInModes('reads in %s isolation', (mode) => {
 
   beforeAll(async () => {
     ops = await createOps();
-    const up = ['cluster', 'up', '--isolation', mode, '--profile', 'fast', '--spaces', '1'];
+    const up = ['cluster', 'up', '--hosts', hostsOf[mode], '--profile', 'fast', '--spaces', '1'];
     await ops.json<Up>([...up, '--json']);
   });
   afterAll(() => ops.dispose());

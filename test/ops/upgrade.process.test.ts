@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { releases } from '../../cluster/contract.ts';
 import { knownReleases } from '../../ops/testbed/state/releases.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
-import { createOps, describeInModes, type Ops } from './support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops } from './support/ops.ts';
 
 const folder = join(import.meta.dirname, '../../ops/releases');
 
@@ -26,7 +26,16 @@ describeInModes('an upgrade in %s isolation', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps();
-    const up = ['cluster', 'up', '--version', '0.1.0', '--isolation', mode, '--profile', 'fast'];
+    const up = [
+      'cluster',
+      'up',
+      '--version',
+      '0.1.0',
+      '--hosts',
+      hostsOf[mode],
+      '--profile',
+      'fast',
+    ];
     await ops.json([...up, '--json']);
   });
   afterAll(() => ops.dispose());

@@ -3,7 +3,7 @@
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { needsMachines } from './support/machines.ts';
-import { createOps, describeInModes } from './support/ops.ts';
+import { createOps, describeInModes, hostsOf } from './support/ops.ts';
 
 type World = { shell: string; operator_shell: string; spaces: string[]; spares: string[] };
 
@@ -32,7 +32,7 @@ const machines = { ENGRAM_TEST_HOSTS: 'machines' };
 
 describeInModes('a cluster with given names (%s)', (mode) => {
   test('is known to the operator as a real one is', async () => {
-    const { up } = await createSite({ ENGRAM_ISOLATION: mode });
+    const { up } = await createSite({ ENGRAM_TEST_HOSTS: hostsOf[mode] });
     const { operator, spaces, spares } = await up(`${names} --seed 1 --keys --tls --profile fast`);
     expect(spares).toEqual(['new.prod.example']);
     expect(await operator('engram-ops api GET /cluster/spaces')).toContain(spaces[0]);

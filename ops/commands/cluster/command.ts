@@ -47,12 +47,6 @@ function upCommand(): OpsCommand {
         .choices(['machines', 'namespaces', 'loopback', 'auto'])
         .default('auto')
         .env('ENGRAM_TEST_HOSTS'),
-    )
-    .addOption(
-      new Option('--isolation <mode>', 'older name for the last three kinds of --hosts')
-        .choices(['namespace', 'loopback', 'auto'])
-        .default('auto')
-        .env('ENGRAM_ISOLATION'),
     );
   return withHostOptions(command)
     .addOption(livedInOption())

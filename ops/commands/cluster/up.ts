@@ -37,9 +37,7 @@ export type UpOptions = WorldOptions & {
   readonly version?: string;
   readonly name?: string;
   readonly profile: Profile;
-  /** Takes precedence over `isolation`, the older option, which does not support machines. */
   readonly hosts?: keyof typeof isolationOf | 'auto';
-  readonly isolation: Isolation | 'auto';
   readonly livedIn?: true | NonNullable<ClusterSpec['livedIn']>['firewall'];
   readonly keys?: boolean;
   readonly tls?: boolean;
@@ -79,7 +77,7 @@ export async function clusterUp(options: UpOptions): Promise<void> {
       'Unexpected --installed without --no-start: the nodes could not start',
     );
   const home = createHome();
-  const wish = hosts === 'auto' ? options.isolation : isolationOf[hosts];
+  const wish = hosts === 'auto' ? hosts : isolationOf[hosts];
   const isolation = await decideIsolation(wish, home);
   if (installed !== 'all' && isolation !== 'machine')
     throw new Failure('could-not', 'Only machines can be without Engram', {

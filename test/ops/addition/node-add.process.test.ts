@@ -1,12 +1,12 @@
 // @module-tag full
 // Adding a node as one command, in both ways to keep nodes apart.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createOps, describeInModes, type Ops } from '../support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops } from '../support/ops.ts';
 
 describeInModes('on %s hosts', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
-    ops = await createOps({ ENGRAM_ISOLATION: mode });
+    ops = await createOps({ ENGRAM_TEST_HOSTS: hostsOf[mode] });
     const up = ['cluster', 'up', '--spare', '2', '--spaces', '4', '--profile', 'fast', '--json'];
     await ops.json(up);
   });

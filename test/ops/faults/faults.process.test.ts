@@ -37,7 +37,7 @@ async function clear(...words: string[]): Promise<string> {
 
 beforeAll(async () => {
   ops = await createOps();
-  const words = ['--isolation', 'loopback', '--profile', 'fast', '--spaces', '1', '--json'];
+  const words = ['--hosts', 'loopback', '--profile', 'fast', '--spaces', '1', '--json'];
   up = await ops.json<Up>(['cluster', 'up', '--nodes', '3', ...words]);
 });
 afterEach(async () => {

@@ -4,6 +4,7 @@ import {
   createOps,
   describeInModes,
   hasNamespaces,
+  hostsOf,
   needsNamespaces,
   type Ops,
   type Status,
@@ -43,7 +44,7 @@ describeInModes('the network in %s isolation', (mode) => {
 
   beforeAll(async () => {
     ops = await createOps();
-    const words = ['--isolation', mode, '--profile', 'fast', '--spaces', '1', '--json'];
+    const words = ['--hosts', hostsOf[mode], '--profile', 'fast', '--spaces', '1', '--json'];
     up = await ops.json<Up>(['cluster', 'up', '--nodes', '3', ...words]);
   });
   afterEach(async () => {

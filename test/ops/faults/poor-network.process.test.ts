@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHistory } from '../../../ops/load/history.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { createOps, describeInModes } from '../support/ops.ts';
+import { createOps, describeInModes, hostsOf } from '../support/ops.ts';
 import type { Listed } from './live.ts';
 
 describeInModes('a poor network in %s isolation', (mode) => {
@@ -15,7 +15,7 @@ describeInModes('a poor network in %s isolation', (mode) => {
       expect(code, out + err).toBe(0);
       return out;
     };
-    await run(`cluster up --nodes 3 --spaces 1 --isolation ${mode}`);
+    await run(`cluster up --nodes 3 --spaces 1 --hosts ${hostsOf[mode]}`);
     for (const fault of [
       'drop --from all --to all --share 5%',
       'delay --from node-1 --to all --both --by 5ms',

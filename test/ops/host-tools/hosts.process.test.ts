@@ -1,14 +1,14 @@
 // @module-tag full
 // Marks, edits and restarts on one cluster.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createOps, describeInModes, type Ops } from '../support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops } from '../support/ops.ts';
 
 const config = '/etc/engram/engram.toml';
 
 describeInModes('on %s hosts', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
-    ops = await createOps({ ENGRAM_ISOLATION: mode });
+    ops = await createOps({ ENGRAM_TEST_HOSTS: hostsOf[mode] });
     await ops.json(['cluster', 'up', '--spaces', '2', '--keys', '--profile', 'fast', '--json']);
   });
   afterAll(() => ops.dispose());

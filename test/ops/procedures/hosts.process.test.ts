@@ -1,12 +1,12 @@
 // @module-tag full
 // What the pages of the procedures promise, on one cluster after the other.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createOps, describeInModes, type Ops } from '../support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops } from '../support/ops.ts';
 
 describeInModes('on %s hosts', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
-    ops = await createOps({ ENGRAM_ISOLATION: mode });
+    ops = await createOps({ ENGRAM_TEST_HOSTS: hostsOf[mode] });
     const shape = ['--version', '0.2.0', '--spare', '1', '--spaces', '1', '--keys'];
     await ops.json(['cluster', 'up', ...shape, '--profile', 'fast', '--json']);
   });

@@ -21,6 +21,9 @@ export const needsNamespaces = needs('namespaces', hasNamespaces);
 
 export type Mode = 'namespace' | 'loopback';
 
+/** The value of `--hosts` for each kind of isolation. */
+export const hostsOf = { machine: 'machines', namespace: 'namespaces', loopback: 'loopback' };
+
 /** A suite for both ways to keep nodes apart in the full run, otherwise for the best one here. `%s` is the mode. */
 export function describeInModes(name: string, suite: (mode: Mode) => void): void {
   const best = hasNamespaces ? 'namespace' : 'loopback';
@@ -63,7 +66,12 @@ export type Ops = {
 export async function createOps(extra: Readonly<Record<string, string>> = {}): Promise<Ops> {
   const home = await mkdtemp(join(tmpdir(), 'ops-'));
   const mark = randomUUID();
-  const { ENGRAM_CLUSTER: _1, ENGRAM_ISOLATION: _2, CLUSTER_NODES: _3, ...inherited } = process.env;
+  const {
+    ENGRAM_CLUSTER: _1,
+    ENGRAM_TEST_HOSTS: _2,
+    CLUSTER_NODES: _3,
+    ...inherited
+  } = process.env;
   const env = {
     ...inherited,
     NO_COLOR: '1',

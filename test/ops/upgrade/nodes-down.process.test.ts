@@ -1,7 +1,7 @@
 // @module-tag full
 // An upgrade that is run again after nodes have ended in the middle of it, in both kinds of isolation.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createOps, describeInModes, type Ops } from '../support/ops.ts';
+import { createOps, describeInModes, hostsOf, type Ops } from '../support/ops.ts';
 
 const toTarget = ['upgrade', 'run', '--to', '0.2.0', '--within', '90s'];
 
@@ -9,7 +9,16 @@ describeInModes('an upgrade in %s isolation whose nodes are down', (mode) => {
   let ops: Ops;
   beforeAll(async () => {
     ops = await createOps();
-    const up = ['cluster', 'up', '--version', '0.1.0', '--isolation', mode, '--profile', 'fast'];
+    const up = [
+      'cluster',
+      'up',
+      '--version',
+      '0.1.0',
+      '--hosts',
+      hostsOf[mode],
+      '--profile',
+      'fast',
+    ];
     await ops.json([...up, '--spaces', '2', '--json']);
   });
   afterAll(() => ops.dispose());
