@@ -10,8 +10,7 @@ import type {
   WriteCount,
 } from '../../procedures/backup/state.ts';
 import { listLines } from '../../procedures/snapshot/on-node.ts';
-import { isUnknownToRelease, listSurveyWords, type RunEngram } from './engram-words.ts';
-import { listOwnExports } from './exports.ts';
+import { listSurveyWords, type RunEngram } from './engram-words.ts';
 
 const checked = z.object({
   chosen: z
@@ -22,7 +21,7 @@ const checked = z.object({
       cluster_epoch: z.int(),
       present_history: z.boolean(),
       nodes: z.array(z.string()),
-      holders: z.array(z.string()).optional(),
+      holders: z.array(z.string()),
       missing_nodes: z.array(z.string()),
       reach_ms: z.number(),
       logs_broken: z.boolean(),
@@ -41,33 +40,27 @@ const ownWrites = z.object({
 });
 const archivedWrites = z.array(z.object({ ...span, entries: z.int(), cluster_epoch: z.string() }));
 
-export type BackupQuestion = {
+type BackupQuestion = {
   readonly source: string;
   /** Undefined for the latest moment. */
   readonly targetMs: number | undefined;
   readonly clusterId: string | undefined;
-  /** All nodes, by which the exports of other clusters are told apart on an older release. */
-  readonly nodes: readonly string[];
 };
-
-type Reader = Pick<NodeData, 'node' | 'epoch' | 'clusterId'>;
 
 export async function askBackups(
   run: RunEngram,
-  reader: Reader,
-  question: BackupQuestion,
+  node: string,
+  { source, targetMs, clusterId }: BackupQuestion,
 ): Promise<BackupAnswer> {
-  const { source, targetMs, clusterId } = question;
-  const result = await run(reader.node, [
+  const result = await run(node, [
     ...['backup', 'check', '--source', source, '--json'],
     ...(targetMs === undefined ? [] : ['--until', `${targetMs / 1_000}`]),
     ...(clusterId === undefined ? [] : ['--cluster-id', clusterId]),
   ]);
-  if (isUnknownToRelease(result)) return await listBackups(run, reader, question);
   const answer = parseAnswer(checked, result);
   if (answer === undefined) {
     const { lines, hint } = splitError(result);
-    throw new Failure('check-failed', `Could not read the backups in ${source} on ${reader.node}`, {
+    throw new Failure('check-failed', `Could not read the backups in ${source} on ${node}`, {
       details: lines,
       hint,
     });
@@ -96,40 +89,6 @@ export async function askBackups(
     })),
     faults: answer.faults,
     highestEpoch: answer.highest_epoch,
-  };
-}
-
-/** An older release reads only the manifests. An epoch above the reader's own is that of a restore that was taken back. */
-async function listBackups(
-  run: RunEngram,
-  reader: Reader,
-  { source, targetMs = Number.POSITIVE_INFINITY, ...cluster }: BackupQuestion,
-): Promise<BackupAnswer> {
-  const list = (words: readonly string[]) => run(reader.node, ['backup', ...words]);
-  const { rows } = await listOwnExports(list, source, cluster);
-  const epoch = reader.clusterId === undefined ? undefined : reader.epoch;
-  const row = rows.find(
-    ({ restorable, timestamp, cluster_epoch }) =>
-      restorable && timestamp <= targetMs / 1_000 && cluster_epoch <= (epoch ?? cluster_epoch),
-  );
-  const cutMs = Math.round((row?.timestamp ?? 0) * 1_000);
-  return {
-    chosen: row && {
-      snapshot: row.snapshot_id,
-      cutMs,
-      clusterId: row.cluster_id ?? undefined,
-      epoch: row.cluster_epoch,
-      isPresent: row.cluster_epoch === (epoch ?? row.cluster_epoch),
-      nodes: [...row.nodes, ...row.missing_nodes],
-      missingNodes: row.missing_nodes,
-      reachMs: cutMs,
-      areLogsBroken: false,
-      problem: undefined,
-    },
-    passedOver: [],
-    faults: [],
-    highestEpoch: Math.max(0, ...rows.map(({ cluster_epoch }) => cluster_epoch)),
-    uncheckedOn: reader.node,
   };
 }
 
@@ -167,14 +126,10 @@ export async function countWrites(
       .filter(({ cluster_epoch }) => clusterId === undefined || cluster_epoch === history)
       .map((row) => toGroupWrites(row, row.entries));
     const limit = rows ? 'only archived writes are counted' : 'the archive cannot be read either';
-    return { node, groups, gap: `${explainUncounted(result, own)}, and ${limit}` };
+    const reason = own === undefined ? 'the log cannot be read' : 'the data directory is empty';
+    return { node, groups, gap: `${reason}, and ${limit}` };
   };
   return await Promise.all(hosts.map(count));
-}
-
-function explainUncounted(result: ProcessResult, own: unknown): string {
-  if (own !== undefined) return 'the data directory is empty';
-  return isUnknownToRelease(result) ? 'the release cannot count them' : 'the log cannot be read';
 }
 
 function toGroupWrites(

@@ -18,7 +18,6 @@ export async function checkBackupAge(options: Options): Promise<number> {
   const connection = await connect(options);
   if (connection.statefulSet)
     throw new Failure('usage', 'Pods have no ssh', { hint: 'run `engram backup check` in a pod' });
-  const nodes = (await connection.serving()).map(({ id }) => id);
   const { cluster_id } = await clusterClient(connection).get<'getMembers'>('/members');
   const clusterId = cluster_id ?? undefined;
   const reader = chooseReader(
@@ -34,8 +33,8 @@ export async function checkBackupAge(options: Options): Promise<number> {
       hint: 'run `engram-ops doctor --first`',
     });
   const { source } = options;
-  const question = { source, targetMs: undefined, clusterId, nodes };
-  const answer = await askBackups(runEngramOnHosts(connection, carryMs), reader, question);
+  const question = { source, targetMs: undefined, clusterId };
+  const answer = await askBackups(runEngramOnHosts(connection, carryMs), reader.node, question);
   const { passed, lines } = judgeBackup(answer, { source, nowMs: Date.now(), limitMs });
   const { chosen } = answer;
   if (options.json)

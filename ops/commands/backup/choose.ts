@@ -43,9 +43,9 @@ export async function chooseBackup(options: Options): Promise<void> {
   requireHosts(request, seen);
   const reader = chooseReader(seen.hosts);
   const clusterId = connection.clusterId ?? reader?.clusterId;
-  const question = { source, targetMs, clusterId, nodes: seen.members };
+  const question = { source, targetMs, clusterId };
   const backup =
-    reader && (await askBackups(runEngramOnHosts(connection, carryMs), reader, question));
+    reader && (await askBackups(runEngramOnHosts(connection, carryMs), reader.node, question));
   const chosen = requireSnapshot(source, backup);
   // By hand, the nodes are stopped and their logs are archived only after this choice.
   requireLeftOut(request, { ...seen, runningLeftOut: [] }, chosen.nodes);

@@ -32,8 +32,3 @@ export function listSurveyWords({ source, targetMs }: RestoreRequest): readonly 
     ...['--to', `${end}`, '--dry-run', '--json'],
   ];
 }
-
-/** An older release answers a command or an option that it does not know with a usage error. */
-export function isUnknownToRelease({ code }: ProcessResult): boolean {
-  return code === 2;
-}

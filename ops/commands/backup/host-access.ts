@@ -70,13 +70,13 @@ export function accessRevert(
 
 async function tryBackups(
   { request, run }: Context,
-  { hosts, members, unreachable }: Hosts,
+  { hosts, unreachable }: Hosts,
 ): Promise<Pick<RestoreState, 'backup' | 'trials'>> {
   const reader = chooseReader(hosts);
   if (reader === undefined || unreachable.length > 0 || isRestored(request, hosts))
     return { backup: undefined, trials: [] };
   const clusterId = request.clusterId ?? reader.clusterId;
-  const backup = await askBackups(run, reader, { ...request, clusterId, nodes: members });
+  const backup = await askBackups(run, reader.node, { ...request, clusterId });
   if (backup.chosen === undefined || backup.chosen.problem !== undefined)
     return { backup, trials: [] };
   const epoch = chooseEpoch(request, hosts, backup);

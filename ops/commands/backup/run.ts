@@ -10,7 +10,6 @@ import { listNodes } from '../../client/maintenance/nodes.ts';
 import { connect } from '../../connect/connect.ts';
 import { readOn, runOn } from '../../procedures/snapshot/on-node.ts';
 import { exportSnapshot, takeSnapshot } from '../../procedures/snapshot/take.ts';
-import { listOwnExports } from './exports.ts';
 
 export type BackupRunOptions = ConnectOptions & {
   readonly destination: string;
@@ -24,8 +23,7 @@ export type BackupRunOptions = ConnectOptions & {
 type Pruned = {
   readonly removed: readonly string[];
   readonly kept: readonly string[];
-  /** Older releases leave it out. */
-  readonly spared?: readonly { readonly snapshot_id: string; readonly reason: string }[];
+  readonly spared: readonly { readonly snapshot_id: string; readonly reason: string }[];
 };
 
 export async function backupRun(options: BackupRunOptions): Promise<number> {
@@ -104,16 +102,9 @@ async function prune(
   if (keepLast === undefined || olderThan === undefined) return undefined;
   const rule = ['--keep-last', keepLast, '--older-than', olderThan];
   const [reader = ''] = nodes;
-  const run = (words: readonly string[]) =>
-    runOn(reader, `engram backup ${words.map(quoteWord).join(' ')}`, connection);
   const clusterId = await findClusterId(connection);
   const words = ['prune', '--source', destination, ...rule, '--json'];
-  // Listing reads every export, so it is only done where the cluster cannot be named.
-  const canName =
-    clusterId !== undefined && (await run(['prune', '--help'])).out.includes('--cluster-id');
-  const { scope } = canName
-    ? { scope: ['--cluster-id', clusterId] }
-    : await listOwnExports(run, destination, { clusterId, nodes });
+  const scope = clusterId === undefined ? [] : ['--cluster-id', clusterId];
   const text = await readOn(reader, [...words, ...scope], connection);
   return JSON.parse(text) as Pruned;
 }

@@ -14,7 +14,7 @@ export function judgeBackup(
     limitMs,
   }: { readonly source: string; readonly nowMs: number; readonly limitMs: number },
 ): BackupVerdict {
-  const { chosen, uncheckedOn } = answer;
+  const { chosen } = answer;
   // Only the backup that counts is named, so that no reader or script takes the id of another one.
   const unusable = `${answer.passedOver.length} newer snapshots cannot be restored; \`engram backup check\` on a node says why`;
   const findings = [
@@ -26,23 +26,22 @@ export function judgeBackup(
     lines: [...findings, ...lines, 'A backup is overdue'],
   });
   if (chosen === undefined) return fail(`${source} has no whole backup of this cluster`);
-  const reach = uncheckedOn === undefined ? [describeReach(chosen)] : [];
+  const reach = describeReach(chosen);
   if (!chosen.isPresent)
     return fail(
-      ...reach,
+      reach,
       'The cluster has no backup since its last restore, so no later write can be restored',
     );
   const ageMs = nowMs - chosen.cutMs;
-  const kind = uncheckedOn === undefined ? 'whole backup' : 'export';
-  const newest = `The newest ${kind} is ${chosen.snapshot}, ${Math.floor(ageMs / 3_600_000)} h old`;
+  const newest = `The newest whole backup is ${chosen.snapshot}, ${Math.floor(ageMs / 3_600_000)} h old`;
   if (chosen.areLogsBroken)
     return fail(
       newest,
-      ...reach,
+      reach,
       `Its later logs are missing or damaged. Run \`engram-ops backup archive --destination ${quoteWord(source)}\`, or take a new backup`,
     );
-  if (ageMs >= limitMs) return fail(newest, ...reach);
-  return { passed: true, lines: [...findings, newest, ...reach, 'The backup is recent enough'] };
+  if (ageMs >= limitMs) return fail(newest, reach);
+  return { passed: true, lines: [...findings, newest, reach, 'The backup is recent enough'] };
 }
 
 /** The time of a snapshot has milliseconds, which an operator may leave out. Any other difference is another restore. */

@@ -55,9 +55,9 @@ export function describeReach({ snapshot, cutMs, reachMs }: ChosenSnapshot): str
     : `${snapshot} can be restored only to its own moment, ${formatMoment(cutMs)}`;
 }
 
-/** What was passed over, what is damaged, and what was not checked. */
+/** What was passed over, and what is damaged or missing. */
 export function listFindings(answer: BackupAnswer): readonly string[] {
-  const { chosen, passedOver, faults, uncheckedOn } = answer;
+  const { chosen, passedOver, faults } = answer;
   const lines = [
     ...shorten(
       passedOver.map(({ snapshot, reason }) => `Not usable: ${snapshot}, because ${reason}`),
@@ -66,10 +66,6 @@ export function listFindings(answer: BackupAnswer): readonly string[] {
   ];
   if (chosen !== undefined && chosen.missingNodes.length > 0)
     lines.push(`${chosen.snapshot} has no export from ${joinNames(chosen.missingNodes)}`);
-  if (uncheckedOn !== undefined)
-    lines.push(
-      `Not checked: the release on ${uncheckedOn} chooses a snapshot without reading its files and logs`,
-    );
   return lines;
 }
 

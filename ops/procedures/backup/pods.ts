@@ -168,7 +168,7 @@ function planRestore(request: RestoreRequest, state: PodState, past: Past): Plan
 function planNewRestore(request: RestoreRequest, state: PodState): Omit<Plan<PodTask>, 'title'> {
   const { hosts, backup } = state;
   requirePods(request, state);
-  const { snapshot, cutMs, nodes, holders = nodes } = requireSnapshot(request.source, backup);
+  const { snapshot, cutMs, holders } = requireSnapshot(request.source, backup);
   if (backup) requireLogs(request, backup);
   requireTrials(state.trials);
   const record: PodRecord = {

@@ -54,8 +54,8 @@ export type ChosenSnapshot = {
   /** The nodes that have a part of it, and those of them whose export is missing. */
   readonly nodes: readonly string[];
   readonly missingNodes: readonly string[];
-  /** The nodes that held copies at the wanted moment. An older release cannot tell. */
-  readonly holders?: readonly string[] | undefined;
+  /** The nodes that held copies at the wanted moment. */
+  readonly holders: readonly string[];
   /** How far the archived logs were found to reach. It is `cutMs` without any. */
   readonly reachMs: number;
   /** Later logs were archived, but too many of them are missing or damaged. */
@@ -73,8 +73,6 @@ export type BackupAnswer = {
   readonly faults: readonly string[];
   /** The highest cluster epoch of any export or archived log. */
   readonly highestEpoch: number;
-  /** The node, if its release could only list the exports. Neither their files nor the logs were read then. */
-  readonly uncheckedOn?: string;
 };
 
 /** A restore that was tried on a node without changing anything, and has failed. */

@@ -149,8 +149,7 @@ async function tryBackups(
   const reader = chooseReader(state.hosts);
   const clusterId = request.clusterId ?? reader?.clusterId;
   if (reader === undefined || clusterId === undefined) return { backup: undefined, trials: [] };
-  const question = { ...request, clusterId, nodes: state.claims.map(({ pod }) => pod) };
-  const backup = await askBackups(runEngramInPods(restore), reader, question);
+  const backup = await askBackups(runEngramInPods(restore), reader.node, { ...request, clusterId });
   const { chosen } = backup;
   if (chosen === undefined || chosen.problem !== undefined) return { backup, trials: [] };
   const words = listRestoreWords(request, {

@@ -61,14 +61,6 @@ test('snapshots that cannot be restored are counted, and named only if no other 
   );
 });
 
-test('an export that an older release has only listed is not called whole', () => {
-  expect(judge(makeBackup({}, { uncheckedOn: 'db-a' })).lines).toEqual([
-    expect.stringContaining('Not checked'),
-    'The newest export is snap_1, 2 h old',
-    'The backup is recent enough',
-  ]);
-});
-
 test.each([
   [targetMs, targetMs, 'ok'],
   [targetMs + 250, targetMs + 250, 'ok'],

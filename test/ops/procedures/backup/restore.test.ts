@@ -104,12 +104,6 @@ describe('the plan', () => {
       'The files of the other nodes stand in for the damaged ones',
     ]);
   });
-
-  test('says what an older release could not check', () => {
-    expect(plan({ backup: makeBackup({}, { uncheckedOn: 'db-a' }) }).notes[0]).toContain(
-      'Not checked: the release on db-a',
-    );
-  });
 });
 
 describe('the writes that will be lost', () => {

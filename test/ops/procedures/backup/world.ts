@@ -73,6 +73,7 @@ export function makeBackup(
       epoch: 0,
       isPresent: true,
       nodes,
+      holders: chosen.nodes ?? nodes,
       missingNodes: [],
       reachMs: targetMs,
       areLogsBroken: false,

@@ -119,7 +119,7 @@ function measureReach(
     areLogsBroken: reach(whole) < reach(logs),
     problem: reach(whole) < untilMs ? 'The logs end earlier' : undefined,
     entries,
-    holders: entries?.at(-1)?.catalog.members,
+    holders: entries?.at(-1)?.catalog.members ?? nodes,
   };
 }
 
