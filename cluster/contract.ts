@@ -6,17 +6,7 @@
  */
 import type * as z from 'zod';
 import { createSnapshot, getSnapshotStatus, listSnapshots } from './contract/backup.ts';
-import {
-  getClusterHealthUpstream,
-  getClusterNodesUpstream,
-  getMetricsUpstream,
-  getSystemHealth,
-} from './contract/compatibility.ts';
-import {
-  getRebalanceUpstream,
-  migrateUpstream,
-  rebalanceUpstream,
-} from './contract/compatibility-rebalance.ts';
+import { getClusterHealthUpstream } from './contract/cluster-health.ts';
 import { getConfig, setReplicationConfig } from './contract/configuration.ts';
 import { getConsolidation, getConsolidations } from './contract/consolidation.ts';
 import type { Endpoint } from './contract/endpoint.ts';
@@ -29,14 +19,7 @@ import {
   resolveConflicts,
   startFullSync,
 } from './contract/gossip.ts';
-import {
-  getMembers,
-  getNode,
-  getNodes,
-  initialize,
-  shutdown,
-  shutdownUpstream,
-} from './contract/membership.ts';
+import { getMembers, getNode, getNodes, initialize, shutdown } from './contract/membership.ts';
 import { deleteMemory, getMemory, listMemories, remember } from './contract/memory.ts';
 import {
   cancelDecommission,
@@ -74,6 +57,7 @@ import {
   getClients,
   getHealth,
   getMetrics,
+  getMetricsUpstream,
   getPartitionStatus,
 } from './contract/status.ts';
 import { finalizeUpgrade, getUpgradeStatus } from './contract/upgrade.ts';
@@ -136,14 +120,9 @@ export const endpoints = {
   clearMinorityMode,
   getHealth,
   getAlive,
-  getSystemHealth,
   getMetrics,
   getMetricsUpstream,
-  getClusterNodesUpstream,
   getClusterHealthUpstream,
-  getRebalanceUpstream,
-  rebalanceUpstream,
-  migrateUpstream,
   remember,
   getMemory,
   listMemories,
@@ -162,7 +141,6 @@ export const endpoints = {
   getFullSync,
   getGossipHealth,
   shutdown,
-  shutdownUpstream,
   getUpgradeStatus,
   finalizeUpgrade,
 } as const satisfies Record<string, Endpoint>;

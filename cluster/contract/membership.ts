@@ -136,9 +136,6 @@ export const shutdown = endpoint({
   }),
 });
 
-/** The same operation under the path of the upstream program. */
-export const shutdownUpstream = endpoint({ ...shutdown, path: '/shutdown' });
-
 /** The one line a node prints on standard output, once it answers requests. */
 export const readyLine = z.object({
   event: z.literal('ready'),

@@ -107,6 +107,12 @@ export const getMetrics = endpoint({
   response: null,
 });
 
+export const getMetricsUpstream = endpoint({
+  ...getMetrics,
+  path: '/metrics/prometheus',
+  summary: 'The same as GET /metrics, under the path that Engram 0.1.0 has for this format.',
+});
+
 export const getAlive = endpoint({
   method: 'GET',
   path: '/health/alive',

@@ -22,8 +22,7 @@ import { createInternalHandler, requireMember } from './peer-requests.ts';
 import { route } from './route.ts';
 import { apiGuideRoute } from './routes/api-guide.ts';
 import { backupRoutes } from './routes/backup.ts';
-import { compatibilityRoutes } from './routes/compatibility.ts';
-import { rebalanceCompatibilityRoutes } from './routes/compatibility-rebalance.ts';
+import { clusterHealthRoute } from './routes/cluster-health.ts';
 import { configurationRoutes } from './routes/configuration.ts';
 import { consolidationRoutes } from './routes/consolidation.ts';
 import { faultRoutes } from './routes/faults.ts';
@@ -77,12 +76,11 @@ function answerClients(parts: Composed, metrics: NodeMetrics): Dispatch {
       ...recallRoutes(parts),
       ...nodeLifeRoutes(parts),
       ...rebalanceRoutes(parts),
-      ...rebalanceCompatibilityRoutes(parts),
       ...consolidationRoutes(parts),
       ...gossipRoutes(parts),
       ...spaceRoutes(parts),
       ...statusRoutes({ ...parts, currentMetrics }),
-      ...compatibilityRoutes({ ...parts, currentMetrics }),
+      clusterHealthRoute(parts),
       ...configurationRoutes(parts),
       ...upgradeRoutes(parts),
       apiGuideRoute(),

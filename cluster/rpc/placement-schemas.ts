@@ -25,7 +25,6 @@ export const rememberedRequest = z.strictObject({ id: z.string().max(128) });
 export const placementOrder = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('rebalance') }),
   z.strictObject({ kind: z.literal('retry') }),
-  z.strictObject({ kind: z.literal('migrate'), space: spaceId }),
   z.strictObject({
     kind: z.literal('promote'),
     space: spaceId,

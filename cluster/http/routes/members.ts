@@ -15,7 +15,6 @@ import { type Call, type Route, route } from '../route.ts';
 type Parts = ViewParts & Pick<NodeParts, 'condition' | 'initializer' | 'logger' | 'requestStop'>;
 
 export function memberRoutes(parts: Parts): readonly Route[] {
-  const stop = () => shutdown(parts);
   return [
     route(endpoints.getMembers, ({ query }) => members(parts, query.include === 'left')),
     route(endpoints.initialize, async ({ body, deadline }) => {
@@ -24,8 +23,7 @@ export function memberRoutes(parts: Parts): readonly Route[] {
     }),
     route(endpoints.getNodes, () => nodes(parts)),
     route(endpoints.getNode, (call) => node(parts, call)),
-    route(endpoints.shutdown, stop),
-    route(endpoints.shutdownUpstream, stop),
+    route(endpoints.shutdown, () => shutdown(parts)),
   ];
 }
 

@@ -21,7 +21,7 @@ type Parts = Pick<
   | 'release'
 >;
 
-export type StatusParts = Parts & {
+type StatusParts = Parts & {
   /** The metrics, brought up to date. */
   readonly currentMetrics: () => Promise<Metrics>;
 };
@@ -44,11 +44,12 @@ export function statusRoutes(parts: StatusParts): readonly Route[] {
       return { body: forcedMode(parts) };
     }),
     route(endpoints.getMetrics, ({ headers }) => metricsAnswer(parts, headers.accept)),
+    route(endpoints.getMetricsUpstream, ({ headers }) => metricsAnswer(parts, headers.accept)),
   ];
 }
 
 /** Prometheus text, unless the client accepts JSON and nothing else. */
-export async function metricsAnswer(
+async function metricsAnswer(
   { currentMetrics }: Pick<StatusParts, 'currentMetrics'>,
   accept: string | undefined,
 ): Promise<Answer<string>> {
@@ -130,7 +131,7 @@ function health(parts: Parts) {
 }
 
 /** A node that is refused by the seeds and has no majority of its own can neither write nor read current data. */
-export function brokenReasons(parts: Parts): string[] {
+function brokenReasons(parts: Parts): string[] {
   const { condition } = parts;
   const refusal = condition.partition().isMajority ? null : refusalOf(parts);
   return [

@@ -2,16 +2,16 @@
 import { randomUUID } from 'node:crypto';
 import { ApiError } from '../../errors.ts';
 import type { Clock } from '../../io/clock.ts';
-import type { NodeId, SpaceId } from '../../model/ids.ts';
+import type { NodeId } from '../../model/ids.ts';
 import { isReachable, type Member } from '../../model/member.ts';
 import { mayLeave, openDecommission } from '../../placement/decommission.ts';
-import { isFinal, isOpen, type RebalanceRun } from '../../placement/rebalance-run.ts';
+import { isOpen, type RebalanceRun } from '../../placement/rebalance-run.ts';
 import type { CatalogHost } from '../groups/groups.ts';
 import type { Peers } from '../membership/peers.ts';
 import type { SpaceView } from '../spaces/space-view.ts';
 import { isCatalogBehind } from './catalog-lag.ts';
 import { forgetNode, formerNodes } from './former-nodes.ts';
-import type { Migration, OrderResults, PlacementChange } from './placement-order.ts';
+import type { OrderResults, PlacementChange } from './placement-order.ts';
 import { nodeLoads } from './placement-view.ts';
 import { choosePromotion } from './promotion.ts';
 import { propose, type Rebalancer, type Started } from './rebalancer.ts';
@@ -61,8 +61,6 @@ export class PlacementDecisions {
         return await this.#rebalance(catalog);
       case 'retry':
         return await this.#retry(catalog);
-      case 'migrate':
-        return await this.#migrate(catalog, order.space);
       case 'promote':
         return await this.#promote(catalog, order);
       case 'decommission':
@@ -108,18 +106,6 @@ export class PlacementDecisions {
       steppedDown();
     }
     return { retried: failed + waiting, id: run.id };
-  }
-
-  /** A repeated order for a move that is open changes nothing. */
-  async #migrate(catalog: CatalogHost, space: SpaceId): Promise<Migration | null> {
-    const before = openMigration(catalog, space);
-    if (before !== null) return before;
-    requireNoRun(catalog.machine.rebalance());
-    const { rebalancer } = this.#deps;
-    const move = rebalancer.plan(catalog).find((planned) => planned.space === space);
-    if (move === undefined) return null;
-    await rebalancer.start(catalog, 'requested', [move]);
-    return openMigration(catalog, space) ?? steppedDown();
   }
 
   async #promote(
@@ -244,16 +230,6 @@ function openRebalance({ machine }: CatalogHost): Started | null {
   if (run === null || !isOpen(run)) return null;
   if (run.reason === 'promotion') requireNoRun(run);
   return { id: run.id, moves: run.moves };
-}
-
-function openMigration({ machine }: CatalogHost, space: SpaceId): Migration | null {
-  const run = machine.rebalance();
-  if (run === null || !isOpen(run)) return null;
-  const move = run.moves.find((each) => each.space === space && !isFinal(each.state));
-  if (move === undefined) return null;
-  const { from, to } = move;
-  const version = machine.space(space)?.version ?? 0;
-  return { space, from, to, version, reason: run.reason, plannedAt: run.startedAt };
 }
 
 function requireNoRun(run: RebalanceRun | null): void {

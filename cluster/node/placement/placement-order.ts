@@ -1,14 +1,12 @@
 /** The orders and questions about placement that the coordinator handles, and the result of each. */
 import type { NodeId, SpaceId } from '../../model/ids.ts';
 import type { Decommission } from '../../placement/decommission.ts';
-import type { RebalanceRun, RunReason } from '../../placement/rebalance-run.ts';
+import type { RebalanceRun } from '../../placement/rebalance-run.ts';
 import type { Started } from './rebalancer.ts';
 
 export type PlacementChange =
   | { readonly kind: 'rebalance' }
   | { readonly kind: 'retry' }
-  /** One move of one space, the first that an even distribution needs. */
-  | { readonly kind: 'migrate'; readonly space: SpaceId }
   /** Gives the node a copy of the space, and with `toPrimary` makes it the primary. */
   | {
       readonly kind: 'promote';
@@ -28,23 +26,10 @@ export type PlacementQuestion =
 
 export type PlacementOrder = PlacementChange | PlacementQuestion;
 
-/** A move in progress, and the reason for it. */
-export type Migration = {
-  readonly space: SpaceId;
-  readonly from: NodeId;
-  readonly to: NodeId;
-  /** Version of the space's row in the catalog. */
-  readonly version: number;
-  readonly reason: RunReason;
-  /** RFC 3339. */
-  readonly plannedAt: string;
-};
-
-/** The result of each order; null for a rebalance or a migration that was not needed. */
+/** The result of each order; null for a rebalance that was not needed. */
 export type OrderResults = {
   readonly rebalance: Started | null;
   readonly retry: { readonly retried: number; readonly id: string | null };
-  readonly migrate: Migration | null;
   readonly promote: { readonly id: string | null; readonly replaces: NodeId | null };
   readonly decommission: { readonly id: string; readonly copies: number };
   readonly keep: null;

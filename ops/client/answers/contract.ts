@@ -34,9 +34,9 @@ export function errorOf({ text }: Answer): ErrorEnvelope['error'] | undefined {
   return typeof error?.code === 'string' && typeof error.message === 'string' ? error : undefined;
 }
 
-/** On these paths, an unhealthy node sends the usual body with 503. */
+/** On this path, an unhealthy node sends the usual body with 503. */
 export function reportsHealth(path: string): boolean {
-  return path === '/health' || path === '/api/v1/system/health';
+  return path === '/health';
 }
 
 /** Whether the answer should have the body of its operation. */

@@ -127,15 +127,7 @@ export const resources: readonly Resource[] = [
     title: 'Health and metrics',
     description: 'Probes for load balancers and process managers, and metrics for Prometheus.',
     keywords: ['health check', 'liveness probe', 'readiness probe', 'load balancer'],
-    paths: ['/health', '/metrics'],
-  },
-  {
-    slug: 'older-paths',
-    title: 'Older paths',
-    description:
-      'Operations that exist for older clients; new clients use those of the other pages.',
-    keywords: ['deprecated'],
-    paths: ['/api/v1/system', '/cluster', '/metrics/prometheus', '/shutdown'],
+    paths: ['/health', '/cluster/health', '/metrics'],
   },
 ];
 

@@ -91,11 +91,7 @@ function strangeFields<Value>(names: readonly string[], values: fc.Arbitrary<Val
 }
 
 /** They do what they say: the node would be gone. */
-const stops: readonly string[] = [
-  endpoints.shutdown.path,
-  endpoints.shutdownUpstream.path,
-  endpoints.shutdownNode.path,
-];
+const stops: readonly string[] = [endpoints.shutdown.path, endpoints.shutdownNode.path];
 
 test('no value in any field of any operation crashes a node or is a 500', async () => {
   const names = Object.keys(endpoints) as EndpointName[];

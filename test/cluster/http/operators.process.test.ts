@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { endpoints, type ResponseOf } from '../../../cluster/contract.ts';
+import { endpoints } from '../../../cluster/contract.ts';
 import { waitUntil } from '../../../scripts/processes/wait-until.ts';
 import { type LiveCluster, type LiveNode, makeCluster } from '../node/live-cluster.ts';
 
@@ -153,17 +153,9 @@ test('metrics are text for everybody, and JSON for who asks for it', async () =>
   }
 });
 
-test('the older paths tell the same as the newer ones', async () => {
+test('the health of the cluster counts the other members, and all that are reachable', async () => {
   const node = cluster.node(0);
   await cluster.waitForAlive(3);
-  const { members } = await node.get('getMembers', '/api/v1/cluster/members');
-  const { nodes }: ResponseOf<'getClusterNodesUpstream'> = await node.get(
-    'getClusterNodesUpstream',
-    '/cluster/nodes',
-  );
-  expect(nodes.map(({ id, state }) => `${id} ${state}`)).toEqual(
-    members.map(({ id, state }) => `${id} ${state}`),
-  );
   const health = await node.get('getClusterHealthUpstream', '/cluster/health');
   expect(health.stats).toEqual({ alive: 2, suspect: 0, dead: 0, left: 0, total: 2 });
   expect(health.partition).toMatchObject({ reachable_nodes: 3, total_nodes: 3 });

@@ -58,7 +58,7 @@ test('without consent only reads are sent, and even with it nothing that disturb
     (await examine(all, mayWrite)).asked.filter((line) => !/^(GET|OPTIONS) /.test(line));
   expect(await changes(false)).toEqual(['POST /api/v1/memories/recall', 'POST /api/v1/query']);
   expect((await changes(true)).join('\n')).not.toMatch(
-    /nodes|shutdown|rebalance|migrate|promote|repair|minority|initialize|finalize/,
+    /nodes|shutdown|rebalance|promote|repair|minority|initialize|finalize/,
   );
 });
 

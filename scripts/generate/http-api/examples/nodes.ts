@@ -25,22 +25,6 @@ export const nodeExamples: readonly Example[] = [
   },
   { endpoint: 'getAlive', title: 'The process is alive.', response: '' },
   {
-    endpoint: 'getSystemHealth',
-    title: 'The result of each check, and the copies that the node holds.',
-    response: {
-      status: 'healthy',
-      timestamp: moment,
-      checks: [
-        { name: 'process', status: 'healthy', message: 'The node answers.' },
-        { name: 'cluster', status: 'healthy', message: 'The cluster is initialized.' },
-        { name: 'majority', status: 'healthy', message: '4 of 4 voters are reachable.' },
-        { name: 'forced', status: 'healthy', message: 'The node is not forced to be read-only.' },
-      ],
-      spaces: [{ space: 'notes', memories: 2, role: 'replica', wal_lag_ms: null }],
-      cluster: { reachable_nodes: 4, total_nodes: 4, initialized: true },
-    },
-  },
-  {
     endpoint: 'getClients',
     title: 'One client, on a node without keys.',
     response: {
@@ -85,7 +69,7 @@ export const nodeExamples: readonly Example[] = [
   },
   {
     endpoint: 'getMetricsUpstream',
-    title: 'The same response under the older path.',
+    title: 'The same response under the other path.',
     response: '# HELP engram_up 1 while the node answers.',
   },
   {
@@ -136,25 +120,8 @@ export const nodeExamples: readonly Example[] = [
     },
   },
   {
-    endpoint: 'getClusterNodesUpstream',
-    title: 'The members in the older format.',
-    response: {
-      nodes: nodeIds.map((id, index) => ({
-        id,
-        swim_address: `10.0.1.1${index}:7946`,
-        api_address: `10.0.1.1${index}:7432`,
-        rack: null,
-        zone: null,
-        state: 'alive',
-        incarnation: 1,
-        last_change_ms_ago: 41_250,
-        local: index === 0,
-      })),
-    },
-  },
-  {
     endpoint: 'getClusterHealthUpstream',
-    title: 'The state of the cluster in the older format.',
+    title: 'The state of the cluster.',
     response: {
       node_id: 'node-1',
       stats: { alive: 3, suspect: 0, dead: 0, left: 0, total: 3 },
@@ -206,9 +173,4 @@ export const nodeExamples: readonly Example[] = [
 /** These end the node that answers. */
 export const stopExamples: readonly Example[] = [
   { endpoint: 'shutdown', title: 'The node leaves the cluster and exits.', response: stopping },
-  {
-    endpoint: 'shutdownUpstream',
-    title: 'The same response under the older path.',
-    response: stopping,
-  },
 ];

@@ -39,23 +39,6 @@ export const placementExamples: readonly Example[] = [
     response: { retried: 0, rebalance_id: null },
   },
   {
-    endpoint: 'getRebalanceUpstream',
-    title: 'No rebalance has run yet.',
-    response: { pending: 0, planned_total: 0, last_plan: null, recent: [] },
-  },
-  {
-    endpoint: 'rebalanceUpstream',
-    title: 'The cluster is balanced already.',
-    body: {},
-    response: { planned: 0 },
-  },
-  {
-    endpoint: 'migrateUpstream',
-    title: 'The space is on that node already.',
-    body: { space: 'notes' },
-    response: { plan: null },
-  },
-  {
     endpoint: 'getPartitions',
     title: 'No space is being moved.',
     response: [

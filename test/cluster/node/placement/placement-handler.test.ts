@@ -86,35 +86,6 @@ async function passTurns(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-describe('the migration of one space', () => {
-  it('makes one move of that space and none of another', async () => {
-    const { catalog, machine, decisions } = coordinator(['alpha', 'beta', 'gamma']);
-    const moving = await planned(coordinator(['alpha', 'beta', 'gamma']));
-    const migration = await decisions.carryOut(catalog, { kind: 'migrate', space: moving });
-    expect(migration).toMatchObject({ space: moving, to: 'n4', version: 1, reason: 'requested' });
-    expect(machine.rebalance()?.moves).toMatchObject([{ space: moving, to: 'n4' }]);
-  });
-
-  it('names the open move when it is asked for again, and is refused for another space', async () => {
-    const { catalog, machine, decisions } = coordinator(['alpha', 'beta', 'gamma']);
-    const moving = await planned(coordinator(['alpha', 'beta', 'gamma']));
-    const first = await decisions.carryOut(catalog, { kind: 'migrate', space: moving });
-    const run = machine.rebalance()?.id;
-    expect(await decisions.carryOut(catalog, { kind: 'migrate', space: moving })).toEqual(first);
-    const other = ['alpha', 'beta', 'gamma'].find((space) => space !== moving) ?? '';
-    await expect(
-      decisions.carryOut(catalog, { kind: 'migrate', space: other }),
-    ).rejects.toMatchObject({ code: 'STATE_CONFLICT' });
-    expect(machine.rebalance()?.id).toBe(run);
-  });
-
-  it('starts nothing for a space that is where it should be', async () => {
-    const { catalog, machine, decisions } = coordinator(['alpha']);
-    expect(await decisions.carryOut(catalog, { kind: 'migrate', space: 'alpha' })).toBeNull();
-    expect(machine.rebalance()).toBeNull();
-  });
-});
-
 describe('forgetting a node', () => {
   const forget = (node: string) => ({ kind: 'forget', node }) as const;
 
@@ -142,9 +113,3 @@ describe('forgetting a node', () => {
     expect(machine.nodes()).toEqual(['n1', 'n2', 'n3']);
   });
 });
-
-/** The space that a whole rebalance would move first. */
-async function planned({ catalog, machine, decisions }: ReturnType<typeof coordinator>) {
-  await decisions.carryOut(catalog, { kind: 'rebalance' });
-  return machine.rebalance()?.moves[0]?.space ?? '';
-}
