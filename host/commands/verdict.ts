@@ -217,7 +217,7 @@ function summarize(verdict: Verdict, hidden: readonly Finding<string>[]): readon
   const [first] = findings;
   if (first === undefined) return [...lines, describeCalm(verdict)];
   if (isOpen(first, evidence)) lines.push(describeBestLead(evidence));
-  // Released pages expect the word "finding" in the second place of the last line.
+  // The last line counts the findings, by which a page knows that the examination is complete.
   const count = findings.length === 1 ? '1 finding' : `${findings.length} findings`;
   return [...lines, `${count} on ${formatList(findings.flatMap(({ node }) => node ?? []))}`];
 }

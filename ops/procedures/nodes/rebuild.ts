@@ -77,6 +77,11 @@ export function rebuildRules(
         ...(disk.kind === 'damaged' ? [`${node} could not start again: ${disk.reason}`] : []),
         ...(disk.kind === 'empty' ? [`${node} has nothing on its disk`] : []),
       ];
+      if (tasks.length === 0)
+        return judge(faults, {
+          text: `${node} has all its copies`,
+          json: { node, state: 'intact' },
+        });
       return judge(faults, {
         text: `${node} has all its copies again`,
         json: { node, state: 'rebuilt' },

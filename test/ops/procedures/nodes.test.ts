@@ -319,4 +319,12 @@ describe('a rebuild', () => {
   ] as const)('is measured on the disk too: %s', ([answer, cluster, disk, tasks]) => {
     expect(rulesOf().verify({ cluster, disk }, {}, { tasks }).answer).toBe(answer);
   });
+
+  test.for([
+    [[], 'd has all its copies', 'intact'],
+    [[{ kind: 'await-copies' }], 'd has all its copies again', 'rebuilt'],
+  ] as const)('claims no more than its tasks %j have done', ([tasks, text, state]) => {
+    const { result } = rulesOf().verify({ cluster: four(), disk: whole }, {}, { tasks });
+    expect(result).toEqual({ text, json: { node: 'd', state } });
+  });
 });
