@@ -110,7 +110,7 @@ export default defineConfig({
           // Namespaces and loopback clusters mostly wait.
           maxConcurrency:
             availableParallelism() *
-            (/^(?:scenarios|interruptions|released)$/.test(`${process.env['TEST_PART']}`) ? 2 : 3),
+            (/^(?:scenarios|interruptions)$/.test(`${process.env['TEST_PART']}`) ? 2 : 3),
         },
       },
     ],

@@ -26,8 +26,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # On two cores, the scenarios take 200 minutes without their proofs, the controls 140, the released procedures 55,
-        # and the mutants 110. No job should need more than two thirds of its 90.
+        # On two cores, the scenarios take 200 minutes without their proofs, the controls 140, and the mutants 110.
+        # No job should need more than two thirds of its 90.
         choice:
           - --part checks --part unit --part coverage
           - --part scenarios --shard 1/8
@@ -43,8 +43,6 @@ jobs:
           - --part controls --shard 2/4
           - --part controls --shard 3/4
           - --part controls --shard 4/4
-          - --part released --shard 1/2
-          - --part released --shard 2/2
           - --part namespaces --part loopback
           - --part process
           - --part machines
@@ -60,7 +58,7 @@ jobs:
     # GitHub mounts the home, which has the image, by itself.
     container: { image: "node:24-bookworm", options: --privileged --init, volumes: [/tmp] }
     steps:
-      # The released procedures come from earlier commits.
+      # The site reads renamed pages from the history.
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 }
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"

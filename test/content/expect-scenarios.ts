@@ -29,7 +29,6 @@ export async function expectAllPass(
   isolation: Mode | 'machine',
   scenarios: readonly string[],
   seed = firstSeed,
-  project = root,
 ): Promise<void> {
   const home = await mkdtemp(join(tmpdir(), 'runbooks-test-'));
   const file = join(home, 'report.json');
@@ -37,7 +36,7 @@ export async function expectAllPass(
   const temporary = join(home, 'tmp');
   await mkdir(temporary);
   const run = await execa({
-    cwd: project,
+    cwd: root,
     reject: false,
     all: true,
     env: {

@@ -57,8 +57,7 @@ test('the full run has each test file in one part, and every scenario', async ()
   expect(ids.filter(isTestFile).sort()).toEqual(
     listTestFiles().filter((file) => !file.startsWith('test/scenarios/')),
   );
-  // The scenarios of earlier releases begin with their commit.
-  expect(new Set(ids.filter((id) => /^content\/.*\.md$/.test(id)))).toEqual(
+  expect(new Set(ids.filter((id) => id.endsWith('.md')))).toEqual(
     new Set(globSync('content/_scenarios/*/*.md')),
   );
 });

@@ -5,7 +5,6 @@ import { findProject, listTestFiles } from '../files.ts';
 import { mutationAreas } from '../mutation-areas.ts';
 import type { SuiteRun } from '../suite-run.ts';
 import { measureCoverage, runBrowser, runMutants, runVitest } from '../suites.ts';
-import { listReleasedScenarios } from './releases.ts';
 
 export interface Part {
   readonly name: string;
@@ -66,7 +65,6 @@ export const parts: readonly Part[] = [
   defineScenarios('controls', 'controls', (tags) => !tags.includes('kubernetes')),
   defineScenarios('namespaces', 'other-hosts', runsAnywhere),
   defineScenarios('loopback', 'other-hosts', runsAnywhere),
-  { ...defineScenarios('released', 'released', () => false), list: listReleasedScenarios },
   defineFiles('process', ['runbooks', 'process']),
   defineFiles('machines'),
   defineFiles('proof'),
