@@ -4,6 +4,8 @@ import type { RunbookConfig } from './runner/index.ts';
 
 export const config: RunbookConfig = {
   path: ['ops/bin'],
+  // The settings of test clusters. Those that a verdict depends on are in `inputs` too.
+  passEnv: ['ENGRAM_TEST_*', 'ENGRAM_OPS_HOME'],
   pages: ['content'],
   record: 'src/assets/record/*.json',
   usage: 'scripts/programs/usage.ts',
@@ -50,7 +52,7 @@ export const config: RunbookConfig = {
     commands: 'scripts/programs/files.ts',
     env: [
       ...['ENGRAM_TEST_HOSTS', 'ENGRAM_TEST_PROFILE', 'ENGRAM_TEST_TLS', 'ENGRAM_TEST_MONITORING'],
-      'ENGRAM_BIN',
+      ...['ENGRAM_BIN', 'DRIFT'],
     ],
   },
   targets: {

@@ -129,7 +129,12 @@ export async function runRecorder({
   signal,
 }: Recording): Promise<{ readonly stdout: string } | { readonly problem: string }> {
   const { failed, stdout, stderr, shortMessage } = await execa('sh', ['-c', command], {
-    ...{ env, cancelSignal: signal, timeout: 120_000, stdin: 'ignore', reject: false },
+    env,
+    extendEnv: false,
+    cancelSignal: signal,
+    timeout: 120_000,
+    stdin: 'ignore',
+    reject: false,
   });
   if (!failed) return { stdout };
   const said = `${stdout.slice(0, 500)} ${stderr}`.trim() || shortMessage;

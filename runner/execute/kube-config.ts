@@ -1,6 +1,14 @@
 // Gives each run its own copy of the caller's kubeconfig. Changes by the page or its fixture, such as `kubectl config
-// use-context`, affect only the copy, which is removed after the run.
-import { closeSync, lstatSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+// use-context`, affect only the copy, which is removed after the run. A test gets only the context that is named for it.
+import {
+  closeSync,
+  existsSync,
+  lstatSync,
+  openSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 type Environment = Readonly<Record<string, string>>;
@@ -17,6 +25,52 @@ export async function ownKubeConfig(env: Environment, prefix: string): Promise<s
   const copies: string[] = [];
   while (exists(copies.length)) copies.push(`${prefix}-${copies.length}`);
   return copies.join(':');
+}
+
+/**
+ * Returns the value of `KUBECONFIG` for a test: a file with the context that `RUNBOOK_KUBE_CONTEXT` names, and with its
+ * cluster and user. Without such a context, the file is empty.
+ */
+export async function testKubeConfig(env: Environment, file: string): Promise<string> {
+  if (existsSync(file)) return file;
+  const name = env['RUNBOOK_KUBE_CONTEXT'];
+  writeFileSync(file, name ? await extractContext(name, callersFiles(env)) : '', { mode: 0o600 });
+  return file;
+}
+
+interface Entry {
+  readonly name?: string;
+  readonly context?: { readonly cluster?: string; readonly user?: string };
+}
+
+type KubeConfig = Partial<Record<'contexts' | 'clusters' | 'users', readonly Entry[]>> | null;
+
+/** As for `kubectl`, the first file that has a name wins. */
+async function extractContext(name: string, files: readonly string[]): Promise<string> {
+  const { parseDocument, stringify } = await import('yaml');
+  const configs: KubeConfig[] = [];
+  for (const file of files) {
+    const found = readText(file);
+    if (found.kind !== 'text') continue;
+    const document = parseDocument(await withAbsolutePaths(found.text, dirname(file)));
+    if (document.errors.length === 0) configs.push(document.toJS());
+  }
+  const pick = (list: keyof NonNullable<KubeConfig>, wanted: string | undefined) =>
+    configs
+      .flatMap((config) => config?.[list] ?? [])
+      .filter((entry) => entry?.name === wanted)
+      .slice(0, 1);
+  const contexts = pick('contexts', name);
+  const context = contexts[0]?.context;
+  if (context === undefined) return '';
+  return stringify({
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': name,
+    contexts,
+    clusters: pick('clusters', context.cluster),
+    users: pick('users', context.user),
+  });
 }
 
 function callersFiles(env: Environment): readonly string[] {

@@ -1,9 +1,9 @@
 // Collects what the scripts of a kept system need from its run, without the caller's secrets.
 import { dirname, join, resolve } from 'node:path';
-import { ownKubeConfig } from '../execute/kube-config.ts';
 import { keepRunFolder, type RunFolder } from '../execute/run-folder.ts';
 import { isTeardown, ownerOf, type PlannedPhase } from '../model/plan.ts';
 import type { EndingRun } from '../run/context.ts';
+import { provideEnvironment } from '../run/environment.ts';
 import { placeOf } from '../run/open-session.ts';
 import type { KeptShell, KeptSystem } from './scripts.ts';
 
@@ -22,8 +22,9 @@ export function isDeferred(phase: PlannedPhase): boolean {
 export async function describeSystem(run: EndingRun, folder: RunFolder): Promise<KeptSystem> {
   const { plan, values, context } = run;
   const path = keepRunFolder(folder);
+  const env = await provideEnvironment(plan, context.env, path);
   const secrets = new Map(
-    Object.entries({ ...context.env, ...plan.parameters }).filter(
+    Object.entries({ ...env, ...plan.parameters }).filter(
       ([name, value]) =>
         value !== '' &&
         (secretName.test(name) || passwordInUrl.test(value) || values.masker.mask(value) !== value),
@@ -47,7 +48,6 @@ export async function describeSystem(run: EndingRun, folder: RunFolder): Promise
   const words = new Set(
     teardowns.flatMap(({ steps }) => steps).flatMap(({ code }) => code.split(/\W+/)),
   );
-  const env = { ...context.env, KUBECONFIG: await ownKubeConfig(context.env, `${path}/kube`) };
   const folders = { caller: '.', page: dirname(plan.runbook.file), new: join(path, 'work') };
   return {
     folder: path,
@@ -55,6 +55,9 @@ export async function describeSystem(run: EndingRun, folder: RunFolder): Promise
     cwd: resolve(folders[plan.workingFolder ?? 'caller']),
     env: dropSecrets(
       Object.entries(env).filter(([name]) => !ofTerminal.test(name) && !secrets.has(name)),
+    ),
+    inherited: Object.keys({ ...env, ...plan.parameters }).filter(
+      (name) => secrets.has(name) || name.startsWith('SSH_'),
     ),
     needed: [...secrets.keys()].filter((name) => words.has(name)),
     login: describeShell({ kind: 'steps', file: plan.runbook.file, steps: [] }),

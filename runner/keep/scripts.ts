@@ -17,6 +17,8 @@ export interface KeptSystem {
   readonly runId: string;
   readonly cwd: string;
   readonly env: Values;
+  /** The variables of the test that are not stored. The scripts take only these from the shell that calls them. */
+  readonly inherited: readonly string[];
   /** Secrets that Teardown uses, and that only its caller can give it. */
   readonly needed: readonly string[];
   readonly login: KeptShell;
@@ -58,8 +60,15 @@ rm -rf "$__rb_dir" && echo Ended.
 `;
 }
 
-function formatHead({ env, cwd }: KeptSystem, purpose: string): string {
-  return `#!/usr/bin/env bash\n# ${purpose}\n${formatExports(env)}\ncd ${quote(cwd)} || exit`;
+function formatHead({ env, inherited, cwd }: KeptSystem, purpose: string): string {
+  const kept = ['TERM', 'COLUMNS', 'LINES', ...inherited].map(quote).join('|');
+  return `#!/usr/bin/env bash
+# ${purpose}
+for __rb_name in $(compgen -e); do
+  case $__rb_name in ${kept}) ;; *) export -n "$__rb_name" && unset "$__rb_name" 2>/dev/null ;; esac
+done
+${formatExports(env)}
+cd ${quote(cwd)} || exit`;
 }
 
 function formatExports(values: Values): string {

@@ -78,6 +78,8 @@ export interface Plan {
   readonly undoneSteps?: readonly Step[];
   /** Shell variables whose values are masked in all output and reports. */
   readonly secrets: readonly string[];
+  /** The caller's variables that a test gets besides the fixed ones. A `*` at the end stands for any text. Absent: none. */
+  readonly passEnv?: readonly string[];
   /** Where the local shells begin. Absent: `caller`. */
   readonly workingFolder?: WorkingFolder;
   /** Whether the steps act on a system that nothing puts back afterwards. Absent: no. */
@@ -115,6 +117,8 @@ export interface PlannedTarget {
   readonly env: Readonly<Record<string, string>>;
   /** Absent: every step that is not marked read-only needs a confirmation. */
   readonly policy?: StatedPolicy;
+  /** Whether it is the system of a running test, as when a drill is diagnosed. Absent: no. */
+  readonly isOfTest?: boolean;
 }
 
 export interface LeftOut {
@@ -130,9 +134,10 @@ export function mayChange(step: Step, { target }: Plan): boolean {
   return isChange(step) || (guardsUnclassed && classOf(step) === 'unclassed');
 }
 
-/** Whether the run is a test: it has a fixture or a scenario, and no target. */
+/** Whether the run is a test: it has a fixture or a scenario, and no real target. */
 export function isTest({ fixture, scenario, target }: Plan): boolean {
-  return target === undefined && (fixture !== undefined || scenario !== undefined);
+  if (target !== undefined) return target.isOfTest === true;
+  return fixture !== undefined || scenario !== undefined;
 }
 
 /** Those of the page, then those of the scenario. */

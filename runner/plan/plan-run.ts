@@ -35,6 +35,8 @@ export interface PlanOptions {
   readonly endsWithRollback?: boolean;
   /** Additional variables whose values are masked, from config and target. Default: none. */
   readonly secrets?: readonly string[];
+  /** The caller's variables that a test gets besides the fixed ones. Default: none. */
+  readonly passEnv?: readonly string[];
   /** Where the local shells begin. Default: `caller`. */
   readonly workingFolder?: WorkingFolder;
   /** The pages that its decisions link to. Default: none, so that a run stops at such a link. */
@@ -131,11 +133,12 @@ export function planRun(
 
 function findPlace(
   { runbook: facts }: Runbook,
-  { target, workingFolder, local }: PlanOptions,
-): Pick<Plan, 'target' | 'workingFolder' | 'isLocal'> {
+  { target, workingFolder, local, passEnv = [] }: PlanOptions,
+): Pick<Plan, 'target' | 'workingFolder' | 'isLocal' | 'passEnv'> {
   return {
     ...(workingFolder && { workingFolder }),
     ...((local || facts?.local) && { isLocal: true }),
+    ...(passEnv.length > 0 && { passEnv }),
     ...(target && { target }),
   };
 }

@@ -32,7 +32,7 @@ export async function recordBefore(
   const volatile = [...facts.volatile, ...(plan.scenario?.facts.volatile ?? [])];
   run.audit ??= new Audit(
     { ...facts, volatile },
-    { command, env: context.env, signal: context.signal },
+    { command, env: await run.sessions.provideEnvironment(), signal: context.signal },
   );
   await (isCause ? run.audit.recordHealthy() : run.audit.recordCaused());
 }
@@ -79,7 +79,11 @@ async function reportOutages(run: RunState): Promise<void> {
   if (!command || !hasChanged || plan.scenario?.facts.outage !== undefined) return;
   const start = performance.now();
   const { findOutages } = await import('../audit/served.ts');
-  const recording = { command, env: context.env, signal: context.signal };
+  const recording = {
+    command,
+    env: await run.sessions.provideEnvironment(),
+    signal: context.signal,
+  };
   const outages = await findOutages(recording, interventions, wallClockMs);
   const check = { id: 'audit-outage', start };
   if (typeof outages === 'string') return finishCheck(run, check, 'error', outages);

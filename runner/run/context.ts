@@ -50,7 +50,7 @@ export type TeardownHook = (at: {
 }) => Promise<string | undefined>;
 
 export interface RunbookContext {
-  /** Environment variables of every shell. */
+  /** The caller's environment, with that of the config. Shells get what `provideEnvironment` makes of it. */
   readonly env: Readonly<Record<string, string>>;
   /** Interrupts the running step; teardown still runs. */
   readonly signal: AbortSignal;

@@ -1,5 +1,4 @@
 // Opens the shell of a phase: local, behind the fixture's prefix, or on a named target.
-import { ownKubeConfig } from '../execute/kube-config.ts';
 import { RemoteSession } from '../execute/remote-session.ts';
 import type { Session } from '../execute/session.ts';
 import { ShellSession } from '../execute/shell-session.ts';
@@ -9,7 +8,7 @@ import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 export interface ShellPlace {
   /** Command prefix that enters it. Empty: the local shell. */
   readonly prefix: readonly string[];
-  /** Environment variables in addition to the runner's own. */
+  /** Environment variables that are set again behind the prefix. */
   readonly env: Readonly<Record<string, string>>;
   /** The target is known to share neither files nor extra file descriptors with the runner. */
   readonly isRemote: boolean;
@@ -42,6 +41,7 @@ export function placeOf(
 }
 
 export interface SessionOptions {
+  /** The whole environment of the process. */
   readonly env: Readonly<Record<string, string>>;
   readonly runId: string;
   /** The run's temporary folder. */
@@ -58,16 +58,14 @@ export async function openSession(
   { prefix, env, isRemote, isLive }: ShellPlace,
   { folder, number, ...options }: SessionOptions,
 ): Promise<Session> {
-  const merged = { ...options.env, ...env };
-  const all = { ...merged, KUBECONFIG: await ownKubeConfig(merged, `${folder}/kube`) };
   // Only the agent of a remote session tells lasting processes from others, so a live shell has one on this host too.
   if (!isRemote && !isLive) {
-    const local = { ...options, folder: `${folder}/shell-${number}`, prefix, env: all };
+    const local = { ...options, folder: `${folder}/shell-${number}`, prefix };
     const session = new ShellSession(local);
     if (prefix.length === 0 || !(await session.isElsewhere())) return session;
     await session.close();
   }
-  const session = new RemoteSession({ ...options, prefix, env: all, isLive });
+  const session = new RemoteSession({ ...options, prefix, isLive });
   // A prefix such as `ssh host` does not pass on environment variables.
   if (prefix.length > 0) session.export(env);
   return session;

@@ -27,7 +27,7 @@ import { countSkipReasons, countTotals } from './totals.ts';
 import { toProve, unproved } from './unproved.ts';
 
 export interface RunOptions {
-  /** Environment variables of the shells, usually the caller's own. */
+  /** The caller's environment. A test gets only a few fixed variables of it, and those that its plan names in `passEnv`. */
   readonly env: Readonly<Record<string, string>>;
   /** When it aborts, running steps are interrupted, teardown runs, and the run ends. */
   readonly signal: AbortSignal;

@@ -8,6 +8,7 @@ import type { Session } from '../execute/session.ts';
 import { isTeardown, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
+import { provideEnvironment } from './environment.ts';
 import { NoShell } from './no-shell.ts';
 import { openSession, placeOf } from './open-session.ts';
 import type { RunValues } from './values.ts';
@@ -40,7 +41,7 @@ export class RunSessions {
     const path = this.#count === 1 ? folder.path : findFolder(folder);
     if (typeof path !== 'string') return new NoShell(path.message);
     const session = await openSession(place, {
-      env: context.env,
+      env: await provideEnvironment(plan, context.env, path),
       runId: folder.runId,
       folder: path,
       cwd: this.#workingFolder(path),
@@ -57,6 +58,12 @@ export class RunSessions {
     await session.start();
     if (place.prefix.length === 0) this.bash ||= session.version;
     return session;
+  }
+
+  /** Returns the environment of its shells, for a program that runs beside them. */
+  async provideEnvironment(): Promise<Readonly<Record<string, string>>> {
+    const { plan, context, folder } = this.#run;
+    return await provideEnvironment(plan, context.env, keepRunFolder(folder));
   }
 
   /** The same for all shells of the run. */

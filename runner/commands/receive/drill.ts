@@ -135,7 +135,7 @@ export class DiagnosisDrill {
     );
     const planning = {
       ...project.planning,
-      target: { name: 'the test system', prefix: place.prefix, env },
+      target: { name: 'the test system', prefix: place.prefix, env, isOfTest: true },
     };
     const chat = createServer(async (request, response) => {
       const message = (await json(request).catch(() => undefined)) as Posted | undefined;

@@ -37,7 +37,13 @@ export async function openShell(shell: TraineeShell): Promise<Leave> {
   // `ssh` splits its arguments again, so scripts go through standard input.
   const [program = 'env', ...words] = [...prefix, 'env'];
   const call = (input: string) =>
-    execa(program, [...words, 'bash'], { env, input, reject: false, timeout: 60_000 });
+    execa(program, [...words, 'bash'], {
+      env,
+      extendEnv: false,
+      input,
+      reject: false,
+      timeout: 60_000,
+    });
   const text = [
     ...Object.entries(variables).map(([name, value]) => `export ${name}=${quote(value)}`),
     startup,
@@ -57,6 +63,7 @@ export async function openShell(shell: TraineeShell): Promise<Leave> {
   // An interactive bash ignores SIGTERM.
   await execa('env', [...keeper, program, ...words, ...bash], {
     env,
+    extendEnv: false,
     stdio: ['inherit', writesToStderr ? 2 : 'inherit', 'inherit'],
     reject: false,
     cancelSignal: signal,

@@ -1,7 +1,5 @@
 // A person in the place of the page's steps.
 
-import { ownKubeConfig } from '../../execute/kube-config.ts';
-import { createRunFolder, removeRunFolder } from '../../execute/run-folder.ts';
 import { maskStepReport } from '../../mask/mask-report.ts';
 import { shortenChanges } from '../../model/describe-changes.ts';
 import type { PlannedPhase } from '../../model/plan.ts';
@@ -72,24 +70,19 @@ async function serveShell(
   io: Io,
   writesToStderr: boolean,
 ): Promise<Leave> {
-  const { plan, values, context } = run;
+  const { plan, values, sessions } = run;
   const place = placeOf(plan, phase, values.fixture);
   if (typeof place === 'string') return { verb: 'error', text: place };
-  const folder = createRunFolder();
-  try {
-    const shell = {
-      prefix: place.prefix,
-      env: { ...context.env, KUBECONFIG: await ownKubeConfig(context.env, `${folder.path}/kube`) },
-      variables: { ...values.of(phase), TERM: io.env['TERM'] ?? 'dumb' },
-      ...{ isTerminal: io.stdin.isTerminal, writesToStderr, signal: io.signal },
-    };
-    for (;;) {
-      const left = await openShell(shell);
-      if (left.verb !== 'ask' || io.signal.aborted) return left;
-      await io.stderr.write(`${await askColleague(run, left.text)} You are in a new shell.\n`);
-    }
-  } finally {
-    removeRunFolder(folder);
+  const shell = {
+    prefix: place.prefix,
+    env: await sessions.provideEnvironment(),
+    variables: { ...values.of(phase), TERM: io.env['TERM'] ?? 'dumb' },
+    ...{ isTerminal: io.stdin.isTerminal, writesToStderr, signal: io.signal },
+  };
+  for (;;) {
+    const left = await openShell(shell);
+    if (left.verb !== 'ask' || io.signal.aborted) return left;
+    await io.stderr.write(`${await askColleague(run, left.text)} You are in a new shell.\n`);
   }
 }
 

@@ -8,6 +8,7 @@ import type { RunbookConfig } from './runbook-config.ts';
 const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   path: true,
   env: true,
+  passEnv: true,
   folder: true,
   local: true,
   template: true,

@@ -92,6 +92,13 @@ const tableOrModule = z.union(
 export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   path: z.array(z.string().min(1)).exactOptional(),
   env: variables.exactOptional(),
+  passEnv: z
+    .array(
+      z
+        .string()
+        .regex(/^[A-Za-z_]\w*(?:_\*)?$/, 'expected a variable name, or a prefix such as `LAB_*`'),
+    )
+    .exactOptional(),
   folder: z.enum(['caller', 'page', 'new']).exactOptional(),
   local: z.boolean().exactOptional(),
   template: z.array(templateSection).exactOptional(),

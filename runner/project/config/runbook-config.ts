@@ -6,8 +6,10 @@ import type { StatedPolicy } from '../../model/policy.ts';
 export interface RunbookConfig {
   /** Folders to prepend to `PATH` in every shell, relative to the config file. Default: none. */
   readonly path?: readonly string[];
-  /** Environment variables of every shell, in addition to the caller's. Default: none. */
+  /** Environment variables of every shell, with their values. Default: none. */
   readonly env?: Readonly<Record<string, string>>;
+  /** The caller's variables that tests get, besides those in `secrets` and `inputs.env`. `NAME_*` stands for all with that prefix. Default: a few such as `PATH`, proxies and certificates. */
+  readonly passEnv?: readonly string[];
   /**
    * Where the steps begin: in the working directory of the caller, in the folder of the page, or in an empty folder that
    * is removed after the run, so that pages cannot disturb each other. Default: `caller`.

@@ -7,6 +7,7 @@ import { count } from '../../report/format-time.ts';
 import type { Io } from '../../system/io.ts';
 import { readAlerts } from '../alerts/alert-labels.ts';
 import { agreedLabels, alertNotes } from '../alerts/alert-values.ts';
+import type { RunbookConfig } from '../config/runbook-config.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 import type { LoadedPage } from '../pages/load-pages.ts';
 import type { OpenedPages } from '../pages/open-pages.ts';
@@ -131,9 +132,19 @@ export function planningOptions(
     ...(rollback && { rollback }),
     secrets: [...(settings.config.secrets ?? []), ...(target?.secrets ?? [])],
     ...(settings.config.folder && { workingFolder: settings.config.folder }),
+    passEnv: listNamedVariables(settings.config),
     ...(settings.config.local && { local: true }),
     ...(target && { target: plannedTarget(target) }),
   };
+}
+
+function listNamedVariables({
+  passEnv = [],
+  secrets = [],
+  env = {},
+  inputs,
+}: RunbookConfig): readonly string[] {
+  return [...passEnv, ...secrets, ...Object.keys(env), ...(inputs?.env ?? [])];
 }
 
 function plannedTarget({ secrets: _, ...target }: ResolvedTarget): PlannedTarget {

@@ -16,6 +16,9 @@ const paste = (line = 'false', env = {}) =>
     stdin: 'ignore',
   });
 
+const configWith = (keys: string) =>
+  `export const config = { template: [], rules: { 'check/unverified-change': 'off' }, ${keys} };`;
+
 async function keep(parts: Parts = {}, words = '', env = {}) {
   const project = await createProject({ page: step('false'), ...parts });
   const temporary = `${await scratchFolder({})}/it's here`;
@@ -39,6 +42,7 @@ test('a kept system outlives later runs, lets the user in, and ends with its Tea
         fence('text expect', '<ENTER any>'),
       teardown: step('echo "$NAME $ZONE" >>effects'),
       more: `## Teardown\n\n${step('echo "$HIT" >>effects')}`,
+      files: { 'runbook.config.mjs': configWith("passEnv: ['ZONE']") },
     },
     '',
     { ZONE: 'west' },
@@ -79,8 +83,7 @@ test('a Teardown that fails runs all its steps, and can be tried again', async (
 test("the caller's secrets are not stored, and Teardown asks for those that it uses", async () => {
   const env = { OWN: 'hunter2002', CLOUD_TOKEN: 'hunter2003', DB: 'pg://a:hunter2004@db' };
   const files = {
-    'runbook.config.mjs':
-      "export const config = { template: [], local: true, rules: { 'check/unverified-change': 'off' }, secrets: ['OWN'] };",
+    'runbook.config.mjs': configWith("secrets: ['OWN'], passEnv: ['CLOUD_TOKEN', 'DB']"),
   };
   const kept = await keep({ files, teardown: step('echo "$OWN" | tee -a effects') }, '', env);
   const stored = readdirSync(kept.temporary, { recursive: true, withFileTypes: true })

@@ -92,7 +92,7 @@ describe('the kubeconfig of a run', () => {
         '## Steps\n\n```bash\ngrep current-context "$KUBECONFIG"\n```\n\n```text expect\ncurrent-context: kind\n```\n',
         '  fixture: cluster\n',
       ),
-      'runbook.config.mjs': noTemplate,
+      'runbook.config.mjs': "export const config = { template: [], passEnv: ['KUBECONFIG'] };",
     });
     const { exitCode } = await runCli(folder, ['run', 'a.md'], { HOME: join(folder, 'home') });
     expect(exitCode).toBe(0);

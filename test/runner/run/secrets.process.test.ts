@@ -59,7 +59,7 @@ const leakEverything = [
 
 test('a secret from the environment, a parameter or the fixture comes out nowhere', async () => {
   const sources: readonly [Partial<Plan>, Readonly<Record<string, string>>][] = [
-    [{}, { S: secret }],
+    [{ passEnv: ['S'] }, { S: secret }],
     [{ parameters: { S: secret } }, {}],
   ];
   for (const [change, env] of sources) {
