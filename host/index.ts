@@ -131,6 +131,7 @@ export { ChangesError } from './model/error.ts';
 export {
   isSecretName,
   maskLikelySecrets,
+  maskLine,
   quoteText,
   secretMarker,
   shieldQuote,

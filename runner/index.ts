@@ -104,6 +104,9 @@ export type { Io } from './system/io.ts';
 
 /** All diagnostics with their descriptions. The reference pages are generated from them. */
 export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnosticKinds;
+export { maskRunbookReport } from './mask/mask-report.ts';
+export { createMasker } from './mask/plan-masker.ts';
 export { describeChanges } from './model/describe-changes.ts';
 export { readFormerSteps } from './parse/outline.ts';
 export { guides } from './system/guides.ts';
+export { createOutputFolder } from './system/state-folder.ts';

@@ -21,6 +21,8 @@ export interface Project {
   readonly alerts: readonly string[];
   readonly configFolder: string;
   readonly rules: NonNullable<RunbookConfig['rules']>;
+  /** Whether the config asks to publish what the steps print. */
+  readonly hasExamples: boolean;
   /** Astro's `base` without the last slash: empty at the root of a host. */
   readonly base: string;
   readonly locales: Locales;
@@ -59,6 +61,7 @@ export async function readProject(
     alerts: rulePatterns(config.alerts),
     configFolder,
     rules: config.rules ?? {},
+    hasExamples: config.site?.examples === true,
     base,
   };
 }

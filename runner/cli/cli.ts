@@ -37,9 +37,23 @@ async function execute(argv: readonly string[], io: Io): Promise<number> {
     await program.parseAsync([...argv], { from: 'user' });
     return exitCode;
   } catch (error) {
-    for (const { to, text } of written) await io[to].write(text);
-    return await reportError(error, io);
+    const isHelp = error instanceof CommanderError && error.exitCode === 0;
+    const shown = isHelp ? io : await maskErrors(argv, io);
+    for (const { to, text } of written) await shown[to].write(text);
+    return await reportError(error, shown);
   }
+}
+
+/** An error may quote an argument or a variable, such as a password that its parameter does not accept. */
+async function maskErrors(argv: readonly string[], io: Io): Promise<Io> {
+  const { createMasker } = await import('../mask/plan-masker.ts');
+  const masker = createMasker(io.env);
+  for (const word of argv) {
+    const [, name = '', value = word] = /^(?:--[\w-]+=)?([\w-]+)=(.*)$/s.exec(word) ?? [];
+    masker.learnVariables([[name, value]]);
+  }
+  const write = (text: string): Promise<void> => io.stderr.write(masker.maskKnown(text));
+  return { ...io, stderr: { ...io.stderr, write } };
 }
 
 function collectOutput(

@@ -1,12 +1,11 @@
 // A diagnosis is what the read-only steps of an alert's page have shown so far.
 
-import { maskLikelySecrets } from '../mask/secrets.ts';
+import type { Masker } from '../mask/masker.ts';
 import { allSteps } from '../model/outline.ts';
 import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import type { Library } from '../plan/library.ts';
-import { hideLikelySecret } from '../present/briefing.ts';
 
 export type Values = Readonly<Record<string, string>>;
 
@@ -28,20 +27,18 @@ export interface Diagnosis {
   readonly values: Values;
   /** The parameters for which the alert has no value. */
   readonly missing: readonly string[];
-  readonly mask: (text: string) => string;
+  readonly masker: Masker;
   /** The run has not ended. Its `handOver` is at the step that is running. */
   readonly isPartial: boolean;
 }
 
-/** Returns the entries that may be shown, which are those that no kind of masking would change. */
+/** Returns the entries that may be shown, which are those that masking would not change. */
 export function withoutSecrets(
   values: Values,
-  { plan, mask }: Diagnosis,
+  { plan, masker }: Diagnosis,
 ): readonly [string, string][] {
   return Object.entries(values).filter(
-    ([name, value]) =>
-      !plan.secrets.includes(name) &&
-      hideLikelySecret(name, maskLikelySecrets(mask(value))) === value,
+    ([name, value]) => !plan.secrets.includes(name) && masker.maskValue(name, value) === value,
   );
 }
 

@@ -31,8 +31,7 @@ import type { Diagnosis, NextValues, Values } from './diagnosis.ts';
 import { settleImportedStep } from './imported-steps.ts';
 import type { AlertGroup } from './incidents.ts';
 import { findMissingValue, omitMissingValues } from './missing-values.ts';
-import type { Project } from './project.ts';
-import { createMasker, maskOutputs } from './secrets.ts';
+import { createAlertMasker, type Project } from './project.ts';
 import { withholdNextStep } from './withhold-next-step.ts';
 
 export function isReadOnly(step: Step): boolean {
@@ -54,7 +53,7 @@ export class Inquiry {
   #running: StepReport | undefined;
   #next: NextValues = { values: {}, shell: {} };
   #values: Values;
-  #masker: Masker;
+  readonly #masker: Masker;
 
   /** Throws a `UserError` if the page cannot run with these labels. */
   constructor(incident: AlertGroup, project: Project, { hidesAlertName = false } = {}) {
@@ -80,7 +79,8 @@ export class Inquiry {
     this.incident = incident;
     this.#project = project;
     this.#values = this.plan.parameters;
-    this.#masker = maskerOf(this.plan, project.env);
+    const ofAlert = createAlertMasker(project, this.planning.labels ?? {});
+    this.#masker = maskerOf(this.plan, project.env, ofAlert);
   }
 
   /** The runner asks this before each step. It returns the reason to stop there, or undefined if the step may run. */
@@ -98,11 +98,10 @@ export class Inquiry {
     return undefined;
   };
 
-  /** Keeps the values and the secrets that are known after each step, for a diagnosis that is cut short. */
+  /** Keeps the values that are known after each step, for a diagnosis that is cut short. */
   readonly settle: AfterStepHook = (tried) => {
-    const { phase, variables, verdict, masker } = tried;
+    const { phase, variables, verdict } = tried;
     this.#values = { ...variables, ...verdict.captured };
-    this.#masker = masker;
     const { runbook } = this.plan;
     const isForPeople = phase.file === runbook.file && isImported(runbook);
     return isForPeople ? settleImportedStep(tried) : { verdict };
@@ -118,6 +117,7 @@ export class Inquiry {
     const { gate, settle } = this;
     const { report } = await runPlan(this.plan, {
       env: this.#project.env,
+      masker: this.#masker,
       signal,
       emit,
       gate,
@@ -133,20 +133,14 @@ export class Inquiry {
     const { labels = {}, library } = this.planning;
     const values = this.#values;
     const next = this.#next;
-    const declared = this.#masker;
+    const masker = this.#masker;
     const report = await withholdNextStep(finished ?? this.#reportSoFar(), plan, {
       ...values,
       ...next.values,
     });
-    const likely = createMasker(this.#project, labels);
-    const run = maskOutputs(
-      maskRunbookReport(report, declared),
-      likely,
-      Object.values({ ...values, ...next.values }),
-    );
-    const mask = (text: string): string => likely.mask(declared.mask(text));
+    const run = maskRunbookReport(report, masker);
     const isPartial = finished === undefined;
-    return { plan, library, run, labels, values, next, missing: this.#missing, mask, isPartial };
+    return { plan, library, run, labels, values, next, missing: this.#missing, masker, isPartial };
   }
 
   /** Returns a report of the finished steps, in which the step that is still running is the next one. */

@@ -58,7 +58,9 @@ export function describeNextStep(
     title: step.title || step.id,
     step: step.id,
     risk: step.isByHand ? 'by hand' : describeClass(step),
-    note: diagnosis.mask(readLeadIn(sources.get(file) ?? '', pageOf(file, diagnosis), step)),
+    note: diagnosis.masker.maskKnown(
+      readLeadIn(sources.get(file) ?? '', pageOf(file, diagnosis), step),
+    ),
     missing: [...missing, ...listCalledFunctions(step, earlier).map((name) => `${name}()`)],
     blocks: blocks.map(({ language, code }) => ({ language, code: safeLines(code).join('\n') })),
   };
@@ -77,7 +79,7 @@ function writeBlocks(
   diagnosis: Diagnosis,
 ): readonly CodeBlock[] {
   const { values, environment } = inheritance;
-  const text = diagnosis.mask(step.code);
+  const text = diagnosis.masker.maskKnown(step.code);
   if (step.isByHand) return [{ language: 'text', code: fillIn(text, values) }];
 
   const assignments = listAssignments(values);
@@ -103,14 +105,14 @@ function listAssignments(values: Values): readonly string[] {
 /** Returns the commands that must succeed first, so that the step runs where and as it was tested. */
 function listGuards(
   { earlier, environment, missing }: Inheritance,
-  { mask, next }: Diagnosis,
+  { masker, next }: Diagnosis,
 ): readonly string[] {
   const guards = [
-    ...environment.loaders.map(mask),
+    ...environment.loaders.map((loader) => masker.maskKnown(loader)),
     ...missing.map((name) => `: "\${${name}:?set it first}"`),
   ];
   if (earlier.some(({ code }) => changesDirectory.test(code)))
-    guards.push(`cd ${shellWord(mask(next.shell['PWD'] ?? ''))}`);
+    guards.push(`cd ${shellWord(masker.maskKnown(next.shell['PWD'] ?? ''))}`);
   return guards;
 }
 

@@ -1,14 +1,13 @@
 // A summary is what a ticket and a message begin with. All of it is masked, and it is the JSON that a plain webhook gets.
 
-import { maskLikelySecrets } from '../mask/secrets.ts';
-import { hideLikelySecret } from '../present/briefing.ts';
+import { maskValues } from '../mask/mask-report.ts';
 import { type Diagnosis, listSkippedSteps, type Values } from './diagnosis.ts';
 import { type PostedFinding, pickFinding } from './finding.ts';
 import { type AlertGroup, nameAlerts } from './incidents.ts';
 import { linkDiagnosis } from './link.ts';
 import { describeNextStep, type NextStep } from './next-step.ts';
 import type { Project } from './project.ts';
-import { nameIncident } from './secrets.ts';
+import { nameIncident } from './title.ts';
 
 export interface Summary {
   readonly title: string;
@@ -39,23 +38,18 @@ export async function summarizeDiagnosis(
     readonly changes: string | undefined;
   },
 ): Promise<Summary> {
-  const { run, plan, labels, mask } = diagnosis;
+  const { run, plan, labels, masker } = diagnosis;
   const next = describeNextStep(diagnosis, project.opened.sources);
   return {
-    title: mask(nameIncident(incident, project)),
-    alert: mask(nameAlerts(incident.alerts)),
-    labels: Object.fromEntries(
-      Object.entries(labels).map(([name, value]) => [
-        name,
-        hideLikelySecret(name, maskLikelySecrets(mask(value))),
-      ]),
-    ),
-    page: mask(run.title),
+    title: masker.mask(nameIncident(incident, project)),
+    alert: masker.mask(nameAlerts(incident.alerts)),
+    labels: maskValues(labels, masker),
+    page: masker.maskKnown(run.title),
     target: plan.target?.name ?? 'local',
     startedAt: run.startedAt,
     state: findState(diagnosis),
     finding: pickFinding(diagnosis),
-    changes: changes && mask(changes),
+    changes: changes && masker.mask(changes),
     next,
     reason: next ? undefined : explainEnd(diagnosis),
     link: await linkDiagnosis(diagnosis, project),

@@ -8,8 +8,7 @@ import { alertVariable } from '../model/scenario.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { AlertGroup } from './incidents.ts';
 import { Inquiry, isReadOnly } from './inquiry.ts';
-import type { Project } from './project.ts';
-import { maskText } from './secrets.ts';
+import { maskText, type Project } from './project.ts';
 
 /** Returns the step's page, without any other step. Throws if the config names no read-only step. */
 export function isolateChangesStep({ opened, cwd }: Project): Runbook | undefined {

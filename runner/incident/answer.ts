@@ -1,7 +1,7 @@
 // Turns pasted output, or a click, into entries of the log.
 import { canJudgePasted } from '../judge/can-judge-pasted.ts';
 import { judgePasted, type PastedVerdict } from '../judge/judge-pasted.ts';
-import { maskLikelySecrets } from '../mask/secrets.ts';
+import { maskForms } from '../mask/secrets.ts';
 import { withheldOutput } from '../mask/unknown-secret.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';
@@ -64,7 +64,7 @@ export async function answerWithOutput(
   const isSecret =
     steps.flatMap(listPlaceholders).some(({ type }) => type === 'secret') ||
     needs.some(({ name }) => secrets.includes(name));
-  const storedOutput = isSecret ? withheldOutput : shortenOutput(maskLikelySecrets(output));
+  const storedOutput = isSecret ? withheldOutput : shortenOutput(maskForms(output));
   const storedValues = Object.fromEntries(
     Object.entries(captured).filter(([name]) => !secrets.includes(name)),
   );

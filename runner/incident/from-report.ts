@@ -1,5 +1,5 @@
 // Hands a run over to a reader: the link opens the step at which it has stopped.
-import { maskLikelySecrets } from '../mask/secrets.ts';
+import { maskForms } from '../mask/secrets.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { encodeIncident } from './link.ts';
 import { type Entry, type SharedIncident, shortenOutput } from './record.ts';
@@ -25,7 +25,7 @@ export async function createIncidentLink(
       outcome: findOutcome(step),
       row: step.row?.when,
       captured: step.captured,
-      output: shortenOutput(maskLikelySecrets(output.join('\n'))),
+      output: shortenOutput(maskForms(output.join('\n'))),
     };
   });
   const fragment = await encodeIncident({ format: 1, startedAt: run.startedAt, ...start, entries });

@@ -1,5 +1,5 @@
 // Writes an incident's log as Markdown for a post-mortem. Whatever a link or a paste has brought stands in code.
-import { maskLikelySecrets } from '../mask/secrets.ts';
+import { maskForms } from '../mask/secrets.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import type { Placeholder } from '../model/expectation.ts';
 import type { Values } from '../walk/state.ts';
@@ -65,11 +65,11 @@ function describeEntry(
   const command =
     entry.command ??
     (visit && offerStep(replay, visit.file, [visit.step], visit.before).command.text);
-  const commandBlock = quoteBlock('bash', command && maskLikelySecrets(command));
+  const commandBlock = quoteBlock('bash', command && maskForms(command));
   if (entry.kind === 'copy') return `Copied ${place}${commandBlock}`;
 
   const isKnown = entry.source === 'reuse' || hasSameCommand(entry, previous);
-  const outputBlock = quoteBlock('text', entry.output && maskLikelySecrets(entry.output));
+  const outputBlock = quoteBlock('text', entry.output && maskForms(entry.output));
   return `${place}: ${describeVisit(entry, visit)}${isKnown ? '' : commandBlock}${outputBlock}`;
 }
 
@@ -102,7 +102,7 @@ function describeRow(row: DecisionRow, values: Values): string {
   const condition =
     row.when.kind === 'lines'
       ? row.when.lines
-          .map(({ pieces }) => quoteCode(maskLikelySecrets(pieces.map(fill).join(''))))
+          .map(({ pieces }) => quoteCode(maskForms(pieces.map(fill).join(''))))
           .join(' or ')
       : describeWhen(row);
   const action = /^return\.?$/i.test(row.title) ? 'Go back and check again' : row.title;
@@ -134,7 +134,7 @@ function describeResult({ source, outcome, row }: EntryOf<'result'>): string {
 
 function listValues(values: Readonly<Record<string, string>>): string {
   return Object.entries(values)
-    .map(([name, value]) => quoteCode(maskLikelySecrets(`${name}=${value}`)))
+    .map(([name, value]) => quoteCode(maskForms(`${name}=${value}`)))
     .join(', ');
 }
 

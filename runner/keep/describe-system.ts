@@ -7,8 +7,6 @@ import { provideEnvironment } from '../run/environment.ts';
 import { placeOf } from '../run/open-session.ts';
 import type { KeptShell, KeptSystem } from './scripts.ts';
 
-const secretName = /TOKEN|SECRET|PASSW|PASSPHRASE|CREDENTIAL|(?:KEY|_PASS|_PWD|_PAT|AUTH)$/i;
-const passwordInUrl = /:\/\/[^/\s]*@/;
 /** The shell that calls a script has its own. */
 const ofTerminal =
   /^(?:_|PWD|OLDPWD|SHLVL|SHELLOPTS|BASHOPTS|TERM|COLUMNS|LINES|RB_SESSION|SSH_\w+)$/;
@@ -25,9 +23,7 @@ export async function describeSystem(run: EndingRun, folder: RunFolder): Promise
   const env = await provideEnvironment(plan, context.env, path);
   const secrets = new Map(
     Object.entries({ ...env, ...plan.parameters }).filter(
-      ([name, value]) =>
-        value !== '' &&
-        (secretName.test(name) || passwordInUrl.test(value) || values.masker.mask(value) !== value),
+      ([name, value]) => values.masker.maskValue(name, value) !== value,
     ),
   );
   const dropSecrets = (all: readonly (readonly [string, string])[]) =>

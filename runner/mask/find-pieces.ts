@@ -1,7 +1,7 @@
 // Finds secrets and telling pieces of them in a text, however it is wrapped, coloured or escaped.
 import { type Needle, tellingWeight, weightOf } from './needles.ts';
-import { shortestPiece } from './secret-forms.ts';
 import { type Skeleton, skeletonsOf } from './skeleton.ts';
+import { shortestPiece } from './spellings.ts';
 import type { Prefix, SubstringIndex } from './substring-index.ts';
 
 export interface Found {

@@ -7,15 +7,14 @@ import type {
   ScenarioReport,
   StepReport,
 } from '../model/report.ts';
-import { maskTrace } from '../model/trace.ts';
 import type { Mismatch, Verdict } from '../model/verdict.ts';
+import { maskEach, maskTrace } from './mask-trace.ts';
 import type { Masker } from './masker.ts';
 
 type Values = Readonly<Record<string, string>>;
 type Mask = (text: string) => string;
 
 export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
-  if (masker.isEmpty) return verdict;
   const mask: Mask = (text) => masker.mask(text);
   return {
     ...verdict,
@@ -25,17 +24,18 @@ export function maskVerdict(verdict: Verdict, masker: Masker): Verdict {
 }
 
 export function maskStepReport(report: StepReport, masker: Masker): StepReport {
-  if (masker.isEmpty) return report;
   const { title, code, stdout, stderr, each, row, refusal, example } = report;
   const inLines = masker.within(stdout ?? '', stderr ?? '');
   const mask: Mask = (text) => inLines.mask(text);
   return {
     ...report,
     ...maskReason(report, mask),
-    title: mask(title),
+    title: masker.maskKnown(title),
     ...(each && { each: maskValues(each, masker) }),
     ...(refusal !== undefined && { refusal: mask(refusal) }),
-    ...(row && { row: { ...row, when: mask(row.when), action: mask(row.action) } }),
+    ...(row && {
+      row: { ...row, when: masker.maskKnown(row.when), action: masker.maskKnown(row.action) },
+    }),
     ...(report.changed && {
       changed: report.changed.map((change) => ({
         ...change,
@@ -45,12 +45,12 @@ export function maskStepReport(report: StepReport, masker: Masker): StepReport {
       })),
     }),
     ...(report.warnings && { warnings: report.warnings.map(mask) }),
-    ...(code === undefined ? {} : { code: mask(code) }),
-    ...(stdout === undefined ? {} : { stdout: mask(stdout) }),
-    ...(stderr === undefined ? {} : { stderr: mask(stderr) }),
+    ...(code === undefined ? {} : { code: masker.maskKnown(code) }),
+    ...(stdout === undefined ? {} : { stdout: masker.mask(stdout) }),
+    ...(stderr === undefined ? {} : { stderr: masker.mask(stderr) }),
     ...(report.captured && { captured: maskValues(report.captured, masker) }),
     ...(example && {
-      example: { output: mask(example.output), values: maskValues(example.values, masker) },
+      example: { output: masker.mask(example.output), values: maskValues(example.values, masker) },
     }),
     mismatches: report.mismatches.map((mismatch) => maskMismatch(mismatch, mask)),
     attempts: maskAttempts(report.attempts, inLines),
@@ -67,7 +67,6 @@ export function maskAttempts(
 
 /** Repeated at the end of a run, because a secret may become known after a step has printed it. */
 export function maskRunbookReport(report: RunbookReport, masker: Masker): RunbookReport {
-  if (masker.isEmpty) return report;
   const { handOver, scenario } = report;
   return {
     ...report,
@@ -75,8 +74,9 @@ export function maskRunbookReport(report: RunbookReport, masker: Masker): Runboo
     ...(handOver && { handOver: { ...handOver, reason: masker.mask(handOver.reason) } }),
     ...(scenario && { scenario: maskScenario(scenario, masker) }),
     ...(report.leftOut && { leftOut: report.leftOut.map((each) => maskOmission(each, masker)) }),
+    ...(report.facts && { facts: maskValues(report.facts, masker) }),
     steps: report.steps.map((step) => maskStepReport(step, masker)),
-    ...(report.trace && { trace: maskTrace(report.trace, (text) => masker.mask(text)) }),
+    ...(report.trace && { trace: maskTrace(report.trace, masker) }),
   };
 }
 
@@ -101,7 +101,7 @@ function maskScenario(scenario: ScenarioReport, masker: Masker): ScenarioReport 
 /** Only for output: the run itself needs the values. */
 export function maskPlan(plan: Plan, masker: Masker): Plan {
   const { parameters, target, secrets } = plan;
-  if (secrets.length === 0) return plan;
+  const inPrefix = masker.within(target?.prefix.join(' ') ?? '');
   const byName = (values: Values): Values =>
     Object.fromEntries(
       Object.entries(maskValues(values, masker)).map(([name, value]) => [
@@ -113,11 +113,16 @@ export function maskPlan(plan: Plan, masker: Masker): Plan {
     ...plan,
     parameters: byName(parameters),
     // A linked page may take a secret from a label.
-    ...(plan.alert && { alert: { ...plan.alert, labels: {} } }),
+    ...(plan.alert && {
+      alert: {
+        ...plan.alert,
+        labels: secrets.length > 0 ? {} : maskEach(plan.alert.labels, masker),
+      },
+    }),
     ...(target && {
       target: {
         ...target,
-        prefix: target.prefix.map((word) => masker.mask(word)),
+        prefix: target.prefix.map((word) => inPrefix.mask(word)),
         env: byName(target.env),
       },
     }),
@@ -125,9 +130,7 @@ export function maskPlan(plan: Plan, masker: Masker): Plan {
 }
 
 export function maskValues(values: Values, masker: Masker): Values {
-  if (masker.isEmpty) return values;
-  const masked = Object.entries(values).map(([name, value]) => [name, masker.mask(value)] as const);
-  return Object.fromEntries(masked);
+  return maskEach(values, masker);
 }
 
 function maskReason(

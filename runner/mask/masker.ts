@@ -1,94 +1,162 @@
-// Masks secrets in text. Deterministic, and in time that grows with the text alone.
+// The one masker between a command's output and all that is written or sent. It hides the secrets that it has been told,
+// in every spelling, and whatever has the form of one. Deterministic, and in time that grows with the text alone.
+import { shortestSecret } from '../model/parameter-value.ts';
 import { type Found, findPieces, unmistakableLength } from './find-pieces.ts';
+import { findForms } from './forms.ts';
+import { isNamedSecret } from './names.ts';
 import { type Needle, needlesOf, wholeNeedlesOf } from './needles.ts';
-import { shortestPiece, spelledOut, textsOf } from './secret-forms.ts';
+import { byForm, labelSecret, mergeSpans, replaceSpans, secretMarker } from './spans.ts';
+import { spelledOut, textsOf } from './spellings.ts';
 import { SubstringIndex } from './substring-index.ts';
 
 type Finder = (text: string) => readonly Found[];
 
 /** Secrets up to this length may consist of little but quotes and blanks, so they are also searched for exactly. */
 const spelledLengthMax = 32;
+/** Output and labels may be of any size, so only this much of them is remembered. Their forms are masked all the same. */
+const learnedMax = { values: 300, characters: 8_000 };
+
+/** How one text is searched for. */
+interface Search {
+  readonly needles: readonly Needle[];
+  readonly finders: readonly Finder[];
+  /** Nobody has declared it, so the name that a page or the config gives it later takes over. */
+  readonly isGuess: boolean;
+}
 
 export class Masker {
-  readonly #values = new Map<string, Set<string>>();
-  readonly #needles: Needle[] = [];
-  readonly #finders: Finder[] = [];
+  readonly #names = new Set<string>();
+  readonly #searches = new Map<string, Search>();
+  #formCount = 0;
   /** Both are made on first use. */
   #index: SubstringIndex<Needle> | undefined;
   readonly #labels = new Map<string, string>();
 
   /** From now on, `value` is masked as the secret `name`, which is empty if it has none. Empty values are ignored. */
-  add(name: string, value: string): void {
-    const known = this.#values.get(name) ?? new Set();
-    if (value === '' || known.has(value)) return;
-    this.#values.set(name, known.add(value));
+  add(name: string, value: string, { isGuess = false } = {}): void {
+    if (value === '') return;
+    this.#names.add(name);
     for (const text of textsOf(value)) {
-      const needles = needlesOf(name, text);
-      this.#needles.push(...needles);
+      const known = this.#searches.get(text);
+      if (known !== undefined && (isGuess || !known.isGuess)) continue;
       const isSparse = text.replaceAll(/[\s"'+\\]/g, '').length < unmistakableLength;
-      if (isSparse || (text === value && text.length <= spelledLengthMax))
-        this.#finders.push(exactly(name, text));
+      const isSpelled = isSparse || (text === value && text.length <= spelledLengthMax);
+      const finders = isSpelled ? [exactly(name, text)] : [];
+      this.#searches.set(text, { needles: needlesOf(name, text), finders, isGuess });
+      this.#index = undefined;
+      this.#labels.clear();
     }
-    this.#index = undefined;
-    this.#labels.clear();
   }
 
-  get isEmpty(): boolean {
-    return this.#needles.length + this.#finders.length === 0;
+  /** Adds those of the variables that are secrets by their names, and the secrets inside the others. */
+  learnVariables(
+    variables: Iterable<readonly [name: string, value: string | null | undefined]>,
+  ): void {
+    for (const [name, whole] of variables) {
+      const value = whole?.slice(0, learnedMax.characters) ?? '';
+      if (!isNamedSecret(name, value)) this.learnForms(value);
+      else if (isDistinct(value, 8)) this.add(name, value, { isGuess: true });
+    }
+  }
+
+  /** Adds the secrets that the text gives away by their form, so that they are masked where they stand alone too. */
+  learnForms(text: string): void {
+    const values = findForms(text)
+      .map(({ from, to }) => text.slice(from, to))
+      .filter((value) => value.length <= learnedMax.characters && !value.includes('\n'))
+      .filter((value) => isDistinct(value, 12) && !this.#searches.has(value));
+    for (const value of [...new Set(values)].slice(0, learnedMax.values - this.#formCount)) {
+      this.#formCount += 1;
+      this.add(byForm, value, { isGuess: true });
+    }
   }
 
   knows(name: string): boolean {
-    return this.#values.has(name);
+    return this.#names.has(name);
   }
 
   /**
-   * For text that quotes single lines of these outputs, such as a diff. If a secret is wrapped there, its share of each
-   * line is masked too, however short.
+   * For text that quotes parts of these outputs, such as a diff. A secret is then masked without what has given it
+   * away, and if it is wrapped, its share of each line is masked too, however short.
    */
   within(...outputs: readonly string[]): Masker {
     const shares = new Map<string, string>();
-    for (const output of outputs) {
-      for (const { name, from, to } of this.find(output)) {
-        const lines = output.slice(from, to).split('\n');
-        if (lines.length > 1) for (const line of lines) shares.set(line.trim(), name);
-      }
+    const wrapped = new Map<string, string>();
+    const found = outputs.flatMap((output) =>
+      this.find(output).map(({ name, from, to }) => ({ name, text: output.slice(from, to) })),
+    );
+    for (const { name, text } of found) {
+      if (text.includes('\n')) for (const line of text.split('\n')) wrapped.set(line.trim(), name);
+      else if (name === byForm) shares.set(text, name);
     }
+    for (const [share, name] of wrapped) shares.set(share, name);
     shares.delete('');
     if (shares.size === 0) return this;
     const masker = new Masker();
-    masker.#finders.push((text) => this.find(text), tinyShares(shares));
-    for (const [share, name] of shares) masker.#needles.push(...wholeNeedlesOf(name, share));
+    masker.#searches.set('', {
+      needles: [...wrapped].flatMap(([share, name]) => wholeNeedlesOf(name, share)),
+      finders: [(text) => this.#findKnown(text), wholeShares(shares)],
+      isGuess: false,
+    });
     return masker;
   }
 
   /** Positions of secrets in order, without overlaps. */
   find(text: string): readonly Found[] {
-    if (this.isEmpty || text === '') return [];
-    this.#index ??= new SubstringIndex(this.#needles);
-    return merge(this.#finders.flatMap((find) => find(text)).concat(findPieces(text, this.#index)));
+    const forms = findForms(text).map((span) => ({ ...span, name: byForm }));
+    const known = this.#findKnown(text);
+    let next = 0;
+    // Where a form contains a known secret, the name of that one says more.
+    return mergeSpans(known.concat(forms)).map((span) => {
+      while ((known[next]?.to ?? Number.POSITIVE_INFINITY) <= span.from) next += 1;
+      const inside = known[next];
+      return inside && inside.from < span.to ? { ...span, name: inside.name } : span;
+    });
   }
 
-  /** Replaces every form of every secret by `[secret NAME]`. */
+  /** Replaces a secret by `[secret NAME]`, or by `[masked]` if only its form has given it away. */
   mask(text: string): string {
-    const found = this.find(text);
-    if (found.length === 0) return text;
-    let masked = '';
-    let at = 0;
-    for (const { name, from, to } of found) {
-      masked += text.slice(at, from) + this.#label(name);
-      at = to;
-    }
-    return masked + text.slice(at);
+    return replaceSpans(text, this.find(text), ({ name }) => this.#label(name));
+  }
+
+  /** For the text of a page. Whoever agrees to a command must see all of it, so nothing is hidden for its form. */
+  maskKnown(text: string): string {
+    return replaceSpans(text, this.#findKnown(text), ({ name }) => this.#label(name));
+  }
+
+  /** For the value of a variable, which may be a secret by its name alone. */
+  maskValue(name: string, value: string): string {
+    const isWhole = value.length >= shortestSecret && isNamedSecret(name, value);
+    return isWhole ? this.#label(name) : this.mask(value);
+  }
+
+  #findKnown(text: string): readonly Found[] {
+    if (this.#searches.size === 0 || text === '') return [];
+    const searches = [...this.#searches.values()];
+    this.#index ??= new SubstringIndex(searches.flatMap(({ needles }) => needles));
+    const exact = searches.flatMap(({ finders }) => finders).flatMap((find) => find(text));
+    return mergeSpans(exact.concat(findPieces(text, this.#index)));
   }
 
   /** The replacement must not contain a secret itself. */
   #label(name: string): string {
-    const labels = [...(name === '' ? [] : [`[secret ${name}]`]), '[secret]', '[masked]'];
+    const labels = [labelSecret(name), labelSecret(''), secretMarker];
     const label =
-      this.#labels.get(name) ?? labels.find((each) => this.find(each).length === 0) ?? '•••';
+      this.#labels.get(name) ?? labels.find((each) => this.#findKnown(each).length === 0) ?? '•••';
     this.#labels.set(name, label);
     return label;
   }
+}
+
+/** Test systems have such passwords, and their output has the same words in other roles. */
+const commonWord =
+  /^(?:postgres|postgresql|rabbitmq|keycloak|minioadmin|administrator|localhost)$/i;
+
+/** Returns whether a value is unlikely to stand in other text by chance. A plain word needs `letters` letters for that. */
+function isDistinct(value: string, letters: number): boolean {
+  if (/^\d+$/.test(value)) return value.length >= 8;
+  if (/^[A-Z]?[a-z_-]+$/.test(value)) return value.length >= letters && !commonWord.test(value);
+  return value.length >= 6;
 }
 
 function exactly(name: string, secret: string): Finder {
@@ -101,25 +169,13 @@ function exactly(name: string, secret: string): Finder {
     }));
 }
 
-/** Shares that are too short to search for count where they are the whole text, or a whole quotation in a message. */
-function tinyShares(shares: ReadonlyMap<string, string>): Finder {
-  const longest = 2 * shortestPiece;
-  const alone = new RegExp(`(?<=^|\`)[ \\t]*([^\\s\`]{1,${longest}})(?=$|\`)`, 'g');
+/** Shares that are too short or too plain to search for count where they are the whole text, or a whole quotation. */
+function wholeShares(shares: ReadonlyMap<string, string>): Finder {
+  const alone = /(?<=^|[`"])[ \t]{0,80}([^\s`"][^\n`"]{0,80})(?=$|[`"])/g;
   return (text) =>
     [...text.matchAll(alone)].flatMap(({ index, 0: match, 1: share = '' }) => {
       const name = shares.get(share);
       const to = index + match.length;
       return name === undefined ? [] : [{ name, from: to - share.length, to }];
     });
-}
-
-/** Merges overlapping and adjacent positions. */
-function merge(found: readonly Found[]): readonly Found[] {
-  const merged: Found[] = [];
-  for (const next of found.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
-    const last = merged.at(-1);
-    if (last === undefined || next.from > last.to) merged.push(next);
-    else if (next.to > last.to) merged[merged.length - 1] = { ...last, to: next.to };
-  }
-  return merged;
 }

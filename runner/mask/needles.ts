@@ -1,6 +1,7 @@
 // What is searched for of a secret: its skeleton, plain, in base64 and in hexadecimal, and how much each part gives away.
-import { literally, shortestPiece } from './secret-forms.ts';
+
 import { type Skeleton, skeletonsOf } from './skeleton.ts';
+import { literally, shortestPiece } from './spellings.ts';
 
 export interface Needle {
   readonly name: string;

@@ -2,7 +2,6 @@
 
 import { escapeControls } from '../model/escape-controls.ts';
 import type { Step } from '../model/runbook.ts';
-import { secretMarker } from '../model/secret-formats.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { StepPlace } from './journal-entry.ts';
 import { describeStanding, type Standing, standingsNear } from './standing.ts';
@@ -69,14 +68,4 @@ export function describeParts({ variables, functions, directory }: ShellParts): 
     ...functions.map((name) => `the function \`${name}\``),
     ...(directory === undefined ? [] : [`the working directory \`${directory}\``]),
   ].join(', ');
-}
-
-const secretName =
-  /PASS(?:WORD|WD|PHRASE)?(?:$|_)|PWD$|TOKEN|SECRET(?!S$)|KEY$|CREDENTIAL|AUTH(?:$|_)/i;
-
-/** For variables that the page does not declare: nobody had a reason to list them as secrets. */
-export function hideLikelySecret(name: string, value: string): string {
-  if (value === '' || value.startsWith('[secret')) return value;
-  if (name !== 'PWD' && secretName.test(name)) return secretMarker;
-  return value.replaceAll(/(?<=:\/\/[^\s/:@]*:)(?!\[secret)[^\s/@]+(?=@)/g, secretMarker);
 }

@@ -1,4 +1,5 @@
 // Determines from a journal which steps are done, and the state to resume from.
+import { hasMask } from '../mask/secrets.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import type { JournalEntry, Resumed, Started, Witness } from './journal-entry.ts';
 import { nameOf } from './step-place.ts';
@@ -69,8 +70,6 @@ function readSteps(entries: readonly JournalEntry[]): {
   return { done, ...(inFlight !== undefined && { inFlight }) };
 }
 
-const masked = /\[(?:secret(?: \w+)?|masked)\]|\u2022{3}/;
-
 function readShell(
   entries: readonly JournalEntry[],
 ): Pick<Progress, 'variables' | 'secrets' | 'lost' | 'directory' | 'environment'> {
@@ -79,7 +78,7 @@ function readShell(
   for (const entry of entries) {
     if (entry.kind === 'variable' && entry.scope === 'removed') values.delete(entry.name);
     else if (entry.kind === 'variable')
-      values.set(entry.name, masked.test(entry.value ?? '') ? undefined : entry.value);
+      values.set(entry.name, hasMask(entry.value ?? '') ? undefined : entry.value);
     if (entry.kind !== 'finished') continue;
     // Older journals say nothing about the shell.
     if (entry.class === undefined)

@@ -1,14 +1,18 @@
 // Turns the runs of a report into those of a record.
 
 import { existsSync } from 'node:fs';
+import { homedir, hostname, tmpdir } from 'node:os';
 import { relative, resolve } from 'node:path';
+import { maskRunbookReport } from '../mask/mask-report.ts';
+import { maskTrace, type TraceMasker } from '../mask/mask-trace.ts';
+import { createMasker } from '../mask/plan-masker.ts';
+import { secretMarker } from '../mask/spans.ts';
 import { hasPassed, type RunbookReport, type RunReport, type StepReport } from '../model/report.ts';
-import { maskTrace, type Trace } from '../model/trace.ts';
+import type { Trace } from '../model/trace.ts';
 import { parseRunbook } from '../parse/parse-runbook.ts';
 import { readPageBytes } from '../site/page-bytes.ts';
 import { digestSteps } from './digests.ts';
 import type { RecordedRun, RecordedStep } from './format.ts';
-import { createPrivacyMask } from './private-text.ts';
 import { removeProofs } from './without-proofs.ts';
 
 export interface RecordPlace {
@@ -17,15 +21,18 @@ export interface RecordPlace {
   /** From which the report's paths start. */
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** Whether the config asks for the output of the steps. */
+  readonly keepsOutput: boolean;
 }
 
 /** An older report has no digests. Its page then gets an empty one, which matches no text, if it has been edited since. */
 export function summarizeRuns(
   { runbooks, environment }: Pick<RunReport, 'runbooks' | 'environment'>,
-  { root, cwd, env }: RecordPlace,
+  { root, cwd, env, keepsOutput }: RecordPlace,
 ): readonly RecordedRun[] {
-  const mask = createPrivacyMask(root, env);
-  const isPrivate = (text: string): boolean => mask(text) !== text;
+  const masker = createMasker(env);
+  const places = createPlaceMasker(root);
+  const isPrivate = (text: string): boolean => places.mask(text) !== text;
   const locate = (file: string): string => relative(root, resolve(cwd, file));
   const digests = new Map<string, string>();
   const summarizePage = (run: RunbookReport, file: string, sha256: string) => {
@@ -33,16 +40,22 @@ export function summarizeRuns(
       run.digests?.[file] ?? digests.get(sha256) ?? readDigest(resolve(cwd, file), sha256);
     digests.set(sha256, digest);
     const mayShow = (step: StepReport): boolean =>
-      hasPassed(run) && step.refusal === undefined && !listTexts(step).some(isPrivate);
+      keepsOutput &&
+      hasPassed(run) &&
+      step.refusal === undefined &&
+      !listTexts(step).some(isPrivate);
     const steps = run.steps
       .filter((step) => step.file === file && !(run.scenario && step.outcome === 'skip'))
       .map((step) => summarizeStep(step, mayShow(step)));
     return [locate(file), { digest, steps }] as const;
   };
-  return runbooks.map(removeProofs).map((run) => {
+  // A release that masked less may have written the report.
+  const masked = runbooks.map((run) => maskRunbookReport(removeProofs(run), masker));
+  return masked.map((run) => {
     const { scenario, branch, outcome, end, startedAt } = run;
     const pages = Object.entries({ [run.file]: run.sha256, ...run.linked });
     const unchecked = run.steps.filter((step) => step.unchecked).map(({ id }) => id);
+    const trace = hasPassed(run) && run.trace ? maskTrace(run.trace, places) : undefined;
     return {
       file: locate(run.file),
       scenario: scenario && {
@@ -63,9 +76,33 @@ export function summarizeRuns(
       ms: Math.round(run.durationMs),
       hosts: run.facts?.['ISOLATION'],
       pages: Object.fromEntries(pages.map(([file, sha256]) => summarizePage(run, file, sha256))),
-      trace: run.trace && hasPassed(run) ? relocate(maskTrace(run.trace, mask), locate) : undefined,
+      trace: trace && relocate(keepsOutput ? trace : removeOutput(trace), locate),
     };
   });
+}
+
+/** The folders and the name of the machine that ran the test are no secrets, but do not belong in a repository. */
+function createPlaceMasker(root: string): TraceMasker {
+  const folders = [root, homedir(), tmpdir()].filter((path) => path !== '/' && path !== '/tmp');
+  const host = hostname().replace(/\..*/, '');
+  const maskHost = (word: string): string =>
+    word === host && host !== 'localhost' ? secretMarker : word;
+  const mask = (text: string): string =>
+    folders
+      .reduce((rest, folder) => rest.replaceAll(folder, secretMarker), text)
+      .replaceAll(/[\w-]+/g, maskHost);
+  return { mask, maskKnown: mask, maskValue: (_, value) => mask(value) };
+}
+
+/** The reasons of a refusal and of a failed command quote the output too. A replay only needs to know of them. */
+function removeOutput(trace: Trace): Trace {
+  const visits = trace.visits.map((visit) => ({
+    ...visit,
+    output: undefined,
+    refusal: visit.refusal && 'The command declined to act',
+    noAnswer: visit.noAnswer && 'The command gave no answer',
+  }));
+  return { ...trace, visits };
 }
 
 function relocate(trace: Trace, locate: (file: string) => string): Trace {

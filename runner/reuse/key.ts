@@ -1,6 +1,8 @@
 // The key under which the verdict of a run is kept: a hash of everything that the run depends on. Prose, headings and
 // positions on the page are not part of it.
+
 import { createHash } from 'node:crypto';
+import { holdsSecret } from '../mask/secrets.ts';
 import { listTags, type Plan, type PlannedPhase, type PlannedScenario } from '../model/plan.ts';
 import type { RunbookReport } from '../model/report.ts';
 import { stepKey } from '../model/route.ts';
@@ -42,7 +44,8 @@ export function verdictKey(plan: Plan, { fixed, variables }: Surroundings): stri
   if (plan.target !== undefined || plan.isLive === true) return undefined;
   const parameters = Object.entries(plan.parameters).toSorted(([a], [b]) => (a < b ? -1 : 1));
   const hasSecret = [...parameters, ...variables].some(
-    ([name, value]) => value !== undefined && plan.secrets.includes(name),
+    ([name, value]) =>
+      value !== undefined && (plan.secrets.includes(name) || holdsSecret(name, value)),
   );
   if (hasSecret) return undefined;
   // The rest, so that a field that plans get later is part of the key unless somebody decides otherwise.

@@ -1,6 +1,7 @@
 // Input and output of one run of one page.
 
 import type { RunFolder } from '../execute/run-folder.ts';
+import type { Masker } from '../mask/masker.ts';
 import type { Change } from '../model/change.ts';
 import type { RunEvent } from '../model/event.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
@@ -22,7 +23,7 @@ export interface GateVisit extends StepVisit {
   readonly replaced: readonly string[];
   /** From the shell. Not masked. */
   readonly read: (names: readonly string[]) => Promise<Bindings>;
-  readonly mask: (text: string) => string;
+  readonly masker: Masker;
   /** Holds back all output of the run, and all other questions, until `ask` has ended. */
   readonly alone?: <T>(ask: () => Promise<T>) => Promise<T>;
 }
@@ -52,6 +53,8 @@ export type TeardownHook = (at: {
 export interface RunbookContext {
   /** The caller's environment, with that of the config. Shells get what `provideEnvironment` makes of it. */
   readonly env: Readonly<Record<string, string>>;
+  /** The run adds its secrets to this masker, and uses it. Default: one of its own. */
+  readonly masker?: Masker;
   /** Interrupts the running step; teardown still runs. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;

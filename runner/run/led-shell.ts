@@ -51,8 +51,6 @@ export class LedShell {
     return shell;
   }
 
-  readonly mask = (text: string): string => this.#of.values.masker.mask(text);
-
   readonly inspect = async (options: InspectOptions = {}): Promise<ShellView> => {
     const { variables = {}, directory, probes } = options;
     if (probes === true) await this.#read();

@@ -11,7 +11,7 @@ import type { RanStep, RunStepOptions, StepController, StepTurn } from './step-c
 import type { StepVisit } from './visit.ts';
 import { walk } from './walk.ts';
 
-interface LedSteps extends Pick<StepTurn, 'inspect' | 'mask' | 'read' | 'listExported'> {
+interface LedSteps extends Pick<StepTurn, 'inspect' | 'masker' | 'read' | 'listExported'> {
   readonly bind: (bindings: Bindings) => Promise<void>;
   readonly run: (visit: StepVisit, options: RunStepOptions) => Promise<RanStep>;
   /** Returns the report of a step that does not run. */
@@ -43,7 +43,7 @@ export async function runControlled(
         ? await lead({
             ...visited,
             inspect: steps.inspect,
-            mask: steps.mask,
+            masker: steps.masker,
             read: steps.read,
             listExported: steps.listExported,
             run,

@@ -280,7 +280,7 @@ class RunbookRun {
       run,
       skip,
       inspect: shell.inspect,
-      mask: shell.mask,
+      masker: values.masker,
       read: shell.read,
       listExported: shell.listExported,
       bind: shell.bind,

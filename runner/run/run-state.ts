@@ -78,7 +78,7 @@ export class RunState {
     this.plan = plan;
     this.alert = plan.alert;
     this.context = context;
-    this.values = new RunValues(plan, context.env);
+    this.values = new RunValues(plan, context.env, context.masker);
     this.sessions = new RunSessions({
       plan,
       context,

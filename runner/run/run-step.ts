@@ -1,9 +1,11 @@
 // Runs one step of a plan in its shell, and takes what it has captured or set into the run.
+
 import type { RunbookLimit } from '../execute/attempt-limit.ts';
 import { executeStep } from '../execute/execute-step.ts';
 import { readVariables } from '../execute/kept-variables.ts';
 import { quoteForBash } from '../execute/quote.ts';
 import type { Session } from '../execute/session.ts';
+import { withheldReason } from '../mask/unknown-secret.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import { drillSteps } from '../model/run-order.ts';
@@ -72,9 +74,13 @@ export async function runInShell(
     runbookLimit: options.runbookLimit,
     signal: options.signal,
     onAttempt: (attempt, { reason, mismatches }) => {
+      // The shell can only be asked for new secrets after the last attempt.
+      const shown = values.undeclared.maySet(step)
+        ? { reason: withheldReason, mismatches: [] }
+        : { reason: reason ?? '', mismatches };
       const failed = reason !== undefined && {
-        reason,
-        report: reportAttempt(phase, step, { reason, mismatches }, values.masker),
+        reason: shown.reason,
+        report: reportAttempt(phase, step, shown, values.masker),
       };
       context.emit({ kind: 'attempt-finished', step, attempt, ...failed });
     },
@@ -101,7 +107,7 @@ export async function runInShell(
   const isJudged = plan.scenario !== undefined && phase.kind === 'steps';
   // A value that masking would change is of no use to a command.
   const open = Object.entries(context.keepsOutput ? captured : {}).filter(
-    ([name, value]) => !plan.secrets.includes(name) && masker.mask(value) === value,
+    ([name, value]) => !plan.secrets.includes(name) && masker.maskValue(name, value) === value,
   );
   return {
     report: {

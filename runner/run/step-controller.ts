@@ -1,5 +1,6 @@
 // Hook that decides before each step what to do, instead of running all steps until one does not pass.
 
+import type { Masker } from '../mask/masker.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
 import type { WalkEvent } from '../walk/machine.ts';
@@ -74,7 +75,7 @@ export interface StepTurn extends StepVisit {
   /** The exported variables that have been set since the shell began, by whatever means. */
   readonly listExported: () => readonly string[];
   /** Masks all secrets that the run knows so far. */
-  readonly mask: (text: string) => string;
+  readonly masker: Masker;
   /** Runs the step. May be called several times to retry, or not at all. For a step by hand it says that it is done. */
   readonly run: (options?: RunStepOptions) => Promise<RanStep>;
 }

@@ -89,7 +89,9 @@ export function reportRow({ decision }: Step, index: number | undefined): Pick<S
 
 /** Masks before truncating, which could otherwise cut through a secret. */
 function showOutput(bytes: Uint8Array, masker: Masker): string {
-  const shown = masker.isEmpty ? bytes : Buffer.from(masker.mask(decode(bytes)));
+  const text = decode(bytes);
+  const masked = masker.mask(text);
+  const shown = masked === text ? bytes : Buffer.from(masked);
   return printableStart(shown, reportedBytesMax);
 }
 

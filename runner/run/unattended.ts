@@ -121,10 +121,10 @@ async function take(
     run.finish({ ...run.notRun(phase, step, 'error', reason), outcome }, visit);
     return stopped;
   }
-  const mask = (text: string): string => run.values.masker.mask(text);
+  const { masker } = run.values;
   if (step.isForLater) {
     const left = `Left for a person: ${await readInstruction(step.code, session)}`;
-    run.finish({ ...run.notRun(phase, step, 'skip', mask(left)), later: true }, visit);
+    run.finish({ ...run.notRun(phase, step, 'skip', left), later: true }, visit);
     return held;
   }
   const replaced = await findReplaced(run, visit, shell);
@@ -137,7 +137,7 @@ async function take(
           values,
           replaced: [...replaced.keys()],
           read,
-          mask,
+          masker,
         })
       : undefined;
   if (limit) limit.endsAt += performance.now() - askedAt;
@@ -158,7 +158,7 @@ async function take(
   const report = await auditStep(run, step, plain, read);
   const caveat = visit.undoes && describeCaveat(visit.undoes.change);
   const doubts = [...replaced.values(), ...(caveat ? [caveat] : [])];
-  const warnings = [...(report.warnings ?? []), ...doubts.map(mask)];
+  const warnings = [...(report.warnings ?? []), ...doubts.map((text) => masker.mask(text))];
   run.finish(warnings.length > 0 ? { ...report, warnings } : report, visit);
   // A change that was refused has nothing to undo.
   if (!end.hasHeld || end.refusal !== undefined) return end;

@@ -37,7 +37,7 @@ export function toProve(
         file,
         step: id,
         line: row.span.line,
-        row: masker.mask(describeWhen(row)),
+        row: masker.maskKnown(describeWhen(row)),
       })),
   ]);
 }

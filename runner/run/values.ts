@@ -4,7 +4,6 @@ import { dirname, resolve } from 'node:path';
 import { type KeptVariables, readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
-import { findOtherSecrets } from '../judge/find-secrets.ts';
 import { judgeStep } from '../judge/judge-step.ts';
 import { decode } from '../judge/printable.ts';
 import { judgeUnchecked } from '../judge/unchecked.ts';
@@ -34,6 +33,8 @@ import {
 } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
 import { InjectionGuard } from './injection-guard.ts';
+import { findOtherSecrets } from './marked-secrets.ts';
+import { UndeclaredSecrets } from './undeclared-secrets.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -43,6 +44,7 @@ export class RunValues {
   readonly #plan: Plan;
   /** Masks all output and reports of the run. */
   readonly masker: Masker;
+  readonly undeclared: UndeclaredSecrets;
   readonly guard: InjectionGuard;
   /** The secrets of bystanders, which no output may contain. */
   readonly #planted: readonly string[];
@@ -59,9 +61,10 @@ export class RunValues {
   readonly #bound = new Map<string, 'set' | 'removed'>();
 
   /** `env`: environment of the shells, which may contain secrets named in the config. */
-  constructor(plan: Plan, env: Values) {
+  constructor(plan: Plan, env: Values, masker?: Masker) {
     this.#plan = plan;
-    this.masker = maskerOf(plan, env);
+    this.masker = maskerOf(plan, env, masker);
+    this.undeclared = new UndeclaredSecrets(plan, this.masker);
     this.guard = new InjectionGuard(plan);
     const { fixture, scenario } = plan;
     this.#planted = scenario
@@ -189,6 +192,8 @@ export class RunValues {
       const { captured } = await judgeStep(named, observation, this.of(phase));
       for (const value of secretValues(captured)) this.masker.add('', value);
     }
+    for (const bytes of [observation.stdout, observation.stderr])
+      this.masker.learnForms(decode(bytes));
     // The reason of an attempt is shown at once, but the shell can only be asked after the last one.
     const isRepeated = step.eventually !== undefined || step.stays !== undefined;
     const isEarly = isRepeated && this.maySetSecret(step);
@@ -203,7 +208,7 @@ export class RunValues {
    */
   async learnSecrets(step: Step, session: Session, tried: StepExecution): Promise<StepExecution> {
     const { secrets } = this.#plan;
-    if (secrets.length === 0 || step.language !== 'shell') return tried;
+    if (step.language !== 'shell') return tried;
     const isAside = step.background !== undefined;
     const read: KeptVariables = isAside ? new Map() : await readVariables(secrets, session);
     for (const [name, { value }] of read) this.masker.add(name, value);
@@ -211,7 +216,8 @@ export class RunValues {
       isAside || session.isLost
         ? this.#maySet(step, name)
         : !read.has(name) && this.#assigns(step, name);
-    if (secrets.some(isUnread)) {
+    const areOthersKnown = await this.undeclared.learn(step, session);
+    if (secrets.some(isUnread) || !areOthersKnown) {
       const attempts = tried.attempts.map((attempt) =>
         attempt.reason === undefined ? attempt : { ...attempt, reason: withheldReason },
       );
@@ -246,7 +252,7 @@ export class RunValues {
   }
 
   #maskerFor({ stdout, stderr }: Observation): Masker {
-    return this.masker.isEmpty ? this.masker : this.masker.within(decode(stdout), decode(stderr));
+    return this.masker.within(decode(stdout), decode(stderr));
   }
 
   #learn(values: Values): void {
@@ -254,6 +260,7 @@ export class RunValues {
       const value = Object.hasOwn(values, name) ? values[name] : undefined;
       if (value !== undefined) this.masker.add(name, value);
     }
+    this.masker.learnVariables(Object.entries(values));
   }
 
   /** Values that the fixture captures for the page's parameters must be valid too. */

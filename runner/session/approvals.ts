@@ -1,11 +1,13 @@
 // Approvals of steps that change something: a person gives them with `runbook approve` at a terminal, where the assistant
 // has no part. Each is for one run of one step in the state that its request shows, and ends after a while.
+
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { HostTrouble, UserError } from '../errors.ts';
 import { randomWord } from '../execute/random-word.ts';
+import { createOutputFolder, stateFolder } from '../system/state-folder.ts';
 
 const approvalRequestSchema = z.strictObject({
   page: z.string(),
@@ -30,7 +32,7 @@ const approvalRequestSchema = z.strictObject({
 
 export type ApprovalRequest = z.infer<typeof approvalRequestSchema>;
 
-const folderName = join('.runbook', 'approvals');
+const folderName = join(stateFolder, 'approvals');
 /** Milliseconds. Later the situation may be another one. */
 const validMs = 10 * 60_000;
 
@@ -50,7 +52,7 @@ export function askApproval(request: Omit<ApprovalRequest, 'askedAt'>, cwd: stri
   const askedAt = new Date().toISOString();
   const text = JSON.stringify({ ...request, askedAt });
   try {
-    mkdirSync(join(cwd, folderName), { recursive: true, mode: 0o700 });
+    createOutputFolder(join(cwd, folderName), 0o700);
     writeFileSync(requestPath(id, cwd), text, { mode: 0o600, flag: 'wx' });
   } catch (error) {
     throw new HostTrouble(`Cannot write the request for approval to \`${folderName}\``, error);

@@ -6,12 +6,7 @@ import type { Step } from '../model/runbook.ts';
 import { isChange } from '../model/step-class.ts';
 import { assignedNames, namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
-import {
-  type Briefing,
-  describeAbove,
-  describeParts,
-  hideLikelySecret,
-} from '../present/briefing.ts';
+import { type Briefing, describeAbove, describeParts } from '../present/briefing.ts';
 import type { StepPlace } from '../present/journal-entry.ts';
 import type { Progress } from '../present/resume.ts';
 import { describeRuns, type Standing, standingsNear, standingsOf } from '../present/standing.ts';
@@ -100,9 +95,8 @@ export class Briefer {
   }
 
   /** Before anything else is done with the step. */
-  noteVisit({ step, elements, procedure, undoes, mask }: StepTurn): void {
+  noteVisit({ step, elements, procedure, undoes }: StepTurn): void {
     this.#awaited = new Set(undoes?.change.lost);
-    this.#of.variables.maskAlso(mask);
     this.noteBindings(elements);
     this.#of.variables.overwrite(new Map(Object.entries(elements)));
     if (procedure === undefined && step.each === undefined) return;
@@ -150,10 +144,10 @@ export class Briefer {
     const { directory } = view.own;
     const briefing = {
       values: Object.fromEntries(known.map((name) => [name, this.#shown(name, view)])),
-      directory: directory && variables.mask(directory),
+      directory: directory && variables.masker.mask(directory),
       above: describeAbove(steps.slice(0, steps.indexOf(step)), standings, place),
       warnings: [...this.#history(step, nameOf(place), standings), ...doubts].map((text) =>
-        variables.mask(text),
+        variables.masker.mask(text),
       ),
     };
     const values = used.map((name) => view.values.get(name));
@@ -161,7 +155,7 @@ export class Briefer {
       ...briefing,
       missing,
       obstacle: findObstacle(turn, view),
-      ...(news !== undefined && { news: variables.mask(news) }),
+      ...(news !== undefined && { news: variables.masker.mask(news) }),
       isSurprising: isUnexpected || doubts.length > 0,
       state: JSON.stringify([place, this.#shells, values, briefing]),
     };
@@ -222,8 +216,7 @@ export class Briefer {
 
   #shown(name: string, { values }: ShellView): string {
     const { variables } = this.#of;
-    const masked = variables.shown(name, values.get(name) ?? '');
-    const text = variables.has(name) ? masked : hideLikelySecret(name, masked);
+    const text = variables.shown(name, values.get(name) ?? '');
     const rest = text.length - longestValue;
     return rest > 0 ? `${text.slice(0, longestValue)}… (${rest} more characters)` : text;
   }

@@ -2,7 +2,6 @@
 
 import { readArray } from '../execute/bindings.ts';
 import { isChange } from '../model/step-class.ts';
-import { hideLikelySecret } from '../present/briefing.ts';
 import type { Decided, UndoFacts } from '../present/journal-entry.ts';
 import { createPatch } from '../present/patch.ts';
 import type { StepTurn } from '../run/step-controller.ts';
@@ -70,9 +69,6 @@ export class CheckpointWriter {
     return { change: { at: state.clock, values, ...(lost.length > 0 && { lost }) } };
   }
 
-  readonly #hideSecret: ValueMap = (name, value) => {
-    const isPlain =
-      this.#variables.hasRecorded(name, value) || hideLikelySecret(name, value) === value;
-    return isPlain && this.#variables.shown(name, value) === value ? value : withheld;
-  };
+  readonly #hideSecret: ValueMap = (name, value) =>
+    this.#variables.shown(name, value) === value ? value : withheld;
 }

@@ -4,6 +4,7 @@ import { hostname } from 'node:os';
 import { basename } from 'node:path';
 import { UserError } from '../errors.ts';
 import { readProcess } from '../execute/process-table.ts';
+import { hasMask } from '../mask/secrets.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { listUndoneSteps, splitUndoRuns } from '../present/changes.ts';
 import { renameParameters } from '../present/renamed-parameters.ts';
@@ -11,7 +12,6 @@ import { type Progress, readProgress } from '../present/resume.ts';
 import { standingsOf } from '../present/standing.ts';
 import { readOuterValues } from './checkpoint-reader.ts';
 import { isSamePlace, journalsOf, openJournal, type StoredJournal } from './journal-file.ts';
-import { isMasked } from './restore-changes.ts';
 
 export interface Found extends StoredJournal {
   readonly progress: Progress;
@@ -133,7 +133,7 @@ export function listOtherValues(
   const set = entries.filter((entry) => entry.kind === 'variable');
   return Object.keys(values).filter((name) => {
     const had = set.filter((entry) => entry.name === name && entry.source !== 'capture');
-    const isKnown = had.some(({ value }) => value !== undefined && !isMasked(value));
+    const isKnown = had.some(({ value }) => value !== undefined && !hasMask(value));
     return isKnown && had.every(({ value }) => value !== values[name]);
   });
 }

@@ -16,7 +16,8 @@ import type { JournalEntry, NewEntry } from '../present/journal-entry.ts';
 import { isCutOff, readJournal } from '../present/journal-schema.ts';
 import { readProgress } from '../present/resume.ts';
 import { readInput } from '../system/read-input.ts';
-import { createFolder, giveToCaller } from '../system/sudo-owner.ts';
+import { createOutputFolder, stateFolder } from '../system/state-folder.ts';
+import { giveToCaller } from '../system/sudo-owner.ts';
 
 export class JournalWriter {
   /** As given by the caller, or relative to the working directory. */
@@ -39,7 +40,7 @@ export class JournalWriter {
   static create(path: string, cwd: string, hint = otherPlace): JournalWriter {
     const absolute = resolve(cwd, path);
     try {
-      makeFolder(dirname(absolute));
+      createOutputFolder(dirname(absolute), 0o700);
     } catch (error) {
       const { message } = new HostTrouble(
         `Cannot make the folder of the journal \`${path}\``,
@@ -91,7 +92,6 @@ export class JournalWriter {
 
 const otherPlace = 'use `--journal FILE` to write it in another place';
 const aCopy = 'copy it to a place where you can write, and name the copy with `--journal FILE`';
-const stateFolder = '.runbook';
 const journalFolder = join(stateFolder, 'journal');
 
 /** `.runbook/journal/20260105T031205Z-replace-a-disk.jsonl`, relative to the working directory. */
@@ -191,15 +191,6 @@ function fileNames(cwd: string): readonly string[] {
 
 function slugOf(page: string): string {
   return basename(page, '.md').replaceAll(/[^\w.-]+/g, '-');
-}
-
-function makeFolder(folder: string): void {
-  const first = createFolder(folder, 0o700);
-  // The runner's own files should not be committed.
-  if (first !== undefined && basename(first) === stateFolder) {
-    writeFileSync(join(first, '.gitignore'), '*\n', { flag: 'wx' });
-    giveToCaller(join(first, '.gitignore'));
-  }
 }
 
 function open(absolute: string, flags: string, path: string, hint: string): number {

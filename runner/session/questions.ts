@@ -1,5 +1,7 @@
 // Prompts before the first step: for parameters without a value, and for secrets, which journals do not contain.
+
 import { UserError } from '../errors.ts';
+import { namesSecret } from '../mask/names.ts';
 import type { Parameter } from '../model/parameter.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import type { ScreenStyle } from '../present/screens.ts';
@@ -23,7 +25,8 @@ export async function askForParameter(
   const among = choices === undefined ? `such as \`${example}\`` : `one of ${choices.join(', ')}`;
   const text = `${name}: ${description} (${among})`;
   await terminal.print(`${wrapped(text, look)}\n`);
-  return await askUntilFits(`${name} › `, type === 'secret', { terminal, look }, (value) =>
+  const isHidden = type === 'secret' || namesSecret(name);
+  return await askUntilFits(`${name} › `, isHidden, { terminal, look }, (value) =>
     refuseValue(parameter, value),
   );
 }

@@ -1,4 +1,5 @@
 // Reads the changes of a journal that are not undone, for the pages as they are now.
+import { hasMask } from '../mask/secrets.ts';
 import type { Change } from '../model/change.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
@@ -64,15 +65,10 @@ function readChange(program: Program, attempt: Try): Change | undefined {
 /** A step without a name is called by its position, so an edit above it gives its name to another step. */
 function findStep(program: Program, entry: Decided | Finished): Pick<Change, 'step' | 'caveat'> {
   const { step, page = program.source.file } = entry;
-  if (entry.kind === 'decided' || isMasked(entry.code)) return { step };
+  if (entry.kind === 'decided' || hasMask(entry.code)) return { step };
   const same = program.listSteps(page).filter(({ code }) => code === entry.code);
   if (same.some(({ id }) => id === step)) return { step };
   return same.length === 1 && same[0] ? { step: same[0].id } : { step, caveat: 'edited' };
-}
-
-/** Such code cannot be compared with the page. */
-export function isMasked(code: string): boolean {
-  return /\[secret\b/.test(code);
 }
 
 /** A secret that the environment supplies is left to it. */

@@ -4,7 +4,6 @@ import type { StepReport } from '../model/report.ts';
 import { stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
-import { hideLikelySecret } from '../present/briefing.ts';
 import type { Decided, EarlyEnd, Finished } from '../present/journal-entry.ts';
 import { shortenOutput } from '../present/shorten.ts';
 import type { RanStep, StepTurn } from '../run/step-controller.ts';
@@ -44,7 +43,7 @@ export class RunRecord {
   ): Promise<void> {
     const { journal, variables, briefer } = this.#parts;
     const { step } = turn;
-    const why = reason === undefined ? {} : { reason: variables.mask(reason) };
+    const why = reason === undefined ? {} : { reason: variables.masker.mask(reason) };
     const place = { ...briefer.placeOf(turn), line: step.span.line };
     // A loop or another page may need what the user has typed.
     const typed = variables.takePending();
@@ -70,7 +69,7 @@ export class RunRecord {
   };
 
   readonly halt = ({ kind, reason, step }: Halt): void => {
-    this.early ??= { kind, step: step.id, reason: this.#parts.variables.mask(reason) };
+    this.early ??= { kind, step: step.id, reason: this.#parts.variables.masker.mask(reason) };
   };
 
   /** For a background step that fails after it was recorded as passed. False: it is none of this run's pages. */
@@ -116,14 +115,14 @@ export class RunRecord {
       title,
       risk,
       class: classOf(step),
-      code: variables.mask(code),
+      code: variables.masker.maskKnown(code),
       outcome,
-      ...(reason !== undefined && { reason: variables.mask(reason) }),
+      ...(reason !== undefined && { reason: variables.masker.mask(reason) }),
       ...(row && { row }),
       ...(byHand && { byHand }),
       durationMs: Math.round(durationMs),
-      stdout: shortenOutput(variables.mask(stdout)),
-      stderr: shortenOutput(variables.mask(stderr)),
+      stdout: shortenOutput(variables.masker.mask(stdout)),
+      stderr: shortenOutput(variables.masker.mask(stderr)),
       ...state,
     });
   }
@@ -133,7 +132,7 @@ export class RunRecord {
     const { variables } = this.#parts;
     const isPlain = (name: string, value: string): boolean =>
       ['', '"', "'"].some((quote) => code.includes(`${name}=${quote}${value}`)) &&
-      hideLikelySecret(name, variables.shown(name, value)) === value;
+      variables.shown(name, value) === value;
     const assigned = [...(changed?.variables ?? [])].map(([name, value]) => [
       name,
       value !== undefined && isPlain(name, value) ? value : null,
@@ -143,7 +142,7 @@ export class RunRecord {
     const entries = [...assigned, ...unknown.map((name) => [name, null])];
     const { functions = [], directory } = changed ?? {};
     if (entries.length === 0 && functions.length === 0 && directory === undefined) return {};
-    const place = directory === undefined ? {} : { directory: variables.mask(directory) };
+    const place = directory === undefined ? {} : { directory: variables.masker.mask(directory) };
     return { shell: { variables: Object.fromEntries(entries), functions, ...place } };
   }
 }

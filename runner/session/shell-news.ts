@@ -33,11 +33,11 @@ export function fingerprint(value: string): string {
 
 /** An undo runs in the directory of its change, or not at all. */
 export function findObstacle(
-  { undoes, mask }: StepTurn,
+  { undoes, masker }: StepTurn,
   { directory }: ShellView,
 ): string | undefined {
   const wanted = undoes?.change.values['PWD'] ?? directory;
   return wanted === directory
     ? undefined
-    : mask(`The change ran in the directory \`${wanted}\`, which the shell cannot enter`);
+    : masker.mask(`The change ran in the directory \`${wanted}\`, which the shell cannot enter`);
 }

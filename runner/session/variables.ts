@@ -11,26 +11,17 @@ import type { JournalWriter } from './journal-file.ts';
 export class Variables {
   readonly #plan: Plan;
   readonly #journal: JournalWriter;
-  readonly #masker: Masker;
+  /** The run must use the same one, so that each knows the secrets of the other. */
+  readonly masker: Masker;
   readonly #values = new Map<string, string>();
   #pending: Record<string, string> = {};
-  #maskOfRun: ((text: string) => string) | undefined;
   #onSet: ((name: string) => void) | undefined;
 
   /** Adds all secrets to `masker`. */
   constructor(plan: Plan, journal: JournalWriter, masker: Masker) {
     this.#plan = plan;
     this.#journal = journal;
-    this.#masker = masker;
-  }
-
-  mask(text: string): string {
-    return this.#masker.mask(this.#maskOfRun?.(text) ?? text);
-  }
-
-  /** The run also knows the secrets that steps have set. */
-  maskAlso(mask: (text: string) => string): void {
-    this.#maskOfRun = mask;
+    this.masker = masker;
   }
 
   /** Calls `listener` whenever the user sets a variable. */
@@ -75,7 +66,7 @@ export class Variables {
     const isNew = this.#values.get(name) !== value;
     this.restore({ [name]: value });
     if (!isNew) return;
-    const shown = this.isSecret(name) ? {} : { value: this.mask(value) };
+    const shown = this.isSecret(name) ? {} : { value: this.shown(name, value) };
     this.#journal.write({ kind: 'variable', name, ...shown, source });
   }
 
@@ -83,8 +74,9 @@ export class Variables {
   restore(values: Readonly<Record<string, string>>): void {
     for (const [name, value] of Object.entries(values)) {
       this.#values.set(name, value);
-      if (this.isSecret(name)) this.#masker.add(name, value);
+      if (this.isSecret(name)) this.masker.add(name, value);
     }
+    this.masker.learnVariables(Object.entries(values));
   }
 
   /** Sets a variable for the next and all later steps. */
@@ -123,10 +115,10 @@ export class Variables {
     const known = [...this.#values].filter(
       ([name]) => names.includes(name) && !this.isSecret(name),
     );
-    return Object.fromEntries(known.map(([name, value]) => [name, this.mask(value)]));
+    return Object.fromEntries(known.map(([name, value]) => [name, this.shown(name, value)]));
   }
 
   shown(name: string, value: string): string {
-    return this.isSecret(name) ? `[secret ${name}]` : this.mask(value);
+    return this.isSecret(name) ? `[secret ${name}]` : this.masker.maskValue(name, value);
   }
 }

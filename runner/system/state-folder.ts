@@ -1,18 +1,24 @@
 // `.runbook/`: what the runner keeps between runs. Git ignores it.
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve, sep } from 'node:path';
 import { createFolder, giveToCaller } from './sudo-owner.ts';
 
 export const stateFolder = '.runbook';
 
-/** Replaces `file`, which is below the state folder of `root`, as a whole. Throws what the file system throws. */
-export function writeState(root: string, file: string, text: string): void {
-  const folder = join(root, stateFolder);
-  if (createFolder(folder) !== undefined) {
-    writeFileSync(join(folder, '.gitignore'), '*\n', { flag: 'wx' });
-    giveToCaller(join(folder, '.gitignore'));
-  }
-  createFolder(dirname(file));
+/** Creates a folder and those above it. If one of them is a state folder that Git does not ignore yet, it then does. */
+export function createOutputFolder(path: string, mode?: number): void {
+  createFolder(path, mode);
+  const names = resolve(path).split(sep);
+  if (!names.includes(stateFolder)) return;
+  const ignore = join(sep, ...names.slice(0, names.lastIndexOf(stateFolder) + 1), '.gitignore');
+  if (existsSync(ignore)) return;
+  writeFileSync(ignore, '*\n');
+  giveToCaller(ignore);
+}
+
+/** Replaces `file`, which is below a state folder, as a whole. Throws what the file system throws. */
+export function writeState(file: string, text: string): void {
+  createOutputFolder(dirname(file));
   const draft = `${file}.${process.pid}.tmp`;
   try {
     writeFileSync(draft, text);

@@ -12,7 +12,8 @@ import {
 import { dirname, join } from 'node:path';
 import { HostTrouble, UserError } from '../errors.ts';
 import { randomWord } from '../execute/random-word.ts';
-import { createFolder, giveToCaller } from './sudo-owner.ts';
+import { createOutputFolder } from './state-folder.ts';
+import { giveToCaller } from './sudo-owner.ts';
 
 /** Called before the run, so that a long run cannot end without its report. */
 export function prepareReport(path: string, option = '--report'): void {
@@ -26,7 +27,7 @@ export function prepareReport(path: string, option = '--report'): void {
   // `/dev/stdout` and named pipes are written to as they are.
   if (found !== undefined && !found.isFile()) return;
   try {
-    createFolder(dirname(path));
+    createOutputFolder(dirname(path));
     const probe = join(dirname(path), `.${randomWord()}.tmp`);
     closeSync(openSync(probe, 'wx'));
     rmSync(probe);

@@ -238,10 +238,10 @@ export default {
     },
     ...phases.map((phase) => ({
       name: `runner-phase-${phase.replaceAll('/', '-')}-stands-alone`,
-      comment: `runner/${phase}/ imports model/ and itself only. Pass the other phase's result in as data, and let run/ or the command connect the two.`,
+      comment: `runner/${phase}/ imports model/, mask/secrets.ts and itself only. Pass the other phase's result in as data, and let run/ or the command connect the two.`,
       severity: 'error',
       from: { path: `^runner/${phase}/` },
-      to: { path: '^runner/', pathNot: `^runner/(model|${phase})/` },
+      to: { path: '^runner/', pathNot: `^runner/((model|${phase})/|mask/secrets\\.ts$)` },
     })),
     {
       name: 'runner-model-imports-nothing',

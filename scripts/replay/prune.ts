@@ -1,9 +1,9 @@
 // Makes saved facts small enough to commit. It drops the lines that a host has in all of its states and no rule reads.
 import type { Transcript } from '../../host/index.ts';
+import { maskLine } from '../../host/index.ts';
 import { findHostOutput, readHostOutput } from '../../ops/commands/doctor/collect/read-host.ts';
 import type { NodeFacts } from '../../ops/commands/doctor/facts.ts';
 import { formatSavedFacts, parseSavedFacts } from '../../ops/commands/doctor/saved-facts.ts';
-import { maskSettingLine } from '../../runner/mask/secrets.ts';
 
 const roleKinds = ['config', 'program', 'uses', 'data', 'job'];
 
@@ -25,7 +25,7 @@ export function pruneFacts(text: string): string {
 
 /** Other programs' command lines are never printed, but they are saved, and may have a form such as `-pSECRET`. */
 function maskPasswordOption(text: string): string {
-  return text.replace(/^.* -p[^\s-].*$/gm, maskSettingLine);
+  return text.replace(/^.* -p[^\s-].*$/gm, maskLine);
 }
 
 function pruneNode(node: NodeFacts): NodeFacts {

@@ -19,7 +19,7 @@ export function recordRuns({ runbooks, environment }: RunReport): readonly strin
   const commit = environment['commit'] ?? findCommit(root);
   const runs = summarizeRuns(
     { runbooks: runbooks.filter(hasFinished), environment: commit ? { commit } : {} },
-    { root, cwd: root, env: process.env },
+    { root, cwd: root, env: process.env, keepsOutput: true },
   );
   return Object.entries(records).flatMap(([hosts, file]) => {
     const own = runs.filter((run) => run.hosts === hosts);

@@ -18,21 +18,25 @@ import { readLastDrills } from './drills.ts';
 import { readGitHistory } from './git-history.ts';
 import { readLastReport, readLocalRuns } from './last-report.ts';
 import { combineTests } from './page-tests.ts';
+import { publishDrills, publishRuns } from './published-output.ts';
 import { publishedSteps } from './published-steps.ts';
 import { readHistory } from './run-history.ts';
 
-const { root } = settings;
+const { root, hasExamples } = settings;
 const named = process.env['RUNBOOK_REPORT'];
 const report = readLastReport(root, named);
+const runs = named === undefined ? readLocalRuns(root) : report?.runbooks;
+// The output of a real system is never published.
+const showsOutput = hasExamples && report?.target === undefined;
 
 export const siteData = {
   rules: readAlertRules(settings.alerts, settings.configFolder),
   /** What has run for this build. */
-  report: named === undefined ? { ...report, runbooks: readLocalRuns(root) } : report,
-  record,
+  report: runs && { ...report, runbooks: publishRuns(runs, showsOutput) },
+  record: publishRuns(record, hasExamples),
   /** This report and those before it, oldest first. */
   runs: readHistory(root, report, process.env['RUNBOOK_RUNS']),
-  drills: readLastDrills(root, settings.shippedDrills),
+  drills: publishDrills(readLastDrills(root, settings.shippedDrills), hasExamples),
   git: readGitHistory(root, settings.folder),
 };
 

@@ -1,9 +1,9 @@
 // What the built site gets after Astro: its search, one file with all runbooks, a strict content policy, and the program
 // that keeps it readable without a network.
 
-import { copyFile, mkdir, writeFile } from 'node:fs/promises';
+import { copyFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findRoute, splitLocale } from '../../runner/index.ts';
+import { createOutputFolder, findRoute, splitLocale } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
 import { writeContentPolicy } from './content-policy.ts';
@@ -31,6 +31,6 @@ export async function finishSite(
   if (contentPolicy) await writeContentPolicy(site);
   if (offline) await writeServiceWorker(site, base, offline);
   // The next build adds its report to the runs that this one knows.
-  await mkdir(join(root, '.runbook'), { recursive: true });
+  createOutputFolder(join(root, '.runbook'));
   await copyFile(join(site, findRoute(layout, '/runs.json')), join(root, '.runbook/runs.json'));
 }

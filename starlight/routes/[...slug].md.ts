@@ -1,4 +1,5 @@
-// Serves the Markdown source of every page at `/<page>.md`, for reading with curl. Drills are left out.
+// Serves the Markdown source of every runbook at `/<page>.md`, for reading with curl. Drills are left out. The source of
+// another page may have comments and front matter that its author never meant to publish.
 
 import { readFile } from 'node:fs/promises';
 import type { APIContext } from 'astro';
@@ -6,7 +7,7 @@ import { withoutDrillText } from '../../runner/index.ts';
 import { listPages } from '../data/runbook-pages.ts';
 
 export async function getStaticPaths() {
-  const pages = await listPages();
+  const pages = (await listPages()).filter(({ data }) => data.runbook !== undefined);
   return pages.map((page) => ({ params: { slug: page.id }, props: { file: page.filePath } }));
 }
 

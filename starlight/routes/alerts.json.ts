@@ -5,7 +5,7 @@ import { alertEntries } from '../data/alert-index.ts';
 import { listAlertPages } from '../data/runbook-pages.ts';
 import { siteData } from '../data/site-data.ts';
 
-/** `{ "alerts": [{ alert, runbookUrl, page, markdown, title, risk, severity? }] }`; URLs are absolute, without trailing slash. */
+/** `{ "alerts": [{ alert, runbookUrl, page, markdown?, title, risk, severity? }] }`; URLs are absolute, without trailing slash. */
 export async function GET({ site }: APIContext): Promise<Response> {
   const pages = await listAlertPages();
   const alerts = alertEntries(pages).map(({ alert, slug, pageId }) => {
@@ -16,7 +16,7 @@ export async function GET({ site }: APIContext): Promise<Response> {
       // Without trailing slash, like in the rule files.
       runbookUrl: absolute(routeUrl('/operations/runbooks/') + slug, site),
       page: absolute(withBase(`/${pageId}`), site),
-      markdown: absolute(sourcePath(pageId), site),
+      markdown: page?.facts && absolute(sourcePath(pageId), site),
       title: page?.title,
       risk: page?.facts?.risk,
       severity: rule?.severity,

@@ -1,8 +1,9 @@
-// The pages for programs that read text, as https://llmstxt.org describes: titles, and links to the Markdown sources.
+// The pages for programs that read text, as https://llmstxt.org describes: titles and links. A runbook's link leads
+// to its Markdown source.
 
 import { settings } from 'virtual:runbooks/settings';
 import type { APIContext } from 'astro';
-import { absolute, routeUrl, sourcePath } from '../data/addresses.ts';
+import { absolute, pageUrl, routeUrl, sourcePath } from '../data/addresses.ts';
 import { listPages } from '../data/runbook-pages.ts';
 
 const groups = [
@@ -23,7 +24,7 @@ export async function GET({ site }: APIContext): Promise<Response> {
       .toSorted((left, right) => left.data.title.localeCompare(right.data.title, 'en'))
       .map(
         ({ id, data }) =>
-          `- [${data.title}](${absolute(sourcePath(id), site)}): ${data.description ?? ''}`,
+          `- [${data.title}](${absolute(data.runbook ? sourcePath(id) : pageUrl(id), site)}): ${data.description ?? ''}`,
       );
     return `## ${title}\n\n${lines.join('\n')}\n`;
   });

@@ -1,10 +1,11 @@
 // What writers get from `astro dev`: mistakes in the browser, and new verdicts without a restart.
 
-import { globSync, mkdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import type { HookParameters } from 'astro';
 import {
   checkRunbook,
+  createOutputFolder,
   findOriginal,
   formatDiagnostic,
   pagePath,
@@ -72,7 +73,7 @@ export function reloadOnChanges(
     resolve(root, path),
   );
   // The watcher would miss the first file of a new folder.
-  for (const file of results) mkdirSync(dirname(file), { recursive: true });
+  for (const file of results) createOutputFolder(dirname(file));
   server.watcher.add(results.map((file) => dirname(file)));
   server.watcher.on('all', (_, file) => {
     const isData =

@@ -1,4 +1,4 @@
-import { secretFormats } from '../../model/secret-formats.ts';
+import { tokenFormats } from '../../mask/secrets.ts';
 import { type CheckedPage, codeSpan, type Script, type Violation } from '../rule.ts';
 import type { ShellWord } from '../shell/word.ts';
 
@@ -36,7 +36,7 @@ function* secrets({ commands }: Script): Iterable<ShellWord> {
         .map((form) => form.exec(text)?.[1])
         .find((found) => found !== undefined);
       const isNamed = namingOptions.has(all[index - 1]?.text ?? '') && isSecret(text, word);
-      const isKnown = secretFormats.some((form) => form.test(text));
+      const isKnown = tokenFormats.some((form) => form.test(text));
       if (isKnown || isNamed || (value !== undefined && isSecret(value, word))) yield word;
     }
   }

@@ -1,4 +1,6 @@
 // Before a journal is resumed or undone: reports how its pages have been edited since, and asks whether to go on.
+
+import { hasMask } from '../../mask/secrets.ts';
 import { includeUndos } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
@@ -8,7 +10,6 @@ import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import type { Found } from '../../session/find-journal.ts';
 import { type Asking, askYesOrNo, LeftAtStart } from '../../session/questions.ts';
-import { isMasked } from '../../session/restore-changes.ts';
 import { stepDigests } from '../../session/step-digests.ts';
 
 interface EditedPage {
@@ -67,7 +68,7 @@ function findLinkedEdits(
     );
     const steps = includeUndos([...reached, ...page.teardown]);
     const edits = visits.flatMap((entry) => {
-      if (entry.kind !== 'finished' || entry.page !== file || isMasked(entry.code)) return [];
+      if (entry.kind !== 'finished' || entry.page !== file || hasMask(entry.code)) return [];
       const now = steps.find(({ id }) => id === entry.step);
       if (now?.code === entry.code) return [];
       return `step \`${entry.step}\` ${now ? 'has changed' : 'was removed'}, after it ran`;

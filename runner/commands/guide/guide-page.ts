@@ -147,6 +147,7 @@ async function leadThrough(
   });
   const { report } = await runPlan(plan, {
     env: environmentOf(request.opened, io),
+    masker: variables.masker,
     signal: io.signal,
     emit: session.onEvent,
     lead: session.lead,

@@ -1,4 +1,5 @@
 // Reads the answers of a guided run, and handles those that every question has: output, variable, and quit.
+import { namesSecret } from '../../mask/names.ts';
 import type { StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { type Choice, fullOutputLines, promptLines } from '../../present/screens.ts';
@@ -95,7 +96,8 @@ export class Prompts {
   }
 
   async askForValue(name: string, words: string): Promise<string> {
-    return await this.ask(`${words} › `, this.#options.variables.isSecret(name));
+    const isHidden = this.#options.variables.isSecret(name) || namesSecret(name);
+    return await this.ask(`${words} › `, isHidden);
   }
 
   async ask(prompt: string, hidden = false): Promise<string> {

@@ -202,7 +202,7 @@ ${linked.length > 0 ? without : ''}  },
   ].join('');
   const rules =
     chosen && `  // \`runbook explain CODE\` describes a check.\n  rules: {\n${chosen}  },\n`;
-  const site = `  // \`examples\` publishes what the steps print in tests.\n  site: { folder: ${text(pages)}, examples: true },\n`;
+  const site = `  // With \`examples: true\`, the site also publishes what the steps print in tests.\n  site: { folder: ${text(pages)} },\n`;
   const docs = `  // Where the pages are published.\n  docs: ${text(url)},\n`;
   const hasAlerts = hasRules || hasKubernetes;
   return [

@@ -24,10 +24,10 @@ export function describeStep(step: Step, gate: StepGate) {
 }
 
 export function describeTurn(turn: StepTurn, gate: StepGate) {
-  const { step, phase, elements, rounds, undoes, mask } = turn;
+  const { step, phase, elements, rounds, undoes, masker } = turn;
   const each = Object.entries(rounds).map(([name, round]) => ({
     name,
-    value: mask(elements[name] ?? ''),
+    value: masker.maskValue(name, elements[name] ?? ''),
     ...round,
   }));
   return {

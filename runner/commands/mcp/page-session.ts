@@ -110,6 +110,7 @@ export class PageSession {
     this.#turn = this.#awaitTurn();
     this.#done = runPlan(plan, {
       env,
+      masker: variables.masker,
       signal: AbortSignal.any([io.signal, this.#ended.signal]),
       emit: (event) => this.#onEvent(event),
       onHalt: this.#record.halt,

@@ -86,7 +86,7 @@ export class StepGate {
   }
 
   #textOf({ code, isByHand }: Step, { values }: Brief): string {
-    return this.#of.variables.mask(isByHand ? fillIn(code, values) : code);
+    return this.#of.variables.masker.maskKnown(isByHand ? fillIn(code, values) : code);
   }
 
   #ask({ step, phase: { file }, elements }: StepTurn, brief: Brief): string {

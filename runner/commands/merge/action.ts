@@ -1,6 +1,8 @@
 // `runbook merge`: combines the reports of all shards into one, with a common verdict and exit code.
 
 import { UserError } from '../../errors.ts';
+import { maskRunbookReport } from '../../mask/mask-report.ts';
+import { createMasker } from '../../mask/plan-masker.ts';
 import type { RunReport } from '../../model/report.ts';
 import { readReportFile } from '../../project/results/read-report.ts';
 import { replay } from '../../project/results/replay.ts';
@@ -43,7 +45,10 @@ export async function mergeCommand(
     parts.map(({ report }) => report),
     missing,
   );
-  const report = await reportRun(replay(merged), choices, io);
+  // A release that masked less may have written the parts.
+  const masker = createMasker(io.env);
+  const runbooks = merged.runbooks.map((run) => maskRunbookReport(run, masker));
+  const report = await reportRun(replay({ ...merged, runbooks }), choices, io);
   const { code, reason } = judgeRun(report, options, io.signal.aborted);
   if (reason !== undefined) await io.stderr.write(`${reason}\n`);
   return code;

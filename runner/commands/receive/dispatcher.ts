@@ -6,7 +6,7 @@ import {
   type SortedAlerts,
   sortAlerts,
 } from '../../diagnose/incidents.ts';
-import { nameIncident } from '../../diagnose/secrets.ts';
+import { nameIncident } from '../../diagnose/title.ts';
 import { createChangesReader } from '../../diagnose/what-changed.ts';
 import type { Alert, Notification } from '../../project/alerts/alert-labels.ts';
 import { Digest } from './digest.ts';

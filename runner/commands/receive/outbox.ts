@@ -1,4 +1,5 @@
 // Posts messages in order. Each is a file until it is delivered, so that it survives a restart.
+
 import {
   accessSync,
   constants,
@@ -14,6 +15,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import * as z from 'zod';
 import { HostTrouble } from '../../errors.ts';
 import { formatTime } from '../../report/format-time.ts';
+import { createOutputFolder } from '../../system/state-folder.ts';
 import { type Format, formatRequest } from './chats.ts';
 import { type Body, formatMessage, type Message } from './message.ts';
 import type { Log, Metrics } from './metrics.ts';
@@ -60,8 +62,9 @@ export class Outbox {
     this.#undelivered = join(settings.folder, 'undelivered');
     try {
       for (const folder of [this.#waiting, this.#undelivered]) {
-        if (mkdirSync(folder, { recursive: true, mode: 0o700 }))
-          writeFileSync(join(folder, '.gitignore'), '*\n');
+        createOutputFolder(folder, 0o700);
+        // `--state` may name a folder outside `.runbook/`.
+        writeFileSync(join(folder, '.gitignore'), '*\n');
         accessSync(folder, constants.W_OK);
       }
     } catch (error) {

@@ -1,10 +1,12 @@
 // `runbook record`: adds the runs of a report to the record, if they are whole tests of the pages as they are now.
+
 import { relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import { hasFinished, type RunbookReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
 import { loadConfig } from '../../project/config/config.ts';
+import { recordsOutput } from '../../project/config/runbook-config.ts';
 import { localTarget } from '../../project/config/targets.ts';
 import { planKey, runKey } from '../../project/results/last-run.ts';
 import { readReportFile } from '../../project/results/read-report.ts';
@@ -54,7 +56,8 @@ export async function recordCommand(
       `run \`${scenario ?? pages.join(' ')}\` first`,
     );
   for (const run of runbooks) requireWhole(file, run, plans.get(runKey(run, io.cwd)));
-  const added = summarizeRuns({ ...report, runbooks }, { root, cwd: io.cwd, env: io.env });
+  const place = { root, cwd: io.cwd, env: io.env, keepsOutput: recordsOutput(config) };
+  const added = summarizeRuns({ ...report, runbooks }, place);
   const edited = added
     .flatMap((run) => Object.entries(run.pages))
     .find(([, { digest }]) => digest === '');

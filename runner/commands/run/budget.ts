@@ -57,7 +57,7 @@ export function orderForBudget(choice: Choice, root: string, cwd: string): Spend
       // Once every run has had its turn, a new round begins.
       const round = first.size > 0 ? [...first] : order;
       const kept = round.every(hasHadTurn) ? keys : [...new Set([...passed, ...keys])];
-      writeState(root, file, JSON.stringify({ change, passed: kept }));
+      writeState(file, JSON.stringify({ change, passed: kept }));
     },
   };
 }

@@ -8,8 +8,8 @@ import {
 } from '../../diagnose/incidents.ts';
 import { Inquiry } from '../../diagnose/inquiry.ts';
 import { openProject, type Project } from '../../diagnose/project.ts';
-import { nameIncident } from '../../diagnose/secrets.ts';
 import { summarizeDiagnosis } from '../../diagnose/summary.ts';
+import { nameIncident } from '../../diagnose/title.ts';
 import { createChangesReader } from '../../diagnose/what-changed.ts';
 import { isUserError, UserError } from '../../errors.ts';
 import type { RunEvent } from '../../model/event.ts';

@@ -2,7 +2,7 @@
 
 import { UserError } from '../../errors.ts';
 import type { RunReport } from '../../model/report.ts';
-import type { RunbookConfig } from '../../project/config/runbook-config.ts';
+import { type RunbookConfig, recordsOutput } from '../../project/config/runbook-config.ts';
 import type { PreparedRuns } from '../../project/runs/prepare-runs.ts';
 import type { RunOptions } from '../../run/run.ts';
 import type { Io } from '../../system/io.ts';
@@ -12,11 +12,9 @@ export interface OpenedRecord extends Pick<RunOptions, 'recordedEndsOf'> {
   readonly close?: (report: RunReport) => Promise<void>;
 }
 
-/** A project with a site decides with `site.examples` whether the output of its tests may be kept. */
-export function chooseTracing({ record, site }: RunbookConfig): RunOptions['tracing'] {
-  if (site?.examples === true) return 'output';
-  if (record === undefined) return undefined;
-  return site === undefined ? 'output' : 'digests';
+export function chooseTracing(config: RunbookConfig): RunOptions['tracing'] {
+  if (recordsOutput(config)) return 'output';
+  return config.record === undefined ? undefined : 'digests';
 }
 
 export async function openRecord(
@@ -38,7 +36,8 @@ export async function openRecord(
   const { acceptWorseEnds, readRecordedEnds } = await import(
     '../../project/results/recorded-ends.ts'
   );
-  const place = { root: opened.settings.folder, cwd: io.cwd, env: io.env };
+  const keepsOutput = recordsOutput(opened.settings.config);
+  const place = { root: opened.settings.folder, cwd: io.cwd, env: io.env, keepsOutput };
   // A damaged record is reported before anything runs, also if ends are to be accepted.
   const recordedEndsOf = readRecordedEnds(pattern, place);
   if (!acceptEnds) return { recordedEndsOf };

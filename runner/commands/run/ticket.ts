@@ -53,7 +53,7 @@ function stepBlocks(report: StepReport, diagnosis: Diagnosis): Blocks {
   const elements = Object.entries(each).map(([name, value]) => ` for ${code(`${name}=${value}`)}`);
   return [
     [`### ${markdownText(title || id)}${elements.join('')}`],
-    fenced(safeLines(diagnosis.mask(step.code)), languageOf(step)),
+    fenced(safeLines(diagnosis.masker.maskKnown(step.code)), languageOf(step)),
     stdout === '' ? ['No standard output.'] : fenced(safeLines(stdout), 'text'),
     ...(stderr === '' ? [] : [['Standard error:'], fenced(safeLines(stderr), 'text')]),
     ...(row ? [[`Row followed: ${row.when} → ${markdownText(row.action)}`]] : []),
@@ -65,7 +65,7 @@ function skippedBlocks(report: StepReport, diagnosis: Diagnosis): Blocks {
   const step = findStep(report, diagnosis);
   return [
     [`Step ${code(report.id)} was skipped: ${markdownText(report.reason ?? '')}`],
-    fenced(safeLines(diagnosis.mask(step.code)), languageOf(step)),
+    fenced(safeLines(diagnosis.masker.maskKnown(step.code)), languageOf(step)),
   ];
 }
 

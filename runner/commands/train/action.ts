@@ -67,7 +67,7 @@ export async function trainCommand(
   const [text, file] = [`${JSON.stringify(record, null, 2)}\n`, nameRecord(root, startedAt)];
   await io.stdout.write(json ? text : formatDebriefing(record, report, relative(io.cwd, file)));
   try {
-    writeState(root, file, text);
+    writeState(file, text);
   } catch (error) {
     throw new HostTrouble(`Cannot write \`${file}\``, error);
   }

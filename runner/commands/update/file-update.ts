@@ -10,7 +10,6 @@ import type { PageOutcome } from './print-update.ts';
 import { PageUpdate, type UpdateOptions } from './rewrite/page-update.ts';
 import type { PageRuns } from './run-page.ts';
 import { createUpdateTools } from './update-tools.ts';
-import { withoutSecrets } from './written-secrets.ts';
 
 /** The files whose samples a run may meet, with their hashes. Fixtures are not updated. */
 export function filesOfPlan({ runbook, scenario, route }: Plan): ReadonlyMap<string, string> {
@@ -70,7 +69,7 @@ export class FileUpdate {
       outdated: [...update.outdated],
       ...this.#refused,
     };
-    const outcome = withoutSecrets(found, update.edits, [...this.#maskers]);
+    const outcome = this.#mask(found);
     if (outcome.refusal !== undefined || !isWriting || outcome.after === outcome.before)
       return outcome;
     if (existsSync(file.real) && !(await isWritable(file)))
@@ -78,4 +77,27 @@ export class FileUpdate {
     if (await writePageFile(file, outcome.after)) return outcome;
     return { ...outcome, refusal: 'The file has changed since it was read; update it again' };
   }
+
+  /** A later step may have turned a value into a secret, so the new text is checked once more after all runs. */
+  #mask(outcome: PageOutcome): PageOutcome {
+    const mask = (text: string): string =>
+      [...this.#maskers].reduce((rest, masker) => masker.mask(rest), text);
+    const kept = new Set(outcome.before.split(/\r?\n/));
+    const written = outcome.after
+      .split(/\r?\n/)
+      .filter((line) => !kept.has(line))
+      .join('\n')
+      .replaceAll(/<(?:secret|string|\$\w+)>/g, '<>');
+    const refusal = mask(written) === written ? outcome.refusal : leak;
+    return {
+      ...outcome,
+      decisions: outcome.decisions.map((each) => ({ ...each, reason: mask(each.reason) })),
+      hints: outcome.hints.map((each) => ({ ...each, message: mask(each.message) })),
+      ...(refusal !== undefined && { refusal: mask(refusal) }),
+      mask,
+    };
+  }
 }
+
+const leak =
+  'A new sample would contain a secret: write `<secret>` in its place, and update the page again';

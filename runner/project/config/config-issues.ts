@@ -24,6 +24,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   usage: true,
   pages: true,
   record: true,
+  recordOutput: true,
   whatChanged: true,
   defaultTarget: true,
   targets: true,

@@ -164,6 +164,7 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
   usage: tableOrModule.exactOptional(),
   pages: z.array(z.string().min(1)).min(1).exactOptional(),
   record: z.string().min(1).exactOptional(),
+  recordOutput: z.boolean().exactOptional(),
   whatChanged: z
     .string()
     .regex(

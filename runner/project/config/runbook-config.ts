@@ -43,6 +43,8 @@ export interface RunbookConfig {
   readonly pages?: readonly string[];
   /** The file that `runbook record` writes, or a pattern for several. `judge` and `run --changed` read it, and a scenario that ends worse than it did there fails. Default: none. */
   readonly record?: string;
+  /** Whether the record keeps what the steps print, so that `judge` can check an edited expectation. Default: as `site.examples`. */
+  readonly recordOutput?: boolean;
   /** `PAGE#STEP`, relative to the config file: a read-only step whose output each diagnosis shows as *What changed*. Default: none. */
   readonly whatChanged?: string;
   /** The target that applies without `--target`. Default: `local`. */
@@ -130,4 +132,9 @@ export interface TargetConfig {
   readonly policy?: StatedPolicy;
   /** The labels of the alerts that are about it, such as `{ cluster: 'production' }`. Other alerts are not diagnosed on it. Default: all alerts are. */
   readonly labels?: Readonly<Record<string, string>>;
+}
+
+/** Returns whether the config asks to commit what the steps of a test print. */
+export function recordsOutput({ recordOutput, site }: RunbookConfig): boolean {
+  return recordOutput ?? site?.examples ?? false;
 }

@@ -63,5 +63,5 @@ export function keepDrills(root: string, results: readonly DrillResult[]): void 
   const others = readDrills(root).filter(
     (old) => !results.some(({ alert }) => alert === old.alert),
   );
-  writeState(root, join(root, drillsPath), `${JSON.stringify([...others, ...results], null, 2)}\n`);
+  writeState(join(root, drillsPath), `${JSON.stringify([...others, ...results], null, 2)}\n`);
 }

@@ -45,7 +45,7 @@ export function keepEarlierRuns(report: string): void {
   if (path === undefined || last === undefined || last.target !== undefined) return;
   const root = dirname(dirname(report));
   const runbooks = overlayRuns(readFinishedRuns(path)?.runbooks ?? [], last.runbooks, root);
-  writeState(root, path, JSON.stringify({ ...last, runbooks }));
+  writeState(path, JSON.stringify({ ...last, runbooks }));
 }
 
 /** A missing or damaged report has nothing to keep, and must not stop the run that replaces it. */

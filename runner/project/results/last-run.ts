@@ -14,7 +14,7 @@ export const lastRunFile = join(stateFolder, 'last-run.json');
 /** Failing to write the report does not fail the run; a note says that `--failed` will not work. */
 export async function keepLastRun(report: RunReport, io: Io): Promise<void> {
   try {
-    writeState(io.cwd, join(io.cwd, lastRunFile), `${JSON.stringify(report)}\n`);
+    writeState(join(io.cwd, lastRunFile), `${JSON.stringify(report)}\n`);
   } catch (error) {
     const { code = 'an error' } = error as NodeJS.ErrnoException;
     await io.stderr.write(

@@ -59,7 +59,7 @@ function openStore(
       try {
         if (report === undefined) rmSync(file, { force: true });
         else if (!inputs.some(({ haveChanged }) => haveChanged()))
-          writeState(folder, file, entryText(key, { route: routeKey(plan, report), report }));
+          writeState(file, entryText(key, { route: routeKey(plan, report), report }));
         else
           notes.add(
             'a file of `_fixtures`, `_scenarios` or `inputs` changed during the run, so later verdicts were not kept',
@@ -107,7 +107,13 @@ function makeKeys(
     const key = verdictKey(plan, {
       fixed: [
         [version, build, process.versions.node, process.platform, process.arch],
-        [relative(folder, cwd), config.path, inputs.map(({ hash }) => hash), config.site?.examples],
+        [
+          relative(folder, cwd),
+          config.path,
+          inputs.map(({ hash }) => hash),
+          config.site?.examples,
+          config.recordOutput,
+        ],
         config.record !== undefined,
       ],
       variables: [...names, ...required].map((name) => [name, env[name]] as const),

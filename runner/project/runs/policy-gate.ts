@@ -2,7 +2,6 @@
 
 import { classOf } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
-import { hideLikelySecret } from '../../present/briefing.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
 import { decide, describeRefusal, describeStep, type JudgedStep } from '../../run/consent.ts';
 import type { GateVisit, StepGate } from '../../run/context.ts';
@@ -55,18 +54,20 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
 /** An answer covers a later step only while its values are those that were shown. */
 async function showSteps(
   steps: readonly JudgedStep[],
-  { elements, read, mask }: GateVisit,
+  { elements, read, masker }: GateVisit,
 ): Promise<readonly string[]> {
   const values = await read([...new Set(steps.flatMap(({ step }) => usedNames(step)))]);
   const each = Object.entries(elements).map(
-    ([name, value]) => ` for ${name}=${safeLine(mask(value))}`,
+    ([name, value]) => ` for ${name}=${safeLine(masker.maskValue(name, value))}`,
   );
   return steps.map((judged) => {
     const own = usedNames(judged.step).flatMap((name) => {
       const value = values[name] ?? null;
-      return value === null ? [] : `with ${name}=${safeLine(hideLikelySecret(name, mask(value)))}`;
+      return value === null ? [] : `with ${name}=${safeLine(masker.maskValue(name, value))}`;
     });
-    const lines = [...safeLines(mask(judged.step.code)), ...own].map((line) => `    ${line}\n`);
+    const lines = [...safeLines(masker.maskKnown(judged.step.code)), ...own].map(
+      (line) => `    ${line}\n`,
+    );
     return `${listSteps([judged])}${each.join('')}\n${lines.join('')}`;
   });
 }

@@ -71,6 +71,7 @@ const config = {
   folder: 'new',
   pages: ['docs'],
   record: 'runbook-record.json',
+  recordOutput: true,
   inputs: {
     files: ['bin', 'src'],
     commands: {

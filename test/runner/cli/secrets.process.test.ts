@@ -7,7 +7,8 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { connect } from '../commands/mcp/assistant.ts';
 import { page, readIfThere, runCli } from './run-cli.ts';
 
-const token = 'Q2xLm7Rv4Kd8Zp1Wc6Ty3Hn5Bs0Ej7Ua2Gi9Oq4Xk8Mr1Vd6Nf3Yh5Cz0Lw7Pb2St9Jk4Ae8';
+/** Its dots keep it from looking like a key, so it is masked only because it is declared. */
+const token = 'Q2xLm7Rv4Kd8Zp1Wc6Ty3Hn5.s0Ej7Ua2Gi9Oq4Xk8Mr1Vd6N.3Yh5Cz0Lw7Pb2St9Jk4Ae8';
 const config = `export const config = {
   template: [], local: true,
   secrets: ['TOKEN', 'PASSWORD'],

@@ -83,7 +83,7 @@ test('a secret is replaced by its name, and nothing else is', () => {
     'token=[secret S1]; user=bob hunter2',
   );
   expect(masked(`Authorization: Basic ${btoa('bob:hunter22')}`, 'hunter22')).toBe(
-    'Authorization: Basic Ym9iO[secret S1]',
+    'Authorization: Basic [secret S1]',
   );
 });
 

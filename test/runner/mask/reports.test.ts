@@ -130,5 +130,5 @@ test('a value that a parameter overrides is still a secret, unless it is too sho
 test('a secret from the environment is masked without a target or a parameter, however short', () => {
   const plan = { ...sketchPlan({ steps: [] }), secrets: ['S'] };
   expect(maskerOf(plan, { S: 'x7' }).mask('x7')).toBe(label);
-  expect(maskerOf(plan, {}).isEmpty).toBe(true);
+  expect(maskerOf(plan, {}).knows('S')).toBe(false);
 });

@@ -117,7 +117,7 @@ test('the ends of a whole secret are masked even inside other words', () => {
 test('a secret that is added later is masked, also in the label of an earlier one', () => {
   const masker = new Masker();
   masker.add('EMPTY', '');
-  expect([masker.isEmpty, masker.knows('EMPTY')]).toEqual([true, false]);
+  expect([masker.mask('text'), masker.knows('EMPTY')]).toEqual(['text', false]);
   masker.add('ADMIN', 'hunter22');
   expect([masker.mask('hunter22'), masker.knows('ADMIN')]).toEqual(['[secret ADMIN]', true]);
   masker.add('', 'ADMIN');

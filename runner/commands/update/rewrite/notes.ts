@@ -1,4 +1,5 @@
 // Notes of an update for the page's author: open decisions, and values that may vary.
+import { labelSecret, replaceSpans } from '../../../mask/secrets.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { Step } from '../../../model/runbook.ts';
 import type { FindSecrets, UpdateTools } from './tools.ts';
@@ -44,7 +45,9 @@ export class Notes {
     place: { readonly line: number; readonly reason: string },
     findSecrets: FindSecrets,
   ): void {
-    const reason = maskText(place.reason, findSecrets);
+    const reason = replaceSpans(place.reason, findSecrets(place.reason), ({ name }) =>
+      labelSecret(name),
+    );
     this.#decisions.set(`${place.line} ${reason}`, { line: place.line, step: step.id, reason });
   }
 
@@ -72,14 +75,4 @@ export class Notes {
     if (varying !== undefined)
       say(`\`${varying.trim()}\` was not in the output of the previous attempt`);
   }
-}
-
-function maskText(text: string, findSecrets: FindSecrets): string {
-  let masked = '';
-  let at = 0;
-  for (const { from, to, name } of findSecrets(text)) {
-    masked += text.slice(at, from) + (name === '' ? '[secret]' : `[secret ${name}]`);
-    at = to;
-  }
-  return masked + text.slice(at);
 }

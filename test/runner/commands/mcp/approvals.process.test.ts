@@ -66,7 +66,7 @@ test('the approver sees the values of the step, and the checks that failed or we
   for (const name of ['is-replica', 'is-idle']) await page.skip(name);
   const shown = await approve(folder, await page.run('change'));
   expect(shown).toContain(
-    'VICTIM=tenant-42\n  SIZE=42\n  TOKEN=[secret TOKEN]\n  DB_PASSWORD=[masked]',
+    'VICTIM=tenant-42\n  SIZE=42\n  TOKEN=[secret TOKEN]\n  DB_PASSWORD=[secret DB_PASSWORD]',
   );
   expect(shown).toMatch(/`is-replica` failed: .*\(reason given: it looks fine\)/);
   expect(shown).toContain('`is-idle` was skipped (reason given: it looks fine)');

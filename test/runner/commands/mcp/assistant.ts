@@ -11,14 +11,18 @@ export interface ToolAnswer {
   readonly data: Record<string, never>;
 }
 
-/** Serves the folder `docs`. */
-export async function connect(folder: string, args: readonly string[] = []) {
+/** Serves the folder `path`. */
+export async function connect(
+  folder: string,
+  args: readonly string[] = [],
+  { path = 'docs', env = {} } = {},
+) {
   const client = new Client({ name: 'assistant', version: '1' });
   const transport = new StdioClientTransport({
     command: node,
-    args: [main, 'mcp', 'docs', ...args],
+    args: [main, 'mcp', path, ...args],
     cwd: folder,
-    env: { ...cliEnvironment, TOKEN: 'hunter2-hunter2' },
+    env: { ...cliEnvironment, TOKEN: 'hunter2-hunter2', ...env },
   });
   await client.connect(transport);
   onTestFinished(() => client.close());

@@ -1,13 +1,14 @@
 // Finds what a step's table or sample calls a secret in all of its output, not only in the line that was matched.
+
+import { findAllInLine } from '../judge/matchers/find-in-line.ts';
+import type { PiecesLine } from '../judge/matchers/line-shape.ts';
+import { collapseBlanks, listPrintedLines, renderLines } from '../judge/matchers/shown-lines.ts';
+import { decode } from '../judge/printable.ts';
 import type { JsonPattern, Placeholder } from '../model/expectation.ts';
 import type { Observation } from '../model/observation.ts';
 import { placeholdersOf } from '../model/placeholders.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Verdict } from '../model/verdict.ts';
-import { findAllInLine } from './matchers/find-in-line.ts';
-import type { PiecesLine } from './matchers/line-shape.ts';
-import { collapseBlanks, listPrintedLines, renderLines } from './matchers/shown-lines.ts';
-import { decode } from './printable.ts';
 
 type Pieces = PiecesLine['pieces'];
 

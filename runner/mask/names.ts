@@ -1,0 +1,110 @@
+// Tells by a name and its value whether a variable, a setting or an option holds a secret. Pure, and also runs in browsers.
+
+/** Matches a word such as `password`, `pgpassword`, `pw` or `sshpass`. */
+const passwordWord =
+  /^(?:[a-z]*pass(?:word|wd|phrase|code)|(?:db|ssh|pg|user|admin|root|smtp|mail|key|store|require|bind)?(?:pass|pwd?))$/;
+/** Matches a word such as `token`, `authtoken` or `apikey`. */
+const tokenWord =
+  /^(?:[a-z]*(?:secret|token|credentials?)|(?:api|access|private|secret|auth|master)key|creds|psk|masterauth)$/;
+/** These words name a secret only if its value looks generated. */
+const doubtfulWord = /^(?:key|auth|authorization|bearer|cookie|pat|salt|sig|session|[a-z]*sessid)$/;
+
+/** A name that ends with one of these is about a secret, as `password_encryption` and `TOKEN_FILE` are. */
+const describingWord =
+  /^(?:files?|path|dir|folder|sock|name|ref|ids?|arn|ur[il]|endpoint|host|port|user|username|type|kind|mode|method|format|encryption|algorithm|alg|cipher|policy|provider|plugin|helper|command|cmd|env|var|header|field|prefix|version|ttl|timeout|expiry|expires|expiration|lifetime|age|at|time|date|count|length|len|size|limit|total|fingerprint|checksum|digest|sha|md|status|state|source|store|backend|scope|issuer|audience)$/;
+/** The keys that open something, as in `api_key` or `SIGNING_KEY`. */
+const secretKey =
+  /^(?:api|access|secret|private|auth|master|admin|root|encryption|signing|account|licen[sc]e|app|client|shared|service|deploy|unseal|recovery|ssh|tls|ssl)$/;
+/** The keys of databases, caches and signatures, as in `primary_key` or `public_key`. */
+const openKey =
+  /^(?:public|pub|host|gpg|primary|foreign|unique|sort|partition|shard|sharding|routing|cache|group|row|range|hash|index|object|label|tag|topology|idempotency|dedup|lock|start|end|first|last|next|min|max|duplicate|missing|unknown|config|s|project|issue|translation)$/;
+/** A name that begins with one of these is a switch or a count, as `NOPASSWD` and `max_token` are. */
+const switchName = /^(?:no ?pass|(?:no|use|has|is|ask|max|min|num|next|page|continuation) )/;
+/** `fastcgi_pass` and `ProxyPass` hand a request on, and `first_pass` is a round. */
+const otherPass = /\b(?:proxy|[a-z]*cgi|uwsgi|grpc|memcached|first|second|last|tests?) pass$/;
+
+export type NameKind = 'password' | 'token' | 'webhook' | 'key-or-id' | 'doubtful';
+
+/** Returns what the name says about its value, or undefined if it does not suggest a secret. */
+export function classifyName(name: string): NameKind | undefined {
+  const words =
+    name.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g)?.map((word) => word.toLowerCase()) ?? [];
+  const phrase = words.join(' ');
+  const last = words.at(-1) ?? '';
+  if (switchName.test(phrase) || otherPass.test(phrase)) return undefined;
+  if (/web ?hook/.test(phrase)) return 'webhook';
+  if (phrase === 'pass') return 'doubtful';
+  if (/^[Kk]ey$/.test(name)) return 'key-or-id';
+  if (passwordWord.test(last)) return 'password';
+  if (tokenWord.test(last)) return 'token';
+  if (last === 'key' && words.length > 1) return classifyKey(words.at(-2) ?? '');
+  return describingWord.test(last) || !mentionsSecret(words) ? undefined : 'doubtful';
+}
+
+/** `qualifier` is the word before `key`. */
+function classifyKey(qualifier: string): NameKind | undefined {
+  if (openKey.test(qualifier)) return undefined;
+  if (/^(?:old|new|current|previous)$/.test(qualifier)) return 'key-or-id';
+  return secretKey.test(qualifier) ? 'token' : 'doubtful';
+}
+
+/** Returns whether the name alone says that its value is a secret. */
+export function namesSecret(name: string): boolean {
+  const kind = classifyName(name);
+  return kind === 'password' || kind === 'token';
+}
+
+/** Returns true for a name such as `DB_PASSWORD_STAGING`, `api_key_2` or `SESSION`. */
+function mentionsSecret(words: readonly string[]): boolean {
+  return (
+    words.some((word) => passwordWord.test(word) || tokenWord.test(word)) ||
+    doubtfulWord.test(words.at(-1) ?? '') ||
+    /\b(?:api|access|private) key\b/.test(words.join(' '))
+  );
+}
+
+/** Matches what stands in the place of a value, such as `$KEY`, `$(cat key)`, `<secret>`, `****` or `[masked]`. */
+const reference =
+  /^(?:\$[({]|\{\w+:$|\$(?:[A-Z_][A-Z\d_]*|[a-z_]+|\d)(?:$|[/\\])|\{\{|<(?:[^<>]*>|[A-Z_]+$|[a-z]+$)|\[(?:secret|masked|redacted|hidden|filtered|not shown|REDACTED|FILTERED)|[[{](?:$|["{[\]}])|[^\p{L}\p{N}]{1,3}$|[*x•.…-]+$|%s$)/u;
+/** Matches a switch, a state or an error, such as `true`, `(none)`, `expired` or `EACCES:`. */
+const remark =
+  /^\(?(?:true|false|yes|no|not|on|off|none|null|nil|undefined|ok|set|unset|empty|missing|required|optional|enabled|disabled|present|absent|found|valid|invalid|expired|revoked|rotated|changed|unchanged|updated|created|accepted|rejected|denied|failed|error|unknown|redacted|hidden|sensitive|default|auto|files|compat|permission|operation|password|authentication|E(?:ACCES|NOENT|PERM|ISDIR))[).,:!]*$/i;
+/** Matches `/etc/db/node.key`, `~/.ssh/id_rsa` or `certs/node.pem`, but no base64 that begins with a slash. */
+const path =
+  /^(?:(?:file:|unix:|[@-])?(?:~|\.\.?)?\/+(?:[A-Z]?[a-z_.][a-z\d_.-]*(?:\/.*)?)?|[\w./-]+\.(?:key|pem|crt|p12|pfx|jks|json|txt|env|gpg|asc|keytab|conf|ya?ml))$/;
+/** Matches a count or a duration, such as `4096` or `30s`. */
+const amount = /^\d{1,6}(?:[.,]\d+)?(?:ms|[smhd%])?$/;
+const uuid = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+
+/** The id of a key, which an operator needs, is shorter than this. */
+export const shortestKey = 32;
+
+/** Returns whether a value is a secret by the name that it has. */
+export function isNamedSecret(name: string, value: string): boolean {
+  const kind = classifyName(name);
+  if (kind === undefined || isNoValue(value)) return false;
+  switch (kind) {
+    case 'password':
+      return !/^\d$/.test(value) && !(/^(?:OLD)?PWD$/.test(name) && value.startsWith('/'));
+    case 'token':
+      return !amount.test(value);
+    case 'webhook':
+      return (
+        /^https?:\/\/[^/]+\//.test(value) && value.split(/[/?=]/).slice(3).some(looksGenerated)
+      );
+    case 'key-or-id':
+      return looksGenerated(value) && value.length >= shortestKey && !uuid.test(value);
+    case 'doubtful':
+      return looksGenerated(value) && !uuid.test(value);
+  }
+}
+
+/** Returns whether the text only points to a secret or says something about it. */
+export function isNoValue(text: string): boolean {
+  return text === '' || reference.test(text) || remark.test(text) || path.test(text);
+}
+
+/** Returns whether a word has letters and digits, as `hunter22` has, and is no time, address or version. */
+export function looksGenerated(word: string): boolean {
+  return /^[^\s:.]{8,}$/.test(word) && /\d/.test(word) && /[a-z].*[a-z]/i.test(word);
+}

@@ -1,0 +1,38 @@
+// Finds long words that look like keys in base64. Checksums, commit ids and UUIDs are hexadecimal, so they stay.
+import { shortestKey } from './names.ts';
+import type { Span } from './spans.ts';
+
+const longWord = new RegExp(String.raw`[\w+/-]{${shortestKey},}={0,2}`, 'g');
+
+/** Matches the end of a text that calls the next word public, such as `SHA256:`, `ssh-rsa ` or `"cluster_id": "`. */
+const publicLead =
+  /(?:(?:\b|_)(?:sha-?\d+|md5|h1|ssh-\w+|nistp\d+|pub(?:lic)?[ _-]?key|peer|id|uuid)|checksum|digest|fingerprint|hash|etag|integrity|revision)\W{1,8}$|[a-z](?:Id|ID)\W{1,8}$/i;
+/** Matches a certificate or a public key in PEM. */
+const publicBlock = /-----BEGIN [A-Z ]{0,20}(?:CERTIFICATE|PUBLIC KEY)[A-Z ]{0,10}-----[\w\s+/=]*/g;
+
+export function findRandomWords(text: string): readonly Span[] {
+  const rest = text.replaceAll(publicBlock, (block) => ' '.repeat(block.length));
+  const spans: Span[] = [];
+  for (const { 0: word, index } of rest.matchAll(longWord)) {
+    const isPublic =
+      /^sha\d+-/.test(word) || publicLead.test(rest.slice(Math.max(0, index - 30), index));
+    if (!isPublic && looksRandom(word)) spans.push({ from: index, to: index + word.length });
+  }
+  return spans;
+}
+
+/** Paths and names have parts that are words. Of those, only a part that is long enough by itself can be a key. */
+function looksRandom(word: string): boolean {
+  const parts = word.split(/[/_-]/);
+  const isCompound = parts.some((part) => /^(?:[a-z]{3,}|[A-Z]{4,}|\d{4,})$/.test(part));
+  const candidates = isCompound ? parts.filter(({ length }) => length >= shortestKey) : [word];
+  return candidates.some((each) => /[a-z]/.test(each) && /[A-Z]/.test(each) && !readsAsWords(each));
+}
+
+const shortestMeanWord = 3;
+
+/** Returns whether a text is made of words and numbers, as `PrometheusTSDBCompactionsFailing` is. */
+function readsAsWords(text: string): boolean {
+  const words = text.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g) ?? [];
+  return words.join('').length / words.length >= shortestMeanWord;
+}
