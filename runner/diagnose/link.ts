@@ -1,9 +1,11 @@
 // Makes the link that continues a diagnosis in the browser.
 
 import { createIncidentLink } from '../incident/from-report.ts';
-import { shortenOutput } from '../incident/record.ts';
+import { pickDecidingLines } from '../incident/share.ts';
+import type { StepReport } from '../model/report.ts';
+import { joinStreams } from '../model/screen-text.ts';
 import { findPageUrl } from '../project/pages/page-url.ts';
-import { type Diagnosis, type Values, withoutSecrets } from './diagnosis.ts';
+import { type Diagnosis, findStep, type Values, withoutSecrets } from './diagnosis.ts';
 import type { Project } from './project.ts';
 
 /** The link shares a chat message of 4,000 characters with the diagnosis. */
@@ -25,15 +27,25 @@ export async function linkDiagnosis(
       url.searchParams.set(name, values[name]);
   const { alerts } = opened.settings.config;
   if (alerts && 'generator' in alerts && alerts.generator !== 'starlight') return url.href;
-  // The output in the link is cut shorter and shorter, until the link fits.
-  for (const most of [8_000, 300, 0]) {
-    const steps = run.steps.map(({ stdout = '', stderr = '', captured, ...step }) => ({
-      ...step,
-      ...(captured && { captured: pickSafe(captured) }),
-      stdout: shortenOutput(stdout, most),
-      stderr: shortenOutput(stderr, most),
-    }));
-    const link = await createIncidentLink(url.href, { ...run, steps }, { alert, labels, values });
+  const steps = run.steps.map(({ captured, ...step }) => ({
+    ...step,
+    ...(captured && { captured: pickSafe(captured) }),
+  }));
+  const quoteLines = (step: StepReport): string | undefined =>
+    pickDecidingLines(
+      findStep(step, diagnosis),
+      joinStreams(step),
+      diagnosis.values,
+      step.row?.when,
+    );
+  // If the link is too long with the deciding lines, it has the answers alone.
+  for (const quote of [quoteLines, undefined]) {
+    const link = await createIncidentLink(
+      url.href,
+      { ...run, steps },
+      { alert, labels, values },
+      quote,
+    );
     if (link.length <= longestLink) return link;
   }
   return url.href;

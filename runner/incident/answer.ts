@@ -1,7 +1,7 @@
 // Turns pasted output, or a click, into entries of the log.
 import { canJudgePasted } from '../judge/can-judge-pasted.ts';
 import { judgePasted, type PastedVerdict } from '../judge/judge-pasted.ts';
-import { maskForms } from '../mask/secrets.ts';
+import { hasMask, maskForms } from '../mask/secrets.ts';
 import { withheldOutput } from '../mask/unknown-secret.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';
@@ -109,7 +109,9 @@ export async function confirmOutput(
   const rows = block.steps[0].decision?.rows;
   const row = rows?.findIndex((each) => describeWhen(each) === pasted.row);
   const entries = answerWithClick(replay, block, row, pasted.captured ?? {});
-  return [...entries, ...(await reuseOutput(replay, entries, pasted.output ?? ''))];
+  // The stored output is masked, and a later step must not capture a mask.
+  const { output = '' } = pasted;
+  return hasMask(output) ? entries : [...entries, ...(await reuseOutput(replay, entries, output))];
 }
 
 /** Answers the following steps too, as long as they would only print the same again. */

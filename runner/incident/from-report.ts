@@ -1,14 +1,14 @@
 // Hands a run over to a reader: the link opens the step at which it has stopped.
-import { maskForms } from '../mask/secrets.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { encodeIncident } from './link.ts';
-import { type Entry, type SharedIncident, shortenOutput } from './record.ts';
+import type { Entry, SharedIncident } from './record.ts';
 
-/** Returns the link. `run` must have kept its output, and `start.values` has the given parameters without secrets. */
+/** Returns the link. `start.values` has the parameters without secrets, and `quote` picks what it has of a step's output. */
 export async function createIncidentLink(
   pageUrl: string,
   run: RunbookReport,
   start: Pick<SharedIncident, 'alert' | 'labels' | 'values'>,
+  quote: (step: StepReport) => string | undefined = () => undefined,
 ): Promise<string> {
   const steps = run.steps.filter(({ phase }) => phase === 'steps');
   const failed = steps.findIndex(({ outcome }) => outcome === 'fail' || outcome === 'error');
@@ -16,7 +16,6 @@ export async function createIncidentLink(
   let time = Date.parse(run.startedAt);
   const entries = steps.slice(0, last + 1).map((step): Entry => {
     time += step.durationMs;
-    const output = [step.stderr, step.stdout].map((text) => text?.trimEnd()).filter(Boolean);
     return {
       kind: 'result',
       at: new Date(time).toISOString(),
@@ -25,7 +24,7 @@ export async function createIncidentLink(
       outcome: findOutcome(step),
       row: step.row?.when,
       captured: step.captured,
-      output: shortenOutput(maskForms(output.join('\n'))),
+      output: quote(step),
     };
   });
   const fragment = await encodeIncident({ format: 1, startedAt: run.startedAt, ...start, entries });

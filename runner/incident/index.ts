@@ -31,4 +31,5 @@ export {
   type SharedIncident,
 } from './record.ts';
 export { Replay } from './replay.ts';
+export { omitSecrets, shareIncident } from './share.ts';
 export { isDone, type Visit } from './visit.ts';

@@ -1,5 +1,5 @@
 // The format in which a browser stores an incident, and a link or a file carries it. It has the values with which the
-// incident began, and a log that only grows.
+// incident began, and a log that only grows, except that a reader can delete the text of a paste.
 import * as z from 'zod/mini';
 
 /** Limits for one incident. Longer output is cut, and a larger record is refused. */

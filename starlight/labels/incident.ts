@@ -30,6 +30,7 @@ export const incidentLabels = {
   'result.secret': '{{name}} is a secret: set it in your shell.',
   'result.outOfOrder': 'Copied, but this is not the next step.',
   'result.own': 'Your output',
+  'result.delete': 'Delete this paste',
   'result.matches': 'Your output matches the marked row.',
   'result.isCommand':
     'This is the command, not its output. Run it in a terminal, and paste what it prints.',
@@ -70,6 +71,7 @@ export const incidentLabels = {
   'incident.copyLink': 'Copy a link for a colleague',
   'incident.save': 'Save as a file',
   'incident.back': 'Take back the last answer',
+  'incident.deletePastes': 'Delete all pasted text',
   'incident.close': 'Close the incident',
   'incident.copied': 'Copied. Check it for secrets before you share it.',
   'incident.selected': 'The text is selected. Copy it with your keyboard.',

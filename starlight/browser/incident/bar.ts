@@ -1,5 +1,12 @@
 // The bar at the bottom: which incident this is, what it is about, what comes next, and its log.
-import { encodeIncident, listSubjects, Replay, writeLog } from '../../../runner/incident/index.ts';
+import {
+  encodeIncident,
+  listSubjects,
+  omitSecrets,
+  Replay,
+  shareIncident,
+  writeLog,
+} from '../../../runner/incident/index.ts';
 import { element, setChildren } from '../dom.ts';
 import { drawLog } from './log-view.ts';
 import { describeNext } from './next.ts';
@@ -84,10 +91,11 @@ function createLog(session: Session): HTMLElement {
   };
   const actions: Record<string, (replay: Replay) => unknown> = {
     [t('incident.copyLog')]: (replay) => copy(writeLog(replay, location.origin)),
-    [t('incident.copyLink')]: async ({ incident }) =>
-      copy(location.href.replace(/[?#].*/, '') + (await encodeIncident(incident))),
+    [t('incident.copyLink')]: async (replay) =>
+      copy(location.href.replace(/[?#].*/, '') + (await encodeIncident(shareIncident(replay)))),
     [t('incident.save')]: saveFile,
     [t('incident.back')]: ({ incident }) => session.append(incident.file, { kind: 'back' }),
+    [t('incident.deletePastes')]: () => session.deletePastes(),
     [t('incident.close')]: ({ incident }) => {
       session.append(incident.file, { kind: 'close' });
       history.replaceState(null, '', location.pathname);
@@ -127,7 +135,7 @@ function createLog(session: Session): HTMLElement {
 
 function saveFile({ incident }: Replay): void {
   const href = URL.createObjectURL(
-    new Blob([JSON.stringify(incident, null, 2)], { type: 'application/json' }),
+    new Blob([JSON.stringify(omitSecrets(incident), null, 2)], { type: 'application/json' }),
   );
   element('a', {
     href,

@@ -21,7 +21,19 @@ export function showOwnOutput(view: StepView, visit: Visit | undefined, row?: nu
     { tabIndex: 0, role: 'group', ariaLabel: t('result.own') },
     element('samp', {}, ...marked),
   );
-  setChildren(view.ownOutput, element('p', { className: 'output-caption' }, t('result.own')), text);
+  const onclick = (): void => {
+    // The remarks quote the paste.
+    view.remarks = [];
+    view.session.deletePastes({ file: visit.file, step: visit.step.id });
+    view.focusResult();
+  };
+  const remove = element(
+    'button',
+    { type: 'button', className: 'print:hidden', onclick },
+    t('result.delete'),
+  );
+  const caption = element('p', { className: 'output-caption' }, t('result.own'), ' ', remove);
+  setChildren(view.ownOutput, caption, text);
   // Long output scrolls in its box. One that was on the page already keeps the reader's position.
   const mark = text.querySelector('mark');
   if (text.isConnected && mark) text.scrollTop = mark.offsetTop - text.clientHeight / 2;

@@ -88,6 +88,18 @@ export class Session {
     this.open(isFull ? incident : { ...incident, entries }, this.id);
   }
 
+  /** Removes the pasted text of one step, or of all. The answers stay, and so does the reader's place. */
+  deletePastes(step?: Pick<EntryOf<'result'>, 'file' | 'step'>): void {
+    this.#reload();
+    if (this.#incident === undefined) return;
+    const entries = this.#incident.entries.map((entry) => {
+      if (entry.kind !== 'result') return entry;
+      const isOfStep = entry.step === step?.step && (entry.file ?? step.file) === step.file;
+      return step === undefined || isOfStep ? { ...entry, output: undefined } : entry;
+    });
+    this.open({ ...this.#incident, entries }, this.id);
+  }
+
   type(file: string, name: string, value: string, isFinal: boolean): void {
     if (this.#draft && this.#draft.name !== name) this.append(this.#draft.file);
     this.#draft = { kind: 'value', at: new Date().toISOString(), file, name, value };

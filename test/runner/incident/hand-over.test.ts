@@ -4,7 +4,12 @@ import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { expect, test } from 'vitest';
 import { createIncidentLink } from '../../../runner/incident/from-report.ts';
-import { decodeIncident, parseIncident, writeLog } from '../../../runner/incident/index.ts';
+import {
+  decodeIncident,
+  parseIncident,
+  shareIncident,
+  writeLog,
+} from '../../../runner/incident/index.ts';
 import { runPlans } from '../../support/run-plan.ts';
 import { change, look, page, planPages, table, undo } from '../walk/walk-pages.ts';
 import { createReader } from './reader.ts';
@@ -30,6 +35,28 @@ test('the link of a diagnosis opens the step at which the runner has stopped', a
   expect(createReader([removal], { labels, entries }).next()).toBe(
     'NODE=a; FILE=/tmp/x; ssh "$NODE" "rm $FILE"',
   );
+});
+
+test('a link has the answers and the deciding line of a paste, and no other line', async () => {
+  const reader = createReader([removal], { labels });
+  await reader.paste('echo', 'customer Ada Lovelace\nbig /tmp/x\nlast login today');
+  const { entries } = shareIncident(reader.replay());
+  expect(entries).toMatchObject([{ output: 'big /tmp/x', captured: { FILE: '/tmp/x' } }]);
+  expect(createReader([removal], { labels, entries }).next()).toBe(reader.next());
+});
+
+test('a link leaves out a value that has the name of a secret, and no command gets a mask', async () => {
+  const login = page(
+    look('echo opened abc') +
+      table('`opened <API_TOKEN word>` | Continue') +
+      change('ssh a "$API_TOKEN"'),
+  );
+  const reader = createReader([login]);
+  await reader.paste('echo', 'opened hunter22');
+  reader.click('ssh');
+  const { entries } = shareIncident(reader.replay());
+  expect(JSON.stringify(entries)).not.toContain('hunter22');
+  expect(createReader([login], { entries }).offer('ssh').command.missing).toEqual(['API_TOKEN']);
 });
 
 test.each(['x;reboot', '$(reboot)', '/*', 'x /etc', 'x\nreboot'])(

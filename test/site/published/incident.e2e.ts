@@ -249,6 +249,19 @@ for (const way of ['link', 'file']) {
   });
 }
 
+test('a reader deletes a paste, and stays at the same step', async ({ page: reader }) => {
+  const operator = new Operator(reader);
+  const readStorage = () => reader.evaluate(() => JSON.stringify(localStorage));
+  await operator.open(`${alertLink}db-a`);
+  await operator.paste('process-frozen db-a\ncustomer Ada');
+  const next = await operator.bar.locator('.incident-next').innerText();
+  expect(await readStorage()).toContain('customer Ada');
+  await reader.getByRole('button', { name: 'Delete this paste' }).click();
+  await expect(reader.locator('.own-output samp')).toHaveCount(0);
+  expect(await readStorage()).not.toContain('customer Ada');
+  await expect(operator.bar.locator('.incident-next')).toHaveText(next);
+});
+
 test('a link that a chat has cut off says so', async ({ page: reader }) => {
   await reader.goto(`${page}#incident=eJyrVkrLL8pNLFGyMqwFAB`);
   await expect(new Operator(reader).bar).toContainText('The link is incomplete');
