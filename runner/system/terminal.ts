@@ -65,7 +65,6 @@ async function ask(
   const lastLine = prompt.lastIndexOf('\n') + 1;
   await print(output, prompt.slice(0, lastLine));
   const shown = prompt.slice(lastLine);
-  if (hidden) await print(output, shown);
   const lines = createInterface({
     input,
     output: hidden ? nowhere() : output,
@@ -83,6 +82,8 @@ async function ask(
   lines.once('SIGINT', () => resolve({ kind: 'quit' }));
   lines.once('close', () => resolve(isGone() ? gone : { kind: 'quit' }));
   lines.prompt();
+  // Only now has the terminal stopped showing what is typed.
+  if (hidden) await print(output, shown);
   const answer = await promise;
   signal.removeEventListener('abort', leave);
   input.off('error', leave);
