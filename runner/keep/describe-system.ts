@@ -44,6 +44,10 @@ export async function describeSystem(run: EndingRun, folder: RunFolder): Promise
   const words = new Set(
     teardowns.flatMap(({ steps }) => steps).flatMap(({ code }) => code.split(/\W+/)),
   );
+  const login = describeShell({ kind: 'steps', file: plan.runbook.file, steps: [] });
+  // The fixture's own values are needed to reach and end its system. What the page has captured is not.
+  const isStored = ([name, value]: readonly [string, string]): boolean =>
+    values.fixture[name] === value || values.masker.maskValue(name, value) === value;
   const folders = { caller: '.', page: dirname(plan.runbook.file), new: join(path, 'work') };
   return {
     folder: path,
@@ -56,7 +60,10 @@ export async function describeSystem(run: EndingRun, folder: RunFolder): Promise
       (name) => secrets.has(name) || name.startsWith('SSH_'),
     ),
     needed: [...secrets.keys()].filter((name) => words.has(name)),
-    login: describeShell({ kind: 'steps', file: plan.runbook.file, steps: [] }),
+    login: {
+      ...login,
+      variables: Object.fromEntries(Object.entries(login.variables).filter(isStored)),
+    },
     teardowns,
   };
 }

@@ -4,7 +4,8 @@ import { findAllInLine } from '../judge/matchers/find-in-line.ts';
 import type { PiecesLine } from '../judge/matchers/line-shape.ts';
 import { collapseBlanks, listPrintedLines, renderLines } from '../judge/matchers/shown-lines.ts';
 import { decode } from '../judge/printable.ts';
-import type { JsonPattern, Placeholder } from '../model/expectation.ts';
+import { looksGenerated, namesSecret } from '../mask/names.ts';
+import type { Expectation, JsonPattern, Placeholder } from '../model/expectation.ts';
 import type { Observation } from '../model/observation.ts';
 import { placeholdersOf } from '../model/placeholders.ts';
 import type { Step } from '../model/runbook.ts';
@@ -30,12 +31,9 @@ export function findOtherSecrets(
     .flatMap(({ when }) => (when.kind === 'lines' ? when.lines : []))
     .map(({ pieces }) => pieces);
   // The output of a sample that does not match is withheld anyway.
-  const samples = (outcome === 'pass' ? expectations : []).flatMap((each) => {
-    if (each.kind === 'json') return listMembers(each.pattern, false);
-    return each.kind === 'text'
-      ? each.lines.flatMap((line) => ('pieces' in line ? [line.pieces] : []))
-      : [];
-  });
+  const samples = (outcome === 'pass' ? expectations : []).flatMap((each) =>
+    listSampleLines(each, false),
+  );
   const isInTable = rows.flat().some(isSecret);
   const cues = [...rows, ...samples].flatMap(listCues);
   if (cues.length === 0 && !isInTable) return { values: [], isIncomplete: false };
@@ -62,6 +60,37 @@ export function findOtherSecrets(
     isBare ||
     lines.flatMap(listTokens).some((token) => !explained.has(token));
   return { values, isIncomplete: values.length < found.length || (isInTable && isDoubtful) };
+}
+
+/**
+ * Returns what the step would have captured under the name of a secret. A sample that fails on another line captures
+ * nothing, and its diff would show the value.
+ */
+export function findNamedCaptures(
+  { expectations }: Step,
+  { stdout, stderr }: Observation,
+): readonly (readonly [name: string, value: string])[] {
+  const samples = expectations.flatMap((each) => listSampleLines(each, true));
+  return samples.flatMap((pieces) =>
+    pieces.flatMap((piece, at) => {
+      if (typeof piece === 'string' || !namesSecret(piece.capture ?? '')) return [];
+      const marked = pieces.with(at, { source: piece.source, type: 'secret' });
+      const [cue = [{ ...piece, capture: 'SECRET' }]] = listCues(marked);
+      return [stdout, stderr]
+        .flatMap((bytes) => renderLines(decode(bytes)))
+        .flatMap((line) => findValues(cue, collapseBlanks(line)))
+        .filter((value) => looksGenerated(value.replaceAll(/[.:]/g, '')))
+        .slice(0, mostValues)
+        .map((value) => [piece.capture ?? '', value] as const);
+    }),
+  );
+}
+
+/** Of a JSON sample, these are the members of repeated objects, or all members. */
+function listSampleLines(expectation: Expectation, hasAllMembers: boolean): readonly Pieces[] {
+  if (expectation.kind === 'json') return listMembers(expectation.pattern, hasAllMembers);
+  if (expectation.kind !== 'text') return [];
+  return expectation.lines.flatMap((line) => ('pieces' in line ? [line.pieces] : []));
 }
 
 function isSecret(piece: string | Placeholder): piece is Placeholder {

@@ -162,13 +162,19 @@ class RunbookRun {
   }
 
   #judgeFirstScreen(): Pick<RunbookReport, 'firstScreen'> {
-    const { plan, reports } = this.#state;
+    const { plan, reports, firstOutput } = this.#state;
     const expected = plan.scenario?.facts.firstScreen;
     const { values } = this.#handed;
     const first = findFirstCommand(reports);
     if (!expected || !values || first?.stdout === undefined || first.outcome === 'error') return {};
     const patterns = plan.fixture?.fixture?.firstScreen;
-    return { firstScreen: judgeFirstScreen(joinStreams(first), { expected, values, patterns }) };
+    return {
+      firstScreen: judgeFirstScreen(firstOutput ?? joinStreams(first), {
+        expected,
+        values,
+        patterns,
+      }),
+    };
   }
 
   #noteFacts(): void {

@@ -57,6 +57,8 @@ export class RunState {
   hasStoodIn = false;
   /** In a scenario, what a person would have before them if the page handed over now. */
   diagnoses: readonly Diagnosis[] = [];
+  /** In a scenario, what the page's first command has printed. It is not masked. */
+  firstOutput: string | undefined;
   /** What the page had said when the stand-in acted. */
   standInBriefing: Briefing | undefined;
   /** The changes of the page, and what the test has done between them. */

@@ -10,14 +10,13 @@ import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
-import { joinStreams } from '../model/screen-text.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import type { Tracer } from '../record/tracer.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { RunbookContext } from './context.ts';
 import type { RanStep } from './step-controller.ts';
-import { reportAttempt, reportExample, reportExecution } from './step-report.ts';
+import { joinRawStreams, reportAttempt, reportExample, reportExecution } from './step-report.ts';
 import type { StepEnd } from './stop-rule.ts';
 import type { RunValues } from './values.ts';
 
@@ -45,7 +44,7 @@ export interface StepLimits {
 export interface Evidence {
   /** One of its attempts has printed a planted secret. */
   readonly hasLeaked?: boolean;
-  /** The output of a step of the page, masked. */
+  /** The output of a step of the page. It is not masked, so it is only for judging. */
   readonly output?: string;
 }
 
@@ -123,7 +122,7 @@ export async function runInShell(
     goesOn,
     hasHeld: tried.verdict.outcome === 'pass' || isUnchecked,
     hasLeaked,
-    ...(isJudged && { output: joinStreams(reportExecution(phase, step, execution, masker, true)) }),
+    ...(isJudged && { output: joinRawStreams(tried.observation) }),
   };
 }
 

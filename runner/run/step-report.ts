@@ -1,4 +1,5 @@
 // Creates the report of one step.
+
 import type { BackgroundFailure } from '../execute/background.ts';
 import type { StepExecution } from '../execute/step-execution.ts';
 import { decode, printableStart } from '../judge/printable.ts';
@@ -6,9 +7,11 @@ import { maskStepReport, maskValues } from '../mask/mask-report.ts';
 import type { Masker } from '../mask/masker.ts';
 import { mayHoldUnknownSecret, withheldOutput } from '../mask/unknown-secret.ts';
 import { describeWhen } from '../model/decision.ts';
+import type { Observation } from '../model/observation.ts';
 import { ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
+import { joinStreams } from '../model/screen-text.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import type { Mismatch, Outcome } from '../model/verdict.ts';
 import type { RunningJob } from './background-jobs.ts';
@@ -85,6 +88,14 @@ export function reportRow({ decision }: Step, index: number | undefined): Pick<S
   const { via, origin, span, title } = row;
   const [when, line] = [describeWhen(row), span.line];
   return { row: { index: via ?? index, line, when, action: title, ...(origin && { origin }) } };
+}
+
+/** Returns the output as a reader's terminal would show it, with its secrets. */
+export function joinRawStreams({ stdout, stderr }: Observation): string {
+  return joinStreams({
+    stdout: printableStart(stdout, reportedBytesMax),
+    stderr: printableStart(stderr, reportedBytesMax),
+  });
 }
 
 /** Masks before truncating, which could otherwise cut through a secret. */

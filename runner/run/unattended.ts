@@ -154,6 +154,7 @@ async function take(
     ...end
   } = withSettledRow(visit, await executeObserved(run, visit, session, limits));
   const depth = visit.walk.state.stack.length - 1;
+  if (findFirstCommand(run.reports) === undefined) run.firstOutput = output;
   if (output !== undefined) run.diagnoses = noteOutput(run.diagnoses, plain, output, depth);
   const report = await auditStep(run, step, plain, read);
   const caveat = visit.undoes && describeCaveat(visit.undoes.change);

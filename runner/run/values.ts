@@ -33,7 +33,7 @@ import {
 } from '../model/scenario.ts';
 import type { Verdict } from '../model/verdict.ts';
 import { InjectionGuard } from './injection-guard.ts';
-import { findOtherSecrets } from './marked-secrets.ts';
+import { findNamedCaptures, findOtherSecrets } from './marked-secrets.ts';
 import { UndeclaredSecrets } from './undeclared-secrets.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -184,6 +184,7 @@ export class RunValues {
       unchecked ?? (await judgeStep(step, observation, this.of(phase))),
     );
     this.#learn(judged.captured);
+    if (judged.outcome !== 'pass') this.masker.learnVariables(findNamedCaptures(step, observation));
     const others = findOtherSecrets(step, observation, judged);
     for (const value of others.values) this.masker.add('', value);
     const verdict: Verdict = others.isIncomplete ? { ...judged, isWithheld: true } : judged;

@@ -103,8 +103,9 @@ export function listProjectFiles(vault: string): Readonly<Record<string, string>
   const variables = `echo "$HOST: $ADMIN_PASS $SMTP_PASS \${SERVICE_PW:-} \${LICENSE:-}"`;
   const printAll = `cat ${vault}/settings; ${variables}`;
   const ready = step('ready risk=read-only', 'echo ready', 'ready');
+  const open = step('open risk=read-only', `cat ${vault}/session`, 'opened <SESSION_TOKEN word>');
   const passing = [
-    step('open risk=read-only', `cat ${vault}/session`, 'opened <SESSION_TOKEN word>'),
+    open,
     step('load risk=read-only', `. ${vault}/app.env; echo "queue $QUEUE_SECRET"`, 'queue <word>'),
     step('compute risk=read-only', `pw=$(cat ${vault}/computed); echo "as $pw"`, 'as <word>'),
     step('look risk=read-only', `${printAll}; echo "$SESSION_TOKEN" | base64`),
@@ -128,7 +129,10 @@ export const config = JSON.parse(readFileSync('${vault}/config.json', 'utf8'));`
     ),
     [`${docs}/passing.md`]: page('Passing', passing, '  alerts: [Leak]\n'),
     [`${docs}/plain.md`]: page('Plain', passing),
-    [`${docs}/failing.md`]: page('Failing', step('look risk=read-only', printAll, 'connected')),
+    [`${docs}/failing.md`]: page(
+      'Failing',
+      open + step('look risk=read-only', printAll, 'connected'),
+    ),
     [`${docs}/member.md`]: page(
       'Member',
       `${step('user risk=read-only', `cat ${vault}/user.json`)}\`\`\`json expect\n{ "password": "other" }\n\`\`\`\n`,

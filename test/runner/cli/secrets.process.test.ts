@@ -133,3 +133,14 @@ test('neither an assistant nor the journal gets a secret that a step has loaded'
   expect(readdirSync(join(folder, '.runbook/journal'))).not.toEqual([]);
   expectNoPiece(folder, JSON.stringify(answers));
 });
+
+test.for([
+  ['text', 'opened <API_TOKEN word>\nready', 'opened %s\\nfailed\\n'],
+  ['json', '{ "id": "<API_TOKEN word>", "state": "ready" }', '{"id":"%s","state":"failed"}'],
+])(
+  'a capture with the name of a secret is masked when the rest of its %s sample fails',
+  async ([kind, sample, format]) => {
+    const steps = `${step(`printf '${format}' "$VAULT"`)}\`\`\`${kind} expect\n${sample}\n\`\`\`\n`;
+    expect((await runSafely(steps, ['run', '--report', 'report.json'])).stdout).toContain('failed');
+  },
+);
