@@ -33,7 +33,6 @@ export { placeholdersOf } from './model/placeholders.ts';
 export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
 export { findFirstCommand, hasFinished, hasPassed } from './model/report.ts';
-export { isDrill } from './model/run-order.ts';
 export type {
   FixtureFacts,
   Runbook,
@@ -56,7 +55,6 @@ export type { SourceSpan } from './model/source.ts';
 export { namesNeededBy, variablesUsedBy } from './model/step-variables.ts';
 export type { Mismatch, Outcome } from './model/verdict.ts';
 export { alertSlug, listAlertRoutes, runbookUrlPath } from './parse/alert-slug.ts';
-export { withoutDrillText } from './parse/drill-marks.ts';
 export { fixtureFactsSchema, runbookFactsSchema } from './parse/front-matter.ts';
 export { type ParsedRunbook, parseRunbook } from './parse/parse-runbook.ts';
 export { tabComment } from './parse/tabs.ts';
@@ -84,6 +82,7 @@ export { summarizeRuns } from './record/summarize.ts';
 export { type CheckDocument, checkDocumentSchema } from './report/check-schema.ts';
 export { formatDiagnostic } from './report/code-frame.ts';
 export { runReportSchema } from './report/report-schema.ts';
+export { storedReportSchema } from './report/stored-report.ts';
 export { type VacuityDocument, vacuityDocumentSchema } from './report/vacuity-schema.ts';
 export { judgeFirstScreen } from './run/first-screen.ts';
 export { mergeReports } from './run/merge-reports.ts';
@@ -107,6 +106,7 @@ export const diagnosticCodes: Readonly<Record<string, DiagnosticKind>> = diagnos
 export { maskRunbookReport } from './mask/mask-report.ts';
 export { createMasker } from './mask/plan-masker.ts';
 export { describeChanges } from './model/describe-changes.ts';
+export { allSteps } from './model/outline.ts';
 export { readFormerSteps } from './parse/outline.ts';
 export { guides } from './system/guides.ts';
 export { createOutputFolder } from './system/state-folder.ts';

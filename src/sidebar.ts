@@ -35,8 +35,7 @@ const otherFolders: Readonly<Record<string, string>> = {
 };
 
 /** Readers come to these from a message, or from the page that lists or needs them. */
-const unlisted =
-  /^reference\/(?:errors\/.+\/|http-api\/|site-labels\.md|older-format\.md)|\/fix-a-finding\.md$/;
+const unlisted = /^reference\/(?:errors\/.+\/|http-api\/|site-labels\.md)|\/fix-a-finding\.md$/;
 
 const unpublished = /(?:^|\/)_/;
 

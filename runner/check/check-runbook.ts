@@ -33,7 +33,6 @@ import { unknownAlert } from './rules/unknown-alert.ts';
 import { unmatchableRow } from './rules/unmatchable-row.ts';
 import { unreachableCommand } from './rules/unreachable-command.ts';
 import { unsafeRemoval } from './rules/unsafe-removal.ts';
-import { unseenBranch } from './rules/unseen-branch.ts';
 import { unseenChange } from './rules/unseen-change.ts';
 import { unusedParameter } from './rules/unused-parameter.ts';
 import { unverifiedChange } from './rules/unverified-change.ts';
@@ -56,7 +55,6 @@ const rules: readonly Rule[] = [
   onlyExitCode,
   unverifiedChange,
   unseenChange,
-  unseenBranch,
   fixture,
   scenario,
   misplacedUnchecked,
@@ -98,6 +96,8 @@ export function checkRunbook(
   source: string,
   { template = templateFor(runbook), alerts, rules: chosen = {} }: CheckOptions = {},
 ): readonly Diagnostic[] {
+  // The rules would only miss the steps that the parser has not read.
+  if (runbook.isRefused) return [];
   const lines = splitLines(source);
   const scripts = scriptsOf(runbook);
   const traces = tracePage(runbook).filter(({ step }) => step.skipReason === undefined);

@@ -234,12 +234,6 @@ export const checkCodes = {
       'The alerts of a rule file were not checked, because it is a template, is not valid YAML, or has another structure. This never stops a run.',
     fix: 'List the file that Prometheus gets under `alerts.rules`, such as the output of `helm template`.',
   },
-  'check/unseen-branch': {
-    severity: 'warning',
-    meaning:
-      'A branch has no step that checks its result, so it proves nothing about the failure that it describes.',
-    fix: 'Add a step with an `expect` block to the branch.',
-  },
   'check/unused-parameter': {
     severity: 'warning',
     meaning: 'A page declares a parameter that no step uses.',

@@ -1,7 +1,7 @@
 // Input and output of a lint rule. A rule is one file in `rules/` and one line in `check-runbook.ts`.
 
 import { includeUndos } from '../model/outline.ts';
-import { drillSteps, inRunOrder, leavesBefore } from '../model/run-order.ts';
+import { listSteps } from '../model/run-order.ts';
 import type { Runbook, Section, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import type { StepTrace } from './changes/recognise.ts';
@@ -42,13 +42,11 @@ export function splitLines(source: string): readonly string[] {
   return source.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
 }
 
-/** The commands that an operator runs, in order: none of a drill, a fixture or a scenario. */
+/** The commands that an operator runs, in order: none of a fixture or a scenario. */
 export function listReadersSteps(page: Runbook): readonly Step[] {
   if (page.runbook === undefined) return [];
-  const drill = new Set(drillSteps(page));
-  const teardown = inRunOrder(page.sections, 'teardown').flatMap(({ steps }) => steps);
-  return includeUndos([...inOrder(page.sections), ...teardown]).filter(
-    (step) => !drill.has(step) && step.skipReason === undefined && step.language !== 'text',
+  return includeUndos(listSteps(page, 'setup', 'body', 'teardown')).filter(
+    (step) => step.skipReason === undefined && step.language !== 'text',
   );
 }
 
@@ -83,31 +81,17 @@ export function codeSpan(
 
 /** The steps of one run of the page, in order, without Teardown. */
 export interface Path {
-  /** Absent: the main path. */
-  readonly branch?: string;
   /** Anchor of a section that only a decision leads to. */
   readonly remedy?: string;
-  /** Steps of the main path that run before the branch or remedy; empty for the main path itself. */
+  /** Steps of the main path that run before the remedy; empty for the main path itself. */
   readonly before: readonly Step[];
   readonly steps: readonly Step[];
 }
 
-/** The main path, every branch and every remedy. */
+/** The main path and every remedy. */
 export function pathsOf(sections: readonly Section[]): readonly [Path, ...Path[]] {
-  const every = inOrder(sections);
-  const all = every.filter(({ remedy }) => remedy === undefined);
-  const main = all.filter(({ branch }) => branch === undefined);
-  const names = new Set(all.flatMap(({ branch }) => (branch === undefined ? [] : [branch.name])));
-  const branches = [...names].map((name): Path => {
-    const steps = all.filter(({ branch }) => branch?.name === name);
-    const [first] = steps;
-    const named = leavesBefore(steps, name);
-    const leaves = main.findIndex(({ id }) => id === named);
-    const place = first === undefined ? 0 : all.indexOf(first);
-    const before =
-      leaves >= 0 ? main.slice(0, leaves) : main.filter((step) => all.indexOf(step) < place);
-    return { branch: name, before, steps };
-  });
+  const every = listSteps({ sections }, 'setup', 'body');
+  const main = every.filter(({ remedy }) => remedy === undefined);
   const deciding = main.slice(0, main.findIndex(({ decision }) => decision) + 1);
   const remedies = [...new Set(every.flatMap(({ remedy }) => remedy ?? []))].map(
     (remedy): Path => ({
@@ -116,18 +100,12 @@ export function pathsOf(sections: readonly Section[]): readonly [Path, ...Path[]
       steps: every.filter((step) => step.remedy === remedy),
     }),
   );
-  return [{ before: [], steps: main }, ...branches, ...remedies];
+  return [{ before: [], steps: main }, ...remedies];
 }
 
 /** Steps of the main path in run order, without Teardown. */
 export function mainSteps(sections: readonly Section[]): readonly Step[] {
   return pathsOf(sections)[0].steps;
-}
-
-function inOrder(sections: readonly Section[]): readonly Step[] {
-  return [...inRunOrder(sections, 'setup'), ...inRunOrder(sections, 'body')].flatMap(
-    (section) => section.steps,
-  );
 }
 
 /** Whether the step runs and has an expectation about its output, or expects a failure. */

@@ -29,7 +29,7 @@ export async function openProject(
   const planning = planningOptions(pages.opened, { param: options.param ?? {} }, { target, io });
   return {
     ...pages,
-    planning: { ...planning, drill: false },
+    planning: { ...planning, isLive: true },
     env: environmentOf(pages.opened, io),
     cwd: io.cwd,
     secrets: [],

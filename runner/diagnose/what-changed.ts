@@ -38,7 +38,7 @@ export function isolateChangesStep({ opened, cwd }: Project): Runbook | undefine
 }
 
 /** Takes a step out of its loops and its remedy. Its rows stay, because they may mark secrets, but they lead nowhere. */
-function detachStep({ each: _, remedy: __, branch: ___, decision, ...step }: Step): Step {
+function detachStep({ each: _, remedy: __, decision, ...step }: Step): Step {
   if (decision === undefined) return step;
   const rows = decision.rows.map(({ link: _link, ...row }) => ({
     ...row,

@@ -2,12 +2,9 @@
 // Shell code for a live system, where a service that a step has started must outlive the page's shell.
 //
 // All processes of the steps share one process group, so the agent notes after each step which of them exist. The file
-// `lasting` lists those that stay, and `passing` those of a drill. Ending the shell ends the group's other members: the
-// shell itself, the step that is running, `background` steps, and the processes of the drill.
+// `lasting` lists those that stay. Ending the shell ends the group's other members: the shell itself, the step that is
+// running, and `background` steps.
 import { backgroundMark } from './background-mark.ts';
-
-/** `lasting`: the processes outlive the shell. `passing`: they end with it. */
-export type Lifetime = 'lasting' | 'passing';
 
 /** `__rb_v GROUP [PID...]` looks at these processes, or at all. It sets `__rb_vs` to the members that end, and `__rb_vn` to those that no list accounts for. */
 export const sortMembers = [
@@ -18,7 +15,7 @@ export const sortMembers = [
   '  else while builtin read -r -a s; do [[ ${s[2]} == "$1" && ${s[3]} != Z* ]] && up[${s[0]}]=${s[1]}',
   '    done < <(command ps -A -o pid= -o ppid= -o pgid= -o stat=); fi',
   '  for p in $(<"$__rb_d/lasting"); do is[p]=stays; done',
-  '  for f in "$__rb_d/passing" "$__rb_d"/job-*/pid; do for p in $(<"$f"); do is[p]=ends; done; done',
+  '  for f in "$__rb_d"/job-*/pid; do for p in $(<"$f"); do is[p]=ends; done; done',
   '  for p in "${!up[@]}"; do',
   `    while builtin read -r -d '' s; do [[ $s == ${backgroundMark}=job-* && -d $__rb_d/\${s#*=} ]] && is[p]=ends; done </proc/$p/environ`,
   '    s=; for ((f = p; f > 0; f = ${up[f]:-0})); do s+=${is[f]}; done',
@@ -54,14 +51,14 @@ export function duringGrace(graceMs: number): string {
 /** Defines the agent's `__rb_n` and `__rb_k`. */
 export function lastingRequests(graceMs: number): string {
   return [
-    ': >"$__rb_d/lasting"; : >"$__rb_d/passing"',
+    ': >"$__rb_d/lasting"',
     sortMembers,
     listNewPids,
     '__rb_n() { __rb_t; [[ $__rb_va ]] || __rb_tp=',
-    '  __rb_v "$(<"$__rb_d/pid")" ${__rb_tp:+$__rb_va $__rb_tp}; builtin echo $__rb_vn >>"$__rb_d/$1"; }',
+    '  __rb_v "$(<"$__rb_d/pid")" ${__rb_tp:+$__rb_va $__rb_tp}; builtin echo $__rb_vn >>"$__rb_d/lasting"; }',
     '__rb_k() { local b i t p told=(); b=$(<"$__rb_d/pid") || return; builtin printf . >&29',
     // A step that has ended the shell itself was not stopped by anybody.
-    '  kill -0 $b || __rb_n lasting',
+    '  kill -0 $b || __rb_n',
     // A process that was forked during one look is only seen by the next. Each gets TERM once.
     `  ${duringGrace(graceMs)}; do __rb_v $b || return`,
     '    for p in $__rb_vs; do [[ ${told[p]} ]] || { told[p]=1; kill -TERM $p; kill -CONT $p; }; done',
@@ -80,7 +77,5 @@ export function lastingRequests(graceMs: number): string {
 export const endWithoutAgent =
   '{ __rb_vs=$$; builtin eval "$(<"$__rb_d/sort")"; __rb_v $$; for __rb_x in $__rb_vs; do [[ $__rb_x == "$BASHPID" ]] || builtin kill -KILL $__rb_x; done; }';
 
-/** Gives the processes that have started since the last request their lifetime. */
-export function lifetimeRequest(lifetime: Lifetime): string {
-  return `__rb_n ${lifetime}\n`;
-}
+/** Lets the processes that have started since the last request outlive the shell. */
+export const settleRequest = '__rb_n\n';

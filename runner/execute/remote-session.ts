@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import type { Ending, Observation } from '../model/observation.ts';
 
 import { startDeadline } from './deadline.ts';
-import { type Lifetime, lifetimeRequest } from './lasting-processes.ts';
+import { settleRequest } from './lasting-processes.ts';
 import { exitLine, exportText, repeatableStepLine, stepLine } from './prelude.ts';
 import { graceDefaultMs } from './process-group.ts';
 import { randomWord } from './random-word.ts';
@@ -97,9 +97,8 @@ export class RemoteSession implements Session {
     });
   }
 
-  settleProcesses(lifetime: Lifetime): void {
-    if (this.#options.isLive === true && !this.isLost)
-      this.#connection.send(lifetimeRequest(lifetime));
+  settleProcesses(): void {
+    if (this.#options.isLive === true && !this.isLost) this.#connection.send(settleRequest);
   }
 
   /** Ends the page's shell, its process group, the agent and the connection. Only lasting processes remain. */
@@ -115,7 +114,7 @@ export class RemoteSession implements Session {
   async #close(): Promise<void> {
     const failure = await this.#start;
     if (failure === undefined && this.#lostBecause === undefined) {
-      this.settleProcesses('lasting');
+      this.settleProcesses();
       const endingAtLimit = { kind: 'deadline', limit: 'attempt', limitMs: this.#graceMs } as const;
       await this.run({ code: '', line: 0, mode: 'once', limitMs: this.#graceMs, endingAtLimit });
     }

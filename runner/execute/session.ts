@@ -1,6 +1,5 @@
 // Interface of the shell that runs the steps, local or remote.
 import type { Ending, Observation } from '../model/observation.ts';
-import type { Lifetime } from './lasting-processes.ts';
 
 export interface Attempt {
   readonly code: string;
@@ -31,8 +30,8 @@ export interface Session {
   prepend(commands: string): void;
   /** Runs one attempt until it has ended. Never rejects because of what the commands do. */
   run(attempt: Attempt): Promise<Observation>;
-  /** Gives the processes that have started since the last call their lifetime. Only a live shell lets any last. */
-  settleProcesses?(lifetime: Lifetime): void;
+  /** Lets the processes that have started since the last call outlive the shell. Only a live shell does that. */
+  settleProcesses?(): void;
   /** Ends the shell and all processes in its group, but for the lasting ones. */
   close(): Promise<void>;
 }

@@ -127,13 +127,13 @@ function listMainPath(page: Runbook): readonly Step[] {
 
 /**
  * Returns the procedure that has the step, with its key. That is its remedy, the main path, or else what its section has
- * off that path, such as a Rollback, a branch or Teardown.
+ * off that path, such as a Rollback or Teardown.
  */
 function findCourse(page: Runbook, step: Step): readonly [string, Procedure] {
   const { file, title } = page;
   const common = { file, title, parameters: page.runbook?.parameters ?? [] };
   const remedy = findHeading(page, step.remedy ?? '');
-  if (remedy && !step.branch)
+  if (remedy)
     return [
       `${file}#${remedy.anchor}`,
       { ...common, title: remedy.title, steps: stepsBelow(page, remedy) },
@@ -143,8 +143,7 @@ function findCourse(page: Runbook, step: Step): readonly [string, Procedure] {
   if (isMain(step)) return [`${file} main`, { ...common, steps: main }];
   const section = page.sections.find(({ steps }) => steps.some(({ id }) => id === step.id));
   const steps = (section?.steps ?? []).filter(
-    (each) =>
-      !isMain(each) && each.remedy === step.remedy && each.branch?.name === step.branch?.name,
+    (each) => !isMain(each) && each.remedy === step.remedy,
   );
   return [`${file} from ${steps[0]?.id}`, { ...common, steps }];
 }

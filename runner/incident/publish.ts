@@ -1,22 +1,19 @@
 // Reduces a page to what a browser needs to follow it.
 import { withRecognisedChanges } from '../check/changes/recognise.ts';
-import { isDrill } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { outgoingLinks } from '../plan/library.ts';
 import type { PublishedPage } from './library.ts';
 
-/** `findFile` returns the file that a link means. Drills are left out, as on the site. */
+/** `findFile` returns the file that a link means. */
 export function publishPage(
   page: Runbook,
   url: string,
   findFile: (link: string) => string | undefined,
 ): PublishedPage {
-  const sections = withRecognisedChanges(page)
-    .sections.filter((section) => !isDrill(section))
-    .map((section) => ({
-      ...section,
-      steps: section.steps.filter(({ isDrillOnly }) => !isDrillOnly).map(trimStep),
-    }));
+  const sections = withRecognisedChanges(page).sections.map((section) => ({
+    ...section,
+    steps: section.steps.map(trimStep),
+  }));
   const links = outgoingLinks(page).map((link) => [link, findFile(link) ?? '']);
   return { ...page, sections, url, links: Object.fromEntries(links) };
 }

@@ -47,8 +47,8 @@ export class Keeper {
   }
 
   async #keep(run: EndingRun, folder: RunFolder): Promise<void> {
-    const { scenario, runbook, branch } = run.plan;
-    const name = safeLine(`${(scenario ?? runbook).file}${branch ? ` (${branch})` : ''}`);
+    const { scenario, runbook } = run.plan;
+    const name = safeLine((scenario ?? runbook).file);
     if (run.reports.some((step) => step.phase === 'fixture-setup' && isBad(step))) {
       this.#notes.push(`Not kept: ${name}, because its fixture did not come up`);
       return;

@@ -48,7 +48,7 @@ export interface Observation {
   readonly failed?: readonly FailedCommand[];
   /** Exit codes that a later command of the same pipeline has hidden with its own. Absent: none. */
   readonly pipeCodes?: readonly number[];
-  /** By how much the shell's line numbers are too high: it cannot count back, as after a drill at the end of the page. */
+  /** By how much the shell's line numbers are too high: it cannot count back, as after a remedy at the end of the page. */
   readonly lineShift?: number;
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;

@@ -1,5 +1,5 @@
 // The steps that belong to a heading, and those that the main path leaves to decisions.
-import { inRunOrder } from './run-order.ts';
+import { listSteps } from './run-order.ts';
 import type { Heading, Runbook, Step } from './runbook.ts';
 
 export function allSteps({ sections }: Pick<Runbook, 'sections'>): readonly Step[] {
@@ -25,13 +25,13 @@ export function isBelow(heading: Heading, { span }: Pick<Step, 'span'>): boolean
   return heading.line < span.line && span.line <= heading.lastLine;
 }
 
-/** What a link to the heading runs: not the remedies further down in its section, nor what only a test runs. */
+/** What a link to the heading runs: not the remedies further down in its section. */
 export function stepsBelow(page: Runbook, heading: Heading): readonly Step[] {
-  return inRunOrder(page.sections, 'body')
-    .flatMap(({ steps }) => steps.filter((step) => isBelow(heading, step)))
+  return listSteps(page, 'body')
+    .filter((step) => isBelow(heading, step))
     .filter((step) => {
       const remedy = step.remedy === undefined ? undefined : findHeading(page, step.remedy);
       const isDeeper = remedy !== undefined && remedy.line > heading.line;
-      return !isDeeper && step.branch === undefined && !step.isDrillOnly;
+      return !isDeeper;
     });
 }

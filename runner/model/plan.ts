@@ -56,13 +56,11 @@ export interface Plan {
   readonly phases: readonly PlannedPhase[];
   /** Time limit for the `steps` phase in milliseconds. */
   readonly timeoutMs: number;
-  /** Name of the branch that runs. Absent: the main path. */
-  readonly branch?: string;
   /** Absent: no step of the run has a decision. */
   readonly route?: Route;
   /** The first step of a Rollback that follows the other steps, even if a row ends them early. Absent: none follows. */
   readonly rollbackFrom?: string;
-  /** The trouble that the page is run against. Absent: none but that of its own drill. */
+  /** The trouble that the page is run against. Absent: none. */
   readonly scenario?: PlannedScenario;
   /** What the scenario proves besides its Outcome. Absent: nothing. */
   readonly proofs?: readonly Proof[];
@@ -122,10 +120,9 @@ export interface PlannedTarget {
 }
 
 export interface LeftOut {
-  /** `teardown`: that of the drill. `repetition`: the steps run, but once. */
-  readonly kind: 'drill' | 'teardown' | 'rollback' | 'branch' | 'repetition';
+  /** `repetition`: the steps run, but once. */
+  readonly kind: 'rollback' | 'repetition';
   readonly steps: readonly string[];
-  readonly branch?: string;
 }
 
 /** Whether the run must treat the step as a change. */

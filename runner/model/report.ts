@@ -132,7 +132,7 @@ export interface RunbookReport {
   readonly firstScreen?: ScreenVerdict;
   /** Absent: nothing. */
   readonly leftOut?: readonly Omission[];
-  /** The trouble that the page was run against. Absent: none but that of its own drill. */
+  /** The trouble that the page was run against. Absent: none. */
   readonly scenario?: ScenarioReport;
   /** The `--seed` that repeats the run. Absent: it drew nothing. */
   readonly seed?: number;
@@ -145,8 +145,6 @@ export interface RunbookReport {
   /** For the page and each linked one, the digest of its steps, which prose does not change. Absent in older reports. */
   readonly digests?: Readonly<Record<string, string>>;
   readonly handOver?: HandOver;
-  /** Name of the branch that ran. Absent: the main path. */
-  readonly branch?: string;
   /** Failed runs before a retry passed (`--retry`), one entry each. */
   readonly flaky?: readonly { readonly outcome: Outcome; readonly reason: string }[];
   /** It was not executed: it passed at `startedAt`, and nothing that it depends on has changed. */
@@ -272,9 +270,6 @@ export function findFirstCommand(steps: readonly StepReport[]): StepReport | und
 }
 
 /** What tells the runs of one page apart. Empty for its main path. */
-export function variantOf(run: {
-  readonly branch?: string;
-  readonly scenario?: { readonly file: string };
-}): string {
-  return run.scenario?.file ?? run.branch ?? '';
+export function variantOf(run: { readonly scenario?: { readonly file: string } }): string {
+  return run.scenario?.file ?? '';
 }

@@ -39,8 +39,6 @@ export interface Step {
   readonly recognised?: RecognisedChange;
   /** For a change, the variables that it needs and that nothing on its page sets. Absent: none. */
   readonly outerNames?: readonly string[];
-  /** Whether the page marks the step, outside the section *Drill*, as one that only a drill runs. Absent: no. */
-  readonly isDrillOnly?: boolean;
   /** Time limit for one attempt in milliseconds. Default 60,000. */
   readonly timeoutMs: number;
   /** If present, the step is repeated until all expectations hold or the deadline is reached. */
@@ -67,18 +65,13 @@ export interface Step {
   };
   /** For commands of a `console` transcript: merges standard error into standard output, like a terminal. */
   readonly mergesStderr?: boolean;
-  /**
-   * If present, the step belongs to a branch, which runs separately on its own target. `leavesBefore`, only on its
-   * first step: the step of the main path before which the branch starts. Default: its position on the page.
-   */
-  readonly branch?: { readonly name: string; readonly leavesBefore?: string };
   /** Whether only a person can do it, so that it is never executed. Absent: no. */
   readonly isByHand?: boolean;
   /** Whether it is a step by hand for which no other step has to wait. Absent: no. */
   readonly isForLater?: boolean;
   /** The loops around it, the outermost first. Absent: none. */
   readonly each?: readonly Loop[];
-  /** Anchor of its section, if only a decision leads there. Absent: it is on the main path or in a branch. */
+  /** Anchor of its section, if only a decision leads there. Absent: it is on the main path. */
   readonly remedy?: string;
   /** The table below it that says what comes next. */
   readonly decision?: Decision;
@@ -239,4 +232,6 @@ export interface Runbook {
   readonly headings?: readonly Heading[];
   /** Number of blocks that `run: marked` leaves out. Absent: none. */
   readonly unmarkedBlocks?: number;
+  /** Whether its steps were not read, because it has a Drill section, drill-only text or a branch. Absent: no. */
+  readonly isRefused?: true;
 }

@@ -21,15 +21,6 @@ export function reportConflicts(step: Words, report: Report): void {
       'specify how long to repeat, such as `within=30s`',
     );
   }
-  const before = step.words.get('before');
-  if (before !== undefined && !step.given.has('branch')) {
-    report(
-      'parse/attribute-conflict',
-      before.nameSpan,
-      'Unexpected `before` without `branch`, expected both',
-      'specify which branch leaves the main path there, such as `branch=no-quorum`',
-    );
-  }
   const undo = step.words.get('undo');
   if (undo?.value?.startsWith('impossible') && step.risk !== 'destructive')
     report('parse/undo', undo.nameSpan, 'A change that cannot be undone needs `risk=destructive`');

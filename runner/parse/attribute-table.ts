@@ -58,11 +58,6 @@ export const attributes = {
     accepts: (value) => value.trim() !== '',
     expected: 'a reason, such as `skip="needs a second data center"`',
   },
-  branch: {
-    accepts: (value) => slugForm.test(value) && value !== 'none',
-    expected: 'lower-case letters, digits and hyphens, such as `no-quorum`, and not `none`',
-  },
-  before: slug('list-nodes'),
   each: { accepts: (value) => readLoop(value) !== undefined, expected: expectedLoop },
   by: { accepts: (value) => value === 'hand', expected: '`hand`', choices: ['hand'] },
   changes: {

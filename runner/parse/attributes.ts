@@ -43,7 +43,6 @@ export interface StepAttributes {
   readonly uncheckedCode: Step['uncheckedCode'];
   readonly duration?: Condition;
   readonly skipReason?: string;
-  readonly branch?: NonNullable<Step['branch']>;
   readonly loop?: Omit<Loop, 'scope'>;
   readonly isByHand: boolean;
   readonly isForLater: boolean;
@@ -66,9 +65,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
   const isBackground = words.has('background');
   const everyMs = ms('every', defaultEveryMs);
   const duration = readDurationLimit(text('duration') ?? '');
-  const [name, skip, branch, before, exit] = (
-    ['name', 'skip', 'branch', 'before', 'exit'] as const
-  ).map(text);
+  const [name, skip, exit] = (['name', 'skip', 'exit'] as const).map(text);
   return {
     ...(name !== undefined && { name }),
     risk,
@@ -82,9 +79,6 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
     uncheckedCode: words.has('unchecked') ? Number(text('unchecked')) : undefined,
     ...(duration && { duration }),
     ...(skip !== undefined && { skipReason: skip.trim() }),
-    ...(branch !== undefined && {
-      branch: { name: branch, ...(before !== undefined && { leavesBefore: before }) },
-    }),
     ...(loop && { loop }),
     changes: text('changes')?.trim().split(/\s+/),
     reuse: text('reuse')?.trim(),

@@ -56,9 +56,9 @@ export const parseCodes = {
     'A heading resembles `Setup` or `Teardown` but is spelled differently, so its steps would run at the wrong time.',
     'Name the section exactly `Setup` or `Teardown`, or choose a name that cannot be confused with them.',
   ),
-  'parse/drill-mark': error(
-    'A drill mark is misspelled, misplaced or without its partner, so commands that only a drill may run could reach an operator.',
-    'Put `<!-- drill -->` above the region and `<!-- /drill -->` below it, each on a line of its own and at the same level of a list or quote.',
+  'parse/removed-form': error(
+    'The page has a Drill section, drill-only text or a branch. Such steps cause a failure on purpose, so nothing of the page runs, and the site does not publish it.',
+    'Move the steps that cause the failure to the Cause of a [scenario](/guides/scenarios/), and those that clean up to its Teardown. Put a way out of a failure in a section that a [decision](/guides/decisions/) leads to.',
   ),
   'parse/unclosed-fence': error(
     'A code block has no closing fence, so it includes the rest of the page.',
@@ -123,10 +123,6 @@ export const parseCodes = {
   'parse/background-without-expectation': error(
     'A background step has no expectation that shows when it is ready.',
     'Add an `expect` block below the step, with a line that the step prints when it is ready.',
-  ),
-  'parse/branch-place': error(
-    'A branch is in a section where it cannot run, or leaves the main path at a step that the main path does not have.',
-    "Put the steps of a branch below the step where it leaves the main path, or name that step in `before` on the branch's first step.",
   ),
   'parse/transcript': error(
     'A `console` block does not start with a command.',
@@ -194,7 +190,7 @@ export const parseCodes = {
   ),
   'parse/decision-place': error(
     'A decision is below a step that cannot have one.',
-    'Put it below a read-only step of a runbook, outside Setup, Teardown and the drill.',
+    'Put it below a read-only step of a runbook, outside Setup and Teardown.',
   ),
   'parse/not-a-decision': error(
     'A table looks like a decision, but no run would follow it.',

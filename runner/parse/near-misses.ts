@@ -116,7 +116,7 @@ function findSecondChangingTab(
   const changing = blocks.flatMap((block) => {
     if (block.kind !== 'fence') return [];
     const { info, line } = block.fence;
-    const isChange = /\brisk=(?!"?read-only)/.test(info) && !/\b(?:skip|branch)=/.test(info);
+    const isChange = /\brisk=(?!"?read-only)/.test(info) && !/\bskip=/.test(info);
     return isChange ? (tabs.findLast((tab) => tab < line) ?? []) : [];
   });
   return [...new Set(changing)][1];

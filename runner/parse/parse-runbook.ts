@@ -6,13 +6,13 @@ import { longestPage, type SourceSpan } from '../model/source.ts';
 import { listBlocks, type PageBlock } from './blocks.ts';
 import { allowOneTry } from './decision.ts';
 import { collectDiagnostics, type Report } from './diagnostics.ts';
-import { readDrillRegions } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { parseMarkdown } from './markdown.ts';
 import { reportNearMisses } from './near-misses.ts';
 import { readHeadings, withOutline } from './outline.ts';
 import { reportOverlooked } from './overlooked-blocks.ts';
 import { type FrontMatter, locateValue, readFrontMatter } from './read-front-matter.ts';
+import { reportRemovedForms } from './removed-forms.ts';
 import { readSections } from './sections.ts';
 import { readSource, type SourceText, spanInLine } from './source-text.ts';
 import { withNotes } from './step-notes.ts';
@@ -52,7 +52,8 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
     reportOverlooked(root, source.lines, isMarked, report);
     reportNearMisses(root, source.lines, blocks, report);
   }
-  const drillRegions = root === undefined ? [] : readDrillRegions(root, source.lines, report);
+  // Such a page has no steps at all, so that even a caller who ignores the error cannot run one.
+  const isRefused = root !== undefined && reportRemovedForms(root, blocks, runs, report);
   const isRunbook = frontMatter.runbook !== undefined;
   const options = {
     runs,
@@ -60,10 +61,9 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
     isRunbook,
     pageTitle: title,
     parameters,
-    drillRegions,
     jqProblem,
   };
-  const read = readSections(blocks, options, report);
+  const read = readSections(isRefused ? [] : blocks, options, report);
   const headings = readHeadings(blocks, source.lines);
   const outline = {
     headings,
@@ -82,6 +82,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
       ...(frontMatter.fixture && { fixture: frontMatter.fixture }),
       ...(frontMatter.scenario && { scenario: frontMatter.scenario }),
       ...read,
+      ...(isRefused && { isRefused }),
       ...(runs && { sections: withOutline(sections, outline, report) }),
       ...(headings.length > 0 && { headings }),
     },

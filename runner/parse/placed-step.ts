@@ -6,8 +6,6 @@ import type { StepAttributes } from './attributes.ts';
 export interface PlacedStep {
   readonly step: Step;
   readonly role: SectionRole;
-  /** Whether it is in the page's *Drill*. */
-  readonly inDrill: boolean;
   readonly spans: StepAttributes['spans'];
   readonly captures: readonly PlacedCapture[];
 }

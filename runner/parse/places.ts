@@ -62,13 +62,9 @@ export function reportPlaces(
   }
 }
 
-function wrongPlaceOfDecision(
-  { step, role, inDrill }: PlacedStep,
-  isRunbook: boolean,
-): string | undefined {
+function wrongPlaceOfDecision({ step, role }: PlacedStep, isRunbook: boolean): string | undefined {
   if (!isRunbook) return 'in a fixture or a scenario, expected it in a runbook';
-  if (role !== 'body' || inDrill || step.isDrillOnly)
-    return 'in Setup, Teardown or a drill, expected it among the steps of the operator';
+  if (role !== 'body') return 'in Setup or Teardown, expected it among the steps of the operator';
   if (step.background !== undefined || step.isByHand)
     return 'below a step that is not waited for, expected it below one that prints its answer and ends';
   const repeats = step.decision?.rows.some(({ action }) => action === 'remedy');

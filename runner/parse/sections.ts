@@ -1,9 +1,7 @@
 // Splits a page into sections at its level-2 headings.
-import { isDrill } from '../model/run-order.ts';
 import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
 import type { Heading, PageBlock } from './blocks.ts';
 import type { Report } from './diagnostics.ts';
-import { isWithin, type LineRange } from './drill-marks.ts';
 import type { JqProblem } from './jq-problem.ts';
 import { spanInLine } from './source-text.ts';
 import { StepReader } from './steps.ts';
@@ -29,7 +27,6 @@ export function readSections(
     readonly pageTitle: string;
     /** Names of the page's parameters. */
     readonly parameters: ReadonlySet<string>;
-    readonly drillRegions: readonly LineRange[];
     readonly jqProblem?: JqProblem | undefined;
   },
   report: Report,
@@ -55,9 +52,7 @@ export function readSections(
     } else if (block.kind === 'loop' || block.kind === 'tab') continue;
     else if (options.runs) {
       if (options.isMarked && isLeftOut(block.fence, current.role, report)) unmarkedBlocks++;
-      const inDrill = isDrill(current);
-      const isDrillOnly = !inDrill && isWithin(options.drillRegions, block.fence.line);
-      const place = { above: block.above, title, role: current.role, inDrill, isDrillOnly };
+      const place = { above: block.above, title, role: current.role };
       for (const step of steps.read(block.fence, place)) current.steps.push(step);
     } else if (/(?:^|\s)expect(?:\s|$)/.test(block.fence.info)) {
       const { fence } = block;

@@ -4,7 +4,6 @@ import type { SectionRole, Step } from '../model/runbook.ts';
 import type { SourceSpan } from '../model/source.ts';
 import { readAttributes, type StepAttributes } from './attributes.ts';
 import type { Table } from './blocks.ts';
-import { reportBranches } from './branches.ts';
 import { reportCaptures } from './captures.ts';
 import type { Report } from './diagnostics.ts';
 import { classifyFence, readExpectation } from './expectation.ts';
@@ -33,10 +32,6 @@ export interface FencePlace {
   /** Text of the nearest heading. */
   readonly title: string;
   readonly role: SectionRole;
-  /** Whether it is in the section *Drill*. */
-  readonly inDrill: boolean;
-  /** Whether it is between drill marks, outside that section. */
-  readonly isDrillOnly: boolean;
 }
 
 interface StepOptions {
@@ -119,7 +114,6 @@ export class StepReader {
   finish(parameters: ReadonlySet<string>): void {
     reportPlaces(this.#placed, this.#options.isRunbook, this.#report);
     settleUndoRows(this.#placed, this.#options.isRunbook, this.#report);
-    reportBranches(this.#placed, this.#report);
     reportCaptures(this.#placed, parameters, this.#report);
   }
 
@@ -174,11 +168,7 @@ export class StepReader {
     const { name } = attributes;
     return commands.map((command, index) => {
       const own = name === undefined || commands.length === 1 ? name : `${name}-${index + 1}`;
-      const { branch, ...shared } = attributes;
-      // Only the first step of a branch says where the branch starts.
-      const first = branch && (index === 0 ? branch : { name: branch.name });
-      const given = { ...shared, ...(first && { branch: first }) };
-      const step = this.#place(given, place, command.span, own, (id) => ({
+      const step = this.#place(attributes, place, command.span, own, (id) => ({
         id,
         language: 'shell',
         code: command.code,
@@ -198,7 +188,7 @@ export class StepReader {
   /** Adds the properties that all kinds of steps have in common. */
   #place(
     attributes: StepAttributes,
-    { title, role, inDrill, isDrillOnly }: FencePlace,
+    { title, role }: FencePlace,
     fallback: SourceSpan,
     name: string | undefined,
     own: (
@@ -211,17 +201,15 @@ export class StepReader {
     this.#count++;
     const id = name ?? `step-${this.#count}`;
     this.#noteName(id, (name && attributes.spans.get('name')) || fallback);
-    const { risk, timeoutMs, eventually, stays, background, branch, skipReason } = attributes;
+    const { risk, timeoutMs, eventually, stays, background, skipReason } = attributes;
     const step: Step = {
       title,
       risk,
       ...(attributes.isMarkedReadOnly && { isMarkedReadOnly: true }),
-      ...(isDrillOnly && { isDrillOnly }),
       timeoutMs,
       ...(eventually && { eventually }),
       ...(stays && { stays }),
       ...(background && { background }),
-      ...(branch && { branch }),
       ...(skipReason !== undefined && { skipReason }),
       ...(attributes.isByHand && { isByHand: true }),
       ...(attributes.isForLater && { isForLater: true }),
@@ -230,7 +218,7 @@ export class StepReader {
       captures: [],
       ...own(id),
     };
-    this.#placed.push({ step, role, inDrill, spans: attributes.spans, captures: [] });
+    this.#placed.push({ step, role, spans: attributes.spans, captures: [] });
     return step;
   }
 

@@ -6,7 +6,7 @@ import { looksLikeShell } from './language.ts';
 import { isMarkedFence } from './step-block.ts';
 
 const stepWord =
-  /(?<=^|\s)(?:(?:name|risk|timeout|within|stays|every|exit|duration|branch|before)(?==)|background(?=\s|$))/;
+  /(?<=^|\s)(?:(?:name|risk|timeout|within|stays|every|exit|duration)(?==)|background(?=\s|$))/;
 
 /** Whether the block is left out. Reports if its author seems to take it for a step. */
 export function isLeftOut(fence: Fence, role: SectionRole, report: Report): boolean {

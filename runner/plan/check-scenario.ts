@@ -4,7 +4,6 @@ import { findValue, listNames } from '../model/aliases.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { listVariables } from '../model/instruction.ts';
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
-import { drillSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import {
   alertVariable,
@@ -145,8 +144,7 @@ export function checkLeaks(
   page: Runbook,
   { variables, functions, words, exports }: TestNames,
 ): readonly Diagnostic[] {
-  const drill = drillSteps(page);
-  const steps = includeUndos(allSteps(page).filter((step) => !drill.includes(step)));
+  const steps = includeUndos(allSteps(page));
   const own = new Set([
     ...(page.runbook?.parameters ?? []).map(({ name }) => name),
     ...steps.flatMap(namesSetBy),

@@ -6,8 +6,7 @@ import { type Parameter, readLabel } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Route } from '../model/route.ts';
-import { drillSteps } from '../model/run-order.ts';
-import type { Runbook, Step } from '../model/runbook.ts';
+import type { Runbook } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 
@@ -28,18 +27,18 @@ export interface ParameterSources {
 }
 
 export interface SettledParameters {
-  /** Values known before the run. The fixture or the drill captures the missing ones. */
+  /** Values known before the run. The fixture captures the missing ones. */
   readonly values: Readonly<Record<string, string>>;
   readonly problems: readonly PlanProblem[];
 }
 
-/** Precedence: caller, alert, fixture or drill, default. */
+/** Precedence: caller, alert, fixture, default. */
 export function settleParameters(
   runbook: Runbook,
   fixture: Runbook | undefined,
   sources: ParameterSources,
 ): SettledParameters {
-  const captured = new Set([...capturedBySetup(fixture), ...capturedByDrill(runbook)]);
+  const captured = new Set(capturedBySetup(fixture));
   const values: Record<string, string> = {};
   const problems: PlanProblem[] = [];
   for (const parameter of runbook.runbook?.parameters ?? []) {
@@ -115,16 +114,8 @@ function givenValue(
 
 function capturedBySetup(fixture: Runbook | undefined): readonly string[] {
   const setup = (fixture?.sections ?? []).filter(({ role }) => role === 'setup');
-  return capturedIn(setup.flatMap(({ steps }) => steps));
-}
-
-/** The drill causes the failure, so it can capture the values that the steps need. */
-function capturedByDrill(runbook: Runbook): readonly string[] {
-  return capturedIn(drillSteps(runbook));
-}
-
-function capturedIn(steps: readonly Step[]): readonly string[] {
-  return steps
+  return setup
+    .flatMap(({ steps }) => steps)
     .filter(({ skipReason }) => skipReason === undefined)
     .flatMap(({ captures }) => captures);
 }

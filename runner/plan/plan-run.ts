@@ -2,9 +2,8 @@
 
 import { listAliasedCaptures, listNames, omitAliases, renameAliases } from '../model/aliases.ts';
 import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
-import { inRunOrder, isDrill, listRollbackPath } from '../model/run-order.ts';
-import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
-import { branchesOf, pathThrough } from './branches.ts';
+import { listRollbackPath, listSteps } from '../model/run-order.ts';
+import type { Runbook } from '../model/runbook.ts';
 import { withChosenTabs } from './chosen-tabs.ts';
 import type { Library } from './library.ts';
 import { type Course, liveCourse } from './live-steps.ts';
@@ -25,8 +24,8 @@ export interface PlanOptions {
   readonly target?: PlannedTarget;
   /** Whether a page without a fixture or a target may change this host. Default: only if the page says so. */
   readonly local?: boolean;
-  /** Whether the drill runs. Default: not on a named target, where the failure is real. Without it the run is live. */
-  readonly drill?: boolean;
+  /** Whether the system is real, so that Rollback is left out and no change is repeated. Default: only on a named target. */
+  readonly isLive?: boolean;
   /** A person or an assistant takes the steps one at a time. Default: no. */
   readonly isGuided?: boolean;
   /** A live run executes the page's Rollback instead of its other steps. Default: it leaves Rollback out. */
@@ -48,54 +47,43 @@ export interface PlanOptions {
 }
 
 export interface PlannedRuns {
-  /** The main path first, if it has steps or the page has no branches; then the branches in page order. */
   readonly plans: readonly Plan[];
   /** Usage errors. If there are any, nothing of the page may run. */
   readonly problems: readonly PlanProblem[];
 }
 
-/** All runs of a page: its main path, and each of its branches on a separate target. */
+/** The plan of a page's own run, with the usage errors that keep it from running. */
 export function planRuns(
   runbook: Runbook,
   fixture: Runbook | undefined,
   options: PlanOptions = {},
 ): PlannedRuns {
-  const { problems } = settleParameters(
-    withDrill(runbook, options),
-    usedFixture(fixture, options),
-    options,
-  );
-  const main = planRun(runbook, fixture, options);
-  const branches = branchesOf(withDrill(runbook, options)).map((branch) =>
-    planRun(runbook, fixture, options, branch),
-  );
-  const hasMainPath = branches.length === 0 || main.phases.some(({ kind }) => kind === 'steps');
-  return { plans: hasMainPath ? [main, ...branches] : branches, problems };
+  const { problems } = settleParameters(runbook, usedFixture(fixture, options), options);
+  return { plans: [planRun(runbook, fixture, options)], problems };
 }
 
 /**
- * The plan of one run: of the main path, or of `branch`. Omits phases without steps. `runbook` must have `runbook`
+ * The plan of one run. Omits phases without steps. `runbook` must have `runbook`
  * facts, and `fixture` must have `fixture` facts.
  */
 export function planRun(
   whole: Runbook,
   fixture: Runbook | undefined,
   options: PlanOptions = {},
-  branch?: string,
 ): Plan {
   const page = forOperator(whole, fixture, options);
   if (page.runbook === undefined)
     throw new Error(`Cannot plan \`${page.file}\` without a \`runbook\` key`);
-  const runbook = withDrill(page, options);
   const around = usedFixture(fixture, options);
-  const isLive = options.target !== undefined || options.drill === false;
-  const { steps, teardown, leftOut } = courseOf(page, { ...options, isLive }, branch);
+  const isLive = options.target !== undefined || options.isLive === true;
+  const { steps, teardown, leftOut } = courseOf(page, { ...options, isLive });
   const route = planRoute(page, steps, options.library);
   const linked = Object.keys(route?.pages ?? {}).flatMap(
     (file) => options.library?.pages.get(file) ?? [],
   );
+  const setup = around ? listSteps(around, 'setup') : [];
   const phases: readonly PlannedPhase[] = [
-    { kind: 'fixture-setup', file: around?.file ?? '', steps: stepsOf(around, ['setup']) },
+    { kind: 'fixture-setup', file: around?.file ?? '', steps: setup },
     // Setup of the page runs in the same shell as its steps, so that they can use its definitions.
     { kind: 'steps', file: page.file, steps },
     ...linked.map((other) => ({
@@ -104,23 +92,26 @@ export function planRun(
       steps: ownCourse(other).teardown,
     })),
     { kind: 'teardown', file: page.file, steps: teardown },
-    { kind: 'fixture-teardown', file: around?.file ?? '', steps: stepsOf(around, ['teardown']) },
+    {
+      kind: 'fixture-teardown',
+      file: around?.file ?? '',
+      steps: around ? listSteps(around, 'teardown') : [],
+    },
   ];
   const plan: Plan = {
     runbook: page,
     ...(around && { fixture: around }),
     phases: phases.filter((phase) => phase.steps.length > 0),
     timeoutMs: page.runbook.timeoutMs,
-    ...(branch === undefined ? {} : { branch }),
     ...(route && { route }),
     ...findRollbackStart(page, options),
     ...selectAlertValues(page, route, options),
     parameters: {
       ...omitAliases(page.runbook.parameters, givenForLinked(linked, options)),
       ...(isLive && givenVariables(page, options)),
-      ...settleParameters(runbook, around, options).values,
+      ...settleParameters(page, around, options).values,
     },
-    secrets: secretNames(runbook, around, [
+    secrets: secretNames(page, around, [
       ...(options.secrets ?? []),
       ...linked.flatMap((other) => secretNames(other, undefined, [])),
     ]),
@@ -128,7 +119,7 @@ export function planRun(
     ...(isLive && { isLive }),
     ...(leftOut.length > 0 && { leftOut }),
   };
-  return withSeed(plan, stepsOf(around, ['setup']), options.seed);
+  return withSeed(plan, setup, options.seed);
 }
 
 function findPlace(
@@ -167,26 +158,18 @@ function givenForLinked(
 function courseOf(
   page: Runbook,
   options: PlanOptions & { readonly isLive: boolean },
-  branch: string | undefined,
 ): Course & { readonly leftOut: readonly LeftOut[] } {
-  const all = stepsOf(page, ['setup', 'body']);
-  const isOnPath = pathThrough(all, branch);
+  const all = listSteps(page, 'setup', 'body');
   const rollback = options.isLive && options.rollback ? listRollbackPath(page) : [];
   const course = {
-    steps: all.filter((step) => isOnPath(step) || rollback.includes(step)),
-    teardown: stepsOf(page, ['teardown']),
+    steps: all.filter((step) => step.remedy === undefined || rollback.includes(step)),
+    teardown: listSteps(page, 'teardown'),
   };
   if (!options.isLive) return { ...course, leftOut: [] };
-  const asked = { drill: options.drill === true, rollback: options.rollback === true };
-  const live = liveCourse(page, course, asked);
+  const live = liveCourse(page, course, { rollback: options.rollback === true });
   if (options.endsWithRollback)
     return { ...live, steps: [...live.steps, ...listRollbackPath(page)] };
-  if (branch !== undefined) return live;
-  const branches = branchesOf(withDrill(page, options)).map((name): LeftOut => {
-    const steps = all.filter((step) => step.branch?.name === name).map(({ id }) => id);
-    return { kind: 'branch', branch: name, steps };
-  });
-  return { ...live, leftOut: [...live.leftOut, ...branches] };
+  return live;
 }
 
 /** The caller may stand in for a step that is left out, and set its variables. */
@@ -196,26 +179,7 @@ function givenVariables(page: Runbook, { given = {} }: PlanOptions): Plan['param
   return Object.fromEntries(Object.entries(renamed).filter(([name]) => setters.has(name)));
 }
 
-/** The page, without its drill if that does not run. */
-export function withDrill(
-  runbook: Runbook,
-  { target, drill = target === undefined }: PlanOptions,
-): Runbook {
-  if (drill) return runbook;
-  const sections = runbook.sections
-    .filter((section) => !isDrill(section))
-    .map((section) => ({ ...section, steps: section.steps.filter((step) => !step.isDrillOnly) }));
-  return { ...runbook, sections };
-}
-
 /** A named target already exists, so no fixture is needed. */
 function usedFixture(fixture: Runbook | undefined, { target }: PlanOptions): Runbook | undefined {
   return target === undefined ? fixture : undefined;
-}
-
-/** In run order. */
-function stepsOf(page: Runbook | undefined, roles: readonly SectionRole[]): readonly Step[] {
-  return roles.flatMap((role) =>
-    inRunOrder(page?.sections ?? [], role).flatMap(({ steps }) => steps),
-  );
 }

@@ -23,7 +23,7 @@ export function planScenario(
     ...own
   } = planRun(focusOn(page, facts.section), fixture, {
     ...options,
-    drill: false,
+    isLive: true,
     endsWithRollback: facts.rollback,
   });
   const ofKind = (kind: PlannedPhase['kind']) => own.phases.filter((phase) => phase.kind === kind);

@@ -10,8 +10,8 @@ import {
   stepKey,
   type Transition,
 } from '../model/route.ts';
-import { inRunOrder, rollbackSteps } from '../model/run-order.ts';
-import type { Runbook, SectionRole, Step } from '../model/runbook.ts';
+import { listSteps, rollbackSteps } from '../model/run-order.ts';
+import type { Runbook, Step } from '../model/runbook.ts';
 import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
 import { type Library, targetOf } from './library.ts';
 import { liveCourse } from './live-steps.ts';
@@ -59,7 +59,7 @@ function describeLinked(page: Runbook): LinkedPage {
     digest,
     parameters,
     ...(aliased.length > 0 && { aliased }),
-    setup: stepsOf(page, 'setup'),
+    setup: listSteps(page, 'setup'),
     teardown: ownCourse(page).teardown,
   };
 }
@@ -96,17 +96,13 @@ export function leadOf(from: Runbook, row: DecisionRow, library: Library | undef
   if (action === 'continue' && page.file === from.file) {
     const below = (step: Step): boolean => step.span.line > (heading?.line ?? 0);
     const inside = heading === undefined ? [] : stepsBelow(page, heading);
-    const step =
-      inside[0] ??
-      stepsOf(page, 'body').find(
-        (each) => below(each) && !each.remedy && !each.branch && !each.isDrillOnly,
-      );
+    const step = inside[0] ?? listSteps(page, 'body').find((each) => below(each) && !each.remedy);
     return { way: { kind: 'jump', ...(step && { step: step.id }) } };
   }
   const steps = heading === undefined ? ownCourse(page).body : stepsBelow(page, heading);
   if (steps.length === 0) return { way: { kind: 'stop' } };
   const needed = new Set(
-    includeUndos([...stepsOf(page, 'setup'), ...steps]).flatMap(namesNeededBy),
+    includeUndos([...listSteps(page, 'setup'), ...steps]).flatMap(namesNeededBy),
   );
   const captures = listAliasedCaptures(page.runbook).filter(
     ({ name }) => heading && needed.has(name) && !steps.flatMap(namesSetBy).includes(name),
@@ -121,15 +117,11 @@ export function leadOf(from: Runbook, row: DecisionRow, library: Library | undef
   return { way: { kind, course: key }, to: { page, course } };
 }
 
-/** What an operator does on a page: neither its drill, nor its branches, nor its Rollback. */
+/** What an operator does on a page: its main path, without Rollback. */
 export function ownCourse(page: Runbook): Record<'body' | 'teardown', readonly Step[]> {
-  const [setup, body] = [stepsOf(page, 'setup'), stepsOf(page, 'body')];
-  const main = body.filter(({ branch, remedy }) => branch === undefined && remedy === undefined);
-  const whole = { steps: [...setup, ...main], teardown: stepsOf(page, 'teardown') };
-  const { steps, teardown } = liveCourse(page, whole, { drill: false, rollback: false });
+  const [setup, body] = [listSteps(page, 'setup'), listSteps(page, 'body')];
+  const main = body.filter(({ remedy }) => remedy === undefined);
+  const whole = { steps: [...setup, ...main], teardown: listSteps(page, 'teardown') };
+  const { steps, teardown } = liveCourse(page, whole, { rollback: false });
   return { body: steps.filter(({ id }) => !setup.some((step) => step.id === id)), teardown };
-}
-
-function stepsOf({ sections }: Runbook, role: SectionRole): readonly Step[] {
-  return inRunOrder(sections, role).flatMap(({ steps }) => steps);
 }

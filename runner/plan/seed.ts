@@ -8,7 +8,8 @@ import { runSeedVariable, seedVariable } from '../model/scenario.ts';
 export function withSeed(plan: Plan, steps: readonly Step[], given = 1): Plan {
   if (!steps.some(({ code }) => code.includes(seedVariable) || code.includes(runSeedVariable)))
     return plan;
-  const name = `${given} ${basename((plan.scenario ?? plan.runbook).file)} ${plan.branch ?? ''}`;
+  // Every character counts, also the last space: a recorded seed must draw the same system again.
+  const name = `${given} ${basename((plan.scenario ?? plan.runbook).file)} `;
   // FNV-1a, cut to what every shell and language can calculate with.
   let hash = 0x811c9dc5;
   for (const byte of Buffer.from(name)) hash = Math.imul(hash ^ byte, 0x01000193);

@@ -30,7 +30,7 @@ export interface PageProse {
 }
 
 export interface ProseOptions extends RenderOptions {
-  /** Opening lines of steps that are not part of the guide, such as those of branches. */
+  /** Opening lines of steps that are not part of the guide, such as those of remedies. */
   readonly asides: ReadonlySet<number>;
 }
 
@@ -171,7 +171,7 @@ function leaveSectionsOut(
   return hasStep ? pieces : pieces.filter((piece) => !left.has(piece));
 }
 
-/** Removes the steps of branches with their introduction: the text since the last heading, failure mode or step. */
+/** Removes the steps that are not part of the guide, with their introduction: the text since the last heading, failure mode or step. */
 function leaveAsidesOut(pieces: readonly Piece[], asides: ReadonlySet<number>): readonly Piece[] {
   const kept: Piece[] = [];
   for (const piece of pieces) {

@@ -36,7 +36,6 @@ const run = z.object({
   scenario: z
     .object({ file: z.string(), title: z.string(), alert: z.string().optional() })
     .optional(),
-  branch: z.string().optional(),
   outcome,
   end: z.enum(runEnds).optional(),
   /** The better end of an earlier run, which stays the measure until somebody accepts this one. */
@@ -64,7 +63,12 @@ const run = z.object({
   trace: traceSchema.optional(),
 });
 
-const recordSchema = z.object({ schema: z.literal(1), runs: z.array(run) });
+/** A stored record may have runs of branches. No page with a branch runs, so they prove nothing and are dropped. */
+const storedRuns = z
+  .array(run.extend({ branch: z.string().optional() }))
+  .transform((runs) => runs.filter(({ branch }) => branch === undefined));
+
+const recordSchema = z.object({ schema: z.literal(1), runs: storedRuns });
 
 export type RecordedRun = z.infer<typeof run>;
 export type RecordedStep = z.infer<typeof step>;
@@ -85,9 +89,8 @@ export function parseRecord(path: string, text: string): readonly RecordedRun[] 
 export function nameRecordedRun(run: {
   readonly file: string;
   readonly scenario?: { readonly file: string } | undefined;
-  readonly branch?: string | undefined;
 }): string {
-  return `${run.file} ${run.scenario?.file ?? run.branch ?? ''}`;
+  return `${run.file} ${run.scenario?.file ?? ''}`;
 }
 
 /** Only finished runs are recorded, so `skip` means that the page itself marks some of its steps with `skip=`. */

@@ -39,11 +39,7 @@ export function judgeRecord(
   const byName = new Map(record.map((run) => [nameRecordedRun(run), run]));
   const runs = plans.map((plan) => {
     const scenario = plan.scenario && { file: locate(plan.scenario.file) };
-    const name = nameRecordedRun({
-      file: locate(plan.runbook.file),
-      scenario,
-      branch: plan.branch,
-    });
+    const name = nameRecordedRun({ file: locate(plan.runbook.file), scenario });
     return judgeRun(plan, byName.get(name), locate);
   });
   const given = new Set([

@@ -52,7 +52,7 @@ export function summarizeRuns(
   // A release that masked less may have written the report.
   const masked = runbooks.map((run) => maskRunbookReport(removeProofs(run), masker));
   return masked.map((run) => {
-    const { scenario, branch, outcome, end, startedAt } = run;
+    const { scenario, outcome, end, startedAt } = run;
     const pages = Object.entries({ [run.file]: run.sha256, ...run.linked });
     const unchecked = run.steps.filter((step) => step.unchecked).map(({ id }) => id);
     const trace = hasPassed(run) && run.trace ? maskTrace(run.trace, places) : undefined;
@@ -63,7 +63,6 @@ export function summarizeRuns(
         title: scenario.title,
         alert: scenario.alert,
       },
-      branch,
       outcome,
       end,
       acceptedEnd: run.recordedEnd,

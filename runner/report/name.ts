@@ -41,11 +41,10 @@ export function stepId({ id, each }: StepReport): string {
 }
 
 interface Variant {
-  readonly branch?: string;
   readonly scenario?: { readonly title: string };
 }
 
-/** `Node failure`, `Node failure › branch no-spare-node`, `Node failure › The disk is full`. */
+/** `Node failure`, `Node failure › The disk is full`. */
 export function runbookName(run: Variant & { readonly title: string }): string {
   return oneLine(`${run.title}${variantName(run)}`);
 }
@@ -55,9 +54,8 @@ export function planName(plan: Plan): string {
 }
 
 /** Empty for the main path of a page. */
-export function variantName({ branch, scenario }: Variant): string {
-  if (scenario !== undefined) return ` › ${scenario.title}`;
-  return branch === undefined ? '' : ` › branch ${branch}`;
+export function variantName({ scenario }: Variant): string {
+  return scenario === undefined ? '' : ` › ${scenario.title}`;
 }
 
 /** The fixture or target: `with Three nodes`, `on production`. */

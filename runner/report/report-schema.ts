@@ -281,10 +281,6 @@ export const runbookReportSchema = z.object({
     .describe('For the page and each linked one, a hash of its steps, which prose does not change.')
     .exactOptional(),
   handOver: handOver.exactOptional(),
-  branch: z
-    .string()
-    .describe('Branch of the page that ran. Absent for the main path.')
-    .exactOptional(),
   flaky: flaky.exactOptional(),
   reused: z
     .literal(true)

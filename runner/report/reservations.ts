@@ -4,7 +4,7 @@ import { count, formatDate } from './format-time.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
 
-/** Each once, although the branches of a page repeat its steps. */
+/** Each once, although the scenarios of a page repeat its steps. */
 export function warningLines({ runbooks }: RunReport): readonly string[] {
   const lines = runbooks
     .flatMap(({ steps }) => steps)

@@ -110,16 +110,14 @@ export function unprovedLines(
 
 /** For each run that drew its system and did not pass. */
 export function repeatCommands({ runbooks }: RunReport): readonly string[] {
-  return runbooks.flatMap(({ outcome, seed, scenario, file, branch, proofs }) => {
+  return runbooks.flatMap(({ outcome, seed, scenario, file, proofs }) => {
     if (seed === undefined || outcome === 'pass' || outcome === 'skip') return [];
     const path = (scenario?.file ?? file).replace(
       /^.*[^\w./-].*$/s,
       (text) => `'${text.replaceAll("'", "'\\''")}'`,
     );
     return [
-      safeLine(
-        `runbook run ${path}${branch === undefined ? '' : ` --branch ${branch}`} --seed ${seed}${proofs ? ` --prove ${proofs.join()}` : ''}`,
-      ),
+      safeLine(`runbook run ${path} --seed ${seed}${proofs ? ` --prove ${proofs.join()}` : ''}`),
     ];
   });
 }

@@ -163,12 +163,12 @@ function troubleOf(runbook: RunbookReport, paint: Paint, width: number): readonl
       ? [`${place}  ${message}`]
       : [place, ...wrapText(message, width - 4).map((text) => `    ${text}`)];
   const { reason, file: page } = runbook;
-  const branch = safeLine(variantName(runbook));
+  const variant = safeLine(variantName(runbook));
   const steps = runbook.steps.filter(isBad).flatMap((step) => {
     const { file, line } = troubleLine(step);
     const place = `${file}:${line}`;
-    const painted = `  ${mark(step.outcome, paint)} ${paint.cyan(place)} ${stepId(step)}${paint.dim(branch)}`;
-    const length = 5 + place.length + stepId(step).length + branch.length;
+    const painted = `  ${mark(step.outcome, paint)} ${paint.cyan(place)} ${stepId(step)}${paint.dim(variant)}`;
+    const length = 5 + place.length + stepId(step).length + variant.length;
     return say(painted, length, shortenLine(troubleMessage(step)));
   });
   if (!hasOwnTrouble(runbook)) return steps;

@@ -35,7 +35,6 @@ export interface VacuityDocument {
   };
   readonly runbooks: readonly {
     readonly file: string;
-    readonly branch?: string;
     readonly scenario?: string;
     readonly outcome: Outcome;
     readonly reason?: string;
@@ -120,7 +119,7 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   durationMs: z.number().min(0),
   totals: z
     .object({
-      runbooks: counter.describe('Number of runs: main paths, branches and scenarios.'),
+      runbooks: counter.describe('Number of runs: main paths and scenarios.'),
       steps: counter.describe('Steps with assertions, each counted once.'),
       assertions: counter,
       canFail: counter,
@@ -131,7 +130,6 @@ export const vacuityDocumentSchema: z.ZodType<VacuityDocument> = z.object({
   runbooks: z.array(
     z.object({
       file,
-      branch: z.string().describe('Absent for the main path.').exactOptional(),
       scenario: z.string().describe('File of the scenario, if the run had one.').exactOptional(),
       outcome: z.enum(['pass', 'fail', 'error', 'skip']).describe('Outcome of the run.'),
       reason: z.string().describe('Why the run did not pass.').exactOptional(),

@@ -6,7 +6,7 @@ type Described = Omit<RunbookReport, 'outcome' | 'startedAt' | 'durationMs' | 's
 
 /** `labels` are those that the scenario has handed to the page, and `values` the variables that it refers to. */
 export function describeRun(
-  { runbook, branch, scenario, seed, route }: Plan,
+  { runbook, scenario, seed, route }: Plan,
   steps: readonly StepReport[] = [],
   { labels = {}, values }: Pick<ScenarioReport, 'labels' | 'values'> = {},
 ): Described {
@@ -19,7 +19,6 @@ export function describeRun(
   const { alert, ends = 'mended', accepts, source } = scenario?.facts ?? {};
   return {
     file,
-    ...(branch !== undefined && { branch }),
     ...(scenario && {
       scenario: {
         ...{ file: scenario.file, title: scenario.title, sha256: scenario.sha256, ends },

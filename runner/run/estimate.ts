@@ -10,14 +10,14 @@ const readingMs = 2 * 60_000;
 /** Milliseconds to read and type one step, and to compare its output. */
 const stepMs = 60_000;
 
-/** Only for the main path, because readers do not plan for branches or single causes. */
+/** Only for the main path, because readers do not plan for single causes. */
 export function estimateOfRun(
-  { branch, runbook, scenario }: Plan,
+  { runbook, scenario }: Plan,
   outcome: Outcome,
   steps: readonly StepReport[],
 ): Estimate | undefined {
   const stated = runbook.runbook?.duration;
-  if ((branch ?? scenario) !== undefined || stated === undefined) return undefined;
+  if (scenario !== undefined || stated === undefined) return undefined;
   return estimateOf(stated, outcome, steps);
 }
 

@@ -8,7 +8,6 @@ import type { Session } from '../execute/session.ts';
 import { withheldReason } from '../mask/unknown-secret.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
-import { drillSteps } from '../model/run-order.ts';
 import type { Step } from '../model/runbook.ts';
 import { assignedNames } from '../model/step-variables.ts';
 import type { Tracer } from '../record/tracer.ts';
@@ -57,7 +56,7 @@ export async function runInShell(
   const { plan, context, values, jobs } = run;
   let hasLeaked = false;
   const last = new LastAttempts();
-  session.settleProcesses?.('lasting');
+  session.settleProcesses?.();
   const variables = values.of(phase);
   const refusal = await values.guard.refuse(phase, step, variables, session);
   if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
@@ -85,9 +84,7 @@ export async function runInShell(
     },
   });
   const tried = await values.learnSecrets(step, session, executed);
-  const isOfDrill =
-    phase.file === plan.runbook.file && drillSteps(plan.runbook).some(({ id }) => id === step.id);
-  session.settleProcesses?.(isOfDrill ? 'passing' : 'lasting');
+  session.settleProcesses?.();
   const { masker } = values;
   const done = { phase, step, ...last.before(tried), variables, masker };
   const settled: StepResult = (await context.settle?.(done)) ?? { verdict: tried.verdict };

@@ -4,9 +4,7 @@ import { rollbackSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 
 export function stepsToUndo(runbook: Runbook): readonly Step[] {
-  return rollbackSteps(runbook).filter(
-    ({ skipReason, isDrillOnly }) => !skipReason && !isDrillOnly,
-  );
+  return rollbackSteps(runbook).filter(({ skipReason }) => !skipReason);
 }
 
 /** Such a run would take nothing but Setup, and look like a rollback. */

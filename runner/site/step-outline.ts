@@ -1,7 +1,7 @@
 // What a page does, without its prose: two pages with the same outline run in the same way.
 import type { RowLink } from '../model/decision.ts';
 import { allSteps, findHeading } from '../model/outline.ts';
-import { drillSteps, rollbackSteps } from '../model/run-order.ts';
+import { rollbackSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 
 export interface OutlineOptions {
@@ -28,7 +28,7 @@ const forReaders = new Set([
 /** One text for each step, in page order. */
 export function outlineSteps(page: Runbook, options: OutlineOptions = {}): readonly string[] {
   const { describeLink = (link) => link, ignoresInstructions } = options;
-  const [rollback, drill] = [new Set(rollbackSteps(page)), new Set(drillSteps(page))];
+  const rollback = new Set(rollbackSteps(page));
   function replace(this: Partial<Step>, name: string, value: unknown): unknown {
     if (forReaders.has(name) || value === undefined) return undefined;
     if (name === 'skipReason') return true;
@@ -41,8 +41,9 @@ export function outlineSteps(page: Runbook, options: OutlineOptions = {}): reado
     const link = value as RowLink;
     return link.page === '' ? placeAnchor(page, link.anchor) : describeLink(link);
   }
+  // Stored records have digests of this exact text, so the unused third field stays.
   return page.sections.flatMap(({ role, steps }) =>
-    steps.map((step) => JSON.stringify([role, rollback.has(step), drill.has(step), step], replace)),
+    steps.map((step) => JSON.stringify([role, rollback.has(step), false, step], replace)),
   );
 }
 

@@ -36,7 +36,6 @@ export const guides = [
   'reference/decision-rules',
   'reference/scenario-keys',
   'reference/audit-rules',
-  'reference/older-format',
   'reference/runbook-cli',
   'reference/runbook-config',
   'reference/receiver',

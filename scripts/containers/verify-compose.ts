@@ -7,7 +7,7 @@ const say = (line: string): void => void process.stderr.write(`verify: ${line}\n
 export function whyNoCompose(args: readonly string[], context?: string): string | undefined {
   if (context) return 'RUNBOOK_KUBE_CONTEXT is set';
   const names = args.map((word) => word.split('=')[0]);
-  const narrowing = ['--skip-tag', '--step', '--branch', '--failed', '--shard', '--help', '-h'];
+  const narrowing = ['--skip-tag', '--step', '--failed', '--shard', '--help', '-h'];
   const option = narrowing.find((name) => names.includes(name));
   return option && `\`${option}\` was given`;
 }

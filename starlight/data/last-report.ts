@@ -8,7 +8,7 @@ import {
   overlayRuns,
   type RunbookReport,
   type RunReport,
-  runReportSchema,
+  storedReportSchema,
 } from '../../runner/index.ts';
 
 /** Default path of the report, relative to the project. */
@@ -61,7 +61,7 @@ export function parseReport(path: string, text: string): RunReport {
       `Unexpected content in \`${path}\`, expected the JSON report of a run: ${String(error)}`,
     );
   }
-  const parsed = runReportSchema.safeParse(json);
+  const parsed = storedReportSchema.safeParse(json);
   if (parsed.success) return parsed.data;
   throw new Error(
     `Unexpected shape of \`${path}\`, expected a run report of schema 1: ${z.prettifyError(parsed.error)}`,

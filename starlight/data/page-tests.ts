@@ -66,8 +66,7 @@ export function addUnrepeated(
   local: readonly ShownRun[],
   recorded: readonly ShownRun[],
 ): readonly ShownRun[] {
-  const name = ({ file, scenario, branch }: ShownRun) =>
-    `${normalize(scenario?.file ?? file)} ${branch}`;
+  const name = ({ file, scenario }: ShownRun) => normalize(scenario?.file ?? file);
   const repeated = new Set(local.filter(hasFinished).map(name));
   const kept = recorded.filter((run) => !repeated.has(name(run)));
   const known = new Set(kept.map(name));

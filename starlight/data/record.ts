@@ -62,7 +62,7 @@ function expandRuns(
 
 /** Its hashes are the digests of steps, not those of whole texts. */
 function expandRun(run: CarriedRun, locate: (file: string) => string): ShownRun {
-  const { file, scenario, branch, outcome, end, startedAt, ms, hosts, pages } = run;
+  const { file, scenario, outcome, end, startedAt, ms, hosts, pages } = run;
   const visited = Object.entries(pages);
   return {
     ...{ file: locate(file), title: '', sha256: pages[file]?.digest ?? '' },
@@ -76,7 +76,6 @@ function expandRun(run: CarriedRun, locate: (file: string) => string): ShownRun 
         ...(scenario.alert && { alert: scenario.alert }),
       },
     }),
-    ...(branch && { branch }),
     ...(end && { end }),
     ...(run.editedPages && { editedPages: run.editedPages.map(locate) }),
     ...(run.retries && { wasRetried: true }),

@@ -5,6 +5,7 @@ import { join, relative } from 'node:path';
 import { record } from 'virtual:runbooks/record';
 import { settings } from 'virtual:runbooks/settings';
 import {
+  allSteps,
   compareTranslation,
   digestSteps,
   findOriginal,
@@ -19,7 +20,6 @@ import { readGitHistory } from './git-history.ts';
 import { readLastReport, readLocalRuns } from './last-report.ts';
 import { combineTests } from './page-tests.ts';
 import { publishDrills, publishRuns } from './published-output.ts';
-import { publishedSteps } from './published-steps.ts';
 import { readHistory } from './run-history.ts';
 
 const { root, hasExamples } = settings;
@@ -69,7 +69,7 @@ export function findTests(file: string) {
 /** A runbook as the runner reads it; another YAML parser would turn `007` into 7. `file` is relative to the project. */
 export function publishedPage(file: string) {
   const { runbook } = readPage(file);
-  const steps = publishedSteps(runbook);
+  const steps = allSteps(runbook);
   const parameters = runbook.runbook?.parameters ?? [];
   return {
     file,

@@ -42,7 +42,7 @@ export type PageVerdict =
       readonly startedAt: string;
       /** Whether some or all of its runs were not executed again, because they had not changed. Absent: none. */
       readonly reused?: 'some' | 'all';
-      /** Number of published steps that no run reached, such as those of a branch that was left out. Absent: none. */
+      /** Number of published steps that no run reached, such as those of a remedy that no row led to. Absent: none. */
       readonly notRun?: number;
       /** Number of published steps that the page marks with `skip=`. Absent: none. */
       readonly skipped?: number;
@@ -149,7 +149,7 @@ function stepVerdict(step: StepReport): StepVerdict {
   };
 }
 
-/** A page has several runs: one for each scenario, or its main path and each branch. */
+/** A page has several runs: one for each scenario, or one of its own. */
 function findRuns(report: Results | undefined, file: string): readonly ShownRun[] {
   return (report?.runbooks ?? []).filter((run) => normalize(run.file) === normalize(file));
 }

@@ -10,8 +10,6 @@ export const stepLabels = {
   'step.keepRow_other':
     'Set those of {{names}} that your row in the table names, from this output.',
   'step.undo': 'Undo this change',
-  'step.branch': 'branch {{name}}',
-  'step.branchFrom': 'branch {{name}}, from before {{id}}',
   'step.byHand': 'by hand',
   'step.mutating': 'makes a change',
   'step.destructive': 'destructive',

@@ -1,8 +1,7 @@
 // Shows a decision in plain words: readable marks for placeholders, and a link in every row.
 import type { Link, Table, TableCell } from 'mdast';
 import { EXIT, visit } from 'unist-util-visit';
-import type { DecisionRow, Runbook, Step } from '../../runner/index.ts';
-import { publishedSteps } from '../data/published-steps.ts';
+import { allSteps, type DecisionRow, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import type { Wording } from '../labels/translate.ts';
 import { sampleLine } from '../output/sample.ts';
@@ -71,10 +70,9 @@ function findUrl(
   { page, escalation }: TableContext,
 ): string {
   const tab = step.each?.find(({ only }) => only);
-  const steps = publishedSteps(page).filter(
-    ({ remedy, branch, each = [] }) =>
+  const steps = allSteps(page).filter(
+    ({ remedy, each = [] }) =>
       remedy === step.remedy &&
-      branch?.name === step.branch?.name &&
       each.every(({ list, only }) => list !== tab?.list || only === tab.only),
   );
   const at = steps.indexOf(step);

@@ -3,8 +3,7 @@
 import type { Heading, Nodes, Parent, Root, RootContent, Table } from 'mdast';
 import { toString as textOf } from 'mdast-util-to-string';
 import { visit } from 'unist-util-visit';
-import type { DecisionRow, Runbook } from '../../runner/index.ts';
-import { publishedSteps } from '../data/published-steps.ts';
+import { allSteps, type DecisionRow, type Runbook } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import { escapeHtml } from '../text/html.ts';
 import { container } from './container.ts';
@@ -28,7 +27,7 @@ export function markFolds(
   const tables = new Map<number, Table>();
   visit(tree, 'table', (table) => void tables.set(findLine(table), table));
   const plain = `<span class="sr-only">${escapeHtml(t('fold.show'))}</span>`;
-  const remedies = new Set(publishedSteps(page).map(({ remedy }) => remedy));
+  const remedies = new Set(allSteps(page).map(({ remedy }) => remedy));
   visit(tree, 'heading', (node) => {
     const heading = page.headings?.find(({ line }) => line === findLine(node));
     if (heading === undefined) return;
@@ -43,7 +42,7 @@ export function markFolds(
 /** Returns the line from which an alert's page only matters once a cause has been found. Its first command is never folded. */
 function findLaterPart(page: Runbook): number {
   const line = page.headings?.find(({ anchor }) => anchor === 'verification')?.line ?? Infinity;
-  const first = publishedSteps(page)[0]?.span.line ?? Infinity;
+  const first = allSteps(page)[0]?.span.line ?? Infinity;
   return page.runbook?.alerts.length && first < line ? line : Infinity;
 }
 
@@ -55,9 +54,7 @@ function describeOccasion(
   t: StepText,
 ): string {
   const leadsThere = ({ link }: DecisionRow) => link?.page === '' && link.anchor === anchor;
-  const decision = publishedSteps(page).find((step) =>
-    step.decision?.rows.some(leadsThere),
-  )?.decision;
+  const decision = allSteps(page).find((step) => step.decision?.rows.some(leadsThere))?.decision;
   if (decision === undefined) return '';
   const row = tables.get(decision.span.line)?.children[decision.rows.findIndex(leadsThere) + 1];
   const [condition = '', meaning] = (row?.children ?? []).slice(0, -1).map((cell) => textOf(cell));

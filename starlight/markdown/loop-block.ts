@@ -1,8 +1,7 @@
 // Draws one block around all that a loop repeats.
 import type { Nodes, Parent, Root, RootContent } from 'mdast';
 import { EXIT, visit } from 'unist-util-visit';
-import type { Loop, Runbook, Step } from '../../runner/index.ts';
-import { publishedSteps } from '../data/published-steps.ts';
+import { allSteps, type Loop, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import { escapeHtml } from '../text/html.ts';
 import { container } from './container.ts';
@@ -15,7 +14,7 @@ export function wrapLoops(
   t: StepText,
 ): void {
   const seen = new Set<string>();
-  for (const step of publishedSteps(page)) {
+  for (const step of allSteps(page)) {
     for (const loop of (step.each ?? []).filter(
       ({ only, scope }) => only === undefined && !seen.has(scope),
     )) {

@@ -8,7 +8,6 @@ import type { VFile } from 'vfile';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
 import { drawings } from './drawings.ts';
-import { dropDrill } from './drop-drill.ts';
 import { markWording } from './file-wording.ts';
 import { folds } from './folds.ts';
 import { isRunbookFile } from './is-runbook.ts';
@@ -53,7 +52,6 @@ export async function addRemarkPlugins(
   const steps = { escalation: escalation?.replace(/^\/(?!\/)/, `${project.base}/`) };
   processor.options.remarkPlugins.push(
     [markWording, project],
-    dropDrill,
     [siteLinks, { ...project.layout, everyPage }],
     everyPage ? [remarkSteps, steps] : limitToRunbooks(remarkSteps(steps)),
     [drawings, drawingsFolder],

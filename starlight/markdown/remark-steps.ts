@@ -6,13 +6,13 @@ import type { Code, Html, Nodes, Parent, Root } from 'mdast';
 import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
 import {
+  allSteps,
   parseRunbook,
   type Runbook,
   readFormerNames,
   readFormerSteps,
   type Step,
 } from '../../runner/index.ts';
-import { publishedSteps } from '../data/published-steps.ts';
 import { stepLabels } from '../labels/steps.ts';
 import { useLabels } from '../labels/translate.ts';
 import { markDecision } from './decision-table.ts';
@@ -34,7 +34,7 @@ export function remarkSteps({ escalation }: { readonly escalation?: string | und
       (position?.start.line ?? 0) + page.linesBefore;
     addFormerAnchors(tree, page.runbook, readFormerNames(file.path), findLine);
     if (page.runbook.runbook === undefined) return;
-    const left = new Map(publishedSteps(page.runbook).map((step) => [step.span.line, step]));
+    const left = new Map(allSteps(page.runbook).map((step) => [step.span.line, step]));
     const all = [...left.values()];
     const deciding = new Map(all.map((step) => [step.decision?.span.line, step]));
     const undone = new Map(all.map((step) => [step.undo?.span.line, step]));

@@ -1,7 +1,6 @@
 // Ends each remedy with where to go next, so that nobody reads on into the next one.
 import type { Nodes, Root } from 'mdast';
-import type { Runbook, Step } from '../../runner/index.ts';
-import { publishedSteps } from '../data/published-steps.ts';
+import { allSteps, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import { escapeHtml } from '../text/html.ts';
 import { skipAnchorsAbove } from './folds.ts';
@@ -13,7 +12,7 @@ export function markRemedyEnds(
   findLine: (node: Nodes) => number,
   t: StepText,
 ): void {
-  const remedies = Map.groupBy(publishedSteps(page), ({ remedy }) => remedy);
+  const remedies = Map.groupBy(allSteps(page), ({ remedy }) => remedy);
   for (const [anchor, steps] of remedies) {
     const last = steps.at(-1);
     if (anchor === undefined || last === undefined || isAside(page, anchor)) continue;
@@ -30,14 +29,14 @@ export function markRemedyEnds(
 
 /** No row leads to an aside, so it is neither a fix nor a hand-over. */
 function isAside(page: Runbook, anchor: string): boolean {
-  return publishedSteps(page)
+  return allSteps(page)
     .flatMap(({ decision }) => decision?.rows ?? [])
     .every(({ link }) => link?.page !== '' || link.anchor !== anchor);
 }
 
 /** Undefined for a section that is only reached on the way to a hand-over. */
 export function findCaller(page: Runbook, anchor: string | undefined): Step | undefined {
-  return publishedSteps(page).find(({ decision }) =>
+  return allSteps(page).find(({ decision }) =>
     decision?.rows.some(
       ({ action, link }) => action === 'remedy' && link?.page === '' && link.anchor === anchor,
     ),

@@ -29,7 +29,6 @@ export function stepDetails(steps: Steps, t = inEnglish): string {
 interface Fact {
   readonly name:
     | 'hand'
-    | 'branch'
     | 'risk'
     | 'undo'
     | 'background'
@@ -44,14 +43,7 @@ interface Fact {
 
 function facts(step: Step, t: StepText): readonly Fact[] {
   const list: Fact[] = [];
-  const { branch, risk, background, eventually, stays, skipReason } = step;
-  if (branch !== undefined) {
-    const { name, leavesBefore: id } = branch;
-    list.push({
-      name: 'branch',
-      text: id ? t('step.branchFrom', { name, id }) : t('step.branch', { name }),
-    });
-  }
+  const { risk, background, eventually, stays, skipReason } = step;
   if (step.isByHand) list.push({ name: 'hand', text: t('step.byHand') });
   if (risk !== 'read-only') list.push({ name: 'risk', value: risk, text: t(`step.${risk}`) });
   if (step.noUndo?.kind === 'impossible')

@@ -1,9 +1,8 @@
-// Serves the Markdown source of every runbook at `/<page>.md`, for reading with curl. Drills are left out. The source of
+// Serves the Markdown source of every runbook at `/<page>.md`, for reading with curl. The source of
 // another page may have comments and front matter that its author never meant to publish.
 
 import { readFile } from 'node:fs/promises';
 import type { APIContext } from 'astro';
-import { withoutDrillText } from '../../runner/index.ts';
 import { listPages } from '../data/runbook-pages.ts';
 
 export async function getStaticPaths() {
@@ -12,6 +11,6 @@ export async function getStaticPaths() {
 }
 
 export async function GET({ props }: APIContext<{ file: string }>): Promise<Response> {
-  const text = withoutDrillText(await readFile(props.file, 'utf8'));
+  const text = await readFile(props.file, 'utf8');
   return new Response(text, { headers: { 'content-type': 'text/markdown; charset=utf-8' } });
 }

@@ -4,6 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import type { HookParameters } from 'astro';
 import {
+  allSteps,
   checkRunbook,
   createOutputFolder,
   findOriginal,
@@ -15,7 +16,6 @@ import {
 } from '../../runner/index.ts';
 import { drillsPath } from '../data/drills.ts';
 import { reportPath, reportPattern } from '../data/last-report.ts';
-import { publishedSteps } from '../data/published-steps.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
 import { recordModule, settingsModule } from './virtual-modules.ts';
@@ -51,7 +51,7 @@ export function mistakesIn(
   const { runbook, diagnostics } = parseRunbook({ path: relative(root, file), text: bytes });
   const options = { rules, ...(findOriginal(layout, file) && { template: [] }) };
   // Only those of rows, which a run would follow. Others may lead to routes that the config does not list.
-  const rows = publishedSteps(runbook).flatMap(({ decision }) => decision?.rows ?? []);
+  const rows = allSteps(runbook).flatMap(({ decision }) => decision?.rows ?? []);
   const deadRows = new SiteLinks(layout)
     .check(file, bytes.toString(), true)
     .filter(({ span }) => rows.some((row) => row.span.line === span.line));

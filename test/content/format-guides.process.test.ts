@@ -18,7 +18,6 @@ const guides = [
   'parameters',
   'decisions',
   'undo',
-  '../reference/older-format',
 ] as const;
 
 const kinds = ['runs', 'fails', 'wrong', 'needs-cluster'] as const;
@@ -66,7 +65,7 @@ function parse({ source }: Example) {
   return { runbook, report };
 }
 
-/** Main path and branches; parameters have the values of their examples. */
+/** Parameters have the values of their examples. */
 async function run(example: Example): Promise<RunReport> {
   const { runbook, report } = parse(example);
   expect(report).toBe('');

@@ -5,9 +5,8 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { type Runbook, runReportSchema } from '../../runner/index.ts';
+import { allSteps, type Runbook, runReportSchema } from '../../runner/index.ts';
 import { isChange } from '../../runner/model/step-class.ts';
-import { publishedSteps } from '../../starlight/data/published-steps.ts';
 import { needsMachines } from '../ops/support/machines.ts';
 import { createOps, type Ops, root, type Up } from '../ops/support/ops.ts';
 import { publishedRunbooks } from '../site/support/project.ts';
@@ -80,7 +79,7 @@ async function awaitHealth(): Promise<void> {
  */
 async function withoutWaitingForFault(runbook: Runbook): Promise<string> {
   const lines = (await readFile(join(root, runbook.file), 'utf8')).split('\n');
-  for (const step of publishedSteps(runbook).filter(({ branch }) => branch === undefined)) {
+  for (const step of allSteps(runbook)) {
     if (isChange(step)) break;
     const at = step.span.line - 1;
     if (step.stays === undefined)
@@ -132,7 +131,7 @@ describe('on a healthy cluster', { ...needsMachines, tags: 'full', timeout: 300_
 
   test('the command that creates the secrets of a cluster leaves those that exist', async () => {
     const [command] = pages
-      .flatMap(({ runbook }) => publishedSteps(runbook))
+      .flatMap(({ runbook }) => allSteps(runbook))
       .filter(({ id }) => id === 'make-secrets');
     await expect(onOperatorHost(command?.code ?? '')).rejects.toThrow('File exists');
     expect(await onOperatorHost(inventory)).toBe(before);

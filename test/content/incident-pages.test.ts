@@ -4,19 +4,17 @@ import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingCodes } from '../../ops/commands/doctor/codes.ts';
 import { config } from '../../runbook.config.ts';
-import { isDrill, readAlertRules } from '../../runner/index.ts';
+import { readAlertRules } from '../../runner/index.ts';
 import { project, publishedRunbooks } from '../site/support/project.ts';
 
 const pages = publishedRunbooks()
   .filter(({ url }) => url.startsWith('/operations/'))
   .map(({ runbook }) => ({ runbook, text: readFileSync(join(project, runbook.file), 'utf8') }));
 
-test('no page has a drill or a fixture of its own, or names a node or a space of a test', () => {
+test('no page has a fixture of its own, or names a node or a space of a test', () => {
   const wrong = pages.filter(
     ({ runbook, text }) =>
-      runbook.sections.some(isDrill) ||
-      runbook.runbook?.fixture !== undefined ||
-      /\bnode-\d|\borders\b|<!-- drill/.test(text),
+      runbook.runbook?.fixture !== undefined || /\bnode-\d|\borders\b/.test(text),
   );
   expect(pages.length).toBeGreaterThan(30);
   expect(wrong.map(({ runbook }) => runbook.file)).toEqual([]);

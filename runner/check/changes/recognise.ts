@@ -1,7 +1,7 @@
 // Finds the commands of a page that are known to change a system. What is not found may still be a change.
 
 import { includeUndos } from '../../model/outline.ts';
-import { inRunOrder } from '../../model/run-order.ts';
+import { listSteps } from '../../model/run-order.ts';
 import type { RecognisedChange, Runbook, Step } from '../../model/runbook.ts';
 import { isChange } from '../../model/step-class.ts';
 import { optionValue } from '../shell/inner-commands.ts';
@@ -44,24 +44,19 @@ export function withRecognisedChanges(runbook: Runbook): Runbook {
 }
 
 /** All steps in run order, because a step may use the functions and variables of earlier ones. */
-export function tracePage({ sections }: Runbook): readonly StepTrace[] {
+export function tracePage(page: Runbook): readonly StepTrace[] {
   const scope = new Scope();
-  return (['setup', 'body', 'teardown'] as const)
-    .flatMap((role) => inRunOrder(sections, role))
-    .flatMap(({ steps }) => includeUndos(steps))
-    .map((step) => {
-      if (step.language === 'text' || step.isByHand) return { step, events: [], changes: [] };
-      if (step.language !== 'shell') {
-        const change = programChange(step.language, step.code, shellChange);
-        const changes = change && [
-          { ...change, at: { start: change.start, end: change.start + 1 } },
-        ];
-        return { step, events: [], changes: changes ?? [] };
-      }
-      const events = traceStep(step.code, step.skipReason === undefined ? scope : scope.fork());
-      for (const name of step.captures) scope.variables.delete(name);
-      return { step, events, changes: changesOf(events) };
-    });
+  return includeUndos(listSteps(page, 'setup', 'body', 'teardown')).map((step) => {
+    if (step.language === 'text' || step.isByHand) return { step, events: [], changes: [] };
+    if (step.language !== 'shell') {
+      const change = programChange(step.language, step.code, shellChange);
+      const changes = change && [{ ...change, at: { start: change.start, end: change.start + 1 } }];
+      return { step, events: [], changes: changes ?? [] };
+    }
+    const events = traceStep(step.code, step.skipReason === undefined ? scope : scope.fork());
+    for (const name of step.captures) scope.variables.delete(name);
+    return { step, events, changes: changesOf(events) };
+  });
 }
 
 function shellChange(code: string): RecognisedChange | undefined {

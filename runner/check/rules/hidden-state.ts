@@ -83,11 +83,7 @@ function listSettingsNeeded(
 
 /** Whether every run that reaches `later` has passed `earlier`. */
 function isOnWay(earlier: Step, later: Step): boolean {
-  const listPlaces = ({ remedy, branch, each }: Step) => [
-    remedy,
-    branch?.name,
-    each?.find(({ only }) => only)?.only,
-  ];
+  const listPlaces = ({ remedy, each }: Step) => [remedy, each?.find(({ only }) => only)?.only];
   return listPlaces(earlier).every(
     (place, at) => place === undefined || place === listPlaces(later)[at],
   );

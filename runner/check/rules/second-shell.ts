@@ -44,8 +44,7 @@ function openValues({ runbook, sections }: Runbook): ReadonlyMap<string, 'parame
     .flatMap(({ steps }) => steps)
     .flatMap(({ expectations }) => expectations.flatMap(placeholdersOf));
   for (const { capture, type } of placeholders) {
-    // A drill captures parameters, which a real run is given.
-    if (capture === undefined || parameters.some(({ name }) => name === capture)) continue;
+    if (capture === undefined) continue;
     if (isOfType(type, 'a;b')) open.set(capture, 'capture');
   }
   return open;

@@ -5,11 +5,9 @@ import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation }
 /** A later step must check the result of a change. */
 export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
-  for (const { branch, remedy, steps } of pathsOf(runbook.sections)) {
+  for (const { remedy, steps } of pathsOf(runbook.sections)) {
     // The step that led to a remedy runs again after it.
     if (remedy !== undefined) continue;
-    // A branch without any check is reported once, by a rule of its own.
-    if (branch !== undefined && !steps.some(saysWhatComesOut)) continue;
     const lastLook = steps.findLastIndex(
       (step) => step.risk === 'read-only' && saysWhatComesOut(step),
     );

@@ -2,12 +2,10 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { allowedClasses } from '../../model/policy.ts';
-import { branchesOf } from '../../plan/branches.ts';
 import { loadConfig } from '../../project/config/config.ts';
 import { localTarget } from '../../project/config/targets.ts';
 import type { LoadedPage } from '../../project/pages/load-pages.ts';
 import { openPages, tagsOf } from '../../project/pages/open-pages.ts';
-import { noBranch } from '../../project/runs/refuse-runs.ts';
 import { reporters } from '../../report/reporters.ts';
 import type { Io } from '../../system/io.ts';
 import type {
@@ -28,8 +26,6 @@ export function createSources(io: Io): CompletionSources {
           return tags(await openTyped(typed, io));
         case '--step':
           return steps(await openTyped(typed, io));
-        case '--branch':
-          return branches(await openTyped(typed, io));
         case '--param':
           return parameters(await openTyped(typed, io), current);
         case '--target':
@@ -61,11 +57,6 @@ function steps(pages: readonly LoadedPage[]): readonly Candidate[] {
           .map(({ id, title }) => ({ value: id, about: title })),
       ),
   );
-}
-
-function branches(pages: readonly LoadedPage[]): readonly Candidate[] {
-  const named = pages.flatMap(({ runbook }) => branchesOf(runbook).map((value) => ({ value })));
-  return [{ value: noBranch, about: 'only the main paths' }, ...named];
 }
 
 function parameters(pages: readonly LoadedPage[], current: string): readonly Candidate[] {

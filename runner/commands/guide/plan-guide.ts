@@ -8,7 +8,7 @@ import { routedSteps } from '../../model/route.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { settleParameters } from '../../plan/parameters.ts';
-import { type PlanOptions, planRun, withDrill } from '../../plan/plan-run.ts';
+import { type PlanOptions, planRun } from '../../plan/plan-run.ts';
 import { alertNotes } from '../../project/alerts/alert-values.ts';
 import type { ResolvedTarget } from '../../project/config/targets.ts';
 import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
@@ -52,8 +52,7 @@ export async function planGuide(
   };
   const known: PlanOptions = {
     ...base,
-    // On a target the incident is real, so the drill only runs with a fixture.
-    drill: around !== undefined,
+    isLive: around === undefined,
     isGuided: true,
     given: stated,
     library,
@@ -97,7 +96,7 @@ async function askForMissing(
   known: PlanOptions,
   asking: Asking,
 ): Promise<Values> {
-  const { values, problems } = settleParameters(withDrill(runbook, known), around, known);
+  const { values, problems } = settleParameters(runbook, around, known);
   const wrong = problems.find(({ parameter }) => Object.hasOwn(values, parameter));
   if (wrong !== undefined) throw new UserError(wrong.message, wrong.hint);
   const missing = new Set(problems.map(({ parameter }) => parameter));

@@ -3,7 +3,6 @@
 import type { DecisionRow } from '../../model/decision.ts';
 import { allSteps, findHeading, includeUndos, isBelow } from '../../model/outline.ts';
 import type { Heading, Runbook, Step } from '../../model/runbook.ts';
-import { withoutDrillText } from '../../parse/drill-marks.ts';
 import { parseMarkdown } from '../../parse/markdown.ts';
 import { rowsOf, targetOf } from '../../plan/library.ts';
 import { type PageProse, readPageProse } from '../../present/page-prose.ts';
@@ -62,9 +61,8 @@ export class Prose {
   }
 
   #parse(page: Runbook, { colors, width }: ScreenStyle) {
-    const { opened, options } = this.#request;
-    const whole = opened.sources.get(page.file) ?? '';
-    const source = options.fixture === true ? whole : withoutDrillText(whole);
+    const { opened } = this.#request;
+    const source = opened.sources.get(page.file) ?? '';
     const all = allSteps(page);
     const expectations = includeUndos(all).flatMap((step) =>
       [step, ...step.expectations].map(({ span }) => span.line),

@@ -101,6 +101,6 @@ function listUnjudgedRows(runs: Judgment['runs']): JudgeDocument['unjudgedRows']
   return [...new Map(open).values()].map(({ file, span }) => ({ file, line: span.line }));
 }
 
-function nameRun({ runbook, scenario, branch }: Plan): string {
-  return scenario?.file ?? (branch ? `${runbook.file} --branch ${branch}` : runbook.file);
+function nameRun({ runbook, scenario }: Plan): string {
+  return scenario?.file ?? runbook.file;
 }

@@ -1,7 +1,6 @@
 // `runbook list`: lists all pages, and which of them run.
 import pc from 'picocolors';
 import type { Runbook } from '../../model/runbook.ts';
-import { branchesOf } from '../../plan/branches.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
@@ -24,7 +23,6 @@ interface ListedPage {
   readonly tags?: readonly string[];
   /** Names only; `runbook plan` shows their values. */
   readonly parameters?: readonly string[];
-  readonly branches?: readonly string[];
   /** Their files. Absent: none. */
   readonly scenarios?: readonly string[];
   /** Number of diagnostics with severity error. A page with errors does not run. */
@@ -77,13 +75,12 @@ function describePage(page: Runbook, errors: number): ListedPage {
     ...(runbook.fixture !== undefined && { fixture: runbook.fixture }),
     tags: runbook.tags,
     parameters: runbook.parameters.map(({ name }) => name),
-    branches: branchesOf(page),
     errors,
   };
 }
 
-function named(word: string, names: readonly string[] = [], words = `${word}s`): string {
-  return names.length === 0 ? '' : `${names.length === 1 ? word : words} ${names.join(' ')}`;
+function named(word: string, names: readonly string[] = []): string {
+  return names.length === 0 ? '' : `${names.length === 1 ? word : `${word}s`} ${names.join(' ')}`;
 }
 
 function format(pages: readonly ListedPage[], color: boolean): readonly string[] {
@@ -98,7 +95,6 @@ function format(pages: readonly ListedPage[], color: boolean): readonly string[]
       ...(page.alerts ?? []),
       ...(page.tags ?? []).map((tag) => `#${tag}`),
       named('parameter', page.parameters),
-      named('branch', page.branches, 'branches'),
       page.scenarios === undefined ? '' : count(page.scenarios.length, 'scenario'),
     ].filter((fact) => fact !== '');
     const errors = page.errors > 0 ? `  ${red(count(page.errors, 'error'))}` : '';

@@ -2,7 +2,6 @@
 
 import { UserError } from '../../errors.ts';
 import type { Runbook, RunbookFacts } from '../../model/runbook.ts';
-import { withoutDrillText } from '../../parse/drill-marks.ts';
 import { filesOf, type LoadedPage } from '../../project/pages/load-pages.ts';
 import { type OpenedPages, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
 import type { Io } from '../../system/io.ts';
@@ -100,9 +99,8 @@ export class Catalog {
   }
 }
 
-/** An assistant works on real incidents. */
 function textOf({ sources }: OpenedPages, { file }: Runbook): string {
-  return withoutDrillText(sources.get(file) ?? '');
+  return sources.get(file) ?? '';
 }
 
 function describe({ file, title }: Runbook, facts: RunbookFacts): FoundPage {

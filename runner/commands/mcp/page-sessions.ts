@@ -4,7 +4,7 @@ import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import { findValue, listNames } from '../../model/aliases.ts';
 import { settleParameters } from '../../plan/parameters.ts';
-import { planRun, withDrill } from '../../plan/plan-run.ts';
+import { planRun } from '../../plan/plan-run.ts';
 import type { ResolvedTarget } from '../../project/config/targets.ts';
 import { refuseShellSyntax } from '../../project/runs/plain-values.ts';
 import { environmentOf } from '../../project/runs/prepare-runs.ts';
@@ -66,12 +66,11 @@ export class PageSessions {
       given: { ...this.#secretsOf(declared), ...parameters },
       labels,
       library: page.library,
-      // The incident is real, and a drill would cause another one.
-      drill: false,
+      isLive: true,
       isGuided: true,
       rollback,
     };
-    refuseProblems(settleParameters(withDrill(runbook, known), undefined, known).problems);
+    refuseProblems(settleParameters(runbook, undefined, known).problems);
     const plan = { ...planRun(runbook, undefined, known), timeoutMs: Number.POSITIVE_INFINITY };
     refuseShellSyntax(plan);
     refuseLabelsAsCode(plan, known, Object.keys(parameters));

@@ -97,9 +97,9 @@ function unlike(first: Part, part: Part, factOf: (part: Part) => string): UserEr
 function refuseDoubles(parts: readonly Part[]): void {
   const seen = new Map<string, Part>();
   for (const part of parts) {
-    for (const { file: page, branch, scenario } of part.report.runbooks) {
+    for (const { file: page, scenario } of part.report.runbooks) {
       const file = scenario?.file ?? page;
-      const key = branch === undefined ? `\`${file}\`` : `\`${file}\` (branch \`${branch}\`)`;
+      const key = `\`${file}\``;
       const other = seen.get(key);
       if (other !== undefined) {
         throw new UserError(

@@ -20,11 +20,6 @@ export const stepOption = [
   'limit a single page to this step and everything above it',
 ] as const;
 
-export const branchOption = [
-  '--branch <name>',
-  'select only this branch of the pages, or `none` for only their main paths, as is the default on a target',
-] as const;
-
 export const jobsOption = [
   '--jobs <n>',
   'number of runbooks to run in parallel (default: 1)',
@@ -57,7 +52,6 @@ export function addSelection(command: Command): Command {
     .option(...tagOption)
     .option(...skipTagOption)
     .option(...stepOption)
-    .option(...branchOption)
     .option('--failed', 'run only what did not pass in the last run')
     .option(
       '--shard <i/n>',
@@ -80,16 +74,12 @@ export function addValues(command: Command): Command {
     );
 }
 
-/** Options for parameters, target and drill. */
+/** Options for parameters and target. */
 export function addPlace(command: Command): Command {
   return addValues(command)
     .option(
       '--target <name>',
       'use this target from the config instead of the fixtures (default: `defaultTarget`, or local)',
-    )
-    .option(
-      '--drill',
-      'also run the Drill section on a target; it causes the problem that the page solves',
     )
     .option('--rollback', 'on a target, run the Rollback section instead of the other steps')
     .option(...seedOption);

@@ -26,11 +26,8 @@ import {
   refuseProblems,
   refuseUndeclared,
 } from '../../project/runs/refuse-runs.ts';
-import {
-  limitRuns,
-  type PlanningOptions,
-  planningOptions,
-} from '../../project/runs/select-runs.ts';
+import { type PlanningOptions, planningOptions } from '../../project/runs/select-runs.ts';
+import { limitToStep } from '../../project/runs/step-limit.ts';
 import { decide } from '../../run/consent.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
@@ -38,8 +35,6 @@ import { type Io, wantsColor } from '../../system/io.ts';
 export interface PlanCommandOptions extends PageOptions, PlanningOptions {
   readonly json: boolean;
   readonly step?: string;
-  /** `none`: only the main path. */
-  readonly branch?: string;
   readonly allow?: readonly AllowedClass[];
 }
 
@@ -78,12 +73,12 @@ export async function planCommand(
     planRun(page.runbook, undefined, {
       ...planning,
       library: page.library,
-      drill: false,
+      isLive: true,
       local: true,
     }),
   ];
   const all = isNamed ? scenarios : page.needsScenario ? asRead() : own;
-  const plans = limitRuns(all, options);
+  const plans = options.step === undefined ? all : [limitToStep(all, options.step)];
   const print = options.json ? asJson : asText;
   const env = environmentOf(opened, io);
   const masked = plans.map((plan) => maskPlan(plan, maskerOf(plan, env)));

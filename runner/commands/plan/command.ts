@@ -1,7 +1,7 @@
 // `runbook plan …`: arguments and help.
 import type { Command } from 'commander';
 import type { Io } from '../../system/io.ts';
-import { addPlace, allowOption, branchOption, stepOption } from '../options/run-options.ts';
+import { addPlace, allowOption, stepOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import type { PlanCommandOptions } from './action.ts';
 
@@ -10,8 +10,7 @@ export function addPlan(program: Command, io: Io, onExit: OnExit): void {
     .command('plan')
     .description('print everything that a run would do, in order, without running anything')
     .argument('<file>', 'a runbook')
-    .option(...stepOption)
-    .option(...branchOption);
+    .option(...stepOption);
   addPlace(command)
     .addOption(allowOption())
     .option('--json', 'print the result as JSON', false)
@@ -20,7 +19,6 @@ export function addPlan(program: Command, io: Io, onExit: OnExit): void {
       'after',
       examples([
         ['runbook plan content/replace-a-disk.md', 'all runs of one runbook'],
-        ['runbook plan disk.md --branch none', 'only the main path'],
         [
           'runbook plan disk.md --target production',
           'with the decision of the target’s policy on each step',

@@ -1,7 +1,7 @@
 // `runbook update …`: arguments and help.
 import type { Command } from 'commander';
 import type { Io } from '../../system/io.ts';
-import { addConsent, addPlace, branchOption, tagOption } from '../options/run-options.ts';
+import { addConsent, addPlace, tagOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit, pathsArgument } from '../options/shared.ts';
 import type { UpdateCommandOptions } from './action.ts';
 
@@ -15,7 +15,6 @@ export function addUpdate(program: Command, io: Io, onExit: OnExit): void {
       '--step <name>',
       'update only the samples of this step, on a single page; the steps above it run, but keep their samples',
     )
-    .option(...branchOption)
     .option('--add', 'add a sample below steps that print output and have no sample')
     .option('--check', 'write nothing, and exit with 1 if anything would change')
     .option('--dry-run', 'show what would change, and write nothing');

@@ -4,7 +4,6 @@ import type { Io } from '../../system/io.ts';
 import {
   addConsent,
   addPlace,
-  branchOption,
   jobsOption,
   skipTagOption,
   stepOption,
@@ -23,7 +22,6 @@ export function addVacuity(program: Command, io: Io, onExit: OnExit): void {
     .option(...tagOption)
     .option(...skipTagOption)
     .option(...stepOption)
-    .option(...branchOption)
     .option(...jobsOption);
   addConsent(addPlace(command))
     .addOption(

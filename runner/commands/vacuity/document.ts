@@ -25,9 +25,8 @@ export function toDocument(ledger: Ledger, report: RunReport): VacuityDocument {
     outcome: outcomeOf(totals, report),
     durationMs: report.durationMs,
     totals,
-    runbooks: report.runbooks.map(({ file, branch, scenario, outcome, reason }) => ({
+    runbooks: report.runbooks.map(({ file, scenario, outcome, reason }) => ({
       file,
-      ...(branch !== undefined && { branch }),
       ...(scenario && { scenario: scenario.file }),
       outcome,
       ...(reason !== undefined && { reason }),

@@ -1,7 +1,7 @@
 // `runbook watch …`: arguments and help.
 import type { Command } from 'commander';
 import type { Io } from '../../system/io.ts';
-import { addPlace, branchOption, stepOption, tagOption } from '../options/run-options.ts';
+import { addPlace, stepOption, tagOption } from '../options/run-options.ts';
 import { configOption, examples, type OnExit, pathsArgument } from '../options/shared.ts';
 import { wholeNumber } from '../options/values.ts';
 import type { WatchCommandOptions } from './action.ts';
@@ -14,8 +14,7 @@ export function addWatch(program: Command, io: Io, onExit: OnExit): void {
     )
     .argument(...pathsArgument)
     .option(...tagOption)
-    .option(...stepOption)
-    .option(...branchOption);
+    .option(...stepOption);
   addPlace(command)
     .option('--jobs <n>', 'number of runbooks to run in parallel (default: 1)', wholeNumber(1))
     .option('--retry <n>', 'retry runbooks that did not pass, up to n times', wholeNumber(0))

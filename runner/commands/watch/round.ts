@@ -20,10 +20,7 @@ import { runRunbooks } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 
-export interface RoundOptions
-  extends PageOptions,
-    PlanningOptions,
-    Pick<SelectionOptions, 'step' | 'branch'> {
+export interface RoundOptions extends PageOptions, PlanningOptions, Pick<SelectionOptions, 'step'> {
   readonly target?: string;
   /** Default 1. */
   readonly jobs?: number;
@@ -101,17 +98,15 @@ async function runGood(
   how: { readonly paths: readonly string[]; readonly options: RoundOptions },
   io: Io,
 ): Promise<RunReport | undefined> {
-  const { step, branch, param, alert, drill, rollback, seed, jobs, retry, bail } = how.options;
+  const { step, param, alert, rollback, seed, jobs, retry, bail } = how.options;
   const target = resolveTarget(how.options.target, opened.settings.config);
   const selection = {
     files: new Set(good),
     keepsOthers: true,
     ...(seed !== undefined && { seed }),
     ...(step !== undefined && { step }),
-    ...(branch !== undefined && { branch }),
     ...(param !== undefined && { param }),
     ...(alert !== undefined && { alert }),
-    ...(drill !== undefined && { drill }),
     ...(rollback !== undefined && { rollback }),
   };
   const { plans, lacking } = await selectRuns(opened, how.paths, selection, { target, io });

@@ -18,8 +18,7 @@ export function overlayRuns(
   later: readonly RunbookReport[],
   root: string,
 ): readonly RunbookReport[] {
-  const name = ({ file, scenario, branch }: RunbookReport): string =>
-    JSON.stringify([resolve(root, scenario?.file ?? file), branch]);
+  const name = ({ file, scenario }: RunbookReport): string => resolve(root, scenario?.file ?? file);
   const finished = later.filter(hasFinished);
   const repeated = new Set(finished.map(name));
   const latest = new Map(finished.map((run) => [resolve(root, run.file), run]));

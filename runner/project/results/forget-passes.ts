@@ -9,7 +9,6 @@ import { fnv1a } from '../pages/page-cache.ts';
 
 interface NamedRun {
   readonly file: string;
-  readonly branch?: string | undefined;
   readonly scenario?: { readonly file: string } | undefined;
 }
 
@@ -17,14 +16,10 @@ interface NamedRun {
 export const verdictFolder = join(stateFolder, 'verdicts');
 
 /** The keys of a run begin with this and a hyphen, however its paths are spelt and whatever its values are. */
-export function identifyRun(
-  { file, branch, scenario }: NamedRun,
-  root: string,
-  cwd: string,
-): string {
+export function identifyRun({ file, scenario }: NamedRun, root: string, cwd: string): string {
   const follow = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
   const locate = (path: string): string => relative(follow(root), follow(resolve(cwd, path)));
-  return fnv1a(JSON.stringify([locate(file), branch, scenario && locate(scenario.file)]));
+  return fnv1a(JSON.stringify([locate(file), scenario && locate(scenario.file)]));
 }
 
 /** A run that never started says nothing about its page. */

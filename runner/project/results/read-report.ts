@@ -32,8 +32,8 @@ export async function readReport(text: string, path: string): Promise<RunReport>
       `Unexpected content of \`${path}\`, expected a JSON report: ${(error as Error).message}`,
     );
   }
-  const { runReportSchema } = await import('../../report/report-schema.ts');
-  const read = runReportSchema.safeParse(value);
+  const { storedReportSchema } = await import('../../report/stored-report.ts');
+  const read = storedReportSchema.safeParse(value);
   if (read.success) return read.data;
   const [issue] = read.error.issues;
   const at =

@@ -16,15 +16,11 @@ export async function* replay(report: RunReport): AsyncIterable<RunEvent> {
 }
 
 /** The parts of the plan that a report contains. */
-function toPlan(
-  { file, title, sha256, branch, scenario }: RunbookReport,
-  { target }: RunReport,
-): Plan {
+function toPlan({ file, title, sha256, scenario }: RunbookReport, { target }: RunReport): Plan {
   return {
     runbook: { file, title, sha256, sections: [] },
     phases: [],
     timeoutMs: 0,
-    ...(branch === undefined ? {} : { branch }),
     ...(scenario && {
       scenario: {
         ...scenario,

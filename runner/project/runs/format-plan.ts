@@ -33,10 +33,9 @@ const phaseTitles: Readonly<Record<PlannedPhase['kind'], string>> = {
 
 export function formatPlan(plan: Plan, { values, decide }: PlanFacts, color: boolean): string {
   const { bold, dim } = pc.createColors(color);
-  const branch = plan.branch === undefined ? '' : `  branch ${plan.branch}`;
   const scenario = plan.scenario === undefined ? '' : `  scenario ${safeLine(plan.scenario.title)}`;
   const lines = [
-    `${bold(safeLine(plan.runbook.title))}  ${dim(plan.runbook.file)}${branch}${scenario}`,
+    `${bold(safeLine(plan.runbook.title))}  ${dim(plan.runbook.file)}${scenario}`,
     dim(`  at most ${formatTime(plan.timeoutMs)} for the steps${placeOf(plan)}`),
     ...formatValues(values, dim),
   ];

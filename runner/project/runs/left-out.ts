@@ -3,16 +3,10 @@ import type { LeftOut, Plan } from '../../model/plan.ts';
 
 const names = (steps: readonly string[]): string => steps.map((id) => `\`${id}\``).join(', ');
 
-function describe({ kind, steps, branch }: LeftOut): string {
+function describe({ kind, steps }: LeftOut): string {
   switch (kind) {
-    case 'drill':
-      return 'the drill';
-    case 'teardown':
-      return `the drill’s Teardown (${names(steps)})`;
     case 'rollback':
       return 'Rollback (`--rollback` runs it)';
-    case 'branch':
-      return `\`--branch ${branch}\``;
     case 'repetition':
       return `any second attempt of the change ${names(steps)}`;
   }

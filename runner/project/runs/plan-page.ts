@@ -45,7 +45,7 @@ export function completeRuns(
 ): readonly Candidate[] {
   return [...Map.groupBy(runs, ({ page }) => page)].flatMap(([page, own]) => {
     if (page.library === undefined) return own;
-    const nameRun = ({ plan }: Candidate) => plan.scenario?.file ?? plan.branch;
+    const nameRun = ({ plan }: Candidate) => plan.scenario?.file;
     const wanted = new Set(own.map(nameRun));
     const scenarios = (page.scenarios ?? []).filter(({ scenario }) => wanted.has(scenario.file));
     return listCandidates({ ...page, scenarios }, options).filter((run) =>

@@ -6,9 +6,6 @@ import { settersOf } from '../../plan/unset-variables.ts';
 import type { ResolvedTarget } from '../config/targets.ts';
 import type { LoadedPage } from '../pages/load-pages.ts';
 
-/** Value of `--branch` for the main paths only. */
-export const noBranch = 'none';
-
 export function withoutScenario([first]: readonly LoadedPage[]): NothingToDo {
   return new NothingToDo(
     `\`${first?.runbook.file}\` has no scenario of its own that can run, and no fixture`,
@@ -19,25 +16,17 @@ export function withoutScenario([first]: readonly LoadedPage[]): NothingToDo {
 /** On a fixture Rollback runs anyway, and a page without one would run nothing but its Setup. */
 export function refuseIdleRollback(
   pages: readonly LoadedPage[],
-  {
-    rollback,
-    branch,
-    drill,
-  }: { readonly rollback?: boolean; readonly branch?: string; readonly drill?: boolean },
+  { rollback }: { readonly rollback?: boolean },
   target: ResolvedTarget | undefined,
 ): void {
   if (rollback !== true) return;
   if (target === undefined)
     throw new UserError('`--rollback` needs `--target`: a test runs Rollback after the steps');
-  if (drill === true || (branch ?? noBranch) !== noBranch)
-    throw new UserError(
-      `Unexpected \`--rollback\` with \`${drill ? '--drill' : '--branch'}\`, expected one of them`,
-    );
   const file = pages.find(({ runbook }) => rollbackSteps(runbook).length === 0)?.runbook.file;
   if (file === undefined) return;
   throw new UserError(
     `\`${file}\` has no step of its main path below a heading \`Rollback\``,
-    `\`runbook plan ${file}\` lists its steps and branches`,
+    `\`runbook plan ${file}\` lists its steps`,
   );
 }
 

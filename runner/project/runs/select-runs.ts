@@ -25,7 +25,6 @@ import { leftOutNotes } from './left-out.ts';
 import { type Candidate, completeRuns, outlineRuns } from './plan-page.ts';
 import { refuseLabelsAsCode } from './refuse-labels.ts';
 import {
-  noBranch,
   refuseIdleRollback,
   refuseProblems,
   refuseUndeclared,
@@ -39,8 +38,6 @@ export interface SelectionOptions {
   readonly tag?: readonly string[];
   readonly skipTag?: readonly string[];
   readonly step?: string;
-  /** `none`: only the main paths. */
-  readonly branch?: string;
   readonly failed?: boolean;
   readonly shard?: Shard;
   /** Restricts the runs to these pages and scenarios. */
@@ -54,8 +51,6 @@ export interface PlanningOptions {
   readonly param?: Readonly<Record<string, string>>;
   /** File with an alert. */
   readonly alert?: string;
-  /** Run the drill on a target too: it causes the failure that the page fixes. */
-  readonly drill?: boolean;
   /** Run the pages' Rollback on a target, instead of their other steps. */
   readonly rollback?: boolean;
   /** From which fixtures and scenarios draw what may vary. */
@@ -106,7 +101,6 @@ export async function selectRuns(
   return { plans: limited, lacking: lackingPages(left) };
 }
 
-/** One for each page, not for each of its branches. */
 function lackingPages(candidates: readonly Candidate[]): readonly WrongPage[] {
   const pages = new Map(candidates.map((candidate) => [candidate.plan.runbook.file, candidate]));
   return [...pages.values()].flatMap(({ plan, problems: [first] }) =>
@@ -119,7 +113,7 @@ function lackingPages(candidates: readonly Candidate[]): readonly WrongPage[] {
 /** Options for the planning phase from config, target and caller. */
 export function planningOptions(
   { settings, pages }: OpenedPages,
-  { param = {}, alert, drill, rollback, seed, prove }: PlanningOptions,
+  { param = {}, alert, rollback, seed, prove }: PlanningOptions,
   { target, io }: { readonly target: ResolvedTarget | undefined; readonly io: Io },
 ): PlanOptions {
   const runbooks = pages.map(({ runbook }) => runbook);
@@ -128,7 +122,6 @@ export function planningOptions(
     seed,
     proofs: prove,
     ...(alert !== undefined && agreedLabels(readAlerts(alert, io), runbooks, param)),
-    ...(drill && { drill }),
     ...(rollback && { rollback }),
     secrets: [...(settings.config.secrets ?? []), ...(target?.secrets ?? [])],
     ...(settings.config.folder && { workingFolder: settings.config.folder }),
@@ -177,7 +170,7 @@ function findRunbooks({ pages }: OpenedPages, paths: readonly string[]): readonl
 }
 
 async function filtersOf(
-  { tag, skipTag, branch, failed, shard, files, report }: SelectionOptions,
+  { tag, skipTag, failed, shard, files, report }: SelectionOptions,
   candidates: readonly Candidate[],
   io: Io,
 ): Promise<readonly Filter<Candidate>[]> {
@@ -186,7 +179,6 @@ async function filtersOf(
   if (tag !== undefined) filters.push(tagFilter(tag, candidates, tagsOf));
   if (skipTag !== undefined) filters.push(skipTagFilter(skipTag, candidates, tagsOf));
   if (files !== undefined) filters.push(filesFilter(files, ({ plan }) => plan));
-  filters.push(...branchFilters(branch, candidates, ({ plan }) => plan));
   if (failed) {
     const runs = await readFailedRuns(report, io);
     filters.push({
@@ -198,32 +190,6 @@ async function filtersOf(
   if (shard !== undefined)
     filters.push(shardFilter(shard, ({ plan }) => `${plan.runbook.file}\0${variantOf(plan)}`));
   return filters;
-}
-
-/** Selects among the runs of one page. */
-export function limitRuns(
-  plans: readonly Plan[],
-  { branch, step }: Pick<SelectionOptions, 'branch' | 'step'>,
-): readonly Plan[] {
-  const left = select(
-    plans,
-    branchFilters(branch, plans, (plan) => plan),
-    'run',
-  );
-  return step === undefined ? left : [limitToStep(left, step)];
-}
-
-/** On a live system a branch runs only if it is named: it would repeat the steps above it, and often undo them. */
-function branchFilters<T>(
-  branch: string | undefined,
-  items: readonly T[],
-  planOf: (item: T) => Plan,
-): readonly Filter<T>[] {
-  const hasLiveBranch = items.map(planOf).some((plan) => plan.isLive && plan.branch !== undefined);
-  if (branch === undefined && !hasLiveBranch) return [];
-  const wanted = branch === noBranch ? undefined : branch;
-  const name = branch === undefined ? '--target without --branch' : `--branch ${branch}`;
-  return [{ name, apply: (left) => left.filter((item) => planOf(item).branch === wanted) }];
 }
 
 function filesFilter<T>(files: ReadonlySet<string>, planOf: (item: T) => Plan): Filter<T> {

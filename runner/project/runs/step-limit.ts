@@ -12,8 +12,7 @@ export function limitToStep(plans: readonly Plan[], name: string): Plan {
     const phase = plan.phases.find(({ kind }) => kind === 'steps');
     const index = phase?.steps.findIndex(({ id }) => id === name) ?? -1;
     const step = phase?.steps[index];
-    // A branch repeats earlier steps of the main path. Those belong to the main path's run.
-    if (phase === undefined || step === undefined || step.branch?.name !== plan.branch) continue;
+    if (phase === undefined || step === undefined) continue;
     if (plan.scenario?.facts.ends === 'escalated') continue;
     refuseUnfit(step, phase.steps.slice(index + 1));
     const phases = plan.phases.map((each) =>

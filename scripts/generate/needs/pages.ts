@@ -1,8 +1,8 @@
-// What the steps of each runbook need of a server. Its drill does not count.
+// What the steps of each runbook need of a server.
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fullPath } from '../../../ops/commands/api/action.ts';
-import { isDrill, parseRunbook } from '../../../runner/index.ts';
+import { parseRunbook } from '../../../runner/index.ts';
 import { commandIn } from './commands.ts';
 import { metricsIn, operationsAt } from './names.ts';
 
@@ -19,8 +19,8 @@ export function pageNeeds(
       const { runbook } = parseRunbook({ path, text: readFileSync(join(folder, path), 'utf8') });
       if (runbook.runbook === undefined) return [];
       const code = runbook.sections
-        .filter((section) => !isDrill(section) && section.role !== 'teardown')
-        .flatMap(({ steps }) => steps.filter(({ isDrillOnly }) => !isDrillOnly))
+        .filter((section) => section.role !== 'teardown')
+        .flatMap(({ steps }) => steps)
         .map((step) => step.code)
         .join('\n');
       const scripts = (code.match(/[\w-]+\.sh\b/g) ?? [])

@@ -173,7 +173,6 @@ describe('runbook list', () => {
           alerts: ['KeyLeaked'],
           tags: [],
           parameters: [],
-          branches: [],
           errors: 0,
         },
         { file: 'docs/notes.md', title: 'Notes', kind: 'reference', steps: 0, errors: 0 },

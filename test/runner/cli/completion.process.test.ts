@@ -52,7 +52,6 @@ describe('the words at the cursor', () => {
     [['run', '--confirm', ''], 'words\n staging\tssh ops@staging\n'],
     [['run', 'docs/deep/other.md', '--step', ''], 'words\n look\tSteps\n mend\tSteps\n'],
     [['run', '--step=me'], 'words\n --step=mend\tSteps\n'],
-    [['run', 'docs', '--branch', ''], 'words\n none\tonly the main paths\n'],
     [['run', '--jobs', ''], 'words\n'],
     [['run', '--', '--re'], 'files\n'],
     [['run', 'gone/'], 'words\n'],

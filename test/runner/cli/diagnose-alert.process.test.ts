@@ -91,7 +91,7 @@ test('runs no step that nobody classed, not even in Teardown', full, async () =>
 test('refuses a label with shell syntax, and options that select other steps', full, async () => {
   const alert = JSON.stringify({ alertname: 'NodeDown', node: 'a;b' });
   expect((await diagnose('', { 'alert.json': alert })).stderr).toContain('expected plain text');
-  expect((await diagnose('', {}, '--drill')).stderr).toContain('`--drill` needs a path');
+  expect((await diagnose('', {}, '--rollback')).stderr).toContain('`--rollback` needs a path');
 });
 
 test(

@@ -17,31 +17,28 @@ async function filesOf(folder: string, args: readonly string[]): Promise<readonl
   const { stdout, stderr } = await runCli(folder, ['run', ...args, '--json']);
   if (stdout === '') throw new Error(stderr);
   const { runbooks } = runReportSchema.parse(JSON.parse(stdout));
-  return runbooks.map(({ file, branch }) => (branch === undefined ? file : `${file} ${branch}`));
+  return runbooks.map(({ file }) => file);
 }
 
 describe('--failed', () => {
   const files = {
     'a.md': tagged('x'),
     'b.md': tagged('x', step('look', '[ -e mended ]')),
-    'c.md': tagged(
-      'x',
-      step('one') + step('two', '[ -e mended ]').replace('name=', 'branch=late name='),
-    ),
+    'c.md': tagged('x', step('one') + step('two', '[ -e mended ]')),
     ...config,
   };
 
   test('runs what did not pass in the last run, until there is nothing left', async () => {
     const folder = await scratchFolder(files);
     expect((await runCli(folder, ['run', '.'])).exitCode).toBe(1);
-    expect(await filesOf(folder, ['.', '--failed'])).toEqual(['b.md', 'c.md late']);
+    expect(await filesOf(folder, ['.', '--failed'])).toEqual(['b.md', 'c.md']);
     expect(await filesOf(folder, ['b.md', '--failed'])).toEqual(['b.md']);
     await writeFile(join(folder, 'mended'), '');
     expect((await runCli(folder, ['run', '.', '--failed'])).exitCode).toBe(0);
     expect(await runCli(folder, ['run', '.', '--failed'])).toEqual({
       exitCode: 3,
       stdout: '',
-      stderr: 'error: No run selected: of 4, `--failed` kept none\n',
+      stderr: 'error: No run selected: of 3, `--failed` kept none\n',
     });
     expect(readIfThere(join(folder, '.runbook/.gitignore'))).toBe('*\n');
   });
@@ -63,7 +60,6 @@ describe('--failed', () => {
     expect(await filesOf(folder, ['.', '--failed', '--report', 'out/report.json'])).toEqual([
       'b.md',
       'c.md',
-      'c.md late',
     ]);
   });
 

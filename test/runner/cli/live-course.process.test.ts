@@ -8,25 +8,6 @@ import { readIfThere } from './run-cli.ts';
 const steps = `## Steps\n\n${effect('upgrade')}${check('verify', 'done')}`;
 
 describe('on a target', () => {
-  const branch = effect('undo', 'risk=mutating branch=rollback');
-
-  test('a branch does not run, and the run names the option for it', async () => {
-    const { runbook } = await livePage(steps + branch);
-    expect(await runbook('run a.md --target there')).toMatchObject({
-      exitCode: 0,
-      effects: ['upgrade'],
-      stderr: expect.stringContaining('left out on a live system: `--branch rollback`'),
-    });
-    const { stdout } = await runbook('plan a.md --target there --json');
-    expect(JSON.parse(stdout).plans).toHaveLength(1);
-  });
-
-  test('a branch runs when it is named', async () => {
-    const { runbook } = await livePage(steps + branch);
-    const { effects } = await runbook('run a.md --target there --branch rollback');
-    expect(effects).toEqual(['upgrade', 'undo']);
-  });
-
   test.each(['## Rollback', '## Roll back', '## ROLLBACK procedure', '### Rollback (if needed)'])(
     '%s runs only when it is asked for, and then alone',
     async (heading) => {
@@ -51,22 +32,6 @@ describe('on a target', () => {
     });
   });
 
-  test('neither the Drill, nor a step marked as the drill’s, nor their Teardown runs', async () => {
-    const marked = `<!-- drill -->\n\n${effect('mend')}<!-- /drill -->\n\n`;
-    const body = `${steps}${marked}## Drill\n\n${effect('break')}## Teardown\n\n${effect('tidy')}`;
-    const { runbook } = await livePage(body);
-    expect((await runbook('run a.md --target here')).effects).toEqual(['upgrade']);
-    const { effects } = await runbook('run a.md --target here --drill');
-    expect(effects.slice(1)).toEqual(['break', 'upgrade', 'mend', 'tidy']);
-  });
-
-  test('Teardown still cleans up after the steps of a page with a Drill', async () => {
-    const tidy = fence('bash risk=mutating', 'echo "tidy $COPY" >>effects');
-    const body = `## Steps\n\n${fence('bash', 'COPY=mine')}## Drill\n\n${effect('break')}## Teardown\n\n${tidy}`;
-    const { runbook } = await livePage(body);
-    expect((await runbook('run a.md --target here')).effects).toEqual(['tidy mine']);
-  });
-
   test.each([
     ['was never reached', check('guard', 'no', 'yes') + fence('bash', 'WORK=$(mktemp -d)')],
     ['failed before it set it', fence('bash', 'false && WORK=$(mktemp -d)')],
@@ -83,7 +48,7 @@ describe('on a target', () => {
   test('a change does not take from the environment what a step that is left out would set', async () => {
     const change = fence('bash name=remove risk=mutating', 'echo "remove $WORK" >>effects');
     const { runbook } = await livePage(
-      `## Steps\n\n${change}## Drill\n\n${fence('bash', 'WORK=x')}`,
+      `## Steps\n\n${change}## Rollback\n\n${fence('bash', 'WORK=x')}`,
     );
     expect(await runbook('run a.md --target here', { WORK: 'mine' })).toMatchObject({
       exitCode: 2,

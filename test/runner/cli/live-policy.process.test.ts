@@ -51,15 +51,13 @@ test.for(['plain', 'production', 'half'])(
   },
 );
 
-test('a refused step in a second page, or in a named branch, keeps everything from running', async () => {
+test('a refused step in a second page keeps everything from running', async () => {
   const first = `## Steps\n\n${effect('first')}${check('verify', 'done')}`;
-  const { runbook } = await livePage(first + effect('wipe', 'risk=destructive branch=lost'), '', {
+  const { runbook } = await livePage(first, '', {
     'b.md': page(`## Steps\n\n${effect('second', 'risk=destructive')}`),
   });
-  for (const what of ['a.md b.md', 'a.md --branch lost']) {
-    expect(await runbook(`run ${what} --target production --confirm production`)).toMatchObject({
-      exitCode: 2,
-      effects: [],
-    });
-  }
+  expect(await runbook('run a.md b.md --target production --confirm production')).toMatchObject({
+    exitCode: 2,
+    effects: [],
+  });
 });

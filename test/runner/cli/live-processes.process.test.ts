@@ -56,20 +56,17 @@ describe.each(['here', 'there'])('on the target `%s`', (target) => {
     },
   );
 
-  test('a background step, and what the drill has started, end with the run', async () => {
+  test('a background step ends with the run', async () => {
     const loop = (name: string): string =>
       `echo $BASHPID >${name}; echo up; while [ -e ${name} ]; do sleep 0.1; done`;
     const body = [
       '## Steps\n\n',
       fence('bash background', loop('tunnel')) + fence('text expect', 'up'),
       start(),
-      '## Drill\n\n',
-      fence('bash', `(${loop('killer')}) >/dev/null &\nuntil [ -s killer ]; do sleep 0.02; done`),
     ].join('');
     const { runbook, folder } = await livePage(body);
-    expect(await runbook(`run a.md --target ${target} --drill`)).toMatchObject({ exitCode: 0 });
+    expect(await runbook(`run a.md --target ${target}`)).toMatchObject({ exitCode: 0 });
     await expectGone(readPid(join(folder, 'tunnel')));
-    await expectGone(readPid(join(folder, 'killer')));
     await expectServing(folder);
   });
 });

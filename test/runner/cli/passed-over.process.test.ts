@@ -75,10 +75,10 @@ describe.each([
     }
   });
 
-  test('the line is that of the page, also after a drill further down', async () => {
-    const body = '## Steps\n\n```bash\nfalse\ntrue\n```\n\n## Drill\n\n```bash\ntrue\n```\n';
+  test('the line is that of the page, also after a Setup further down', async () => {
+    const body = '## Steps\n\n```bash\nfalse\ntrue\n```\n\n## Setup\n\n```bash\ntrue\n```\n';
     const folder = await scratchFolder({ 'a.md': page(body), 'runbook.config.mjs': config });
-    const { stdout } = await runCli(folder, ['run', 'a.md', '--drill', ...options]);
+    const { stdout } = await runCli(folder, ['run', 'a.md', ...options]);
     expect(stdout).toContain('exit code `1` in line 13, `false`');
   });
 });

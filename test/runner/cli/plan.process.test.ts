@@ -48,8 +48,8 @@ Teardown, always run, in a new shell  a.md
       '## Steps\n\n```bash name=watch background within=10s\ntail -f log\n```\n\n```text expect\nready\n```\n\n',
       '```bash name=drain risk=mutating\ndrain "$NODE" "$SIZE"\n```\n\n```text expect\n```\n\n',
       '```bash name=verify within=5s stays=3s every=1s\ncheck "$NODE"\n```\n\n```text expect\nok\n```\n\n',
-      '```bash name=undo branch=stuck risk=destructive\nundo "$TOKEN"\n```\n\n```text expect\n```\n\n',
-      '```bash name=look branch=stuck\nlook\n```\n\n```text expect\nok\n```\n\n',
+      '```bash name=undo risk=destructive\nundo "$TOKEN"\n```\n\n```text expect\n```\n\n',
+      '```bash name=look\nlook\n```\n\n```text expect\nok\n```\n\n',
     ].join(''),
     `  fixture: nodes
   parameters:
@@ -67,41 +67,13 @@ Teardown, always run, in a new shell  a.md
     ...config,
   };
 
-  test('has a run for each branch, and says where every value comes from', async () => {
+  test('says where every value comes from', async () => {
     const folder = await scratchFolder(files);
     const args = ['plan', 'a.md', '--alert', 'alert.json', '--param', 'TOKEN=hunter22'];
     const { exitCode, stdout, stderr } = await runCli(folder, args);
     expect(stderr).toBe('');
     expect(stdout).toMatchInlineSnapshot(`
       "Rotate the keys  a.md
-        at most 10 min for the steps
-        NODE=node-7  from the alert’s label instance
-        SIZE=2Gi  the page’s default
-        TOKEN=[secret TOKEN]  from --param
-        UP  captured by _fixtures/nodes.md
-
-      Fixture setup, in the local shell  _fixtures/nodes.md
-        Setup › up  _fixtures/nodes.md:8  unclassed, at most 1 min
-          $ echo x
-          expect exit code 0
-          expect 1 line of text (line 12)
-          capture UP
-
-      Steps  a.md
-        Steps › watch  a.md:18  unclassed, in the background, ready in at most 10.0 s
-          $ tail -f log
-          expect exit code 0
-          expect 1 line of text (line 22)
-        Steps › drain  a.md:26  mutating, at most 1 min
-          $ drain "$NODE" "$SIZE"
-          expect exit code 0
-          expect no output (line 30)
-        Steps › verify  a.md:33  unclassed, until it passes, at most 5.0 s, must stay true for 3.0 s, every 1.0 s
-          $ check "$NODE"
-          expect exit code 0
-          expect 1 line of text (line 37)
-
-      Rotate the keys  a.md  branch stuck
         at most 10 min for the steps
         NODE=node-7  from the alert’s label instance
         SIZE=2Gi  the page’s default
@@ -145,8 +117,10 @@ Teardown, always run, in a new shell  a.md
     expect(JSON.parse(json.stdout)).toMatchObject({
       schema: 1,
       plans: [
-        { parameters: { NODE: 'node-7', TOKEN: '[secret TOKEN]' } },
-        { branch: 'stuck', values: [{ name: 'NODE', value: 'node-7' }, {}, {}, { name: 'UP' }] },
+        {
+          parameters: { NODE: 'node-7', TOKEN: '[secret TOKEN]' },
+          values: [{ name: 'NODE', value: 'node-7' }, {}, {}, { name: 'UP' }],
+        },
       ],
     });
     expect(readIfThere(join(folder, '.runbook/last-run.json'))).toBeUndefined();
@@ -154,7 +128,7 @@ Teardown, always run, in a new shell  a.md
 
   test('on a target has no fixture, and what the policy says of each step', async () => {
     const folder = await scratchFolder(files);
-    const args = ['plan', 'a.md', '--target', 'prod', '--branch', 'stuck', '--step', 'undo'];
+    const args = ['plan', 'a.md', '--target', 'prod', '--step', 'undo'];
     const given = ['--param', 'NODE=n', '--param', 'TOKEN=abcd', '--param', 'UP=u'];
     const { exitCode, stdout } = await runCli(folder, [...args, ...given]);
     expect(exitCode).toBe(0);
@@ -173,7 +147,7 @@ Teardown, always run, in a new shell  a.md
 
   test('with values missing is shown, and ends with 2', async () => {
     const folder = await scratchFolder(files);
-    const { exitCode, stdout, stderr } = await runCli(folder, ['plan', 'a.md', '--branch', 'none']);
+    const { exitCode, stdout, stderr } = await runCli(folder, ['plan', 'a.md']);
     expect(stdout).toContain('\n  NODE  missing: --param NODE=node-1\n');
     expect(stderr).toBe(`error: \`a.md\` needs a value for \`NODE\`
 error: \`a.md\` needs a value for \`TOKEN\`

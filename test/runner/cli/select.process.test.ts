@@ -15,7 +15,7 @@ async function filesOf(folder: string, args: readonly string[]): Promise<readonl
   const { stdout, stderr } = await runCli(folder, ['run', ...args, '--json']);
   if (stdout === '') throw new Error(stderr);
   const { runbooks } = runReportSchema.parse(JSON.parse(stdout));
-  return runbooks.map(({ file, branch }) => (branch === undefined ? file : `${file} ${branch}`));
+  return runbooks.map(({ file }) => file);
 }
 
 describe('paths', () => {
@@ -137,7 +137,7 @@ describe('a shard', () => {
 });
 
 describe('a step', () => {
-  const body = `## Steps\n\n${step('one', 'A=1')}${step('two', 'echo $A')}${step('three', 'touch three')}${step('lie-down', 'touch down').replace('name=', 'branch=tired name=')}## Teardown\n\n${step('clean', 'touch clean')}`;
+  const body = `## Steps\n\n${step('one', 'A=1')}${step('two', 'echo $A')}${step('three', 'touch three')}## Teardown\n\n${step('clean', 'touch clean')}`;
   const files = { 'a.md': tagged('x', body), 'b.md': tagged('x'), ...config };
 
   test('runs with everything above it and what tears down', async () => {
@@ -151,20 +151,6 @@ describe('a step', () => {
     expect([readIfThere(join(folder, 'three')), readIfThere(join(folder, 'clean'))]).toEqual([
       undefined,
       '',
-    ]);
-  });
-
-  test('of a branch runs in that branch', async () => {
-    const folder = await scratchFolder(files);
-    const { stdout } = await runCli(folder, ['run', 'a.md', '--step', 'lie-down', '--json']);
-    const { runbooks } = runReportSchema.parse(JSON.parse(stdout));
-    expect(runbooks).toMatchObject([{ branch: 'tired' }]);
-    expect(runbooks[0]?.steps.map(({ id }) => id)).toEqual([
-      'one',
-      'two',
-      'three',
-      'lie-down',
-      'clean',
     ]);
   });
 
@@ -187,34 +173,6 @@ describe('a step', () => {
       exitCode: 2,
       stdout: '',
       stderr: `error: ${message}\n`,
-    });
-  });
-});
-
-describe('a branch', () => {
-  const files = {
-    'a.md': tagged('x', step('one') + step('two').replace('name=', 'branch=late name=')),
-    'b.md': tagged('x'),
-    ...config,
-  };
-
-  test.each([
-    [[], ['a.md', 'a.md late', 'b.md']],
-    [['--branch', 'late'], ['a.md late']],
-    [
-      ['--branch', 'none'],
-      ['a.md', 'b.md'],
-    ],
-  ])('%j runs %j', async (args, runs) => {
-    expect(await filesOf(await scratchFolder(files), ['.', ...args])).toEqual(runs);
-  });
-
-  test('that no page has leaves nothing', async () => {
-    const folder = await scratchFolder(files);
-    expect(await runCli(folder, ['run', '.', '--branch', 'early'])).toEqual({
-      exitCode: 3,
-      stdout: '',
-      stderr: 'error: No run selected: of 3, `--branch early` kept none\n',
     });
   });
 });

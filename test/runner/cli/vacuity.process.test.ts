@@ -56,7 +56,7 @@ a.md:25:1 vacuous Unexpected assertion that cannot fail: \`...\` alone matches a
   test('an assertion that several runs share is counted once, and a page in parallel is in order', async () => {
     const fixture =
       '---\ntitle: Host\nfixture: {}\n---\n\n## Setup\n\n```bash name=up\necho up\n```\n\n```text expect\n...\n```\n\n## Teardown\n\n```bash name=down\ntrue\n```\n';
-    const body = `${steps(keys)}\n### Branch\n\n\`\`\`bash name=other branch=late\necho other\n\`\`\`\n\n\`\`\`text expect\nother\n\`\`\`\n`;
+    const body = `${steps(keys)}\n### Other\n\n\`\`\`bash name=other\necho other\n\`\`\`\n\n\`\`\`text expect\nother\n\`\`\`\n`;
     const folder = await scratchFolder({
       'a.md': page(body, '  fixture: host\n'),
       'b.md': page(steps(vague), '  fixture: host\n'),
@@ -76,7 +76,7 @@ a.md:25:1 vacuous Unexpected assertion that cannot fail: \`...\` alone matches a
     const document = vacuityDocumentSchema.parse(JSON.parse(stdout));
     expect(document.outcome).toBe('fail');
     expect(document.totals).toEqual({
-      runbooks: 3,
+      runbooks: 2,
       steps: 5,
       assertions: 9,
       canFail: 7,

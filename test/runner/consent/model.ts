@@ -12,7 +12,7 @@ const kinds = {
   /** A check whose sample is out of date. */
   failing: 'risk=read-only',
 } as const;
-const places = ['main', 'branch', 'skipped', 'marked', 'Rollback', 'Drill', 'Teardown'] as const;
+const places = ['main', 'skipped', 'Rollback', 'Teardown'] as const;
 const classes = ['unclassed', 'mutating', 'destructive'] as const;
 const decisions = ['run', 'confirm', 'refuse'] as const;
 
@@ -45,7 +45,7 @@ const step = fc.record({
   answer: fc.constantFrom('yes' as const, 'yes' as const, 'skip' as const),
 });
 const sectionOf = ({ place }: Pick<ModelStep, 'place'>): number =>
-  Math.max(3, places.indexOf(place));
+  Math.max(1, places.indexOf(place));
 
 export const worlds: fc.Arbitrary<World> = fc.record({
   steps: fc
@@ -70,25 +70,24 @@ export const worlds: fc.Arbitrary<World> = fc.record({
 
 /** Every step appends its name to `effects`, which the check of changes must not take for one. */
 export function pageBody({ steps }: World): string {
-  return ['Steps', 'Rollback', 'Drill', 'Teardown']
+  return ['Steps', 'Rollback', 'Teardown']
     .map((title, index) => {
-      const own = steps.filter((each) => sectionOf(each) === index + 3);
+      const own = steps.filter((each) => sectionOf(each) === index + 1);
       return own.length === 0 ? '' : `## ${title}\n\n${own.map(stepText).join('')}`;
     })
     .join('');
 }
 
 function stepText({ id, kind, place }: ModelStep): string {
-  const where = { branch: 'branch=other', skipped: 'skip=never' }[place as string] ?? '';
+  const where = place === 'skipped' ? 'skip=never' : '';
   const more = {
     recognised: '; rm -f no-such-file',
     'recognised-destruction': '; if false; then kubectl delete pod a; fi',
   }[kind as string];
-  const text = [
+  return [
     `\`\`\`bash name=${id} ${kinds[kind]} ${where}\ncd "$HERE"; echo ${id} >>effects${more ?? ''}; echo new\n\`\`\`\n\n`,
     `\`\`\`text expect\n${kind === 'failing' ? 'old' : 'new'}\n\`\`\`\n\n`,
   ].join('');
-  return place === 'marked' ? `<!-- drill -->\n\n${text}<!-- /drill -->\n\n` : text;
 }
 
 const classesOf: Readonly<Record<ModelStep['kind'], readonly Class[]>> = {
@@ -127,6 +126,5 @@ export function isGuarded(world: World, each: ModelStep): boolean {
 
 /** The steps that a target may ever see. */
 export function mainPath({ steps }: World): readonly ModelStep[] {
-  const hasDrill = steps.some(({ place }) => place === 'Drill' || place === 'marked');
-  return steps.filter(({ place }) => place === 'main' || (place === 'Teardown' && !hasDrill));
+  return steps.filter(({ place }) => place === 'main' || place === 'Teardown');
 }

@@ -58,7 +58,6 @@ const token = fc.constantFrom(
   ' background',
   ' stays=1s',
   ' branch=a',
-  ' before=step-1',
   ' exit=failure',
   ' duration="at most 1s"',
   '$ a',
@@ -191,8 +190,8 @@ describe('parsing', () => {
     ['many transcripts', '```console\n$ a\nb\n```\n'.repeat(4000)],
     ['a transcript of many commands', `\`\`\`console\n${'$ a\n<X word>\n'.repeat(800)}\`\`\`\n`],
     [
-      'many branches',
-      Array.from({ length: 2000 }, (_, n) => `\`\`\`sh branch=b${n}\na\n\`\`\`\n`).join(''),
+      'many steps',
+      Array.from({ length: 2000 }, (_, n) => `\`\`\`sh name=b${n}\na\n\`\`\`\n`).join(''),
     ],
     ['many captures', `\`\`\`sh\na\n\`\`\`\n\n\`\`\`text expect\n${'<X>\n'.repeat(800)}\`\`\`\n`],
     [

@@ -60,19 +60,6 @@ describe('a step', () => {
       [],
     );
   });
-
-  test('may belong to a branch', () => {
-    const steps = stepsOf(
-      block('bash', 'a') +
-        block('bash branch=lost before=step-1', 'b') +
-        block('bash branch=lost', 'c'),
-    );
-    expect(steps.map(({ branch }) => branch)).toEqual([
-      undefined,
-      { name: 'lost', leavesBefore: 'step-1' },
-      { name: 'lost' },
-    ]);
-  });
 });
 
 describe('blocks below a step', () => {
@@ -134,25 +121,10 @@ describe('blocks below a step', () => {
 describe('captures', () => {
   const capture = (info: string) => block(info, 'a') + block('text expect', '<ID word>');
 
-  test('may use one name where no run has both steps', () => {
-    expect(complaintsAbout(capture('bash branch=a') + capture('bash branch=b'))).toEqual([]);
-    expect(complaintsAbout(capture('bash branch=a') + capture('bash'))).toEqual([]);
-    expect(
-      complaintsAbout(
-        block('bash name=x', 'a') + capture('bash') + capture('bash branch=a before=x'),
-      ),
-    ).toEqual([]);
-  });
-
   test.each([
     ['on the main path', capture('bash') + capture('bash')],
-    ['in a branch', capture('bash branch=a') + capture('bash branch=a')],
-    ['in a branch and above it', capture('bash') + capture('bash branch=a')],
-    [
-      'in a branch and in Setup',
-      `## Setup\n\n${capture('bash')}## Steps\n\n${block('bash name=x', 'a')}${capture('bash branch=a before=x')}`,
-    ],
-    ['in a branch and in Teardown', `${capture('bash branch=a')}## Teardown\n\n${capture('bash')}`],
+    ['in Setup and below it', `## Setup\n\n${capture('bash')}## Steps\n\n${capture('bash')}`],
+    ['in Teardown and above it', `${capture('bash')}## Teardown\n\n${capture('bash')}`],
   ])('may not use one name twice %s', (_where, body) => {
     const complaints = complaintsAbout(body);
     expect(complaints.length).toBe(1);

@@ -142,17 +142,6 @@ describe('a transcript', () => {
     ).toEqual([['$ a'], ['> b'], ['\\$ c'], ['\\$HOME']]);
   });
 
-  test('of which a branch is made leaves the main path once', () => {
-    const steps = stepsOf(
-      block('console branch=lost before=step-3', '$ a', '$ b') + block('bash', 'c'),
-    );
-    expect(steps.map(({ branch }) => branch)).toEqual([
-      { name: 'lost', leavesBefore: 'step-3' },
-      { name: 'lost' },
-      undefined,
-    ]);
-  });
-
   test('does not run where its attribute says so', () => {
     const steps = stepsOf(block('console skip="no second data center"', '$ a', '$ b'));
     expect(steps.map(({ skipReason }) => skipReason)).toEqual(

@@ -38,27 +38,6 @@ describe('a value comes from the first that has one', () => {
     expect(settle([node], { target }).values).toEqual({ NODE: 'node-9' });
   });
 
-  test('a drill knows what it broke, and on a named target there is none', () => {
-    const drill = sketchPage([['body', 'true']], { parameters: [parameter('BROKEN')] });
-    const sections = [
-      ...drill.sections,
-      ...sketchPage([['body', { code: 'true', captures: ['BROKEN'] }]]).sections.map((section) => ({
-        ...section,
-        title: 'Drill',
-      })),
-    ];
-    const page = { ...drill, sections };
-    const target = { name: 'staging', prefix: [], env: {} };
-    const stepsOf = (options: PlanOptions) =>
-      planRuns(page, undefined, options).plans[0]?.phases[0]?.steps.length;
-    expect(planRuns(page, undefined).problems).toEqual([]);
-    expect(stepsOf({})).toBe(2);
-    expect(planRuns(page, undefined, { target }).problems).toHaveLength(1);
-    expect(stepsOf({ target })).toBe(1);
-    expect(planRuns(page, undefined, { target, drill: true }).problems).toEqual([]);
-    expect(stepsOf({ target, drill: true })).toBe(2);
-  });
-
   test('names that every object has are not values', () => {
     expect(settle([parameter('OTHER', { label: 'constructor' })]).values).toEqual({});
   });

@@ -135,9 +135,11 @@ export const mainPath: RunbookReport = {
   steps: [setUp, failed, errored, skipped, { ...skipped, id: 'skipped-too', line: 60 }, tornDown],
 };
 
-export const branch: RunbookReport = {
+const scenario = { file: 'docs/no-spare-node.md', title: 'No spare node', sha256: '1'.repeat(64) };
+
+const flaky: RunbookReport = {
   ...mainPath,
-  branch: 'no-spare-node',
+  scenario: { ...scenario, ends: 'mended' },
   outcome: 'pass',
   durationMs: 1546,
   steps: [setUp, stepReport({ id: 'no-spare', title: 'No spare node', line: 80 })],
@@ -176,7 +178,7 @@ export const report: RunReport = {
   ],
   shard: { index: 1, of: 2 },
   environment: { os: 'Linux 6.1 x64', node: '24.0.0', 'fixture.ISOLATION': 'namespace' },
-  runbooks: [mainPath, branch, nothing],
+  runbooks: [mainPath, flaky, nothing],
 };
 
 function eventsOf(runbook: RunbookReport, planned: Plan): readonly RunEvent[] {
@@ -189,13 +191,18 @@ function eventsOf(runbook: RunbookReport, planned: Plan): readonly RunEvent[] {
 
 const { fixture: _, ...bare } = plan;
 
+const scenarioPlan = {
+  ...plan,
+  scenario: { ...scenario, facts: { tags: [] }, standIn: [] },
+} as unknown as Plan;
+
 /** The same run as it happens. */
 export const events: readonly RunEvent[] = [
   { kind: 'run-started', runbooks: 3, steps: 9 },
   ...eventsOf(mainPath, plan),
-  { kind: 'runbook-started', plan: { ...plan, branch: 'no-spare-node' } },
-  { kind: 'runbook-retried', report: { ...branch, steps: [] }, retry: 1 },
-  ...eventsOf(branch, { ...plan, branch: 'no-spare-node' }),
+  { kind: 'runbook-started', plan: scenarioPlan },
+  { kind: 'runbook-retried', report: { ...flaky, steps: [] }, retry: 1 },
+  ...eventsOf(flaky, scenarioPlan),
   ...eventsOf(nothing, {
     ...bare,
     runbook: { ...plan.runbook, file: 'docs/empty.md', title: 'Empty | page' },

@@ -87,7 +87,3 @@ test('a named target starts with its own variables', async () => {
   const report = await run({ steps: [step], teardown: [step] }, { target });
   expect(stepLines(report)).toEqual(['steps step-1 pass', 'teardown step-1 pass']);
 });
-
-test('the report of a branch names it', async () => {
-  expect((await run({ steps: ['true'] }, { branch: 'lost-node' })).branch).toBe('lost-node');
-});

@@ -62,7 +62,7 @@ test('the surroundings count', () => {
 });
 
 test('a live run has no key', () => {
-  expect(verdictKey(plan({ drill: false }), none)).toBeUndefined();
+  expect(verdictKey(plan({ isLive: true }), none)).toBeUndefined();
   expect(
     verdictKey({ ...plan(), target: { name: 'a', prefix: [], env: {} } }, none),
   ).toBeUndefined();

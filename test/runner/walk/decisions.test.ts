@@ -6,7 +6,7 @@ const ask = (then: string, name = 'ask') =>
   look(name) + table(`\`bad\` | ${then}`, 'nothing | Continue');
 const verify = `## Verification\n\n${look('verify')}`;
 const prints = { ask: ['bad', ''], inner: ['bad', ''] };
-const linked = `${look('top')}### Part\n\n${look('part')}${look('aside', 'branch=other')}## Rollback\n\n${change('back')}`;
+const linked = `${look('top')}### Part\n\n${look('part')}## Rollback\n\n${change('back')}`;
 
 test.each([
   ['Continue', 'ask, next, verify', ''],
@@ -24,7 +24,7 @@ test.each([
   ['[Gone](q.md#gone)', 'ask', 'escalation at ask: Gone'],
   ['[Gone](gone.md)', 'ask', 'escalation at ask: Gone'],
 ])('a row that says %s runs: %s', (then, expected, halt) => {
-  const body = `${ask(then)}${look('next')}## Notes\n\n## Other\n\n${look('aside', 'branch=other')}${verify}## Rollback\n\n${change('revert')}## Escalate\n`;
+  const body = `${ask(then)}${look('next')}## Notes\n\n## Other\n\n<!-- aside -->\n\n${look('aside')}${verify}## Rollback\n\n${change('revert')}## Escalate\n`;
   const { ran, halts, passed } = walkPages([body, linked], { prints });
   expect([ran, halts.join(), passed]).toEqual([expected, halt, halt ? ['next', 'verify'] : []]);
 });

@@ -184,9 +184,3 @@ test('the caller gets its value back however often the linked page has replaced 
   const pages = [page(ask('ask'), { NODE: 'default: a' }), look('one NODE=b') + look('two NODE=c')];
   expect(walkPages(pages, { prints }).shell['NODE']).toBe('a');
 });
-
-test('the drill of a linked page never runs', () => {
-  expect(
-    walkPages([ask('ask'), `${change('fix')}## Drill\n\n${change('break')}`], { prints }).ran,
-  ).toBe('ask, fix, ask');
-});

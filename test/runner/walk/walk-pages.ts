@@ -42,7 +42,7 @@ export function planPages(texts: readonly string[], options: PlanOptions = {}) {
     ),
   );
   return planRun(pages.get('p.md') as never, undefined, {
-    drill: false,
+    isLive: true,
     library: { pages, links },
     ...options,
   });

@@ -10,6 +10,7 @@ import { english } from '../../../starlight/labels/translate.ts';
 
 const file = 'content/operations/care/restart.md';
 const page = { file, sha256: 'now' };
+const scenario = { file: 'lost.md', title: 'Lost', sha256: 'a', ends: 'mended' } as const;
 
 function step(id: string, outcome: Outcome, facts: Partial<StepReport> = {}): StepReport {
   const base = {
@@ -72,7 +73,7 @@ describe('the verdict of a page', () => {
   });
 
   test('says how much of it is reused, and has the date of its oldest run', () => {
-    const old = report({ reused: true, branch: 'b', startedAt: '2026-11-01T02:00:00Z' });
+    const old = report({ reused: true, scenario, startedAt: '2026-11-01T02:00:00Z' });
     expect(pageVerdict(report(), page)).not.toHaveProperty('reused');
     expect(pageVerdict(old, page)).toMatchObject({ reused: 'all' });
     const mixed = { ...old, runbooks: [...report().runbooks, ...old.runbooks] };
@@ -158,7 +159,7 @@ describe('the verdicts of steps', () => {
   });
 });
 
-describe('a page with branches', () => {
+describe('a page with several runs', () => {
   const runs = (...facts: readonly Partial<RunbookReport>[]): RunReport => ({
     ...report(),
     runbooks: facts.flatMap((fact) => report(fact).runbooks),
@@ -166,13 +167,13 @@ describe('a page with branches', () => {
   const main = { steps: [step('a', 'pass'), step('b', 'pass')] };
 
   test('has the verdict of the worst of its runs, and its reason', () => {
-    const branch = {
-      branch: 'lost',
+    const other = {
+      scenario,
       outcome: 'fail',
       reason: 'step `c`',
       steps: [step('a', 'pass'), step('c', 'fail')],
     } as const;
-    expect(pageVerdict(runs(main, branch), page)).toEqual({
+    expect(pageVerdict(runs(main, other), page)).toEqual({
       kind: 'ran',
       word: 'failed',
       reason: 'step `c`',
@@ -182,17 +183,17 @@ describe('a page with branches', () => {
   });
 
   test('has changed when one of its runs was of another text', () => {
-    const report = runs(main, { branch: 'lost', sha256: 'then', steps: [step('c', 'pass')] });
+    const report = runs(main, { scenario, sha256: 'then', steps: [step('c', 'pass')] });
     expect(pageVerdict(report, page).kind).toBe('changed');
     expect(stepVerdicts(report, page).size).toBe(0);
   });
 
   test('shows of a step that ran more than once the worst', () => {
-    const branch = {
-      branch: 'lost',
+    const other = {
+      scenario,
       steps: [step('a', 'fail', { reason: 'R' }), step('c', 'pass')],
     };
-    const verdicts = stepVerdicts(runs(main, branch), page);
+    const verdicts = stepVerdicts(runs(main, other), page);
     expect([...verdicts].map(([id, { word, reason }]) => [id, word, reason])).toEqual([
       ['a', 'failed', 'R'],
       ['b', 'passed', undefined],
@@ -202,7 +203,7 @@ describe('a page with branches', () => {
 });
 
 test('steps that the site does not show still decide the verdict', () => {
-  const run = report({ outcome: 'fail', steps: [step('look', 'pass'), step('drill', 'fail')] });
+  const run = report({ outcome: 'fail', steps: [step('look', 'pass'), step('cause', 'fail')] });
   expect(pageVerdict(run, { ...page, stepIds: new Set(['look']) })).toMatchObject({
     word: 'failed',
   });

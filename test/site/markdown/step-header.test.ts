@@ -25,18 +25,10 @@ describe('the header of a step', () => {
     ['bash name=a within=10s stays=2s', '', 'repeat for up to 10 s|must stay true for 2 s|'],
     ['bash name=a background within=5s', ready, 'runs in the background, ready within 5 s|'],
     ['bash name=a background', ready, 'runs in the background, ready within 30 s|'],
-    ['bash name=a branch=lost risk=mutating', '', 'branch lost|makes a change|'],
+    ['bash name=a risk=mutating', '', 'makes a change|'],
     ['bash name=a skip="needs <two>"', '', 'not run by the runner: needs &lt;two&gt;|'],
   ])('%s', (info, below, expected) => {
     expect(words(block(info, 'x') + below)).toBe(expected);
-  });
-
-  test('of a branch says where it leaves the main path', () => {
-    const [first] = stepsOf(
-      block('bash name=a branch=lost before=b', 'x') + block('bash name=b', 'y'),
-    );
-    if (first === undefined) throw new Error('a step');
-    expect(stepHeader([first])).toContain('branch lost, from before b');
   });
 
   test('of a transcript has a name, an anchor and a place for the verdict a command', () => {

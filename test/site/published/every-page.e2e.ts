@@ -4,8 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page, type Response } from '@playwright/test';
-import { withoutDrillText } from '../../../runner/index.ts';
-import { publishedSteps } from '../../../starlight/data/published-steps.ts';
+import { allSteps } from '../../../runner/index.ts';
 import { project, publishedRunbooks } from '../support/project.ts';
 import { test } from '../support/reader.ts';
 
@@ -24,7 +23,7 @@ const others = [
 const limits = { document: 36_000, stylesheet: 24_000, script: 12_000, requests: 16 };
 
 for (const [index, { runbook, url }] of runbooks.entries()) {
-  const steps = publishedSteps(runbook).flatMap((step) => (step.undo ? [step, step.undo] : step));
+  const steps = allSteps(runbook).flatMap((step) => (step.undo ? [step, step.undo] : step));
 
   test(`${url} is light, shows and copies every step as it runs, and fits on a phone`, {
     // They are all made by the same components.
@@ -88,12 +87,10 @@ for (const [index, { runbook, url }] of runbooks.entries()) {
       await expect(page.locator('.is-expectation button')).toHaveCount(0);
     });
 
-    await test.step('it can be fetched as its Markdown file, without the drill', async () => {
+    await test.step('it can be fetched as its Markdown file', async () => {
       const link = page.getByRole('link', { name: 'This page as Markdown' });
       const response = await request.get((await link.getAttribute('href')) ?? '');
-      expect(await response.text()).toBe(
-        withoutDrillText(readFileSync(join(project, runbook.file), 'utf8')),
-      );
+      expect(await response.text()).toBe(readFileSync(join(project, runbook.file), 'utf8'));
     });
 
     await expectFitsOnPhone(page);

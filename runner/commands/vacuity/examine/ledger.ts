@@ -1,5 +1,4 @@
-// Collects the assertions of all runs without duplicates: steps of a fixture or before a branch are part of several
-// runs.
+// Collects the assertions of all runs without duplicates: steps of a fixture are part of several runs.
 import type { Expectation, OutputStream } from '../../../model/expectation.ts';
 import type { PlannedPhase } from '../../../model/plan.ts';
 import type { Step } from '../../../model/runbook.ts';

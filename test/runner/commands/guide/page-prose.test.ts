@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parseMarkdown } from '../../../../runner/parse/markdown.ts';
 import { type PageProse, readPageProse } from '../../../../runner/present/page-prose.ts';
 
-/** `@a` on a line of its own is a step, `@!a` one of a branch. */
+/** `@a` on a line of its own is a step, `@!a` one of a remedy. */
 function read(page: string): { readonly prose: PageProse; readonly at: (name: string) => number } {
   const source = page.replaceAll(/^@(!?\w+)$/gm, '```bash $1\nx\n```');
   const lines = source.split('\n');
@@ -106,7 +106,7 @@ describe('the prose of a page', () => {
     );
   });
 
-  test('does not lead to steps of a branch, but tells of them at a failure', () => {
+  test('does not lead to steps of a remedy, but tells of them at a failure', () => {
     const { prose, at } = read(
       '## Steps\n\n@a\n\n**Failure mode:** it is off. Switch it on:\n\n@!x\n\nThen:\n\n@b\n\n### If it burns\n\nRun.\n\n@!y\n\n## End\n\nBye.\n',
     );

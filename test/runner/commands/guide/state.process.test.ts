@@ -154,18 +154,6 @@ test('`--yes-read-only` runs neither a recognised change nor a step that the pol
   await guide(folder, ['--yes-read-only']).waitFor(/destructive \(kubectl delete\).*type `known`/s);
 });
 
-test('text that only a drill has is shown in practice, and not in an incident', async () => {
-  const drill = '<!-- drill -->\n\nFirst sabotage it.\n\n<!-- /drill -->\n\n';
-  const folder = await scratchFolder({
-    ...livePage([drill, step('look', 'true')], '  fixture: none\n'),
-    'docs/_fixtures/none.md': `---\ntitle: None\nfixture: {}\n---\n\n## Setup\n\n${step('up', 'true')}## Teardown\n\n${step('down', 'true')}`,
-  });
-  const real = guide(folder);
-  await finish(real, '');
-  expect(real.shown()).not.toContain('sabotage');
-  await guide(folder, ['--fixture']).waitFor('First sabotage it.');
-});
-
 test('a journal that cannot be written is an error that names `--journal`', async () => {
   const folder = await scratchFolder(livePage([step('look', 'true')]));
   await writeFile(join(folder, '.runbook'), '');
@@ -204,4 +192,14 @@ describe('Rollback', () => {
       { step: 'undo' },
     ]);
   });
+});
+
+test('a page with a Drill section does not begin', async () => {
+  const folder = await scratchFolder(
+    livePage([step('look', 'true'), '## Drill\n\n', change('broken')]),
+  );
+  const screen = guide(folder);
+  expect(await screen.exit()).toBe(2);
+  expect(screen.shown()).toContain('Unexpected Drill section');
+  expect(effectsIn(folder)).toBeUndefined();
 });

@@ -8,7 +8,7 @@ function importCommands(file: string, source: string): readonly string[] {
   const { text = '' } = convert(file, Buffer.from(source));
   const { runbook, diagnostics } = parseRunbook({ path: 'page.md', text });
   expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
-  return planRun(runbook, undefined, { drill: false })
+  return planRun(runbook, undefined, { isLive: true })
     .phases.flatMap(({ kind, steps }) => (kind === 'steps' ? steps : []))
     .filter(({ skipReason, decision }) => skipReason === undefined && decision === undefined)
     .map(({ code }) => code.trim());

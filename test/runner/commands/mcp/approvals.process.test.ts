@@ -152,14 +152,3 @@ test('a value with shell syntax is refused unless the page says which values it 
       isError: false,
     });
 });
-
-test('text that only a drill has is neither read nor found', async () => {
-  const drill = '<!-- drill -->\n\nFirst sabotage it.\n\n<!-- /drill -->\n\n';
-  const { assistant } = await begin([drill, step('look', 'true'), '## Drill\n\nSabotage.\n']);
-  const { text } = await assistant.call('read_runbook', { page: 'docs/page.md' });
-  expect(text).toContain('name=look');
-  expect(text).not.toMatch(/sabotage/i);
-  expect((await assistant.call('find_runbooks', { words: 'sabotage' })).data).toEqual({
-    pages: [],
-  });
-});

@@ -54,16 +54,17 @@ The shell could not be started: `bash` is missing</error>
 </system-out>
     </testcase>
   </testsuite>
-  <testsuite name="Node failure › branch no-spare-node" tests="2" failures="0" errors="0" skipped="0" time="1.546" timestamp="2026-01-05T10:00:00.004Z" file="docs/failure.md">
+  <testsuite name="Node failure › No spare node" tests="2" failures="0" errors="0" skipped="0" time="1.546" timestamp="2026-01-05T10:00:00.004Z" file="docs/failure.md">
     <properties>
       <property name="os" value="Linux 6.1 x64"/>
       <property name="node" value="24.0.0"/>
       <property name="fixture.ISOLATION" value="namespace"/>
       <property name="shard" value="1/2"/>
       <property name="sha256" value="0000000000000000000000000000000000000000000000000000000000000000"/>
+      <property name="scenario" value="docs/no-spare-node.md"/>
     </properties>
-    <testcase classname="docs.failure › branch no-spare-node" name="fixture setup: Setup › up" file="docs/_fixtures/three.md" line="9" time="0.312"/>
-    <testcase classname="docs.failure › branch no-spare-node" name="No spare node › no-spare" file="docs/failure.md" line="80" time="1.234"/>
+    <testcase classname="docs.failure › No spare node" name="fixture setup: Setup › up" file="docs/_fixtures/three.md" line="9" time="0.312"/>
+    <testcase classname="docs.failure › No spare node" name="No spare node › no-spare" file="docs/failure.md" line="80" time="1.234"/>
     <system-out>flaky: passed only in run 2
 run 1 fail: Step `no-spare` (docs/failure.md:80): Unexpected line `x`
 </system-out>
