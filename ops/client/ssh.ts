@@ -99,14 +99,9 @@ export function remoteOn(node: string, environment: NodeJS.ProcessEnv): Remote {
       const text = await runOrThrow(`cat ${configWord}`, 'did not return its configuration');
       // What was lost in decoding would be written to another host.
       if (!text.includes('\uFFFD') && !text.includes('\0')) return text;
-      const found = text.includes('\0') ? 'UTF-16' : 'Latin-1 or another encoding';
-      throw new Failure(
-        'check-failed',
-        `The configuration of ${node} is ${found}, expected UTF-8`,
-        {
-          hint: 'convert it with `iconv -t utf-8`',
-        },
-      );
+      throw new Failure('check-failed', `The configuration of ${node} is not UTF-8`, {
+        hint: 'save it as UTF-8',
+      });
     },
     writeConfig: async (text) => {
       // Root owns the file and its folder.

@@ -12,8 +12,8 @@ const text = '# café\n\n';
 describe.each([
   ['Latin-1', Buffer.from(text, 'latin1')],
   ['UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
-  ['UTF-16', Buffer.from(text, 'utf16le').swap16()],
-])('a file in %s', (encoding, bytes) => {
+  ['big-endian UTF-16', Buffer.from(text, 'utf16le').swap16()],
+])('a file in %s', (_, bytes) => {
   test.each([
     'engram config check --config $F',
     'engram key list --file $F',
@@ -21,7 +21,8 @@ describe.each([
     'engram-ops api POST /spaces --body @$F',
     'ENGRAM_API_KEY_FILE=$F engram-ops api GET /spaces',
     'engram-ops history verify $F',
-  ])('is refused by name in `%s`', async (command) => {
+    'engram-ops config set CLUSTER_NODES - <$F',
+  ])('is refused in `%s`', async (command) => {
     const cwd = await scratchFolder();
     const file = join(cwd, 'engram-ops.env');
     await writeFile(file, bytes, { mode: 0o600 });
@@ -37,7 +38,7 @@ describe.each([
       all: true,
       reject: false,
     });
-    expect(all).toMatch(new RegExp(`found ${encoding}.*, expected UTF-8`));
+    expect(all).toContain('the file is not UTF-8; save it as UTF-8');
     expect([1, 2]).toContain(exitCode);
   });
 });

@@ -3,6 +3,7 @@
 import { UserError } from '../../errors.ts';
 import type { Io } from '../../system/io.ts';
 import { readInput } from '../../system/read-input.ts';
+import { decodeUtf8 } from '../../system/utf-8.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -90,13 +91,7 @@ function readBytes(file: string, io: Io): Uint8Array {
 }
 
 function parseJson(bytes: Uint8Array, file: string): unknown {
-  let text: string;
-  try {
-    // Removes a byte order mark.
-    text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    throw unexpected(file, 'expected UTF-8: in another encoding, values could be garbled');
-  }
+  const text = decodeUtf8(bytes, file);
   try {
     return JSON.parse(text);
   } catch (error) {

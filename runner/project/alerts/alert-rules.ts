@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type AlertRule, parseRuleFile, type RuleFile } from '../../alerts/rule-file.ts';
 import { UserError } from '../../errors.ts';
+import { decodeUtf8 } from '../../system/utf-8.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
 
 type Alerts = RunbookConfig['alerts'];
@@ -51,19 +52,13 @@ export function readRuleFiles(
   });
   return [...new Set(paths)].map((path) => {
     try {
-      const text = decodeYaml(readFileSync(path));
+      const text = decodeUtf8(readFileSync(path), relative(folder, path));
       return { path, text, ...parseRuleFile(text) };
     } catch (error) {
+      if (error instanceof UserError) throw error;
       throw new UserError(
         `Cannot read the rule file \`${relative(folder, path)}\`: ${(error as Error).message}`,
       );
     }
   });
-}
-
-/** YAML may be UTF-16, which is what `helm template > rules.yml` writes in Windows PowerShell. */
-function decodeYaml(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if (first === 0xfe || first === 0) return new TextDecoder('utf-16be').decode(bytes);
-  return new TextDecoder(first === 0xff || second === 0 ? 'utf-16le' : 'utf-8').decode(bytes);
 }

@@ -161,16 +161,12 @@ export function startChooser(session: Session, page: RunbookPage): void {
 async function readIncidentFile(file: File): Promise<SharedIncident> {
   if (file.size > incidentLimits.bytes)
     throw new Error(`It is larger than ${incidentLimits.bytes / 1e6} MB.`);
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const [first, second] = bytes;
-  const encoding =
-    first === 0xff || second === 0
-      ? 'utf-16le'
-      : first === 0xfe || first === 0
-        ? 'utf-16be'
-        : 'utf-8';
-  const text = new TextDecoder(encoding).decode(bytes);
-  if (text.includes('\ufffd') && new Blob([text]).size > file.size)
+  const bytes = await file.arrayBuffer();
+  let text: string;
+  try {
+    text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
     throw new Error('Save it as UTF-8.');
+  }
   return parseIncident(text);
 }

@@ -12,16 +12,15 @@ const config = "export const config = {\n  template: [], local: true, env: { CIT
 const utf16 = (source: string): Buffer => Buffer.from(source, 'utf16le');
 
 test.for([
-  ['Latin-1', Buffer.from(config, 'latin1'), 'line 2 of `runbook.config.mjs`, perhaps Latin-1'],
-  ['UTF-16', utf16(`\ufeff${config}`), 'UTF-16'],
-  ['big-endian UTF-16', utf16(`\ufeff${config}`).swap16(), 'UTF-16'],
-  ['UTF-16 without a mark', utf16(config), 'UTF-16'],
-] as const)('a config in %s is refused', async ([, bytes, named]) => {
+  ['Latin-1', Buffer.from(config, 'latin1')],
+  ['UTF-16', utf16(`\ufeff${config}`)],
+  ['big-endian UTF-16', utf16(`\ufeff${config}`).swap16()],
+  ['UTF-16 without a mark', utf16(config)],
+] as const)('a config in %s is refused', async ([, bytes]) => {
   const folder = await scratchFolder({ 'a.md': text });
   writeFileSync(join(folder, 'runbook.config.mjs'), bytes);
   const { exitCode, stderr } = await runCli(folder, ['run', 'a.md']);
-  expect(stderr).toContain(named);
-  expect(stderr).toContain('expected UTF-8');
+  expect(stderr).toContain('Unexpected encoding of `runbook.config.mjs`, expected UTF-8');
   expect(exitCode).toBe(2);
 });
 
