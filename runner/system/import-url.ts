@@ -1,5 +1,4 @@
-// A file of its own in the bundle too, because code that comes from V8's cache cannot call `import()`:
-// https://github.com/nodejs/node/issues/43663
+// A file of its own in the bundle too, because the bundler turns every `import()` of the program's file into `require`.
 
 export function importUrl(url: URL): Promise<Record<string, unknown>> {
   return import(/* @vite-ignore */ url.href);

@@ -13,8 +13,6 @@ export type Library = {
   /** The imports that lead to the file. */
   readonly imports: RegExp;
   readonly contents: string;
-  /** Loaded by Node, without the cache, so that it can call `import()`. */
-  readonly usesImport?: true;
 };
 
 export function wholePackage(name: string): Library {
@@ -47,58 +45,48 @@ export async function bundleProgram(root: string, target: string, program: Progr
   // A source that changes while the bundler reads it must count as newer than the bundle.
   const begunAt = new Date();
   const main = `${name}-program.cjs`;
-  const cached = libraries.filter(({ usesImport }) => !usesImport).map(({ file }) => file);
   const from = (contents: string) => ({ stdin: { contents, resolveDir: root } });
   const [code, loader, ...metafiles] = await Promise.all([
-    bundleForLoader(root, join(target, main), {
+    bundle(root, {
       ...from(`import './scripts/bundle/old-node.ts'; ${entry}`),
-      define: { ...program.define, 'import.meta.url': 'IMPORT_META.url' },
+      banner: {
+        js: `const LOADER_FILE = __dirname + "/${name}.cjs";
+const IMPORT_URL = require("node:url").pathToFileURL(__dirname + "/${program.sourcePath}").href;`,
+      },
+      define: { ...program.define, 'import.meta.url': 'IMPORT_URL' },
+      // `import()` becomes `require`, which does not start Node's loader of ES modules.
+      supported: { 'dynamic-import': false },
       plugins: [...libraries.map(leaveOut), shortPackageFile(root, program.packageKeys)],
     }),
     bundle(root, {
-      entryPoints: ['scripts/bundle/load-program.ts'],
+      entryPoints: ['scripts/bundle/start-program.ts'],
       // Older than the oldest supported version, so that the loader can print an error there.
       target: 'node12',
-      external: ['node:*'],
+      external: ['node:*', `./${main}`],
       banner: { js: '#!/usr/bin/env node' },
       define: {
         PROGRAM_FILE: JSON.stringify(`./${main}`),
-        OWN_FILES: JSON.stringify([main, ...cached].map((file) => `./${file}`).join(' ')),
-        SOURCE_PATH: JSON.stringify(program.sourcePath),
         OLDEST_NODE: JSON.stringify(oldestNode),
         TOO_OLD: JSON.stringify(`${program.tooOld(oldestNode)}\n`),
       },
     }),
-    ...libraries.map(async (library) => {
-      const file = join(target, library.file);
-      const others = libraries.filter((other) => other !== library);
-      const options = { ...from(library.contents), plugins: others.map(leaveOut) };
-      return library.usesImport
-        ? bundleFile(root, file, options)
-        : (await bundleForLoader(root, file, options)).metafile;
-    }),
+    ...libraries.map((library) =>
+      bundleFile(root, join(target, library.file), {
+        ...from(library.contents),
+        plugins: libraries.filter((other) => other !== library).map(leaveOut),
+      }),
+    ),
   ]);
-  await writeAtomically(join(target, `${name}.cjs`), loader.text, 0o755);
-  await utimes(join(target, `${name}.cjs`), begunAt, begunAt);
-  return { id: code.id, metafiles: [code.metafile, ...metafiles] };
-}
-
-/** Writes a file for `load-program.ts`: a comment with its hash, and one function. */
-async function bundleForLoader(root: string, file: string, options: BuildOptions) {
-  const { text, metafile } = await bundle(root, {
-    ...options,
-    banner: { js: '(function (require, module, __filename, __dirname, IMPORT_META, BUNDLE_ID) {' },
-    footer: { js: '})' },
-    supported: { 'dynamic-import': false },
-  });
   // The lockfile stands for the libraries that are left out of the text.
   const packages = await readFile(join(root, 'package-lock.json'));
-  const id = createHash('sha256').update(text).update(packages).digest('hex').slice(0, 16);
-  await writeAtomically(file, `// ${id}\n${text}`);
-  return { id, metafile };
+  const id = createHash('sha256').update(code.text).update(packages).digest('hex').slice(0, 16);
+  await writeAtomically(join(target, main), `const BUNDLE_ID = "${id}";\n${code.text}`);
+  await writeAtomically(join(target, `${name}.cjs`), loader.text, 0o755);
+  await utimes(join(target, `${name}.cjs`), begunAt, begunAt);
+  return { id, metafiles: [code.metafile, ...metafiles] };
 }
 
-/** Writes a bundle that Node loads by itself. */
+/** Writes a bundle as one file. */
 export async function bundleFile(
   root: string,
   file: string,

@@ -30,7 +30,7 @@ function programOf(name: string, main: string, libraries: readonly Library[]): P
     sourcePath: '../ops/bundled.js',
     tooOld: (oldestNode) => `${name}: Unexpected Node %s, expected ${oldestNode} or newer.`,
     libraries,
-    define: { BUNDLED_AS: '__filename' },
+    define: { BUNDLED_AS: 'LOADER_FILE' },
   };
 }
 

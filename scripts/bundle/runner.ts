@@ -30,7 +30,6 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
         file: 'import.cjs',
         imports: /\/import-url\.ts$/,
         contents: "export * from './runner/system/import-url.ts';",
-        usesImport: true,
       },
       // A page that is in the cache needs none of these three.
       wholePackage('unbash'),

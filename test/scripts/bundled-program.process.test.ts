@@ -1,4 +1,3 @@
-import { globSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -18,13 +17,13 @@ async function bundle(folder: string, entry: string): Promise<void> {
 }
 
 function start(folder: string, args: readonly string[] = [], nodeFlags: readonly string[] = []) {
-  return execa({ env: { NODE_COMPILE_CACHE: join(folder, 'code') }, reject: false })(
-    process.execPath,
-    [...nodeFlags, join(folder, 'build/tool.cjs'), ...args],
-  );
+  const env = { TMPDIR: folder, NODE_COMPILE_CACHE: undefined, NODE_DEBUG_NATIVE: 'COMPILE_CACHE' };
+  return execa({ env, reject: false })(process.execPath, [
+    ...nodeFlags,
+    join(folder, 'build/tool.cjs'),
+    ...args,
+  ]);
 }
-
-const codeFiles = (folder: string) => globSync(join(folder, 'code/*/*.code'));
 
 test('a bundled program gets its arguments, and finds the files of its package', async () => {
   const folder = await scratchFolder({});
@@ -36,25 +35,13 @@ test('a bundled program gets its arguments, and finds the files of its package',
   expect(stdout).toBe(`ä --two ${join(folder, 'ops/main.ts')}`);
 });
 
-test('V8 accepts the code of the first run, and late imports work with it', async () => {
+test("the second run uses Node's compile cache, and late imports work with it", async () => {
   const folder = await scratchFolder({});
   await bundle(folder, `import('node:path').then(({ basename }) => console.log(basename('/ä')));`);
   await start(folder);
-  const [file = ''] = codeFiles(folder);
-  const { ino } = statSync(file);
-  expect(await start(folder)).toMatchObject({ stdout: 'ä', stderr: '' });
-  expect(statSync(file).ino).toBe(ino);
-});
-
-test('a new build of the same length replaces the code of the old one', async () => {
-  const folder = await scratchFolder({});
-  await bundle(folder, 'console.log(1);');
-  await start(folder);
-  const before = codeFiles(folder).map((file) => readFileSync(file));
-  await bundle(folder, 'console.log(2);');
-  expect((await start(folder)).stdout).toBe('2');
-  expect(codeFiles(folder)).toHaveLength(1);
-  expect(codeFiles(folder).map((file) => readFileSync(file))).not.toEqual(before);
+  const { stdout, stderr } = await start(folder);
+  expect(stdout).toBe('ä');
+  expect(stderr).toMatch(/cache for CommonJS \S+tool-program\.cjs was accepted/);
 });
 
 test('an old Node gets an error', async () => {
