@@ -1,9 +1,9 @@
 // The extension for VS Code: starts `runbook lsp` and runs steps in a terminal. All else is in the program itself.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import * as shlex from 'shlex';
 import { commands, type ExtensionContext, window, workspace } from 'vscode';
 import { LanguageClient } from 'vscode-languageclient/node';
-import { quoteWord } from '../../ops/cli/shell-quote.ts';
 
 export async function activate(context: ExtensionContext): Promise<void> {
   const program = findProgram();
@@ -19,7 +19,7 @@ export async function activate(context: ExtensionContext): Promise<void> {
     commands.registerCommand('runbook.runStep', (file: string, step: string) => {
       const terminal = window.createTerminal('Runbook');
       terminal.show();
-      terminal.sendText([program, 'run', file, '--step', step].map(quoteWord).join(' '));
+      terminal.sendText(shlex.join([program, 'run', file, '--step', step]));
     }),
   );
   await client.start();

@@ -5,6 +5,7 @@ import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'nod
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import * as shlex from 'shlex';
 import { type LabPlan, monitoringHost, operatorHost } from '../file/plan.ts';
 import { labProgram } from '../location.ts';
 import { findInotifyShortage } from '../machines/inotify.ts';
@@ -16,7 +17,6 @@ import type { LabSpec, Progress, StartFailure } from '../supervisor/protocol.ts'
 import { printNote } from '../system/command-line.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { statusOf } from '../system/processes.ts';
-import { shellLine } from '../system/quote.ts';
 import { endLab } from './down.ts';
 import { prepare, printStage } from './prepare.ts';
 
@@ -178,8 +178,8 @@ export function describeLab({ name, file, seed, endsAt, hosts }: LabRecord) {
     endsAt,
     isolation: 'machine',
     hosts,
-    shell: shellLine([login(operatorHost)]),
-    scenarioShell: shellLine([scenarioShell]),
-    record: shellLine([...labProgram, 'record', '--lab', name]),
+    shell: shlex.quote(login(operatorHost)),
+    scenarioShell: shlex.quote(scenarioShell),
+    record: shlex.join([...labProgram, 'record', '--lab', name]),
   };
 }

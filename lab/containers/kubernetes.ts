@@ -1,7 +1,7 @@
 // A Kubernetes cluster of real programs in a sandbox: one kubelet for each host, Services, DNS and local volumes.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellLine } from '../system/quote.ts';
+import * as shlex from 'shlex';
 import { type Sandbox, startSandbox } from './sandbox.ts';
 
 export type KubernetesLab = Pick<Sandbox, 'enterNetwork' | 'stop'> & {
@@ -25,7 +25,7 @@ export async function startKubernetes(
     throw error;
   });
   const control = join(folder, 'control');
-  writeFileSync(control, `#!/bin/sh\nexec ${shellLine([...enter, ...script])} "$@"\n`, {
+  writeFileSync(control, `#!/bin/sh\nexec ${shlex.join([...enter, ...script])} "$@"\n`, {
     mode: 0o700,
   });
   const env = {

@@ -1,10 +1,10 @@
 // Faults that act on the processes or the disk of any systemd service.
 import { existsSync, readFileSync } from 'node:fs';
+import * as shlex from 'shlex';
 import { type Host, runOn, unitOf } from '../file/host.ts';
 import type { Service } from '../file/schema.ts';
 import { LabError, lastLines } from '../system/error.ts';
 import { signalProcess, statusOf } from '../system/processes.ts';
-import { shellLine } from '../system/quote.ts';
 import { waitUntil } from '../system/wait.ts';
 import type { HostFault } from './fault.ts';
 import { Throttle } from './throttle.ts';
@@ -64,7 +64,7 @@ async function fillDisk(host: Host, service: Service, start: string): Promise<Un
   const { data, start: isStarted } = service;
   if (data === undefined)
     throw cannot(host, `has no \`service.data\` for \`${service.unit}\` in the lab file`);
-  const enter = `cd ${shellLine([data])}`;
+  const enter = `cd ${shlex.quote(data)}`;
   await must(
     host,
     // Without its own file system, this would fill the disk of the real host.

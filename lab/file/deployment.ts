@@ -1,8 +1,8 @@
 // A team's own deployment on the operator's host: its folder, and an Ansible inventory of the lab.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import * as shlex from 'shlex';
 import { stringify } from 'yaml';
-import { shellLine } from '../system/quote.ts';
 import { isFolder, readFolder } from './local-files.ts';
 import { deployFolder, type Groups, type PlannedFile, type PlannedHost, user } from './plan.ts';
 import type { LabFile } from './schema.ts';
@@ -27,7 +27,7 @@ export function planDeployment(
     // The variable takes precedence over ansible.cfg.
     {
       path: '/etc/profile.d/inventory.sh',
-      text: `export ANSIBLE_INVENTORY=${shellLine([path])}\n`,
+      text: `export ANSIBLE_INVENTORY=${shlex.quote(path)}\n`,
     },
   ];
 }

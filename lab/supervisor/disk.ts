@@ -1,11 +1,11 @@
 // Writes files, folders and volumes to the disk of a machine before it boots.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as shlex from 'shlex';
 import { cleanEnvironment, type Host } from '../file/host.ts';
 import type { PlannedFile } from '../file/plan.ts';
 import type { Machine } from '../machines/machine.ts';
 import { LabError, lastLines } from '../system/error.ts';
-import { shellLine } from '../system/quote.ts';
 import { attempt } from '../system/run.ts';
 
 /** It keeps the owner and the files that a package has given the folder. */
@@ -41,7 +41,7 @@ export function writeFile(machine: Machine, file: PlannedFile): Promise<void> {
   if ('folder' in file) {
     // Services must be able to read root's files, whatever the mask of their author was.
     const mode = file.owner ? 'u+rw' : 'u+rw,go=rX';
-    const pack = shellLine([
+    const pack = shlex.join([
       'tar',
       '--create',
       `--mode=${mode}`,
@@ -69,7 +69,7 @@ export function writeFile(machine: Machine, file: PlannedFile): Promise<void> {
 
 /** A command that runs inside the machine's root, so that an absolute link there cannot lead to the real host. */
 export function inRoot({ root }: Machine, script: string, ...args: readonly string[]): string {
-  return shellLine([...cleanEnvironment, 'chroot', root, 'sh', '-euc', script, 'sh', ...args]);
+  return shlex.join([...cleanEnvironment, 'chroot', root, 'sh', '-euc', script, 'sh', ...args]);
 }
 
 /** `path`: what the command writes, for the message. */

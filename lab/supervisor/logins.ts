@@ -1,11 +1,11 @@
 // The scripts that lead from the real host onto the machines. They hold for one boot.
 import { writeFileSync } from 'node:fs';
+import * as shlex from 'shlex';
 import { assignments, cleanEnvironment } from '../file/host.ts';
 import { operatorHost, user } from '../file/plan.ts';
 import { noGreeting } from '../lived-in/furnish.ts';
 import type { Machine } from '../machines/machine.ts';
 import { labFiles } from '../state/labs.ts';
-import { shellLine } from '../system/quote.ts';
 import type { LabSpec } from './protocol.ts';
 
 /** Where the operator's host has the control folder. */
@@ -30,7 +30,7 @@ export function writeLogins(machine: Machine, { record, plan }: LabSpec): void {
     '--',
   ];
   const write = (path: string, prefix: readonly string[]): void => {
-    const line = shellLine([
+    const line = shlex.join([
       ...sandbox,
       ...machine.enterForLogin([...cleanEnvironment, ...prefix]),
     ]);

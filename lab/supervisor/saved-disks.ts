@@ -1,8 +1,8 @@
 // Saves the disks of hosts that have been set up, and gives a copy to the hosts of a later lab.
 import { join } from 'node:path';
+import * as shlex from 'shlex';
 import { type Host, runOn } from '../file/host.ts';
 import { LabError, lastLines } from '../system/error.ts';
-import { shellLine } from '../system/quote.ts';
 import { attempt } from '../system/run.ts';
 import { waitUntil } from '../system/wait.ts';
 import { inRoot, listVolumes, runOnDisk } from './disk.ts';
@@ -28,9 +28,9 @@ export async function saveDisk(host: Host, saved: string): Promise<void> {
       'machine-failed',
       `\`${name}\` did not shut down within ${shutdownMs / 1_000} s, which \`reuse\` needs`,
     );
-  const folder = shellLine([join(saved, 'hosts', name)]);
+  const folder = shlex.quote(join(saved, 'hosts', name));
   const lines = [
-    `shopt -s dotglob; upper=${shellLine([machine.upper])}; mkdir -p ${folder}; cd ${folder}`,
+    `shopt -s dotglob; upper=${shlex.quote(machine.upper)}; mkdir -p ${folder}; cd ${folder}`,
     splitDisk,
     ...listVolumes(host).map(
       ({ path }, index) =>
@@ -55,7 +55,7 @@ export async function restoreDisk(
     await runOnDisk(
       machine,
       path,
-      `${inRoot(machine, unpack, path, size)} <${shellLine([join(folder, `volume-${index}.tar`)])}`,
+      `${inRoot(machine, unpack, path, size)} <${shlex.quote(join(folder, `volume-${index}.tar`))}`,
     );
 }
 

@@ -1,9 +1,9 @@
 // Says how to get missing programs, with the package manager that this system has.
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import * as shlex from 'shlex';
 import { scriptPath } from '../location.ts';
 import { systemPath } from './defaults.ts';
-import { shellLine } from './quote.ts';
 
 const installers = ['apt install', 'dnf install', 'pacman -S'] as const;
 
@@ -23,7 +23,7 @@ export type Program = keyof typeof packages;
 /** With the path of the program, which is seldom in PATH. */
 export function adviseContainer(): string {
   const program = relative('.', scriptPath('runbook-lab', 'bin'));
-  return `put \`${shellLine([program])} container --\` before the command`;
+  return `put \`${shlex.quote(program)} container --\` before the command`;
 }
 
 export function isInstalled(program: string): boolean {

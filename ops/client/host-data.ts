@@ -1,8 +1,8 @@
 // What a host says about its node, whether that runs or not, and with any release.
 
+import * as shlex from 'shlex';
 import { findSyntaxError, readValues } from '../../host/index.ts';
 import { Failure, Refusal } from '../cli/failure.ts';
-import { quoteWord } from '../cli/shell-quote.ts';
 import { configPath, type Host, requireSuccess, runOnHost } from './host-file.ts';
 import { configWord, engramWord } from './ssh.ts';
 
@@ -14,7 +14,7 @@ export async function runAsRoot(
   words: readonly string[],
   input?: string,
 ): Promise<string> {
-  const command = ['sudo', '-n', 'sh', '-ec', script, 'sh', ...words].map(quoteWord).join(' ');
+  const command = shlex.join(['sudo', '-n', 'sh', '-ec', script, 'sh', ...words]);
   return requireSuccess(host, await runOnHost(host, command, input), what);
 }
 

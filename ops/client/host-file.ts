@@ -1,4 +1,6 @@
 // Files on a node's host: gives `host/` the login and Engram's paths, and translates its errors.
+
+import * as shlex from 'shlex';
 import {
   type Edit,
   type Edited,
@@ -13,7 +15,6 @@ import {
 } from '../../host/index.ts';
 import { Failure } from '../cli/failure.ts';
 import type { ProcessResult } from '../cli/run-program.ts';
-import { quoteWord } from '../cli/shell-quote.ts';
 import { throwAsFailure } from './host-error.ts';
 import { adviseOnLogin, configWord, loginFailed, runOverSsh } from './ssh.ts';
 
@@ -52,7 +53,7 @@ function describeLogin(host: Host, prelude = ''): Login {
     node: host.node,
     privateFolder: keptFolder,
     command: `engram-ops ssh ${host.node}`,
-    quotePath: (path) => (path === configPath ? configWord : quoteWord(path)),
+    quotePath: (path) => (path === configPath ? configWord : shlex.quote(path)),
     run: (script, input) => runOnHost(host, `${prelude}${script}`, input),
     requireSuccess: (ran, what) => requireSuccess(host, ran, what),
   };

@@ -1,7 +1,8 @@
 // Access to a host over ssh, with one login per operation.
+
+import * as shlex from 'shlex';
 import { Failure } from '../cli/failure.ts';
 import { type ProcessResult, runProgram } from '../cli/run-program.ts';
-import { quoteWord } from '../cli/shell-quote.ts';
 import { announceStart, startLine } from './greeting.ts';
 
 /** Path of the node's configuration, as a shell expression for its host. */
@@ -58,7 +59,7 @@ export function runInAnyShell(
   timeoutMs: number,
   input?: string,
 ): Promise<ProcessResult> {
-  const command = `sh -c ${quoteWord(announceStart(line))}`;
+  const command = `sh -c ${shlex.quote(announceStart(line))}`;
   return runProgram([...loginTo(host), command], environment, timeoutMs, input, startLine);
 }
 
@@ -111,7 +112,7 @@ mkdir -p "$(dirname "$1")"
 tee "$1.new" > /dev/null
 mv "$1.new" "$1"`;
       await runOrThrow(
-        `sudo sh -c ${quoteWord(script)} sh ${configWord}`,
+        `sudo sh -c ${shlex.quote(script)} sh ${configWord}`,
         'did not accept its configuration',
         text,
       );

@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
+import * as shlex from 'shlex';
 import { Failure } from '../cli/failure.ts';
 import { runProgram } from '../cli/run-program.ts';
-import { quoteWord } from '../cli/shell-quote.ts';
 import { readTextFile } from '../cli/text-file.ts';
 
 const inputs = ['--baseline', '--workload', '--notices'];
@@ -83,7 +83,7 @@ function follow(
 ): Promise<number> {
   const readsInput = words.includes('-');
   const { ENGRAM_CLUSTER_ID: id } = process.env;
-  const pin = id ? `export ENGRAM_CLUSTER_ID=${quoteWord(id)}\n` : '';
+  const pin = id ? `export ENGRAM_CLUSTER_ID=${shlex.quote(id)}\n` : '';
   const script = `${pin}echo >&2 ${started}${readsInput ? 'exec engram-ops "$@"' : untilInputEnds}`;
   const child = spawn('kubectl', [...execArguments(pod, script), ...words], {
     stdio: [readsInput ? 'inherit' : 'pipe', 'pipe', 'pipe'],

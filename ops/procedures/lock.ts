@@ -1,6 +1,7 @@
 // Maintenance marks as a lock: one process at a time works on a node.
+
+import * as shlex from 'shlex';
 import { describeReason, Failure, Refusal } from '../cli/failure.ts';
-import { quoteWord } from '../cli/shell-quote.ts';
 import { describeMark, type Holder, hasExpired, type Mark } from '../client/maintenance/mark.ts';
 import { type MarkReading, refuseMarked } from '../client/maintenance/store.ts';
 import type { Past, Work } from './rules.ts';
@@ -174,12 +175,12 @@ export class Lock {
   }
 
   #endCommand(): string {
-    return `\`engram-ops maintenance end --all --why ${quoteWord(this.why)}\``;
+    return `\`engram-ops maintenance end --all --why ${shlex.quote(this.why)}\``;
   }
 }
 
 function refuseBegun(node: string, mark: Mark): Refusal {
   return new Refusal(`refused: under maintenance: ${describeMark(node, mark)}`, {
-    hint: `a colleague has begun this work; if they have stopped, add --during ${quoteWord(mark.why)} to continue it`,
+    hint: `a colleague has begun this work; if they have stopped, add --during ${shlex.quote(mark.why)} to continue it`,
   });
 }

@@ -1,10 +1,11 @@
 // The cluster that is validated: its nodes as they are now, and commands of engram-ops that are aimed at it.
+
+import * as shlex from 'shlex';
 import type { ResponseOf } from '../../cluster/contract.ts';
 import { askReport } from '../checks/health/ask.ts';
 import { checkCluster } from '../checks/health/checks.ts';
 import { describeReason, Failure } from '../cli/failure.ts';
 import { type ProcessResult, runProgram } from '../cli/run-program.ts';
-import { quoteWord } from '../cli/shell-quote.ts';
 import { waitUntil } from '../cli/wait.ts';
 import type { Connection, ServingNode } from '../client/connection.ts';
 import { get, getPath } from '../client/node-api.ts';
@@ -87,7 +88,7 @@ export function commandsFor(
   };
   return async (...args) => {
     const ran = await runProgram([process.execPath, mainProgram, ...args], env, commandMs);
-    const command = `engram-ops ${args.map(quoteWord).join(' ')}`;
+    const command = `engram-ops ${shlex.join(args)}`;
     log.push({ command, exit_code: ran.code, output: `${ran.out}${ran.err}`.trim() });
     return ran;
   };

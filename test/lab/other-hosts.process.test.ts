@@ -1,8 +1,8 @@
 // Hosts that lack something. Each is made in namespaces or a PATH of its own, so this host stays as it is.
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
+import * as shlex from 'shlex';
 import { expect, onTestFinished, test } from 'vitest';
-import { shellLine } from '../../lab/system/quote.ts';
 import { needsMachines } from '../ops/support/machines.ts';
 import { createOps, needsNamespaces, root } from '../ops/support/ops.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -26,7 +26,7 @@ async function runOn(
     await ops.shell('runbook-lab down --all');
     await ops.dispose();
   });
-  return (await ops.shell(`${prefix} sh -ec ${shellLine([script])} 2>&1`)).out;
+  return (await ops.shell(`${prefix} sh -ec ${shlex.quote(script)} 2>&1`)).out;
 }
 
 /** The real `nft`, on a kernel without these families of tables. */

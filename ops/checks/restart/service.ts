@@ -1,7 +1,8 @@
 // The node's service, through ssh and systemd.
+
+import * as shlex from 'shlex';
 import { visibleText } from '../../../cluster/contract/functions.ts';
 import { Failure } from '../../cli/failure.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import { type Host, requireSuccess, runOnHost } from '../../client/host-file.ts';
 import { logCommand } from '../../client/log-command.ts';
 import { reloadIfEdited } from '../../client/reload.ts';
@@ -32,7 +33,7 @@ export async function readService(host: Host, url?: string): Promise<Service> {
   const probe =
     url === undefined
       ? ''
-      : `echo "probe=$(curl -s --noproxy '*' -m 4 -o /dev/null -w '%{time_connect}' ${quoteWord(`${url}/health/alive`)}; echo " $?")"`;
+      : `echo "probe=$(curl -s --noproxy '*' -m 4 -o /dev/null -w '%{time_connect}' ${shlex.quote(`${url}/health/alive`)}; echo " $?")"`;
   const ran = await runOverSsh(host.node, `${lookScript}\n${probe}`, host.environment, lookMs);
   const out = requireSuccess(host, ran, 'look at the service');
   return {
@@ -51,7 +52,7 @@ export async function readService(host: Host, url?: string): Promise<Service> {
  * its unit and the link to its release. `startedAt` is by the host's clock. The JSON files need no restart.
  */
 export async function hasRestartedByItself(host: Host, startedAt: string): Promise<boolean> {
-  const start = quoteWord(startedAt);
+  const start = shlex.quote(startedAt);
   const script = `[ "$(systemctl show engram -p NRestarts --value)" -gt 0 ] &&
 age=$(($(date +%s) - $(date -d ${start} +%s))) && [ "$age" -ge 0 ] && [ "$age" -lt 60 ] &&
 newer=$(sudo -n find -L /etc/engram/ /etc/systemd/system/engram.service* ! -path /etc/engram/ ! -name '*.json' -newerct ${start}) &&

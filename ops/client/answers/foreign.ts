@@ -1,6 +1,7 @@
 // Answers that are not those of the expected program: from a proxy, another service or another implementation.
+
+import * as shlex from 'shlex';
 import { visibleText } from '../../../cluster/contract/functions.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import type { Answer } from '../http.ts';
 import { RequestFailure } from '../request-failure.ts';
 import { breachOf, jsonOf } from './contract.ts';
@@ -14,7 +15,7 @@ export class ForeignAnswer extends RequestFailure {
     const cause = isTemporary
       ? 'a proxy may have answered for a node that is down'
       : 'check the address';
-    const command = `engram-ops conformance --nodes ${quoteWord(new URL(url).origin)}`;
+    const command = `engram-ops conformance --nodes ${shlex.quote(new URL(url).origin)}`;
     super(`${method} ${url}`, answer.status, `answered ${describeAnswer(answer, breach)}`, {
       hint: `${cause}; \`${command}\` shows how much of the API this server has`,
     });

@@ -1,7 +1,8 @@
 // Reads the hosts for a restore or a revert, over ssh, so that their nodes may be stopped.
+
+import * as shlex from 'shlex';
 import type { ResponseOf } from '../../../cluster/contract.ts';
 import { describeReason, Failure } from '../../cli/failure.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import type { Connection } from '../../client/connection.ts';
 import { readHostSettings, runAsRoot } from '../../client/host-data.ts';
 import { type Host, runOnHost } from '../../client/host-file.ts';
@@ -17,7 +18,7 @@ export type Health = ResponseOf<'getClusterHealthUpstream'>;
 
 export function runEngramOnHosts({ environment }: Connection, timeoutMs: number): RunEngram {
   return (node, words) => {
-    const script = `sudo -n ${engramWord} ${words.map(quoteWord).join(' ')}`;
+    const script = `sudo -n ${engramWord} ${shlex.join(words)}`;
     return runOverSsh(node, script, environment, timeoutMs);
   };
 }

@@ -1,9 +1,10 @@
 // What a timer runs: `backup run`, from the snapshot to pruning, and `backup archive` for the logs in between.
+
+import * as shlex from 'shlex';
 import { report, verdictOf } from '../../cli/check-list.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import { findClusterId } from '../../client/cluster-id.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
@@ -67,8 +68,8 @@ export async function backupArchive(
 ): Promise<number> {
   const connection = await connect(options);
   const destination = options.destination.replace(/\/$/, '');
-  const pruning = options.prune ? ` --prune-for ${quoteWord(destination)}` : '';
-  const command = `engram wal-backup --to ${quoteWord(`${destination}/wal`)}${pruning}`;
+  const pruning = options.prune ? ` --prune-for ${shlex.quote(destination)}` : '';
+  const command = `engram wal-backup --to ${shlex.quote(`${destination}/wal`)}${pruning}`;
   // Hosts are known while their nodes are stopped. Pods are asked from the cluster, because the CronJob's role cannot list them.
   const nodes = connection.statefulSet
     ? (await connection.all()).map(({ id }) => id)

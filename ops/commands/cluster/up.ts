@@ -1,11 +1,11 @@
 // `cluster up`: claims a name, starts the supervisor and prints the result.
 import { resolve } from 'node:path';
+import * as shlex from 'shlex';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { interruptible } from '../../cli/interruption.ts';
 import { dim, print, printJson, table } from '../../cli/output.ts';
 import { identifyProcess, pidView } from '../../cli/process-identity.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import {
   type ClusterRecord,
   type ClusterSpec,
@@ -230,16 +230,17 @@ function draftRecord(given: {
 
 function asJson({ record, nodes }: Ready, world: World, folder: string, started: number) {
   const directory = process.cwd();
-  const line = (args: readonly string[]): string => args.map(quoteWord).join(' ');
   return {
     cluster: record.name,
     isolation: record.isolation,
     profile: record.profile,
-    shell: line(operatorPrefix(record, folder, directory)),
-    operator_shell: line(plainOperatorPrefix(record, folder, { directory, members: world.nodes })),
+    shell: shlex.join(operatorPrefix(record, folder, directory)),
+    operator_shell: shlex.join(
+      plainOperatorPrefix(record, folder, { directory, members: world.nodes }),
+    ),
     record:
       record.isolation === 'machine'
-        ? line([
+        ? shlex.join([
             'curl',
             '-sS',
             '--fail-with-body',

@@ -1,7 +1,8 @@
 // `swim ping`: sends a real SWIM ping and waits for the ack, using the `engram` program, which implements the protocol.
+
+import * as shlex from 'shlex';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import { ports } from '../../client/ports.ts';
 import { runOverSsh } from '../../client/ssh.ts';
 import { type Member, membersOf } from '../../client/targets.ts';
@@ -56,7 +57,7 @@ async function pingFrom(
   { args, limitMs }: { readonly args: readonly string[]; readonly limitMs: number },
 ): Promise<number> {
   // If the nodes share a secret, only root and the service user can read it.
-  const command = ['sudo', ...args].map(quoteWord).join(' ');
+  const command = shlex.join(['sudo', ...args]);
   const { code, out, err } = await runOverSsh(host, command, process.env, limitMs);
   process.stdout.write(out);
   process.stderr.write(err);

@@ -1,6 +1,7 @@
 // Whether a recent backup of the cluster can be restored, and whether a restore went to the wanted moment. Pure.
+
+import * as shlex from 'shlex';
 import type { CheckResult } from '../../cli/check-list.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import { describeReach, listFindings } from './choice.ts';
 import { type BackupAnswer, formatMoment, type NodeData } from './state.ts';
 
@@ -38,7 +39,7 @@ export function judgeBackup(
     return fail(
       newest,
       reach,
-      `Its later logs are missing or damaged. Run \`engram-ops backup archive --destination ${quoteWord(source)}\`, or take a new backup`,
+      `Its later logs are missing or damaged. Run \`engram-ops backup archive --destination ${shlex.quote(source)}\`, or take a new backup`,
     );
   if (ageMs >= limitMs) return fail(newest, reach);
   return { passed: true, lines: [...findings, newest, reach, 'The backup is recent enough'] };

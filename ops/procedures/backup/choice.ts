@@ -1,7 +1,8 @@
 // Judges what a node has found in the backup location, for a restore and for `backup check`. Pure.
+
+import * as shlex from 'shlex';
 import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import {
   type BackupAnswer,
   type ChosenSnapshot,
@@ -17,14 +18,14 @@ export function requireSnapshot(source: string, answer: BackupAnswer | undefined
   if (answer?.chosen !== undefined) return answer.chosen;
   throw new Refusal(`refused: ${source} has no suitable snapshot of this cluster`, {
     details: answer ? listFindings(answer) : [],
-    hint: `a restore needs a snapshot from before the moment; \`sudo engram backup list --source ${quoteWord(source)}\` on a node shows them all`,
+    hint: `a restore needs a snapshot from before the moment; \`sudo engram backup list --source ${shlex.quote(source)}\` on a node shows them all`,
   });
 }
 
 export function requireLogs({ source, targetMs }: RestoreRequest, answer: BackupAnswer): void {
   const { chosen } = answer;
   if (chosen?.problem === undefined) return;
-  const archive = `\`engram-ops backup archive --destination ${quoteWord(source)} --no-prune\``;
+  const archive = `\`engram-ops backup archive --destination ${shlex.quote(source)} --no-prune\``;
   let hint = `run ${archive}, and then this command again; if the nodes have lost their logs, choose a moment that can be restored`;
   if (chosen.areLogsBroken)
     hint = `${archive} copies again what the nodes still have; otherwise, choose a moment that can be restored`;

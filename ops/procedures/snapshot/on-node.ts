@@ -1,7 +1,8 @@
 // Runs `engram` on a host or in a pod. The node's environment has the credentials of the backup location.
+
+import * as shlex from 'shlex';
 import { Failure } from '../../cli/failure.ts';
 import type { ProcessResult } from '../../cli/run-program.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import type { Connection } from '../../client/connection.ts';
 import { runOverSsh } from '../../client/ssh.ts';
 
@@ -25,7 +26,7 @@ export async function readOn(
   words: readonly string[],
   connection: Connection,
 ): Promise<string> {
-  const command = ['engram', 'backup', ...words].map(quoteWord).join(' ');
+  const command = shlex.join(['engram', 'backup', ...words]);
   const { code, out, err } = await runOn(node, command, connection);
   if (code === 0) return out;
   throw new Failure('check-failed', `\`${command}\` failed on ${node}`, {

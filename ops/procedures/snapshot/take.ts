@@ -1,7 +1,8 @@
 // Takes a snapshot of the whole cluster, and exports it. A backup and an upgrade both begin with this.
+
+import * as shlex from 'shlex';
 import type { ResponseOf } from '../../../cluster/contract.ts';
 import { Failure } from '../../cli/failure.ts';
-import { quoteWord } from '../../cli/shell-quote.ts';
 import { waitFor } from '../../client/cluster-client.ts';
 import type { Connection } from '../../client/connection.ts';
 import { getPath, send } from '../../client/node-api.ts';
@@ -60,7 +61,7 @@ export async function exportSnapshot(
 ): Promise<void> {
   for (const node of nodes) {
     const folder = `${destination.replace(/\/$/, '')}/${snapshot}/${node}`;
-    const command = `engram backup export --snapshot ${snapshot} --destination ${quoteWord(folder)}`;
+    const command = `engram backup export --snapshot ${snapshot} --destination ${shlex.quote(folder)}`;
     const { code, out, err } = await runOn(node, command, connection);
     if (code !== 0)
       throw new Failure('check-failed', `${node} did not export ${snapshot}; nothing was pruned`, {

@@ -1,6 +1,6 @@
 // Generates the scripts that lead onto a node's host. Plain sh, because runbooks and the `ssh` stand-in run them often.
 import { writeFileSync } from 'node:fs';
-import { quoteWord } from '../../cli/shell-quote.ts';
+import * as shlex from 'shlex';
 import { nodeFiles } from '../state/layout.ts';
 import type { Environments } from './environment.ts';
 
@@ -16,20 +16,20 @@ export function writeEnterScripts(
   const files = nodeFiles(folder, id);
   const { PATH: _path, ...environment } = host;
   // The caller's PATH with the host's programs first: `engram` is the host's current release.
-  const path = `PATH=${quoteWord(release)}:"$PATH"`;
+  const path = `PATH=${shlex.quote(release)}:"$PATH"`;
   writeScript(files.enter, [...root, ...assignments({ ...environment, USER: 'root' }), path]);
   const { ENGRAM_OPS_HOST, CURL_HOME } = environment;
   const fresh = { HOME: files.loginHome, USER: 'ops', LANG: 'C.UTF-8', ENGRAM_OPS_HOST, CURL_HOME };
   writeScript(files.login, [...login, ...assignments(fresh), path]);
   const defaults = Object.entries(node).map(
-    ([name, value]) => `[ "\${${name}+set}" ] || export ${name}=${quoteWord(value)}\n`,
+    ([name, value]) => `[ "\${${name}+set}" ] || export ${name}=${shlex.quote(value)}\n`,
   );
   writeFileSync(files.defaults, defaults.join(''));
 }
 
 function assignments(values: Readonly<Record<string, string | undefined>>): readonly string[] {
   return Object.entries(values).flatMap(([name, value]) =>
-    value === undefined ? [] : [quoteWord(`${name}=${value}`)],
+    value === undefined ? [] : [shlex.quote(`${name}=${value}`)],
   );
 }
 

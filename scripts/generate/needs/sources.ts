@@ -102,7 +102,7 @@ function namedBy(node: ts.Node, module: Module): readonly string[] {
   if (text === undefined) return [];
   const call = ts.isCallExpression(node.parent) ? node.parent : undefined;
   // A URL that is quoted for a shell is shown to a person, not requested.
-  if (call?.expression.getText() === 'quoteWord') return [];
+  if (call?.expression.getText() === 'shlex.quote') return [];
   // The path of such a call is relative.
   if (call?.typeArguments?.[0]?.getText().startsWith("'")) return [];
   const whole = operationsAt(text.replace(/^:value(?=\/)/, ''));

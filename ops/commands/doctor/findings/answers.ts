@@ -1,5 +1,5 @@
 // Findings from what a node answers the operator, or fails to.
-import { quoteWord } from '../../../cli/shell-quote.ts';
+import * as shlex from 'shlex';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list, showHealth, showLog } from './finding.ts';
 import { drainedSince, isDrained, isInMaintenance, isStarting, responds } from './situation.ts';
@@ -20,13 +20,13 @@ export function silence(node: NodeFacts): readonly Finding[] {
     ? `ssh: ${node.loginFailure.text.replace(/^ssh: /, '')}`
     : undefined;
   if (failure.kind === 'foreign') {
-    const more = `\`engram-ops conformance --nodes ${quoteWord(node.url)}\` shows how much of the API it has`;
+    const more = `\`engram-ops conformance --nodes ${shlex.quote(node.url)}\` shows how much of the API it has`;
     return report('foreign-answer', showHealth(node), said, more);
   }
   if (failure.kind === 'unresolved')
     return report(
       'name-unresolved',
-      `getent ahosts ${quoteWord(hostname)}`,
+      `getent ahosts ${shlex.quote(hostname)}`,
       `This host cannot resolve ${hostname}`,
     );
   if (isStarting(node))
@@ -74,7 +74,7 @@ function checkDrain(node: NodeFacts, facts: Facts): readonly Finding[] {
     since === null ? 'It is drained' : `It has been drained for ${duration(facts.at - since)}`;
   const details = {
     evidence: [node.api.health === null ? `${time}, and does not answer` : time],
-    command: `engram-ops node show ${quoteWord(node.id)}`,
+    command: `engram-ops node show ${shlex.quote(node.id)}`,
   };
   return isInMaintenance(node, facts)
     ? [finding('node-drained', 'notice', node, details)]
@@ -91,7 +91,7 @@ function checkConsolidation(node: NodeFacts): readonly Finding[] {
         `Its last consolidation was ${duration(age * 1_000)} ago`,
         interval && `\`consolidation.interval\` is ${interval}`,
       ],
-      command: `curl -ksS ${quoteWord(`${node.url}/metrics`)} | grep ^engram_consolidation_`,
+      command: `curl -ksS ${shlex.quote(`${node.url}/metrics`)} | grep ^engram_consolidation_`,
     }),
   ];
 }
@@ -106,7 +106,7 @@ function checkOperatorKey({ nodes }: Facts): readonly Finding[] {
       evidence: [
         `${node === null ? 'Every node' : 'It'} refuses your API key, and ${api.keyRefusal}`,
       ],
-      command: `engram-ops api GET /cluster/members --nodes ${quoteWord(url)}`,
+      command: `engram-ops api GET /cluster/members --nodes ${shlex.quote(url)}`,
     });
   const isEverywhere = refusing.length === nodes.filter(({ api }) => api.health !== null).length;
   return isEverywhere ? [report(null, first)] : refusing.map((node) => report(node, node));

@@ -1,5 +1,6 @@
 // Findings about certificates: dates, names and authority.
 import { isIP } from 'node:net';
+import * as shlex from 'shlex';
 import {
   assignBlame,
   type Certificate,
@@ -9,7 +10,6 @@ import {
   listPairs,
   type Pair,
 } from '../../../../host/index.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import type { NodeFacts } from '../facts.ts';
 import { type Finding, finding, list } from './finding.ts';
 import { ownLink, settingsOf } from './situation.ts';
@@ -52,7 +52,7 @@ function showCertificate(node: NodeFacts): string {
   const file = settingsOf(node)?.certificateFile;
   if (node.api.certificate === null && file) return formatCertificateCommand(node, file);
   const { hostname, port } = new URL(node.url);
-  const address = quoteWord(`${hostname}:${port || 443}`);
+  const address = shlex.quote(`${hostname}:${port || 443}`);
   return `openssl s_client -connect ${address} </dev/null 2>/dev/null | openssl x509 ${certificateFields.join(' ')}`;
 }
 

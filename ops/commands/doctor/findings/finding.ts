@@ -1,6 +1,7 @@
 // A finding about the cluster, and the words that findings share.
+
+import * as shlex from 'shlex';
 import { formatLogCommand, type Finding as HostFinding } from '../../../../host/index.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Code, meanings } from '../codes.ts';
 import type { NodeFacts } from '../facts.ts';
 import { unit } from './traits.ts';
@@ -27,5 +28,5 @@ export function showLog(node: NodeFacts): string {
 
 export function showHealth({ id, url, pod }: NodeFacts): string {
   if (pod) return `engram-ops api GET /health --node ${id}`;
-  return `curl -ksS --max-time 5 ${quoteWord(`${url}/health`)}`;
+  return `curl -ksS --max-time 5 ${shlex.quote(`${url}/health`)}`;
 }

@@ -1,5 +1,5 @@
 // Findings from what the scrapes and the probes of Prometheus really get.
-import { quoteWord } from '../../../cli/shell-quote.ts';
+import * as shlex from 'shlex';
 import type { MonitoringFacts } from '../cluster-facts.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { type Finding, finding } from './finding.ts';
@@ -16,7 +16,7 @@ export function monitoringFindings(
     return [
       finding('prometheus-unreachable', 'warning', null, {
         evidence: [`${monitoring.url}: ${monitoring.failure}`],
-        command: `curl -sS ${quoteWord(`${monitoring.url}/-/ready`)}`,
+        command: `curl -sS ${shlex.quote(`${monitoring.url}/-/ready`)}`,
       }),
     ];
   }
@@ -51,7 +51,7 @@ function checkTargets(
   const isOwn = ({ instance }: { readonly instance: string }) =>
     isInstanceOf(node, instance, monitoring);
   const ask = (query: string) =>
-    `curl -sS ${quoteWord(`${monitoring.url}/api/v1/query?query=${query}`)}`;
+    `curl -sS ${shlex.quote(`${monitoring.url}/api/v1/query?query=${query}`)}`;
   const reportScrape = (code: Finding['code'], text: string) =>
     finding(code, 'warning', node, { evidence: [text], command: ask('up') });
   const reportProbe = (code: Finding['code'], text: string, status?: number) =>

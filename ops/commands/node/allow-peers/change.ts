@@ -1,8 +1,9 @@
 // Adds exceptions to a host's firewall, and keeps on the host what is needed to remove them again.
+
+import * as shlex from 'shlex';
 import * as z from 'zod';
 import { type Block, type Edited, type EditOptions, revertLines } from '../../../../host/index.ts';
 import { Failure, Refusal } from '../../../cli/failure.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import {
   editHostFile,
   type Host,
@@ -52,7 +53,7 @@ async function openRecord(host: Host) {
 
 async function runAsRoot(host: Host, commands: readonly string[], what: string): Promise<void> {
   const script = ['PATH=$PATH:/usr/sbin:/sbin', ...commands].join('\n');
-  requireSuccess(host, await runOnHost(host, `sudo -n sh -ec ${quoteWord(script)}`), what);
+  requireSuccess(host, await runOnHost(host, `sudo -n sh -ec ${shlex.quote(script)}`), what);
 }
 
 /** `bootFile`: what the host loads at boot. If it no longer loads, or a command fails, everything is taken back. */
@@ -89,7 +90,7 @@ export async function addExceptions(
   await save([...changes, { at, file, add, remove: exceptions.map((one) => one.remove) }]);
   try {
     const changed = await editSaved();
-    const check = `${block.tool === 'nft' ? 'nft -c -f' : 'iptables-restore --test <'} ${quoteWord(bootFile)}`;
+    const check = `${block.tool === 'nft' ? 'nft -c -f' : 'iptables-restore --test <'} ${shlex.quote(bootFile)}`;
     await runAsRoot(host, [...(lines.length > 0 ? [check] : []), ...add], 'add the exceptions');
     return changed;
   } catch (error) {

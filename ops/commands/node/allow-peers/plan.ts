@@ -1,7 +1,7 @@
 // The exceptions for the blocked packets of one table, in the language of the tool that owns it. Pure.
 import { isIPv6 } from 'node:net';
+import * as shlex from 'shlex';
 import { appendLines, type Block, EditConflict, policyRule } from '../../../../host/index.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 
 export type Survey = {
   /** The rules in effect. */
@@ -87,10 +87,10 @@ function planNft(blocks: readonly Block[], table: string, survey: Survey): Plan 
     const match = `${isIPv6(address) ? 'ip6' : 'ip'} ${end}addr ${address} ${block.packet.protocol} ${port}`;
     const rule = `${match}${isReply ? ' ct state established' : ''} accept comment "engram"`;
     const chain = `${table} ${block.chain}`;
-    const handles = `nft -a list chain ${quoteWord(chain)} | grep -F -m 1 ${quoteWord(rule)} | sed 's/.* //'`;
+    const handles = `nft -a list chain ${shlex.quote(chain)} | grep -F -m 1 ${shlex.quote(rule)} | sed 's/.* //'`;
     return {
-      add: `nft ${quoteWord(`${folder ? 'add' : 'insert'} rule ${chain} ${rule}`)}`,
-      remove: `for handle in $(${handles}); do nft delete rule ${quoteWord(chain)} handle "$handle"; done`,
+      add: `nft ${shlex.quote(`${folder ? 'add' : 'insert'} rule ${chain} ${rule}`)}`,
+      remove: `for handle in $(${handles}); do nft delete rule ${shlex.quote(chain)} handle "$handle"; done`,
       // The file must still load after somebody has deleted the chain from it.
       line: folder ? rule : `add table ${table}; add chain ${chain}; insert rule ${chain} ${rule}`,
     };
@@ -132,7 +132,7 @@ function planIptables(blocks: readonly Block[], table: string, { file, saved }: 
     const state = isReply ? ' -m conntrack --ctstate ESTABLISHED' : '';
     const rule = `-${end} ${address} -p ${block.packet.protocol} --${port}${state} -m comment --comment engram -j ACCEPT`;
     const call = (verb: string) =>
-      `iptables -w -t ${quoteWord(table)} ${verb} ${quoteWord(block.chain)} ${rule}`;
+      `iptables -w -t ${shlex.quote(table)} ${verb} ${shlex.quote(block.chain)} ${rule}`;
     return {
       add: call('-I'),
       remove: `if ${call('-C')}; then ${call('-D')}; fi`,

@@ -1,9 +1,9 @@
 // Finds out what loads the rules of a host at boot. Only reads.
 
+import * as shlex from 'shlex';
 import type { Block } from '../../../../host/index.ts';
 import { linesOf, readSections, sectionScript } from '../../../../host/index.ts';
 import { Failure } from '../../../cli/failure.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Host, requireSuccess, runOnHost } from '../../../client/host-file.ts';
 import type { Survey } from './plan.ts';
 
@@ -31,7 +31,7 @@ export async function surveyHost(
 ): Promise<Omit<Survey, 'nftables' | 'iptables'>> {
   const search =
     tool === 'nft'
-      ? `--exclude='nftables.conf*' -wF ${quoteWord(`table ${table}`)} /etc`
+      ? `--exclude='nftables.conf*' -wF ${shlex.quote(`table ${table}`)} /etc`
       : `-E '^[^#]*iptables(-restore| .*-[AIP] )' /etc/network /etc/systemd/system /etc/rc.local /etc/cron.d`;
   const commands = {
     managers: `set -- ${managers}; for state in $(systemctl is-active "$@"); do [ "$state" != active ] || echo "$1"; shift; done`,

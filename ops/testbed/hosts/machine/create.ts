@@ -2,6 +2,7 @@
 // network and pid namespaces, so everything ends with the supervisor.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import * as shlex from 'shlex';
 import {
   allowReboots,
   authorizeKey,
@@ -20,7 +21,6 @@ import {
   writeHostNames,
 } from '../../../../lab/index.ts';
 import { namespaceOf } from '../../../cli/process-identity.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import { writeScript } from '../../nodes/enter-script.ts';
 import { NodeHost } from '../../nodes/node-host.ts';
 import { gateway } from '../../nodes/prepare.ts';
@@ -179,7 +179,7 @@ async function install(
 function writeEntrances(machine: Machine, folder: string): void {
   const { enter, login } = nodeFiles(folder, machine.name);
   writeScript(enter, asRoot(machine));
-  writeScript(login, machine.enter(asOperator).map(quoteWord));
+  writeScript(login, machine.enter(asOperator).map(shlex.quote));
 }
 
 /** Begins to follow the `engram` unit of every node, with an empty log. */

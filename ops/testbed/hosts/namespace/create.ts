@@ -3,9 +3,9 @@
 
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import * as shlex from 'shlex';
 import { Failure } from '../../../cli/failure.ts';
 import { runProgram } from '../../../cli/run-program.ts';
-import { quoteWord } from '../../../cli/shell-quote.ts';
 import { type Entrances, namespaceFiles, writeEnterScripts } from '../../nodes/enter-script.ts';
 import { environmentsOf, operatorEnvironment } from '../../nodes/environment.ts';
 import { PipeLauncher } from '../../nodes/launcher.ts';
@@ -121,8 +121,8 @@ function entrancesOf(pid: number | undefined, folder: string, id: string): Entra
       ...inside,
       ...namespaceFiles(pid, ['mount']),
       '--user=/proc/1/fd/9 -- env -i',
-      quoteWord(`--chdir=${nodeFiles(folder, id).loginHome}`),
-      quoteWord(`ENGRAM_OPS_SUDO=${becomeRoot}`),
+      shlex.quote(`--chdir=${nodeFiles(folder, id).loginHome}`),
+      shlex.quote(`ENGRAM_OPS_SUDO=${becomeRoot}`),
     ],
   };
 }
