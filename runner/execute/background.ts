@@ -1,6 +1,7 @@
 // Runs a background step: starts it, polls until its expectations hold, and checks it again at the end of the page.
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatDuration } from '../model/duration.ts';
+import { expectedExitOf, listExitCodes } from '../model/exit-code.ts';
 import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Verdict } from '../model/verdict.ts';
@@ -108,9 +109,9 @@ export async function findFailure(
   return { observation, reason };
 }
 
-function isExpected({ expectations }: Step, exitCode: number): boolean {
-  const expected = expectations.find((expectation) => expectation.kind === 'exit-code')?.code ?? 0;
-  return expected === 'failure' ? exitCode !== 0 : exitCode === expected;
+function isExpected(step: Step, exitCode: number): boolean {
+  const expected = expectedExitOf(step);
+  return expected === 'failure' ? exitCode !== 0 : listExitCodes(expected).includes(exitCode);
 }
 
 function whenOver(asked: Observation): Observation | undefined {

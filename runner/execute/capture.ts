@@ -14,18 +14,22 @@ export interface Captured {
 /** Keeps the first `limit` bytes and counts the rest. */
 export class Capture {
   readonly #limit: number;
+  readonly #onOverflow: (() => void) | undefined;
   #chunks: Buffer[] = [];
   #kept = 0;
   #dropped = 0;
 
-  constructor(limit: number = keptBytesDefault) {
+  /** `onOverflow` is called whenever bytes are dropped. */
+  constructor(limit: number = keptBytesDefault, onOverflow?: () => void) {
     this.#limit = limit;
+    this.#onOverflow = onOverflow;
   }
 
   push(chunk: Buffer): void {
     const room = this.#limit - this.#kept;
     const keep = chunk.length <= room ? chunk : chunk.subarray(0, room);
     this.#dropped += chunk.length - keep.length;
+    if (keep.length < chunk.length) this.#onOverflow?.();
     if (keep.length === 0) return;
     this.#chunks.push(keep);
     this.#kept += keep.length;

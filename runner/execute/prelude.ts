@@ -57,7 +57,7 @@ export function preludeLine(names: PreludeNames): string {
     provideUser,
     // A pipeline fails if any part of it fails, so that `curl … | jq` with a dead server is not a success.
     'shopt -s expand_aliases; set -o pipefail',
-    '__rb_r=0',
+    `__rb_r=0 __rb_d=${quoteForBash(names.folder)}`,
     // Passes the `$?` of the last step to the next one. With `set -e` that would end the shell.
     '__rb_p() { [[ $- == *e* ]] || return $__rb_r; }',
     // The marker contains whether there is output on standard error: cheaper than reading an empty pipe.

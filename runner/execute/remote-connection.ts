@@ -44,10 +44,15 @@ export class RemoteConnection {
   /** Settles when the connection has ended, with the exit code if there is one. */
   readonly ended: Promise<number | null>;
 
-  constructor(options: RemoteOptions, names: RemoteNames, onMark: (mark: RemoteMark) => void) {
+  constructor(
+    options: RemoteOptions,
+    names: RemoteNames,
+    onMark: (mark: RemoteMark) => void,
+    onOverflow: () => void,
+  ) {
     this.#onMark = onMark;
-    this.#stdout = new Capture(options.keptBytes);
-    this.#stderr = new Capture(options.keptBytes);
+    this.#stdout = new Capture(options.keptBytes, onOverflow);
+    this.#stderr = new Capture(options.keptBytes, onOverflow);
     const mark = remoteMark(names.nonce);
     const output = new MarkerScanner(mark, this.#stdout, (rest) => {
       if (this.#failures.read(rest)) return;

@@ -53,7 +53,12 @@ export class RemoteSession implements Session {
     this.#options = options;
     const { runId, isLive = false } = options;
     const names = { nonce: randomWord(), runId, graceMs: this.#graceMs, isLive };
-    this.#connection = new RemoteConnection(options, names, (mark) => this.#onMark(mark));
+    this.#connection = new RemoteConnection(
+      options,
+      names,
+      (mark) => this.#onMark(mark),
+      () => this.#stop({ kind: 'flooded' }),
+    );
     this.#start = this.#waitUntilReady();
     void this.#connection.ended.then((exitCode) => this.#onEnd(exitCode));
   }

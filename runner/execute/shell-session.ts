@@ -47,8 +47,11 @@ export class ShellSession {
   constructor(options: ShellOptions) {
     const nonce = randomWord();
     this.#options = options;
-    this.#streams = new ShellStreams(nonce, options.keptBytes, (exitCode) =>
-      this.#onMark(exitCode),
+    this.#streams = new ShellStreams(
+      nonce,
+      options.keptBytes,
+      (exitCode) => this.#onMark(exitCode),
+      () => this.#stop({ kind: 'flooded' }),
     );
     this.#process = new ShellProcess(options, nonce);
     this.#start = this.#waitUntilReady();

@@ -21,10 +21,15 @@ export class ShellStreams {
   #error: Pipe | undefined;
 
   /** `onMark` is called with the exit code of each finished step, when all of its output is available. */
-  constructor(nonce: string, keptBytes: number | undefined, onMark: (exitCode: number) => void) {
+  constructor(
+    nonce: string,
+    keptBytes: number | undefined,
+    onMark: (exitCode: number) => void,
+    onOverflow: () => void,
+  ) {
     const mark = Buffer.from(`${markByte}${nonce}`);
-    this.#stdout = new Capture(keptBytes);
-    this.#stderr = new Capture(keptBytes);
+    this.#stdout = new Capture(keptBytes, onOverflow);
+    this.#stderr = new Capture(keptBytes, onOverflow);
     this.#scanner = new MarkerScanner(mark, this.#stdout, (rest) => {
       if (this.#failures.read(rest)) return;
       const [exitCode, hasError] = rest.trim().split(' ');

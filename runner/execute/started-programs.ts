@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are bash, where ${…} is an expansion
 // A step that starts a program with `&` is over before the program is found to be missing. So the shell is asked.
-import type { FailedCommand, Observation } from '../model/observation.ts';
+import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
 import type { StepContext } from './step-execution.ts';
 
@@ -11,7 +11,7 @@ const started =
   /(?:^|;|&&|\bthen\b|\bdo\b)\s*(?:(?:\w+=\S*|nohup|setsid|env|exec|nice)\s+)*([\w./~][\w./+-]*|"\$\{?\w+\}?[\w./-]*")(?=[\s&])(?:[^;&'"]|'[^']*'|"[^"]*"|[<>]&|&>)*?(?<![<>|])&(?![&>])/g;
 const notAProgram = /^(?:done|fi|esac)$/;
 
-/** The observation, with the programs behind `&` that do not exist. */
+/** The observation, with the first program before `&` that does not exist. */
 export async function withMissingStarts(
   step: Step,
   observation: Observation,
@@ -28,18 +28,10 @@ export async function withMissingStarts(
     endingAtLimit: { kind: 'deadline', limit: 'attempt', limitMs: askLimitMs },
     signal,
   });
-  const lines = Buffer.from(stdout)
-    .toString()
-    .matchAll(/^__rb_missing (\d+)$/gm);
-  const missing = [...lines].map(
-    ([, line]): FailedCommand => ({
-      kind: 'not-found',
-      exitCode: 127,
-      line: Number(line),
-      depth: 0,
-    }),
-  );
-  return { ...observation, failed: [...missing, ...(observation.failed ?? [])] };
+  const [, line] = /^__rb_missing (\d+)$/m.exec(Buffer.from(stdout).toString()) ?? [];
+  if (line === undefined) return observation;
+  const missing = { exitCode: 127, line: Number(line) + (observation.lineShift ?? 0) };
+  return { ...observation, missing };
 }
 
 function startsOf({ code, codeLine }: Step): readonly string[] {

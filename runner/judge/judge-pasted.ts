@@ -1,16 +1,20 @@
 // Judges output that a person has copied from a terminal. It has both streams in one, and no exit code or duration.
+
+import { expectedExitOf } from '../model/exit-code.ts';
 import type { Step } from '../model/runbook.ts';
 import { collectCaptures } from './captures.ts';
+import { chooseRow } from './choose-row.ts';
+import { listComplaints } from './command-failure.ts';
 import type { JqAnswer, RunJq } from './jq/jq-question.ts';
 import type { Conditions } from './matchers/decision.ts';
 import { parseJson, toJson } from './matchers/json-value.ts';
 import { matchOutput, type OutputExpectation } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { regexFlags } from './matchers/regex.ts';
-import { chooseRow, listComplaints } from './no-answer.ts';
 import { findRefusal, namesRefusal } from './refusal.ts';
 
 export type PastedStep = Pick<Step, 'expectations' | 'refusals'> & {
+  readonly code?: string;
   readonly decision?: Conditions;
 };
 
@@ -33,9 +37,10 @@ export async function judgePasted(
     runJq: await askJqAhead(expectations, text),
     testRegex: (pattern: string, output: string) => new RegExp(pattern, regexFlags).test(output),
   };
+  const asked = { code: step.code ?? '', expectedCode: expectedExitOf(step) };
   const decided =
     step.decision &&
-    chooseRow(step.decision, { code: '' }, { stdout, stderr: new Uint8Array() }, variables);
+    chooseRow(step.decision, asked, { stdout, stderr: new Uint8Array() }, variables);
   const results = [
     ...expectations.map((expectation) => matchOutput(expectation, stdout, variables, engines)),
     ...(decided ? [decided] : []),

@@ -1,20 +1,27 @@
 // Judges one attempt of a step. Pure function: the same observation always gets the same verdict.
 
+import type { Decision } from '../model/decision.ts';
 import { formatDuration } from '../model/duration.ts';
+import { expectedExitOf } from '../model/exit-code.ts';
 import type { Expectation } from '../model/expectation.ts';
 import type { Ending, Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Mismatch, Outcome, Verdict } from '../model/verdict.ts';
 import { collectCaptures } from './captures.ts';
+import { chooseRow } from './choose-row.ts';
+import { findNoAnswer } from './command-failure.ts';
+import {
+  describeFailedLine,
+  describeHiddenFailure,
+  hasEndedEarly,
+  listWarnings,
+} from './inner-failures.ts';
 import { runJq } from './jq/jq.ts';
 import { matchDuration } from './matchers/duration.ts';
 import { matchExitCode } from './matchers/exit-code.ts';
 import { type MatchResult, match as matches } from './matchers/match-result.ts';
-import { matchOutput } from './matchers/output.ts';
+import { matchOutput, type OutputExpectation } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
-import { findNegatedMissing } from './negated-program.ts';
-import { chooseRow } from './no-answer.ts';
-import { findPassedOver } from './passed-over.ts';
 import { decode } from './printable.ts';
 import { findRefusal, namesRefusal } from './refusal.ts';
 import { testInTime } from './timed-regex.ts';
@@ -27,6 +34,8 @@ export function judgeStep(step: Step, observation: Observation, variables: Varia
       return withoutComparison('fail', tooLate(ending));
     case 'interrupted':
       return withoutComparison('error', 'Interrupted');
+    case 'flooded':
+      return withoutComparison('error', tooMuch(observation));
     case 'no-shell':
       return withoutComparison('error', ending.reason);
     case 'refused':
@@ -39,7 +48,7 @@ export function judgeStep(step: Step, observation: Observation, variables: Varia
 
 /**
  * A refusal counts unless the page has an answer of its own: an expectation that holds, or a row that names the output.
- * If the step has gone on after the refusal, that answer must be about the refusal itself.
+ * If the step has ended with 0 after the refusal, that answer must be about the refusal itself.
  */
 function allowRefusal(step: Step, observation: Observation, verdict: Verdict): Verdict {
   if (step.refusals === undefined) return verdict;
@@ -47,30 +56,21 @@ function allowRefusal(step: Step, observation: Observation, verdict: Verdict): V
   const refusal = onStderr ?? findRefusal(step.refusals, decode(observation.stdout));
   if (refusal === undefined) return verdict;
   const row = step.decision?.rows[verdict.row ?? -1];
+  // A log may quote a refusal on standard output. Before `||` or in a condition, the page has dealt with it.
+  const isUnhandled =
+    onStderr !== undefined &&
+    hasSucceeded(observation) &&
+    !/\|\||\$\?|\b(?:if|while|until) /.test(step.code);
   const isUnanswered =
     verdict.outcome === 'fail' ||
     row?.when.kind === 'anything' ||
-    (hasGoneOn(step, observation, verdict, onStderr !== undefined) &&
-      !namesRefusal(step.expectations, row, refusal));
+    (isUnhandled && !namesRefusal(step.expectations, row, refusal));
   if (!isUnanswered) return verdict;
   return { outcome: 'pass', mismatches: [], assertions: 1, captured: {}, refusal };
 }
 
-/** Whether a later command has hidden the failure of the tool. A log that merely quotes a refusal comes without one. */
-function hasGoneOn(
-  { code }: Step,
-  { ending, failed = [], pipeCodes = [] }: Observation,
-  { outcome, warnings }: Verdict,
-  isOnStderr: boolean,
-): boolean {
-  if (outcome !== 'pass') return false;
-  if (warnings !== undefined || pipeCodes.length > 0) return true;
-  const hasEndedWell = 'exitCode' in ending && ending.exitCode === 0;
-  if (!hasEndedWell || code.includes('$?')) return false;
-  if (failed.length > 0) return true;
-  // Bash reports no failure before `&&`. Before `||` or in a condition, the page has dealt with it.
-  const isHandled = /\|\||\b(?:if|while|until) /.test(code);
-  return (isOnStderr || code.includes('&&')) && !isHandled;
+function hasSucceeded({ ending }: Observation): boolean {
+  return 'exitCode' in ending && ending.exitCode === 0;
 }
 
 function compare(
@@ -79,29 +79,20 @@ function compare(
   ending: Extract<Ending, { kind: 'completed' | 'shell-exited' }>,
   variables: Variables,
 ): Verdict {
-  const dropped = observation.droppedStdoutBytes + observation.droppedStderrBytes;
-  if (dropped > 0) {
-    const kept = observation.stdout.length + observation.stderr.length;
-    return withoutComparison(
-      'error',
-      `Too much output to judge: ${dropped} bytes more than the limit of ${kept}`,
-    );
-  }
+  if (observation.droppedStdoutBytes + observation.droppedStderrBytes > 0)
+    return withoutComparison('error', tooMuch(observation));
   // Exit code and duration come first, because their messages are short.
   const ordered = [...step.expectations].sort((a, b) => rank(a) - rank(b));
-  const found = observation.missing ?? findNegatedMissing(step.code, observation.stderr);
-  const missing = found && { ...found, line: found.line - (observation.lineShift ?? 0) };
-  const seen = { ...observation, missing: isMissingShown(step) ? undefined : missing };
-  const expectedCode = ordered.find((each) => each.kind === 'exit-code')?.code;
-  const decided =
-    step.decision && chooseRow(step.decision, { code: step.code, expectedCode }, seen, variables);
-  const when = step.decision?.rows[decided?.row ?? -1]?.when;
+  const decided = step.decision && decide(step, step.decision, observation, variables);
+  const row = step.decision?.rows[decided?.row ?? -1];
+  // A list names the exit codes that are answers. Any other code is a failure, which may take a row that stops.
   const isExcused =
-    when?.kind === 'no-answer' ||
-    (when?.kind === 'lines' &&
-      when.lines.some(({ source }) => source.includes('command not found')));
+    row?.when.kind === 'no-answer' ||
+    (row?.action === 'stop' && Array.isArray(expectedExitOf(step)));
   const results = [
-    ...(isExcused ? [] : ordered).map((expectation) => match(expectation, seen, ending, variables)),
+    ...(isExcused ? [] : ordered).map((expectation) =>
+      match(step, expectation, observation, ending, variables),
+    ),
     ...(decided ? [decided] : []),
   ];
   const mismatches = results.flatMap((result) => result.mismatches ?? []);
@@ -111,8 +102,7 @@ function compare(
   const unjudged = results.flatMap((result) => result.unjudged ?? []);
   const assertions = results.length;
   if (failures.length + unjudged.length === 0) {
-    const { failure, warnings } = findPassedOver(step, observation);
-    if (failure !== undefined) return { ...withoutComparison('fail', failure), assertions };
+    const warnings = listWarnings(step, observation);
     const named = warnings.length > 0 && { warnings };
     const row = decided?.row !== undefined && { row: decided.row, noAnswer: decided.noAnswer };
     return { outcome: 'pass', mismatches, assertions, captured: captured.values, ...named, ...row };
@@ -126,23 +116,25 @@ function compare(
   };
 }
 
-/** Whether the page shows the shell's message about a missing program as what must come out. */
-function isMissingShown({ expectations }: Step): boolean {
-  return expectations.some(
-    (expectation) =>
-      expectation.kind === 'text' &&
-      /: (?:command not found|Permission denied|No such file or directory)/.test(
-        expectation.source,
-      ),
-  );
+/** The output of a step that has ended early is incomplete, so it only counts if it shows that there was no answer. */
+function decide(
+  step: Step,
+  decision: Decision,
+  observation: Observation,
+  variables: Variables,
+): ReturnType<typeof chooseRow> | undefined {
+  const asked = { ...step, expectedCode: expectedExitOf(step) };
+  if (hasEndedEarly(observation) && findNoAnswer(asked, observation) === undefined)
+    return undefined;
+  return chooseRow(decision, asked, observation, variables);
 }
 
 function rank(expectation: Expectation): number {
   return expectation.kind === 'exit-code' ? 0 : expectation.kind === 'duration' ? 1 : 2;
 }
 
-/** Names the stream in the message if it is not the default one. */
 function match(
+  step: Step,
   expectation: Expectation,
   observation: Observation,
   ending: Extract<Ending, { kind: 'completed' | 'shell-exited' }>,
@@ -151,9 +143,45 @@ function match(
   if (expectation.kind === 'duration')
     return matchDuration(expectation, observation.durationMs, variables);
   if (expectation.kind === 'exit-code') {
-    const mismatch = matchExitCode(expectation, ending, observation.missing);
+    const mismatch = matchExitCode(expectation, ending, {
+      place: describeFailedLine(step, observation),
+      isEarly: hasEndedEarly(observation),
+      hidden: describeHiddenFailure(step, observation),
+    });
     return mismatch ? { mismatches: [mismatch] } : matches;
   }
+  const result = matchStream(expectation, observation, variables);
+  if (expectation.kind !== 'absent' || result.mismatches !== undefined) return result;
+  return confirmAbsence(step, expectation, observation, variables);
+}
+
+/** A reader sees both streams, and a command that gave no answer has not shown that a line is absent. */
+function confirmAbsence(
+  step: Step,
+  expectation: Extract<Expectation, { kind: 'absent' }>,
+  observation: Observation,
+  variables: Variables,
+): MatchResult {
+  if (expectation.stream === 'stderr') return matches;
+  const expectedCode = expectedExitOf(step);
+  // Otherwise the exit code, a table or a sample of the error says what the failure means.
+  const isOnlyJudge =
+    step.decision === undefined &&
+    (hasSucceeded(observation) || expectedCode === 'failure') &&
+    step.expectations.every((each) => each.kind === 'absent' || !('stream' in each));
+  const silence = isOnlyJudge ? findNoAnswer({ ...step, expectedCode }, observation) : undefined;
+  if (silence === undefined)
+    return matchStream({ ...expectation, stream: 'stderr' }, observation, variables);
+  const message = `The command gave no answer (${silence}), so it has not shown what is absent`;
+  return { mismatches: [{ expectation: 'absent', span: expectation.span, message, diff: [] }] };
+}
+
+/** Names the stream in the message if it is not the default one. */
+function matchStream(
+  expectation: OutputExpectation,
+  observation: Observation,
+  variables: Variables,
+): MatchResult {
   const engines = { runJq, testRegex: testInTime };
   const result = matchOutput(expectation, observation[expectation.stream], variables, engines);
   if (expectation.stream === 'stdout') return result;
@@ -180,6 +208,11 @@ const limitNames: Readonly<Record<Extract<Ending, { kind: 'deadline' }>['limit']
 function tooLate(ending: Extract<Ending, { kind: 'deadline' }>): string {
   const limit = formatDuration(ending.limitMs);
   return `Timed out after \`${limit}\` (${limitNames[ending.limit]})`;
+}
+
+function tooMuch({ stdout, stderr }: Observation): string {
+  const limit = Math.max(stdout.length, stderr.length);
+  return `Too much output to judge: more than the limit of ${limit} bytes. Shorten it, for example with \`tail\``;
 }
 
 function withoutComparison(outcome: Outcome, reason: string): Verdict {

@@ -1,6 +1,8 @@
 // The two scripts of a kept system. They need neither the runner nor the shell that called it. Pure.
+import { failureTraps } from '../execute/failed-commands.ts';
 import { quoteForBash as quote } from '../execute/quote.ts';
 import { shellTextOf } from '../execute/step-code.ts';
+import { expectedExitOf, listExitCodes } from '../model/exit-code.ts';
 import type { Step } from '../model/runbook.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -80,7 +82,7 @@ function formatExports(values: Values): string {
 /** Every step runs, in one shell. If a step ends that shell, the trap runs the rest in subshells. */
 function formatTeardown({ variables, steps }: KeptShell): string {
   const texts = steps.map((step) => quote(shellTextOf(step)));
-  return `set -o pipefail
+  return `set -o pipefail; ${failureTraps('')}
 ${formatExports(variables)}
 __rb_steps=(${texts.join(' ')}) __rb_good=(${steps.map(formatGoodCodes).join(' ')}) __rb_at=0 __rb_bad=0
 __rb_next() { [[ $1 == \${__rb_good[__rb_at]} ]] || __rb_bad=1; ((++__rb_at)); }
@@ -96,7 +98,8 @@ exit $__rb_bad`;
 }
 
 /** As a pattern of the shell. */
-function formatGoodCodes({ expectations }: Step): string {
-  const code = expectations.find((one) => one.kind === 'exit-code')?.code ?? 0;
-  return quote(code === 'any' ? '*' : code === 'failure' ? '[1-9]*' : `${code}`);
+function formatGoodCodes(step: Step): string {
+  const code = expectedExitOf(step);
+  if (code === 'any') return quote('*');
+  return quote(code === 'failure' ? '[1-9]*' : `@(${listExitCodes(code).join('|')})`);
 }

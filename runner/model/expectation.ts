@@ -129,10 +129,10 @@ export type Expectation =
       readonly span: SourceSpan;
       readonly source: string;
     }
-  /** Exit code; 0 by default. `failure`: any other code. `any`: a decision judges the output instead. */
+  /** Exit code; 0 by default. A list: one of them. `failure`: any other code. `any`: a decision judges the output instead. */
   | {
       readonly kind: 'exit-code';
-      readonly code: number | 'failure' | 'any';
+      readonly code: number | readonly number[] | 'failure' | 'any';
       readonly span: SourceSpan;
     }
   /** Minimum or maximum duration of one attempt, on the monotonic clock. Operands are durations. */

@@ -16,12 +16,14 @@ export type Ending =
     }
   /** The commands were not run, because bash would have misinterpreted them. `line` refers to the Markdown file. */
   | { readonly kind: 'refused'; readonly reason: string; readonly line: number }
+  /** The attempt was killed, because it had printed more than the limit. */
+  | { readonly kind: 'flooded' }
   /** The run was interrupted (Ctrl-C, SIGTERM). */
   | { readonly kind: 'interrupted' }
   /** The shell could not be started, or had exited before the step. */
   | { readonly kind: 'no-shell'; readonly reason: string };
 
-/** A command that did not run, in the middle of a step: its program is missing (127) or cannot be executed (126). */
+/** A command that did not run because its program is missing, although bash has reported no failure. */
 export interface MissingProgram {
   readonly exitCode: number;
   /** Line in the Markdown file. */
@@ -30,21 +32,22 @@ export interface MissingProgram {
 
 /** A command that ended with an exit code other than 0. */
 export interface FailedCommand {
-  /** `context`: `cd` or `.`. `not-found`: its program is missing; only these are also seen in conditions. */
-  readonly kind: 'context' | 'not-found' | 'other';
+  /**
+   * `early`: more commands were to follow. `job`: it has ended a job that this step or an earlier one started with `&`.
+   * `not-found`: its program is missing; only these are also seen in conditions.
+   */
+  readonly kind: 'early' | 'job' | 'not-found' | 'other';
   readonly exitCode: number;
-  /** Line in the Markdown file. */
+  /** Line in the Markdown file, or 0 if it is unknown. */
   readonly line: number;
-  /** Grows with each function and subshell around the command. */
-  readonly depth: number;
 }
 
 /** Result of one attempt, before it is judged. */
 export interface Observation {
   readonly ending: Ending;
-  /** The first one, if any. Commands in conditions do not count, because the page expects that they may be missing. */
+  /** The first one that the step has started with `&`, if any. */
   readonly missing?: MissingProgram | undefined;
-  /** In order, including the last command of the step. Absent: none. */
+  /** From the inside out: a failure in a function or a subshell is also one of its caller. Absent: none. */
   readonly failed?: readonly FailedCommand[];
   /** Exit codes that a later command of the same pipeline has hidden with its own. Absent: none. */
   readonly pipeCodes?: readonly number[];

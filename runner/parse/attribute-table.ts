@@ -42,8 +42,10 @@ export const attributes = {
   every: wait('500ms'),
   stays: wait('10s'),
   exit: {
-    accepts: (value) => value === 'failure' || (/^\d{1,3}$/.test(value) && Number(value) <= 255),
-    expected: 'a number from `0` to `255`, or `failure`',
+    accepts: (value) =>
+      value === 'failure' ||
+      value.split(',').every((code) => /^\d{1,3}$/.test(code) && Number(code) <= 255),
+    expected: 'a number from `0` to `255`, a list such as `0,1`, or `failure`',
     choices: ['failure'],
   },
   unchecked: {

@@ -75,7 +75,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
       !isBackground && { eventually: { withinMs: ms('within', 0), everyMs } }),
     ...(words.has('stays') && { stays: { forMs: ms('stays', 0), everyMs } }),
     ...(isBackground && { background: { readyWithinMs: ms('within', defaultReadyMs) } }),
-    exitCode: exit === 'failure' ? exit : Number(exit ?? 0),
+    exitCode: readExit(exit),
     uncheckedCode: words.has('unchecked') ? Number(text('unchecked')) : undefined,
     ...(duration && { duration }),
     ...(skip !== undefined && { skipReason: skip.trim() }),
@@ -174,4 +174,9 @@ function reportValue(name: AttributeName, word: InfoWord, report: Report): void 
     `Unexpected value \`${word.value}\` of \`${name}\`, expected ${expected}`,
     near === undefined ? undefined : `did you mean \`${near}\`?`,
   );
+}
+
+function readExit(value = '0'): StepAttributes['exitCode'] {
+  if (value === 'failure') return value;
+  return value.includes(',') ? value.split(',').map(Number) : Number(value);
 }

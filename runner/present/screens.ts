@@ -1,5 +1,6 @@
 // Formats the guide's screens as lines. Contains no input or output.
 import { escapeControls } from '../model/escape-controls.ts';
+import { listExitCodes } from '../model/exit-code.ts';
 import type { Expectation } from '../model/expectation.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf, describeClass, type StepClass } from '../model/step-class.ts';
@@ -112,7 +113,9 @@ function expectationLines(expectation: Expectation, colors: Colors): string[] {
   if (expectation.kind === 'exit-code') {
     if (expectation.code === 0 || expectation.code === 'any') return [];
     const code =
-      expectation.code === 'failure' ? 'a code other than 0' : `code ${expectation.code}`;
+      expectation.code === 'failure'
+        ? 'a code other than 0'
+        : `code ${listExitCodes(expectation.code).join(' or ')}`;
     return ['', colors.dim(`  expects to exit with ${code}`)];
   }
   if (expectation.kind === 'duration') {

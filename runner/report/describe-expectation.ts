@@ -1,5 +1,6 @@
 // Describes an expectation in a few words.
 import { describeCondition } from '../model/describe-condition.ts';
+import { listExitCodes } from '../model/exit-code.ts';
 import type { Expectation } from '../model/expectation.ts';
 import { count } from './format-time.ts';
 
@@ -10,7 +11,7 @@ export function describeExpectation(expectation: Expectation): string {
       if (expectation.code === 'any') return 'any exit code';
       return expectation.code === 'failure'
         ? 'any exit code but 0'
-        : `exit code ${expectation.code}`;
+        : `exit code ${listExitCodes(expectation.code).join(' or ')}`;
     case 'duration':
       return `a duration of ${describeCondition(expectation.condition)} (line ${expectation.span.line})`;
     default: {

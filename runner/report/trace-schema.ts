@@ -8,10 +8,10 @@ const texts = z.array(z.string());
 const ms = z.number().min(0);
 
 const failedCommand = z.object({
-  kind: z.enum(['context', 'not-found', 'other']),
+  // Records of release 0.3.0 also have the kind `context`.
+  kind: z.enum(['early', 'job', 'not-found', 'other']).catch('other'),
   exitCode: z.int(),
   line: z.int(),
-  depth: z.int(),
 });
 
 const output = z.object({

@@ -150,5 +150,9 @@ async function keepVariables(
 /** A new zsh for each step has only the parameters and captures, like the terminal of a reader. */
 function chooseShell(plan: Plan, phase: PlannedPhase, step: Step): Step {
   const isZsh = plan.proofs?.includes('zsh') && phase.kind === 'steps' && step.language === 'shell';
-  return isZsh ? { ...step, code: `zsh -f -o pipefail -c ${quoteForBash(step.code)}` } : step;
+  if (!isZsh) return step;
+  // This option would also end a step that deals with a failure through `$?` or through its table.
+  const isStrict = step.decision === undefined && !step.code.includes('$?');
+  const options = `-f -o pipefail${isStrict ? ' -o errexit' : ''}`;
+  return { ...step, code: `zsh ${options} -c ${quoteForBash(step.code)}` };
 }

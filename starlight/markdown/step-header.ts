@@ -65,11 +65,12 @@ function facts(step: Step, t: StepText): readonly Fact[] {
         name: 'duration',
         text: t('step.takes', { time: durationInWords(expectation.source) }),
       });
-    if (expectation.kind === 'exit-code' && expectation.code !== 0 && expectation.code !== 'any') {
+    // A step that may also exit with 0 is not meant to fail.
+    if (expectation.kind === 'exit-code' && !mayExitWithZero(expectation.code)) {
       const text =
         expectation.code === 'failure'
           ? t('step.fails')
-          : t('step.exits', { code: expectation.code });
+          : t('step.exits', { code: [expectation.code].flat().join(', ') });
       list.push({ name: 'exit', text });
     }
   }
@@ -81,4 +82,8 @@ function facts(step: Step, t: StepText): readonly Fact[] {
 function fact({ name, value, text }: Fact): string {
   const kind = value === undefined ? '' : ` data-value="${value}"`;
   return `<span class="step-fact" data-fact="${name}"${kind}>${escapeHtml(text)}</span>`;
+}
+
+function mayExitWithZero(code: number | readonly number[] | string): boolean {
+  return code === 'any' || [code].flat().includes(0);
 }

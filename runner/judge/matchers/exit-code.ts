@@ -1,11 +1,21 @@
 // Checks the exit code, and explains its meaning in a shell.
 import { constants } from 'node:os';
+import { listExitCodes } from '../../model/exit-code.ts';
 import type { Expectation } from '../../model/expectation.ts';
-import type { Ending, MissingProgram } from '../../model/observation.ts';
+import type { Ending } from '../../model/observation.ts';
 import type { Mismatch } from '../../model/verdict.ts';
 
 type ExitCodeExpectation = Extract<Expectation, { kind: 'exit-code' }>;
 type Ended = Extract<Ending, { kind: 'completed' | 'shell-exited' }>;
+
+interface InnerFailure {
+  /** The line of the command that has failed, as the end of a phrase. Empty if it needs no mention. */
+  readonly place: string;
+  /** More commands were to follow it. */
+  readonly isEarly: boolean;
+  /** The message about a failure that has not reached the exit code. */
+  readonly hidden: string | undefined;
+}
 
 /**
  * Undefined if the exit code is as expected. A shell killed by a signal never matches a specific code. `failure` stands
@@ -14,7 +24,7 @@ type Ended = Extract<Ending, { kind: 'completed' | 'shell-exited' }>;
 export function matchExitCode(
   expectation: ExitCodeExpectation,
   ending: Ended,
-  missing?: MissingProgram,
+  { place, isEarly, hidden }: InnerFailure,
 ): Mismatch | undefined {
   const signal = ending.kind === 'shell-exited' ? ending.signal : null;
   const code = signal === null ? ending.exitCode : codeOfSignal(signal);
@@ -25,22 +35,23 @@ export function matchExitCode(
     diff: [],
   });
   const isExpected = signal === null && accepts(expectation, code);
+  if (isEarly)
+    return mismatch(
+      `Unexpected exit code \`${code}\`${meaning(code)}${place}, expected the step to reach its last command`,
+    );
   if (!isExpected) {
     const what =
       signal === null
-        ? `exit code \`${code}\`${meaning(code)}`
+        ? `exit code \`${code}\`${meaning(code)}${place}`
         : `end of the shell by signal \`${signal}\` (exit code \`${code}\`)`;
     return mismatch(`Unexpected ${what}, expected ${wanted(expectation, code)}`);
   }
-  if (missing === undefined || missing.exitCode === code) return undefined;
-  return mismatch(
-    `Unexpected exit code \`${missing.exitCode}\`${meaning(missing.exitCode)} in line ${missing.line}, expected every command to run`,
-  );
+  return hidden === undefined ? undefined : mismatch(hidden);
 }
 
 function accepts({ code: expected }: ExitCodeExpectation, code: number | null): boolean {
   if (expected === 'any') return code === 0 || isAnswer(code);
-  return expected === 'failure' ? isAnswer(code) : code === expected;
+  return expected === 'failure' ? isAnswer(code) : listExitCodes(expected).includes(code ?? -1);
 }
 
 function isAnswer(code: number | null): boolean {
@@ -49,7 +60,7 @@ function isAnswer(code: number | null): boolean {
 
 function wanted({ code: expected }: ExitCodeExpectation, code: number | null): string {
   if (expected === 'any') return 'an answer of the program itself';
-  if (expected !== 'failure') return `\`${expected}\``;
+  if (expected !== 'failure') return `\`${listExitCodes(expected).join('` or `')}\``;
   return code === 0 ? 'any but `0`' : 'a failure that the program itself reports';
 }
 

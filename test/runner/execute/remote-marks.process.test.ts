@@ -9,6 +9,7 @@ test('the end of a shell is seen when standard error is two markers ahead', asyn
     { prefix: ['sh', '-c', target], env: currentEnvironment(), runId: 'r' },
     { nonce: 'n', runId: 'r', graceMs: 100 },
     ({ kind }) => kinds.push(kind),
+    () => kinds.push('overflow'),
   );
   const readErrors = () => Buffer.from(connection.takeOutput().stderr.bytes).toString();
   try {

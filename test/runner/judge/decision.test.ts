@@ -23,7 +23,8 @@ const table = `${tableOf('disk full` or `no space')}| \`node down\` | Continue |
 
 test.each([
   [{ stdout: 'node down\ndisk full\n' }, 0],
-  [{ stderr: 'error: no space left\n', exitCode: 1 }, 0],
+  [{ stderr: 'error: no space left\n' }, 0],
+  [{ stderr: 'error: no space left\n', exitCode: 1 }, 3],
   [{ stdout: 'node \t  down\n' }, 1],
   [{ stdout: ' \n\n' }, 2],
   [{ stderr: 'other\n' }, 3],

@@ -1,6 +1,7 @@
 // A command that could not ask must not be read as an answer.
 import { expect, test } from 'vitest';
-import { chooseRow, listComplaints } from '../../../runner/judge/no-answer.ts';
+import { chooseRow } from '../../../runner/judge/choose-row.ts';
+import { listComplaints } from '../../../runner/judge/command-failure.ts';
 import { observe, type Printed, parseStep } from '../../support/judge-page.ts';
 
 const refused = 'ssh: connect to host db-a port 22: Connection refused';
@@ -10,7 +11,12 @@ function choose(rows: string[], printed: Printed, step = {}, more = {}) {
   const table = ['If it reports | Then', '--- | ---', ...rows].map((row) => `| ${row} |\n`);
   const { decision } = parseStep(table.join(''));
   if (decision === undefined) throw new Error('no table');
-  return chooseRow(decision, { code: 'ask', ...step }, { ...observe(printed), ...more }, {});
+  return chooseRow(
+    decision,
+    { code: 'ask', expectedCode: 'any', ...step },
+    { ...observe(printed), ...more },
+    {},
+  );
 }
 
 test.each([
@@ -48,31 +54,68 @@ test.each([
   [255, {}, 0],
   [255, { expectedCode: 255 }, 1],
   [7, { code: 'curl db-a' }, 0],
-  [22, { code: 'curl db-a' }, 1],
-  [7, {}, 1],
+  [22, { code: 'curl db-a' }, undefined],
+  [7, {}, undefined],
+  [7, { expectedCode: [0, 7] }, 1],
 ])('a silent exit code %d of %j leads to row %d', (exitCode, step, row) => {
-  expect(choose(usual, { exitCode }, step).row).toBe(row);
+  const rows = ['no answer | Return', 'anything else | Continue'];
+  expect(choose(rows, { exitCode }, step).row).toBe(row);
+});
+
+test('a failure earlier in the pipeline counts', () => {
+  expect(choose(usual, { stdout: '0', exitCode: 1 }, {}, { pipeCodes: [255] }).row).toBe(0);
 });
 
 test.each([
-  { pipeCodes: [255, 0] },
-  { failed: [{ exitCode: 124 }] },
-  { missing: { exitCode: 127 } },
-])('a failure before the last command counts: %j', (more) => {
-  expect(choose(usual, { stdout: '0' }, {}, more).row).toBe(0);
-});
-
-test.each([
-  ['`Connection refused`', '', 0],
-  ['`db-b is up`', 'db-b is up', 0],
-  ['`lines: <N integer>`', 'lines: 10', 0],
-  ['`lines: <N integer>`', 'lines: 0', 1],
-  ['`db-a`', '', 1],
-  ['`db-a`', refused, 1],
-])('after a complaint, the row %s and the output %j lead to row %d', (when, stdout, row) => {
+  ['`Connection refused` | Stop', '', 0],
+  ['`Connection refused` | Continue', '', 1],
+  ['`db-b is up` | Continue', 'db-b is up', 1],
+  ['`db-a` | Stop', '', 1],
+])('after a complaint, the row %s and the output %j lead to row %d', (first, stdout, row) => {
   const printed = { stdout, stderr: refused, exitCode: 255 };
-  expect(choose([`${when} | Continue`, 'no answer | Stop'], printed).row).toBe(row);
-  expect(choose(['no answer | Stop', `${when} | Continue`], printed).row).toBe(0);
+  expect(choose([first, 'no answer | Stop'], printed).row).toBe(row);
+  expect(choose(['no answer | Stop', first], printed).row).toBe(0);
+});
+
+const slots = ['`unused` | Continue', '`denied` | Stop', 'nothing | Done', 'anything else | Done'];
+const quotesQuery = "ERROR:  column does not exist\nLINE 1: SELECT 'unused'";
+
+test.each([
+  ['psql', { stderr: quotesQuery, exitCode: 3 }, undefined],
+  ['psql 2>&1', { stdout: quotesQuery, exitCode: 1 }, undefined],
+  ['psql', { stderr: 'FEHLER:  unused', stdout: 'unused', exitCode: 1 }, undefined],
+  ['psql', { stderr: 'ERROR:  denied', exitCode: 1 }, 1],
+  ['psql', { stderr: 'unused', exitCode: 0 }, 0],
+  ['cat a b', { stdout: 'fine', stderr: 'cat: b: Is a directory', exitCode: 1 }, undefined],
+  ['cat a 2>/dev/null', { exitCode: 1 }, undefined],
+  ['redis-cli -e', { stdout: '(error) ERR unknown command', exitCode: 1 }, undefined],
+  ['tool', { stdout: 'Something broke', exitCode: 2 }, undefined],
+  ['grep a log', { stderr: 'grep: log: No such file', exitCode: 2 }, undefined],
+  ['grep -s a log', { exitCode: 2 }, undefined],
+  ['grep a log', { exitCode: 1 }, 2],
+  ['ssh db grep a log', { stderr: 'Warning: Permanently added', exitCode: 1 }, 2],
+  ['systemctl is-active db', { stdout: 'inactive', exitCode: 3 }, 3],
+  ['check-slots', { stdout: 'unused', exitCode: 2 }, 0],
+  ['check-slots', { stdout: 'other', stderr: 'Looking for unused slots', exitCode: 1 }, 3],
+])('`%s` with %j leads to row %s', (code, printed, row) => {
+  expect(choose(slots, printed, { code }).row).toBe(row);
+});
+
+test.each([3, [0, 3], 'failure'])('with `exit=%s`, an error is an answer', (expectedCode) => {
+  expect(choose(slots, { stderr: quotesQuery, exitCode: 3 }, { expectedCode }).row).toBe(0);
+});
+
+test('a failure says how to declare it as an answer', () => {
+  const [{ message }] = choose(slots, { stderr: 'id: no such user', exitCode: 1 }).mismatches;
+  expect(message).toContain('The command failed (exit code 1, `id: no such user`)');
+  expect(message).toContain('`exit=0,1`');
+});
+
+test('a paste with an error of its own program gives no all-clear', () => {
+  const paste = (stdout) =>
+    choose(slots, { stdout }, { code: 'grep a log' }, { ending: undefined });
+  expect(paste('grep: log: No such file or directory').row).toBeUndefined();
+  expect(paste('app: error in a request').row).toBe(3);
 });
 
 test('without a row for it, the page may stop but not continue', () => {

@@ -1,8 +1,8 @@
 // A row of a decision never reads what follows `┆` on a line, so that a tool can quote logs there.
 import { expect, test } from 'vitest';
 import { shieldQuote } from '../../../host/index.ts';
+import { chooseRow } from '../../../runner/judge/choose-row.ts';
 import { judgePasted } from '../../../runner/judge/judge-pasted.ts';
-import { chooseRow } from '../../../runner/judge/no-answer.ts';
 import { allSteps } from '../../../runner/model/outline.ts';
 import { parseRunbook } from '../../../runner/parse/parse-runbook.ts';
 import { look, page, table } from '../walk/walk-pages.ts';

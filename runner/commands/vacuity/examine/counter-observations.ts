@@ -20,7 +20,7 @@ export function* counterObservations(
 ): Generator<CounterObservation> {
   const { observation } = seen;
   if (expectation.kind === 'exit-code') {
-    for (const exitCode of [1, 0, 255])
+    for (const exitCode of [1, 0, 255, 127])
       yield {
         what: `exit code ${exitCode}`,
         observation: { ...observation, ending: { kind: 'completed', exitCode } },

@@ -1,0 +1,111 @@
+// Tells a command that has answered from one that has failed, by its exit codes and by what it has printed.
+import { type ExpectedExit, listAnsweringCodes, listExitCodes } from '../model/exit-code.ts';
+import type { Observation } from '../model/observation.ts';
+import { cutQuote } from './matchers/row-line.ts';
+import { renderLines } from './matchers/shown-lines.ts';
+import { decode, quoteValue } from './printable.ts';
+
+export interface Asked {
+  /** The step's commands. */
+  readonly code: string;
+  readonly expectedCode: ExpectedExit;
+  readonly mergesStderr?: boolean | undefined;
+}
+
+/** Pasted output has only the streams. */
+export type Seen = Pick<Observation, 'stdout' | 'stderr'> &
+  Partial<Pick<Observation, 'ending' | 'pipeCodes'>>;
+
+const complaint =
+  /connection (?:refused|timed out|reset|closed|to .* (?:refused|failed))|(?:could ?n[o']t|can(?:no|')t|unable to|failed to) (?:connect|resolve|reach)|no route to host|(?:network|host) is unreachable|name or service not known|name resolution|no such host|(?:i\/o|handshake) timeout|deadline exceeded|timed out|\bE(?:CONNREFUSED|HOSTUNREACH|TIMEDOUT|NOTFOUND)\b|permission denied \(publickey|host key verification failed|sudo: a (?:password|terminal) is required|: command not found$|sh: \d+: \S+: not found$/i;
+/** On standard output, such words may be quoted from a log. Only a client's own form counts there. */
+const ownComplaint =
+  /^(?:ssh: (?:connect to host|Could not resolve)|curl: \((?:[567]|28|35|5[256])\)|The connection to the server .* was refused|Unable to connect to the server|Could not connect to Redis|psql: error: (?:connection|could not)|ERROR 200[235] |-?(?:bash|zsh): .*command not found|\S+@\S+: Permission denied \(publickey|Host key verification failed|sudo: a (?:password|terminal) is required|kex_exchange_identification:)/;
+/** What curl returns if it cannot resolve, connect or receive. */
+const curlCodes = new Set([5, 6, 7, 28, 35, 52, 55, 56]);
+
+const errorWords =
+  /\b(?:error|fatal|fail(?:ed|ure)?|can(?:no|')t|could not|unable|denied|no such|not found|invalid|traceback)\b/i;
+/** The usual form of a message, such as `grep: app.log: Is a directory`, in any language. */
+const message = /^\S+: /;
+const warning = /^(?:\S+: )?(?:warning|notice|note|info)\b/i;
+/** The first line of an error that a program prints on standard output, such as `(error) ERR unknown command`. */
+const errorHeading = /^\W*(?:error|err|fatal|traceback|usage)\b[:)]?(?: |$)/i;
+
+/** Returns the exit codes of the last command, and of the rest of its pipeline, that `exit=` does not name. */
+export function listUndeclaredCodes({ expectedCode }: Asked, seen: Seen): readonly number[] {
+  if (expectedCode === 'failure') return [];
+  const declared = listExitCodes(expectedCode);
+  return listCodes(seen).filter((code) => !declared.includes(code));
+}
+
+/** Returns the sign that the command could not connect, timed out or was not found, if there is one. */
+export function findNoAnswer({ code, expectedCode }: Asked, seen: Seen): string | undefined {
+  const codes = listCodes(seen);
+  const declared = listExitCodes(expectedCode);
+  if (codes.length > 0 && codes.every((each) => declared.includes(each))) return undefined;
+  const output = readLines(seen.stdout);
+  const said = readLines(seen.stderr).find((line) => complaint.test(line));
+  const quoted = output.length <= 3 ? output.find((line) => ownComplaint.test(line)) : undefined;
+  // A client may complain about one server, and then get its answer from another.
+  const line = quoted ?? (codes.length > 0 || output.length === 0 ? said : undefined);
+  if (line !== undefined) return quoteValue(line, 120);
+  const silent = codes.find(
+    (each) => [124, 126, 127, 255].includes(each) || (curlCodes.has(each) && /\bcurl\b/.test(code)),
+  );
+  return silent === undefined ? undefined : `exit code ${silent}`;
+}
+
+/** Returns the sign of any other failure: an exit code that is not declared, with an error or without any output. */
+export function findError(asked: Asked, seen: Seen): string | undefined {
+  if (seen.ending === undefined) return findPastedError(asked, seen);
+  const codes = listUndeclaredCodes(asked, seen);
+  if (codes.length === 0) return undefined;
+  const [output, errors] = [readLines(seen.stdout), readLines(seen.stderr)];
+  const isMerged = asked.mergesStderr === true || /2>&1|\|&/.test(asked.code);
+  const isAnswer = codes.every((code) => listAnsweringCodes(asked.code).includes(code));
+  const line = [...errors, ...(isMerged && !isAnswer ? output : [])].find(isError);
+  if (line !== undefined) return `exit code ${codes[0]}, ${quoteValue(line, 120)}`;
+  return isAnswer || output.length > 0 ? undefined : `exit code ${codes[0]}`;
+}
+
+/** For output that no row recognizes. Tools report a finding with exit code 1, and their own trouble with another. */
+export function findUnexplainedCode(asked: Asked, seen: Seen): string | undefined {
+  const [first = ''] = readLines(seen.stdout);
+  const usual = errorHeading.test(first) ? [] : [1];
+  const answers = [...usual, ...listAnsweringCodes(asked.code)];
+  const code = listUndeclaredCodes(asked, seen).find((each) => !answers.includes(each));
+  return code === undefined ? undefined : `exit code ${code}`;
+}
+
+/** For pasted output of a step that is only judged by its exit code. */
+export function listComplaints(text: string): readonly string[] {
+  const line = renderLines(text).find((each) => ownComplaint.test(each));
+  return line === undefined ? [] : [`The command gave no answer (${quoteValue(line, 120)})`];
+}
+
+/** A paste has no exit code, so only an error that one of the step's own programs has signed counts. */
+function findPastedError({ code, expectedCode }: Asked, { stdout }: Seen): string | undefined {
+  if (expectedCode === 'failure' || listExitCodes(expectedCode).some(Boolean)) return undefined;
+  if (code.includes('||')) return undefined;
+  const words = code.split(/[\s|;&()'"]+/);
+  const line = readLines(stdout).find(
+    (each) => words.includes(each.split(': ')[0] ?? '') && errorWords.test(each) && isError(each),
+  );
+  return line === undefined ? undefined : quoteValue(line, 120);
+}
+
+function isError(line: string): boolean {
+  return (message.test(line) || errorWords.test(line)) && !warning.test(line);
+}
+
+function listCodes({ ending, pipeCodes = [] }: Seen): readonly number[] {
+  const exitCode = ending !== undefined && 'exitCode' in ending ? (ending.exitCode ?? 0) : 0;
+  // A program before `head` ends with 141.
+  return [exitCode, ...pipeCodes.filter((code) => code !== 141)].filter((code) => code !== 0);
+}
+
+/** A complaint that a tool only quotes is not its own. */
+function readLines(bytes: Uint8Array): readonly string[] {
+  return renderLines(decode(bytes)).map(cutQuote);
+}
