@@ -10,6 +10,8 @@ import { allOfNothing } from './rules/all-of-nothing.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
 import { fixture } from './rules/fixture.ts';
 import { foreignPlaceholder } from './rules/foreign-placeholder.ts';
+import { hiddenFailure } from './rules/hidden-failure.ts';
+import { unchainedChange } from './rules/unchained-change.ts';
 import { interactive } from './rules/interactive.ts';
 import { invisibleCharacter } from './rules/invisible-character.ts';
 import { kubectlUsage } from './rules/kubectl-usage.ts';
@@ -63,6 +65,8 @@ const rules: readonly Rule[] = [
   interactive,
   undetectedFailure,
   lostFailure,
+  hiddenFailure,
+  unchainedChange,
   unreachableCommand,
   allOfNothing,
   unsafeRemoval,

@@ -45,8 +45,7 @@ export const checkCodes = {
     fix: 'Give the closing fence the same indentation and length as the opening fence.',
   },
   'check/invisible-character': {
-    severity: 'warning',
-    isOverlooked: true,
+    severity: 'error',
     meaning:
       'A command contains an invisible character: a no-break space, or a blank after `\\` or after the end of a here-document. The shell does not do what the page shows.',
     fix: 'Remove the character. The message shows where it is.',
@@ -114,9 +113,20 @@ export const checkCodes = {
       '`|| break` ends a loop with exit code 0. Without a sample of the output, the step passes even if a command in it failed.',
     fix: 'Put the loop in parentheses and write `|| exit` instead: the step then ends with the exit code of the command that failed.',
   },
-  'check/unreachable-command': {
+  'check/hidden-failure': {
+    severity: 'error',
+    meaning:
+      'A second shell, as behind `ssh` or `sh -c`, runs several commands and reports only the last one. The step would pass although another has failed.',
+    fix: 'Join the commands with `&&`, or begin them with `set -e`. Move a pipe out of the quotes, or use bash with `set -o pipefail`.',
+  },
+  'check/unchained-change': {
     severity: 'warning',
-    isOverlooked: true,
+    meaning:
+      'A change follows another command in its step without `&&`. The runner stops if that command fails, but the terminal of a reader goes on and makes the change.',
+    fix: 'Join the commands with `&&`, or give each a step of its own.',
+  },
+  'check/unreachable-command': {
+    severity: 'error',
     meaning: 'A command stands after `exit` or `exec`, so the step passes without running it.',
     fix: 'Remove the `exit`, or the commands after it.',
   },
@@ -136,6 +146,12 @@ export const checkCodes = {
     meaning:
       'A command destroys something, but its step is not marked as destructive. Policies treat the step as destructive, and readers get no warning.',
     fix: 'Add `risk=destructive` to the step, or move the command to a separate step with `risk=destructive`.',
+  },
+  'check/read-only-destruction': {
+    severity: 'error',
+    meaning:
+      'A step with `risk=read-only` has a command that is known to destroy something. An alert would run it without asking anybody.',
+    fix: 'Write `risk=destructive`. If the command destroys nothing that matters, silence this check with the reason.',
   },
   'check/unclassed-change': {
     severity: 'warning',

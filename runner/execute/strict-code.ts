@@ -13,7 +13,8 @@ import {
 } from 'unbash';
 import { listAnsweringCodes } from '../model/exit-code.ts';
 import { type Edit, editText, type Range } from './edit-text.ts';
-import { findSubstitutions, listBodies, type Substitution } from './shell-tree.ts';
+import { findSubstitutions, type Substitution } from './substitutions.ts';
+import { listBodies, readsStatus } from '../model/shell-syntax.ts';
 
 export interface StrictOptions {
   /** The step may end with a code other than 0, so the trap must know whether the last command was reached. */
@@ -28,8 +29,6 @@ export interface StrictCode {
   readonly beginsEarly: boolean;
 }
 
-/** A command that looks at the exit code of the one before it, such as `code=$?` or `if [ $? = 1 ]`. */
-const readsStatus = /^[^;&|\n]*(?:\$\{?\?|PIPESTATUS)/;
 /** No command may be put before one that has `$?`, `$PIPESTATUS` or `$_`. */
 const readsLastCommand = /^[^;&|\n]*(?:\$\{?(?:\?|_\b)|PIPESTATUS)/;
 /** A command that may replace the ERR trap or limit it, such as `trap cleanup ERR`, `. lib.sh` or `set +E`. */

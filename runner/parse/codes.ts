@@ -20,6 +20,10 @@ export const parseCodes = {
     'The file contains bytes that are not UTF-8, so commands could be garbled.',
     'Save the file as UTF-8. To convert a file from an old editor, use `iconv -f latin1 -t utf-8`.',
   ),
+  'parse/empty-file': error(
+    'The file is empty, as after a save that failed. A runbook or a scenario may be missing from the run.',
+    'Restore the file, or delete it.',
+  ),
   'parse/too-large': error(
     'The file is too large or too deeply nested to be a readable page.',
     'Split the page into several pages, and remove data from it.',

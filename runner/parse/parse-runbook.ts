@@ -38,6 +38,9 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   if (source.damage !== undefined && source.text.length <= longestPage) {
     report('parse/not-utf-8', source.damage, 'Unexpected byte, expected UTF-8');
   }
+  // Some site generators need an empty file to make a section of a folder.
+  if (source.text.trim() === '' && !/(?:^|\/)(?:_?index|readme)\.md$/i.test(path))
+    report('parse/empty-file', spanInLine(1, 1, 1), 'Unexpected empty file, expected a page');
   const root = isReadable(source, report) ? parseMarkdown(source.text) : undefined;
   const blocks = root === undefined ? [] : listBlocks(root, source.lines);
   const frontMatter = root === undefined ? {} : findFrontMatter(root, source, report);

@@ -1,16 +1,17 @@
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
-/** Readers must be warned of a step that destroys something. */
+/** Readers must be warned of a step that destroys something, and every policy trusts `risk=read-only`. */
 export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
-    if (step.isMarkedReadOnly || step.risk === 'destructive' || step.risk === 'unknown') continue;
-    const kind = step.risk === 'mutating' ? 'a mutating step' : 'a step without `risk`';
+    if (step.risk === 'destructive' || step.risk === 'unknown') continue;
+    const isStated = step.isMarkedReadOnly === true || step.risk === 'mutating';
+    const kind = isStated ? `a ${step.risk} step` : 'a step without `risk`';
     const named = new Set<number>();
     for (const { risk, command, at } of changes) {
       if (risk !== 'destructive' || named.has(at.start)) continue;
       named.add(at.start);
       yield {
-        code: 'check/understated-risk',
+        code: step.isMarkedReadOnly ? 'check/read-only-destruction' : 'check/understated-risk',
         span: codeSpan(lines, step, at),
         message: `Unexpected \`${command}\` in ${kind}, expected \`risk=destructive\``,
       };

@@ -33,7 +33,7 @@ export interface LoadedPages {
   readonly diagnostics: readonly Diagnostic[];
   /** Content of these files, by the path used in diagnostics. */
   readonly sources: ReadonlyMap<string, string>;
-  /** Scenarios without a page that are not among `pages`, because the caller has named single files. Absent: none. */
+  /** Scenarios without a page that are not among `pages`, because the caller has named single files. */
   readonly orphans?: readonly string[];
 }
 
@@ -88,7 +88,9 @@ export async function loadPages(
     });
   }
   const orphans = (byPage.get(undefined) ?? []).filter(({ file }) => !wanted.has(file));
-  if (within.length > 0) pages.push(...orphans.map(({ scenario }) => ({ runbook: scenario })));
+  // A scenario that cannot be read may belong to any page.
+  const mistakes = orphans.filter(({ scenario }) => within.length > 0 || !scenario.scenario);
+  pages.push(...mistakes.map(({ scenario }) => ({ runbook: scenario })));
   const needed = collectNeededFiles(pages);
   const shown = read.all.filter(({ runbook }) => needed.has(runbook.file));
   for (const file of shown) await translations.compare(file);
@@ -96,7 +98,7 @@ export async function loadPages(
     pages,
     diagnostics: shown.flatMap(({ diagnostics }) => diagnostics.toSorted(byPlace)),
     sources: new Map(shown.map(({ runbook, source }) => [runbook.file, source])),
-    ...(within.length === 0 && { orphans: orphans.map(({ scenario }) => scenario.file) }),
+    orphans: orphans.filter((each) => !mistakes.includes(each)).map(({ scenario }) => scenario.file),
   };
 }
 

@@ -70,19 +70,7 @@ export class Scenarios {
     const files: ReadFile[] = [];
     for (const { absolute } of existsSync(folder) ? collectFiles([folder], folder) : [])
       files.push(await this.#files.open({ absolute, path: this.#files.display(absolute) }));
-    // Such a folder may have a README, but a page with steps and without the key is a mistake.
-    return files.filter(
-      ({ runbook, source }) =>
-        runbook.scenario ??
-        runbook.sections.some(
-          ({ title }) =>
-            title === 'Cause' ||
-            title === 'Bystanders' ||
-            (title === 'Outcome' &&
-              /^(?:```|~~~)(?:ba)?sh/m.test(source) &&
-              source.startsWith('---')),
-        ),
-    );
+    return files.filter(isMeantAsScenario);
   }
 
   async #pageOf(file: ReadFile): Promise<ReadFile | undefined> {
@@ -126,6 +114,19 @@ export class Scenarios {
     }
     return pages;
   }
+}
+
+/** A folder of scenarios may also have notes, but a file that is damaged or only lacks the key must not be passed over. */
+function isMeantAsScenario({ runbook, source, diagnostics }: ReadFile): boolean {
+  if (runbook.scenario !== undefined) return true;
+  if (runbook.runbook !== undefined || runbook.fixture !== undefined) return false;
+  const hasSteps = /^(?:```|~~~)(?:ba)?sh/m.test(source) && source.startsWith('---');
+  return (
+    diagnostics.some(({ severity }) => severity === 'error') ||
+    runbook.sections.some(
+      ({ title }) => title === 'Cause' || title === 'Bystanders' || (title === 'Outcome' && hasSteps),
+    )
+  );
 }
 
 function indexWords(root: string): ReadonlyMap<string, readonly string[]> {

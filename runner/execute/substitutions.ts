@@ -1,4 +1,4 @@
-// Finds the commands inside a shell command: its bodies, and the substitutions in its words.
+// Finds the substitutions in a shell command, such as `$(…)` and `<(…)`.
 import type {
   Assignment,
   Command,
@@ -18,26 +18,6 @@ export interface Substitution extends Range {
    */
   readonly kind: 'status' | 'word' | 'in-place';
   readonly statements: readonly Statement[];
-}
-
-/** Returns the lists of commands in a compound command, without its conditions. */
-export function listBodies(node: CommandNode): readonly (readonly Statement[])[] {
-  switch (node.type) {
-    case 'If':
-      return [node.then, ...node.elif.map(({ then }) => then), node.else].flatMap((body) =>
-        body === undefined ? [] : [body.commands],
-      );
-    case 'Case':
-      return node.items.map(({ body }) => body.commands);
-    case 'BraceGroup':
-    case 'For':
-    case 'ArithmeticFor':
-    case 'Select':
-    case 'While':
-      return [node.body.commands];
-    default:
-      return [];
-  }
 }
 
 /** Returns those in the command's own words and redirections, but not those in its bodies. */
