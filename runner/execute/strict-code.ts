@@ -112,6 +112,8 @@ class Rewriter {
 
   /** Bash takes `a` in `a && b` for a condition. That is only meant if `a` asks a question, as `test` does. */
   #chain({ commands, operators, pos, end }: AndOr): void {
+    // As in a loop that retries with `connect && break`.
+    if (/&&\s*(?:break|continue|return|exit)(?: \d+)?$/.test(this.#text({ pos, end }))) return;
     const afterOr = operators.lastIndexOf('||') + 1;
     const firstAction = commands.findIndex((each) => !this.#isQuestion(each));
     const from = afterOr > 0 ? afterOr : firstAction < 0 ? operators.length : firstAction;

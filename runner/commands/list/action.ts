@@ -1,4 +1,5 @@
 // `runbook list`: lists all pages, and which of them run.
+import { UserError } from '../../errors.ts';
 import pc from 'picocolors';
 import type { Runbook } from '../../model/runbook.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
@@ -47,14 +48,16 @@ export async function listCommand(
     const own = [runbook.file, ...files].flatMap((file) => errors.get(file) ?? []);
     return { ...describePage(runbook, own.length), ...(files.length > 0 && { scenarios: files }) };
   });
-  if (options.json) {
-    await io.stdout.write(`${JSON.stringify({ schema: 1, pages: listed }, null, 2)}\n`);
-    return exitCodes.pass;
-  }
-  for (const line of format(listed, wantsColor(io.stdout, io.env))) {
-    await io.stdout.write(`${line}\n`);
-  }
-  return exitCodes.pass;
+  const lines = options.json
+    ? [JSON.stringify({ schema: 1, pages: listed }, null, 2)]
+    : format(listed, wantsColor(io.stdout, io.env));
+  for (const line of lines) await io.stdout.write(`${line}\n`);
+  const unread = [...errors.values()].flat().find(({ code }) => code.startsWith('parse/'));
+  if (unread === undefined) return exitCodes.pass;
+  throw new UserError(
+    `\`${unread.file}\` could not be read, so the list may be incomplete`,
+    `\`runbook check ${unread.file}\` says why`,
+  );
 }
 
 function describePage(page: Runbook, errors: number): ListedPage {

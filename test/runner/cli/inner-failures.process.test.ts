@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, runCli } from './run-cli.ts';
 
-const config = "export const config = { template: [], targets: { far: { shell: 'env' } } };\n";
+const config = "export const config = { template: [], local: true, targets: { far: { policy: 'open', shell: 'env' } } };\n";
 
 /** A command that must not run. Its output is looked for. */
 const later = 'echo LATER';
@@ -81,7 +81,8 @@ const cases = [
   ['', 'false || true\nif false; then :; fi\n! false\nA=$(false) || true', /^pass $/],
   ['', 'false && true || true\nif [ -z "$(false)" ]; then :; fi', /^pass $/],
   ['', '[ -e no-such ] && false\ngrep -q a /dev/null && false\ntrue', /^pass $/],
-  ['', 'f() { false && exit 9; }; if f; then exit 8; fi', /^pass $/],
+  ['', 'for a in 1 2; do (exit $((2 - a))) && break; true; done', /^pass $/],
+  ['', 'f() { false && kill $$; }; if f; then exit 8; fi', /^pass $/],
   ['', 'same() { diff <(echo a) <(echo b); }; if same; then false; fi', /^pass $/],
   ['', 'false\ntest $? = 1\n(exit 3); code=$?; test $code = 3', /^pass $/],
   ['', 'true | true\ntest "${PIPESTATUS[1]}" = 0\nfalse | true\ntest "$PIPESTATUS" = 1', /^pass $/],
