@@ -1,4 +1,5 @@
 // For long runs: one line for each runbook that is executed, details only of what went wrong, and the summary.
+import { formatLastOutput } from './last-output.ts';
 import pc from 'picocolors';
 import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport } from '../model/report.ts';
@@ -7,8 +8,7 @@ import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';
 import { trailLines } from './scenario-lines.ts';
-import { screenLimits } from './shorten.ts';
-import { formatStream, formatTrouble, type Paint } from './step-trouble.ts';
+import { formatTrouble, type Paint } from './step-trouble.ts';
 import { formatSummary, mark, markOf } from './summary.ts';
 import { formatProgress, TerminalLines } from './terminal-lines.ts';
 
@@ -55,14 +55,10 @@ function detailsOf(report: RunbookReport, paint: Paint, width: number): readonly
   const isGood = report.outcome === 'pass' || report.outcome === 'skip';
   const trail = isGood ? [] : trailLines(report).map((line) => `  ${line}`);
   if (!hasOwnTrouble(report)) return [...trail, ...steps];
-  const last = report.steps.findLast(({ row }) => row !== undefined);
-  const diagnosis = formatStream('last diagnosis', last?.stdout, screenLimits).map((line) =>
-    paint.dim(`    ${line}`),
-  );
   return [
     ...trail,
     ...steps,
     `  ${safeLine(report.reason ?? 'the runbook did not pass')}`,
-    ...diagnosis,
+    ...formatLastOutput(report).map((line) => paint.dim(`    ${line}`)),
   ];
 }

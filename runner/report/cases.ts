@@ -1,5 +1,6 @@
 // Converts a run to test suites and cases. Failures outside of steps also become cases, so that a failed run never
 // consists of passed cases only.
+import { formatLastOutput } from './last-output.ts';
 import { type RunbookReport, type StepReport, waitsForPerson } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
@@ -42,7 +43,8 @@ export function reportedCases(runbook: RunbookReport): readonly ReportedCase[] {
   const message = safeLine(runbook.reason ?? 'the runbook did not pass');
   const own = { outcome, file, line, troubleLine: line, troubleEndLine: line, durationMs, message };
   const waiting = waitsForPerson(runbook) && { isWaiting: true as const };
-  return [...cases, { ...own, ...waiting, name: unique(runbookName(runbook)), details: message }];
+  const details = [message, ...formatLastOutput(runbook)].join('\n');
+  return [...cases, { ...own, ...waiting, name: unique(runbookName(runbook)), details }];
 }
 
 function ofStep(step: StepReport): Omit<ReportedCase, 'name'> {

@@ -1,4 +1,5 @@
 // Summary for the page of a CI job: totals, a table of the runbooks, failures, and reasons for skipped steps.
+import { formatLastOutput } from './last-output.ts';
 import type { Estimate } from '../model/estimate.ts';
 import type { RunEvent } from '../model/event.ts';
 import { type RunbookReport, type RunReport, waitsForPerson } from '../model/report.ts';
@@ -25,6 +26,8 @@ import { shortenLine, shortenLines, type TextLimits } from './shorten.ts';
 const documentBytes = 900 * 1024;
 /** Maximum number of rows per table. */
 const tableRows = 500;
+/** Maximum number of hand-overs whose output is shown. */
+const outputsMax = 10;
 const detailLimits: TextLimits = { lines: 100, lineLength: 500 };
 
 const trailLimits: TextLimits = { lines: 8, lineLength: 120 };
@@ -55,6 +58,7 @@ function summary(report: RunReport): string {
     ...lineList('Changes', changeLines(report)),
     ...runbookTable(report),
     ...lineList('A person takes over', handOverLines(report)),
+    ...report.runbooks.filter(waitsForPerson).slice(0, outputsMax).flatMap(lastOutput),
     ...trailTable(report),
     ...lineList('Not checked', uncheckedLines(report)),
     ...lineList('Unproved', unprovedLines(report)),
@@ -138,6 +142,11 @@ function runbookTable(report: RunReport): readonly string[] {
     ...(executed.length === 0 ? [] : [table(head, executed)]),
     ...reusedLines(report).flatMap((line) => ['### Reused', line, table(head, reused)]),
   ];
+}
+
+function lastOutput(runbook: RunbookReport): readonly string[] {
+  const lines = block(formatLastOutput(runbook), 'text');
+  return lines.length === 0 ? [] : [`${markdownText(runbookName(runbook))}:`, lines.join('\n').trimEnd()];
 }
 
 function trailTable({ runbooks }: RunReport): readonly string[] {

@@ -1,4 +1,5 @@
 // The default reporter for people: a line per finished step, details of each failure, and a summary.
+import { formatLastOutput } from './last-output.ts';
 import pc from 'picocolors';
 import { describeChanges } from '../model/describe-changes.ts';
 import type { RunEvent } from '../model/event.ts';
@@ -187,7 +188,8 @@ class Lines {
         : [`  ${this.#paint.yellow(`↻ ${first}`)}`, ...runs.map((run) => `    ${run}`)];
     if (!hasOwnTrouble(report)) return flaky;
     const reason = safeLine(report.reason ?? 'the runbook did not pass');
-    return [...flaky, `  ${markOf(report, this.#paint)} ${reason}`];
+    const output = formatLastOutput(report).map((line) => this.#paint.dim(`    ${line}`));
+    return [...flaky, `  ${markOf(report, this.#paint)} ${reason}`, ...output];
   }
 
   *#running(text: string): Iterable<string> {

@@ -20,7 +20,7 @@ export const slowUnitTests = [
 
 export const quickTests = [
   'test/content/one-scenario.process.test.ts',
-  'test/promises/secrets.process.test.ts',
+  'test/promises/*.process.test.ts',
   'test/runner/cli/{decisions,false-green,live-policy,run-command}.process.test.ts',
   'test/runner/commands/{guide/guide-transcript,mcp/decisions}.process.test.ts',
   'test/runner/run/secrets.process.test.ts',

@@ -15,7 +15,7 @@ import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import { FileUpdate, filesOfPlan } from './file-update.ts';
 import { readPageFile, refuseReadOnly } from './page-file.ts';
-import { formatHandOvers, formatPage, formatTotals, type PageOutcome } from './print-update.ts';
+import { formatStops, formatPage, formatTotals, type PageOutcome } from './print-update.ts';
 import { runPage } from './run-page.ts';
 
 export interface UpdateCommandOptions extends PrepareOptions {
@@ -67,7 +67,7 @@ export async function updateCommand(
       await io.stdout.write(formatPage(outcome, color));
     }
   }
-  await io.stdout.write(formatHandOvers(waiting, color));
+  await io.stdout.write(formatStops(waiting, color));
   await io.stdout.write(formatTotals(outcomes, { isWritten: isWriting, color }));
   const code = endOf(outcomes, options, io);
   return code === exitCodes.pass && waiting.length > 0 ? exitCodes.handOver : code;

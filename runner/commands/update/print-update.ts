@@ -1,4 +1,5 @@
 // Prints the changes of an update to one page, and what the author has to decide.
+import { formatLastOutput } from '../../report/last-output.ts';
 import { createTwoFilesPatch } from 'diff';
 import pc from 'picocolors';
 import type { RunbookReport } from '../../model/report.ts';
@@ -48,11 +49,20 @@ export function formatPage(page: PageOutcome, color: boolean): string {
   return lines.length === 0 ? '' : `${lines.join('\n')}\n\n`;
 }
 
-/** The samples below such a step were not compared. */
-export function formatHandOvers(runbooks: readonly RunbookReport[], color: boolean): string {
-  const label = pc.createColors(color).yellow('stopped for a person');
-  const lines = handOverLines({ runbooks }).map((line) => `${label}  ${line}\n`);
-  return lines.length === 0 ? '' : `${lines.join('')}\n`;
+/** Names the runs that have stopped, and the output that led there. The samples below such a step were not compared. */
+export function formatStops(runbooks: readonly RunbookReport[], color: boolean): string {
+  const { yellow, dim } = pc.createColors(color);
+  const lines = [
+    ...handOverLines({ runbooks }).map((line) => `${yellow('stopped for a person')}  ${line}`),
+    ...runbooks.filter(hasStopped).flatMap((runbook) => formatLastOutput(runbook).map(dim)),
+  ];
+  return lines.length === 0 ? '' : `${lines.join('\n')}\n\n`;
+}
+
+/** A run goes on after a sample that is only out of date. */
+function hasStopped({ handOver, steps }: RunbookReport): boolean {
+  const failed = steps.flatMap(({ mismatches }) => mismatches.map(({ expectation }) => expectation));
+  return handOver !== undefined || failed.includes('exit-code') || failed.includes('decision');
 }
 
 function formatPatch(

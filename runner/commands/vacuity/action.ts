@@ -1,6 +1,7 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
 // checks for each scenario that its Outcome fails without the page, and that it refuses a hand-over that says nothing.
 
+import { formatLastOutput } from '../../report/last-output.ts';
 import { NothingToDo } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunReport } from '../../model/report.ts';
@@ -104,7 +105,8 @@ async function runAndExamine(
     const ended = { plan, report: event.report, tried: tried.get(plan) ?? [] };
     const tally = await examineRun(ended, ledger, io.signal);
     tried.delete(plan);
-    await progress?.print(formatRun(plan, tally, color));
+    const output = formatLastOutput(event.report).map((line) => `  ${line}\n`);
+    await progress?.print([formatRun(plan, tally, color), ...output].join(''));
   }
   throw new Error('The events ended without `run-finished`');
 }

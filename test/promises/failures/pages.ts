@@ -74,7 +74,7 @@ ${facts}---
 
 ## Steps
 
-${firstStep}${block('bash name=change risk=mutating', 'act "$NOTES" change')}${block('text expect', 'fine')}`;
+${firstStep}${block('bash name=change risk=mutating', 'act "$NOTES" change')}${block('bash name=verify risk=read-only', 'echo fine')}${block('text expect', 'fine')}`;
 }
 
 /** Returns a folder in which the commands note their calls. */

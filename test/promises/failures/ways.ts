@@ -22,7 +22,7 @@ export const ways = {
   update: (folder) => callRed(folder, 'update', page),
   vacuity: (folder) => callRed(folder, 'vacuity', page),
   async merge(folder) {
-    await callRed(folder, 'run', page, '--report', 'part.json');
+    await callRed(folder, 'run', page, '--shard', '1/1', '--report', 'part.json');
     return callRed(folder, 'merge', 'part.json');
   },
   async watch(folder) {
