@@ -48,11 +48,11 @@ export async function updateCommand(
   await removeStaleRuns();
   const color = wantsColor(io.stdout, io.env);
   const outcomes: PageOutcome[] = [];
-  const waiting: RunbookReport[] = [];
+  const reports: RunbookReport[] = [];
   const done = new Set<string>();
   for (const [page, plans] of Map.groupBy(prepared.plans, ({ runbook }) => runbook.file)) {
     if (io.signal.aborted) break;
-    waiting.push(...(await runAndSettle(plans, files, prepared, io)).filter(waitsForPerson));
+    reports.push(...(await runAndSettle(plans, files, prepared, io)));
     done.add(page);
     const left = prepared.plans.filter(({ runbook }) => !done.has(runbook.file));
     const needed = new Set(left.flatMap((plan) => [...filesOfPlan(plan).keys()]));
@@ -67,10 +67,10 @@ export async function updateCommand(
       await io.stdout.write(formatPage(outcome, color));
     }
   }
-  await io.stdout.write(formatStops(waiting, color));
+  await io.stdout.write(formatStops(reports, color));
   await io.stdout.write(formatTotals(outcomes, { isWritten: isWriting, color }));
   const code = endOf(outcomes, options, io);
-  return code === exitCodes.pass && waiting.length > 0 ? exitCodes.handOver : code;
+  return code === exitCodes.pass && reports.some(waitsForPerson) ? exitCodes.handOver : code;
 }
 
 /** Runs the plans of one page, and gives each step to the update of the file that has it. */
