@@ -12,9 +12,9 @@ import {
   type Statement,
 } from 'unbash';
 import { listAnsweringCodes } from '../model/exit-code.ts';
+import { listBodies, readsStatus } from '../model/shell-syntax.ts';
 import { type Edit, editText, type Range } from './edit-text.ts';
 import { findSubstitutions, type Substitution } from './substitutions.ts';
-import { listBodies, readsStatus } from '../model/shell-syntax.ts';
 
 export interface StrictOptions {
   /** The step may end with a code other than 0, so the trap must know whether the last command was reached. */

@@ -160,7 +160,11 @@ function reportMisplaced({ lines }: SourceText, report: Report): void {
   const end = lines.findIndex((line, index) => index > fence && !frontMatterLine.test(line));
   const frontMatter = lines.slice(fence + 1, end < 0 ? undefined : end);
   // The file may end before the key.
-  const isCutOff = fence === 0 && lines[0] === '---' && !lines.slice(1).some((line) => /^(?:---|#)/.test(line)) && /^\w+:/.test(lines[1] ?? '');
+  const isCutOff =
+    fence === 0 &&
+    lines[0] === '---' &&
+    !lines.slice(1).some((line) => /^(?:---|#)/.test(line)) &&
+    /^\w+:/.test(lines[1] ?? '');
   if (!isCutOff && !frontMatter.some((line) => runsLine.test(line))) return;
   report(
     'parse/front-matter-place',

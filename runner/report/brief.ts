@@ -1,9 +1,10 @@
 // For long runs: one line for each runbook that is executed, details only of what went wrong, and the summary.
-import { formatLastOutput } from './last-output.ts';
+
 import pc from 'picocolors';
 import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport } from '../model/report.ts';
 import { count, formatTime } from './format-time.ts';
+import { formatLastOutput } from './last-output.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { safeLine } from './safe-lines.ts';

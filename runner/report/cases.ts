@@ -1,8 +1,9 @@
 // Converts a run to test suites and cases. Failures outside of steps also become cases, so that a failed run never
 // consists of passed cases only.
-import { formatLastOutput } from './last-output.ts';
+
 import { type RunbookReport, type StepReport, waitsForPerson } from '../model/report.ts';
 import type { Outcome } from '../model/verdict.ts';
+import { formatLastOutput } from './last-output.ts';
 import { hasOwnTrouble, runbookName, stepName } from './name.ts';
 import { safeLine } from './safe-lines.ts';
 import { describeTrouble, troubleLine, troubleMessage } from './step-trouble.ts';

@@ -1,11 +1,12 @@
 // Reporter for the log of a GitHub Actions job: like `pretty`, with successful runbooks folded, and one annotation per
 // failed step, which GitHub shows next to the line of the page.
-import { formatLastOutput } from './last-output.ts';
+
 import pc from 'picocolors';
 import type { RunEvent } from '../model/event.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { reportedCases } from './cases.ts';
 import { count, formatTime } from './format-time.ts';
+import { formatLastOutput } from './last-output.ts';
 import { flakyLines, hasOwnTrouble, runbookName, stepName } from './name.ts';
 import type { ReportOptions } from './reporter.ts';
 import { reusedLine } from './reservations.ts';
@@ -49,7 +50,10 @@ function section(report: RunbookReport, paint: Paint, { token }: ReportOptions):
     ...flakyLines(report).map((line, index) => (index === 0 ? `  ↻ ${line}` : `    ${line}`)),
     ...steps.flatMap((step) => stepLines(step, paint)),
     ...(hasOwnTrouble(report)
-      ? [`  ${markOf(report, paint)} ${safeLine(report.reason ?? 'the runbook did not pass')}`, ...formatLastOutput(report).map((line) => `    ${line}`)]
+      ? [
+          `  ${markOf(report, paint)} ${safeLine(report.reason ?? 'the runbook did not pass')}`,
+          ...formatLastOutput(report).map((line) => `    ${line}`),
+        ]
       : []),
   ];
   const isGood = outcome === 'pass' || outcome === 'skip';

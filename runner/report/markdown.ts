@@ -1,5 +1,5 @@
 // Summary for the page of a CI job: totals, a table of the runbooks, failures, and reasons for skipped steps.
-import { formatLastOutput } from './last-output.ts';
+
 import type { Estimate } from '../model/estimate.ts';
 import type { RunEvent } from '../model/event.ts';
 import { type RunbookReport, type RunReport, waitsForPerson } from '../model/report.ts';
@@ -8,6 +8,7 @@ import { formatAttempts } from './attempts.ts';
 import { type ReportedCase, reportedCases } from './cases.ts';
 import { changeLines } from './change-lines.ts';
 import { count, formatDate, formatTime } from './format-time.ts';
+import { formatLastOutput } from './last-output.ts';
 import { fenced, htmlText, markdownText } from './markdown-text.ts';
 import { flakyLines, runbookName } from './name.ts';
 import { leftOutLines, reusedLines, uncheckedLines, warningLines } from './reservations.ts';
@@ -146,7 +147,9 @@ function runbookTable(report: RunReport): readonly string[] {
 
 function lastOutput(runbook: RunbookReport): readonly string[] {
   const lines = block(formatLastOutput(runbook), 'text');
-  return lines.length === 0 ? [] : [`${markdownText(runbookName(runbook))}:`, lines.join('\n').trimEnd()];
+  return lines.length === 0
+    ? []
+    : [`${markdownText(runbookName(runbook))}:`, lines.join('\n').trimEnd()];
 }
 
 function trailTable({ runbooks }: RunReport): readonly string[] {

@@ -1,5 +1,5 @@
 // The default reporter for people: a line per finished step, details of each failure, and a summary.
-import { formatLastOutput } from './last-output.ts';
+
 import pc from 'picocolors';
 import { describeChanges } from '../model/describe-changes.ts';
 import type { RunEvent } from '../model/event.ts';
@@ -7,6 +7,7 @@ import type { Plan } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { EarlyMismatches } from './early-mismatch.ts';
 import { count, formatTime } from './format-time.ts';
+import { formatLastOutput } from './last-output.ts';
 import {
   flakyLines,
   hasOwnTrouble,

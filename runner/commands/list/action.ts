@@ -1,6 +1,7 @@
 // `runbook list`: lists all pages, and which of them run.
-import { UserError } from '../../errors.ts';
+
 import pc from 'picocolors';
+import { UserError } from '../../errors.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { onlyTagged, openPages, type PageOptions } from '../../project/pages/open-pages.ts';
 import { count } from '../../report/format-time.ts';

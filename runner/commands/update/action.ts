@@ -15,7 +15,7 @@ import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import { FileUpdate, filesOfPlan } from './file-update.ts';
 import { readPageFile, refuseReadOnly } from './page-file.ts';
-import { formatStops, formatPage, formatTotals, type PageOutcome } from './print-update.ts';
+import { formatPage, formatStops, formatTotals, type PageOutcome } from './print-update.ts';
 import { runPage } from './run-page.ts';
 
 export interface UpdateCommandOptions extends PrepareOptions {

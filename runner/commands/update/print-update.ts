@@ -1,9 +1,10 @@
 // Prints the changes of an update to one page, and what the author has to decide.
-import { formatLastOutput } from '../../report/last-output.ts';
+
 import { createTwoFilesPatch } from 'diff';
 import pc from 'picocolors';
 import type { RunbookReport } from '../../model/report.ts';
 import { count } from '../../report/format-time.ts';
+import { formatLastOutput } from '../../report/last-output.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { handOverLines } from '../../report/scenario-lines.ts';
 import type { Decision, UpdateHint } from './rewrite/notes.ts';
@@ -61,7 +62,9 @@ export function formatStops(runbooks: readonly RunbookReport[], color: boolean):
 
 /** A run goes on after a sample that is only out of date. */
 function hasStopped({ handOver, steps }: RunbookReport): boolean {
-  const failed = steps.flatMap(({ mismatches }) => mismatches.map(({ expectation }) => expectation));
+  const failed = steps.flatMap(({ mismatches }) =>
+    mismatches.map(({ expectation }) => expectation),
+  );
   return handOver !== undefined || failed.includes('exit-code') || failed.includes('decision');
 }
 

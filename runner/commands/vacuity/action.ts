@@ -1,7 +1,6 @@
 // `runbook vacuity`: runs the pages and checks for each assertion that some other output would make it fail. Then it
 // checks for each scenario that its Outcome fails without the page, and that it refuses a hand-over that says nothing.
 
-import { formatLastOutput } from '../../report/last-output.ts';
 import { NothingToDo } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunReport } from '../../model/report.ts';
@@ -11,6 +10,7 @@ import {
   type PrepareOptions,
   prepareRuns,
 } from '../../project/runs/prepare-runs.ts';
+import { formatLastOutput } from '../../report/last-output.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
 import { runRunbooks } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';

@@ -108,8 +108,15 @@ function walk(folder: string, cwd: string): string[] {
     } else if (entry.isFile() || kindOf(resolve(cwd, path)) === 'file') {
       // Links to folders are not followed, because they may be circular.
       if (isPage(resolve(cwd, path))) pages.push(path);
-    } else if (/\.md$/i.test(path) && !entry.name.startsWith('.') && kindOf(resolve(cwd, path)) === 'none')
-      throw new UserError(`\`${path}\` is a link to a file that is missing`, 'repair the link, or delete it');
+    } else if (
+      /\.md$/i.test(path) &&
+      !entry.name.startsWith('.') &&
+      kindOf(resolve(cwd, path)) === 'none'
+    )
+      throw new UserError(
+        `\`${path}\` is a link to a file that is missing`,
+        'repair the link, or delete it',
+      );
   }
   return pages;
 }

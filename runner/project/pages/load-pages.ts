@@ -98,7 +98,9 @@ export async function loadPages(
     pages,
     diagnostics: shown.flatMap(({ diagnostics }) => diagnostics.toSorted(byPlace)),
     sources: new Map(shown.map(({ runbook, source }) => [runbook.file, source])),
-    orphans: orphans.filter((each) => !mistakes.includes(each)).map(({ scenario }) => scenario.file),
+    orphans: orphans
+      .filter((each) => !mistakes.includes(each))
+      .map(({ scenario }) => scenario.file),
   };
 }
 

@@ -124,7 +124,8 @@ function isMeantAsScenario({ runbook, source, diagnostics }: ReadFile): boolean 
   return (
     diagnostics.some(({ severity }) => severity === 'error') ||
     runbook.sections.some(
-      ({ title }) => title === 'Cause' || title === 'Bystanders' || (title === 'Outcome' && hasSteps),
+      ({ title }) =>
+        title === 'Cause' || title === 'Bystanders' || (title === 'Outcome' && hasSteps),
     )
   );
 }

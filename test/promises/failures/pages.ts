@@ -46,7 +46,8 @@ export function drawCommands(seed) {
 /** For each way in which a run cannot go on, the first step of a page that meets it. */
 export function listTroubles(code) {
   const look = (commands) => block('bash name=look risk=read-only', commands);
-  const table = (...rows) => `| If it reports | Then |\n| --- | --- |\n| ${rows.join(' |\n| ')} |\n\n`;
+  const table = (...rows) =>
+    `| If it reports | Then |\n| --- | --- |\n| ${rows.join(' |\n| ')} |\n\n`;
   return {
     'a command fails': look(`${code}\necho ready`) + block('text expect', '...\nready'),
     'an error has the word of a row':
@@ -103,7 +104,12 @@ export async function openProject(files) {
     path: ['bin'],
     pages: ['docs'],
     record: 'record.json',
-    alerts: { rules: ['rules.yml'], folder: 'docs', url: 'https://sre.example/', generator: 'hugo' },
+    alerts: {
+      rules: ['rules.yml'],
+      folder: 'docs',
+      url: 'https://sre.example/',
+      generator: 'hugo',
+    },
     drill: { within: '1s' },
     targets: { here: { policy: 'open' } },
   };

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, runCli } from './run-cli.ts';
 
-const config = "export const config = { template: [], local: true, targets: { far: { policy: 'open', shell: 'env' } } };\n";
+const config =
+  "export const config = { template: [], local: true, targets: { far: { policy: 'open', shell: 'env' } } };\n";
 
 /** A command that must not run. Its output is looked for. */
 const later = 'echo LATER';
