@@ -15,7 +15,7 @@ import {
 } from './failures/pages.ts';
 import { otherCommands, scenarioWays, ways } from './failures/ways.ts';
 
-console.info(`The page is drawn with SEED=${firstSeed}`);
+process.stdout.write(`The page is drawn with SEED=${firstSeed}\n`);
 
 const random = createSeededRandom(firstSeed);
 const { code, count } = drawCommands(firstSeed);

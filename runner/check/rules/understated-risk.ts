@@ -1,11 +1,10 @@
+import type { Step } from '../../model/runbook.ts';
 import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 
 /** Readers must be warned of a step that destroys something, and every policy trusts `risk=read-only`. */
 export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     if (step.risk === 'destructive' || step.risk === 'unknown') continue;
-    const isStated = step.isMarkedReadOnly === true || step.risk === 'mutating';
-    const kind = isStated ? `a ${step.risk} step` : 'a step without `risk`';
     const named = new Set<number>();
     for (const { risk, command, at } of changes) {
       if (risk !== 'destructive' || named.has(at.start)) continue;
@@ -13,8 +12,12 @@ export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Viola
       yield {
         code: step.isMarkedReadOnly ? 'check/read-only-destruction' : 'check/understated-risk',
         span: codeSpan(lines, step, at),
-        message: `Unexpected \`${command}\` in ${kind}, expected \`risk=destructive\``,
+        message: `Unexpected \`${command}\` in ${describeRisk(step)}, expected \`risk=destructive\``,
       };
     }
   }
+}
+
+function describeRisk({ risk, isMarkedReadOnly }: Step): string {
+  return isMarkedReadOnly || risk === 'mutating' ? `a ${risk} step` : 'a step without `risk`';
 }
