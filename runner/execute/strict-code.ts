@@ -33,6 +33,8 @@ export interface StrictCode {
 const readsLastCommand = /^[^;&|\n]*(?:\$\{?(?:\?|_\b)|PIPESTATUS)/;
 /** A command that may replace the ERR trap or limit it, such as `trap cleanup ERR`, `. lib.sh` or `set +E`. */
 const replacesTrap = /^(?:trap\s.*\b[Ee][Rr][Rr]\b|(?:source|\.)\s|set\s.*(?:\+\w*E|errtrace))/s;
+/** For example: `read -r PID < "$FOLDER/app.pid"`. */
+const readsFile = /^(?:IFS=\S* )?read [^<|(`]*< *([^\s<(`]+)$/;
 
 export function makeStrict(code: string, options: StrictOptions): StrictCode {
   const { commands, errors = [] } = parse(code);
@@ -148,8 +150,11 @@ class Rewriter {
     const isProgram = node.type === 'Command' || node.type === 'Pipeline';
     const answers =
       this.#options.acceptsAnswers && isProgram ? listAnsweringCodes(this.#text(node)) : [];
+    const [, file] = readsFile.exec(this.#text(node)) ?? [];
     if (node.type === 'AndOr') this.#chain(node);
     else if (this.#isNegated(node)) this.#insert(node.end, '; (exit $?)');
+    // `read` fails at the end of a file without a last line break, although it has read the line.
+    else if (file !== undefined) this.#insert(node.end, ` || [ -f ${file} -a -r ${file} ]`);
     else if (answers.length === 0) this.#pipeline(node);
     else this.#insert(node.end, ` || case $? in ${answers.join('|')}) ;; *) (exit $?);; esac`);
   }

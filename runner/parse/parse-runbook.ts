@@ -40,7 +40,7 @@ export function parseRunbook({ path, text, jqProblem }: PageSource): ParsedRunbo
   }
   // Some site generators need an empty file to make a section of a folder.
   if (source.text.trim() === '' && !/(?:^|\/)(?:_?index|readme)\.md$/i.test(path))
-    report('parse/empty-file', spanInLine(1, 1, 1), 'Unexpected empty file, expected a page');
+    report('parse/empty-file', spanInLine(1, 1, 0), 'Unexpected empty file, expected a page');
   const root = isReadable(source, report) ? parseMarkdown(source.text) : undefined;
   const blocks = root === undefined ? [] : listBlocks(root, source.lines);
   const frontMatter = root === undefined ? {} : findFrontMatter(root, source, report);

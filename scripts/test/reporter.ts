@@ -16,6 +16,14 @@ function describeError({ message, stack = message, diff }: TestError): string {
   );
 }
 
+declare module 'vitest' {
+  interface TaskMeta {
+    lacks?: string;
+    /** The file of a scenario whose result is saved apart from that of the test file. */
+    scenario?: string;
+  }
+}
+
 function describeTest(test: TestCase): VitestTest {
   const { state, errors = [] } = test.result();
   const { fullName, tags } = test;

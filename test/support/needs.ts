@@ -3,14 +3,6 @@ import { existsSync } from 'node:fs';
 import { TestRunner } from 'vitest';
 import { findProgram } from '../../scripts/processes/find-program.ts';
 
-declare module 'vitest' {
-  interface TaskMeta {
-    lacks?: string;
-    /** The file of a scenario whose result is saved apart from that of the test file. */
-    scenario?: string;
-  }
-}
-
 /** Options of a test or suite. */
 export function needs(what: string, isHere: boolean) {
   return isHere ? {} : { skip: true, meta: { lacks: what } };

@@ -91,6 +91,7 @@ const cases = [
   ['', 'A=1 B=$(echo $A); test "$B" = 1; test -d / && : /usr && test "$_" = /usr', /^pass $/],
   ['', 'alias greet=echo\ngreet "$(echo a)"\ndeclare KEPT=1', /^pass $/],
   ['', 'f() { true && cat <(echo "$(echo a)"); }; bash -c "$(declare -f f); f"', /^pass $/],
+  ['', 'printf 7 > pid; read -r a < pid; test $a = 7', /^pass $/],
   ['', 'command -v no-such-program || echo none', /^pass $/],
   ['', 'tail -f /dev/null &\nkill $!; wait $!; tail -f /dev/null & kill $!; wait', /^pass $/],
   ['', '{ false; true; } &\nwait $! || true', /^pass $/],

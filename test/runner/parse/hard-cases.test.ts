@@ -72,8 +72,14 @@ describe('the page as a file', () => {
     ).toBe(1);
   });
 
-  test('may be empty, or have no block at all', () => {
-    for (const text of ['', '\n', '\ufeff', '---\n---\n', '# T\n']) {
+  test.each(['', '\n', '\ufeff'])('is a mistake if it is empty, unless it is an index', (text) => {
+    const { diagnostics } = parseRunbook({ path: 'page.md', text });
+    expect(diagnostics).toMatchObject([{ code: 'parse/empty-file' }]);
+    expect(parseRunbook({ path: 'docs/_index.md', text }).diagnostics).toEqual([]);
+  });
+
+  test('may have no block at all', () => {
+    for (const text of ['---\n---\n', '# T\n']) {
       expect(read(text).sections.flatMap(({ steps }) => steps)).toEqual([]);
     }
   });

@@ -191,7 +191,7 @@ test('`wait`, `jobs` and `$!` of the page do not know it, and errors name the li
     steps: [
       // By its pid: a bare `wait` leaves a job that has already ended in the list of `jobs`.
       'true & first=$!; wait $first',
-      background('nosuch; echo ready; sleep 66', 'ready'),
+      background('nosuch || true; echo ready; sleep 66', 'ready'),
       {
         code: `wait; jobs; [ "$first" = "$!" ] && echo "same, line $LINENO"`,
         expectations: [exitCode(0), literalText('same, line 31')],
