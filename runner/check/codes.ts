@@ -306,7 +306,7 @@ export const checkCodes = {
   'check/untested': {
     severity: 'warning',
     meaning:
-      'In a project with scenarios, a page may change something, and has neither a scenario nor a fixture. Without a target, it does not run.',
+      'A page may change something, and has neither a scenario nor a fixture, although pages around it have scenarios. Without a target, it does not run.',
     fix: 'Add a scenario or a fixture. Mark steps that change nothing with `risk=read-only`. If a test may change the host that runs it, add `local: true` below `runbook:` or to the config.',
   },
   'check/shared-section': {

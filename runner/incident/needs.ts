@@ -76,7 +76,7 @@ function readSurroundings(step: Step, page: Runbook) {
 function joinCommands(steps: readonly [Step, ...Step[]]): Step {
   const { decision: _, ...first } = steps[0];
   const code = steps.map((step) => step.code).join('\n');
-  return { ...first, code, each: [], captures: [], isMarkedReadOnly: false };
+  return { ...first, code, each: [], captures: [], risk: 'unclassed' };
 }
 
 /**

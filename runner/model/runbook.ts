@@ -6,7 +6,7 @@ import type { Parameter } from './parameter.ts';
 import type { SourceSpan } from './source.ts';
 
 /** Effect of a step on the target, as its page states it. `unknown`: nobody has looked yet. */
-export type StepRisk = 'read-only' | 'mutating' | 'destructive' | 'unknown';
+export type StepRisk = 'read-only' | 'unclassed' | 'mutating' | 'destructive' | 'unknown';
 
 /** A command that is known to change a system. */
 export interface RecognisedChange {
@@ -31,10 +31,8 @@ export interface Step {
   readonly codeLine: number;
   /** From the opening to the closing fence line. */
   readonly span: SourceSpan;
-  /** `read-only` also if the page states none. Decisions go by `classOf`, not by this. */
+  /** `unclassed` if the page states none. Decisions go by `classOf`, not by this. */
   readonly risk: StepRisk;
-  /** Whether the page says `risk=read-only`. Absent: no. */
-  readonly isMarkedReadOnly?: boolean;
   /** The gravest change among its commands. Added when the page is loaded, not by the parser. */
   readonly recognised?: RecognisedChange;
   /** For a change, the variables that it needs and that nothing on its page sets. Absent: none. */

@@ -1,5 +1,7 @@
 // Reports attributes that contradict each other, or have no effect on this kind of block.
+
 import type { StepRisk } from '../model/runbook.ts';
+import { statesChange } from '../model/step-class.ts';
 import type { AttributeName, AttributeWords, BlockKind, FlagName } from './attribute-table.ts';
 import type { Report } from './diagnostics.ts';
 
@@ -48,7 +50,7 @@ function reportByHand({ words }: Words, report: Report): void {
 
 /** A repeated step must not change anything. */
 function reportRepeatedChange({ risk, words }: Words, report: Report): void {
-  if (risk === 'read-only') return;
+  if (!statesChange({ risk })) return;
   for (const name of ['within', 'stays'] as const) {
     const word = words.get(name);
     // A background step is not repeated; `within` is its time limit to become ready.

@@ -34,7 +34,6 @@ const defaultReadyMs = 30_000;
 export interface StepAttributes {
   readonly name?: string;
   readonly risk: StepRisk;
-  readonly isMarkedReadOnly: boolean;
   readonly timeoutMs: number;
   readonly eventually?: NonNullable<Step['eventually']>;
   readonly stays?: NonNullable<Step['stays']>;
@@ -59,7 +58,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
   const text = (name: AttributeName): string | undefined => words.get(name)?.value;
   const ms = (name: AttributeName, otherwise: number): number =>
     parseWait(text(name) ?? '') ?? otherwise;
-  const risk = (text('risk') ?? (words.has('by') ? 'mutating' : 'read-only')) as StepRisk;
+  const risk = (text('risk') ?? (words.has('by') ? 'mutating' : 'unclassed')) as StepRisk;
   const loop = readLoop(text('each') ?? '');
   reportConflicts({ kind, risk, words, given }, report);
   const isBackground = words.has('background');
@@ -69,7 +68,6 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
   return {
     ...(name !== undefined && { name }),
     risk,
-    isMarkedReadOnly: text('risk') === 'read-only',
     timeoutMs: ms('timeout', defaultTimeoutMs),
     ...(words.has('within') &&
       !isBackground && { eventually: { withinMs: ms('within', 0), everyMs } }),

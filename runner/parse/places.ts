@@ -1,4 +1,5 @@
 // Reports decisions, loops, steps by hand and background steps that stand where they cannot work.
+import { statesChange } from '../model/step-class.ts';
 import type { Table } from './blocks.ts';
 import { classifyTable, type Distance, readDecision } from './decision.ts';
 import type { Report } from './diagnostics.ts';
@@ -68,7 +69,7 @@ function wrongPlaceOfDecision({ step, role }: PlacedStep, isRunbook: boolean): s
   if (step.background !== undefined || step.isByHand)
     return 'below a step that is not waited for, expected it below one that prints its answer and ends';
   const repeats = step.decision?.rows.some(({ action }) => action === 'remedy');
-  return repeats && step.risk !== 'read-only'
+  return repeats && statesChange(step)
     ? `with a remedy below a ${step.risk} step, expected it below a read-only one: the step runs again after each remedy`
     : undefined;
 }

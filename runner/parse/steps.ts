@@ -205,7 +205,6 @@ export class StepReader {
     const step: Step = {
       title,
       risk,
-      ...(attributes.isMarkedReadOnly && { isMarkedReadOnly: true }),
       timeoutMs,
       ...(eventually && { eventually }),
       ...(stays && { stays }),

@@ -1,5 +1,7 @@
 // Reads a block with the word `undo`, which reverses the change above it.
+
 import type { Step } from '../model/runbook.ts';
+import { statesChange } from '../model/step-class.ts';
 import { readAttributes } from './attributes.ts';
 import type { Report } from './diagnostics.ts';
 import { type Fence, fenceLine } from './fence.ts';
@@ -27,7 +29,7 @@ export function attachUndo(
   const { spans } = attributes;
   for (const [name, span] of spans) {
     if (!allowed.has(name)) report('parse/undo', span, `An undo cannot have \`${name}\``);
-    if (name === 'risk' && attributes.isMarkedReadOnly)
+    if (name === 'risk' && attributes.risk === 'read-only')
       report('parse/undo', span, 'An undo is a change, so it cannot be `read-only`');
   }
   const change = above.step;
@@ -49,7 +51,7 @@ export function attachUndo(
 }
 
 function findProblem({ content }: Fence, { step, role }: PlacedStep): string | undefined {
-  if (step.risk === 'read-only')
+  if (!statesChange(step))
     return `Only a change has an undo: give \`${step.id}\` \`risk=mutating\``;
   if (step.undo ?? step.noUndo)
     return `\`${step.id}\` already has an undo, or says that it has none`;

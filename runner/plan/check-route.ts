@@ -5,7 +5,7 @@ import { type DecisionRow, describeWhen, isExternal } from '../model/decision.ts
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
-import { isChange } from '../model/step-class.ts';
+import { isChange, statesChange } from '../model/step-class.ts';
 import { namesSetBy } from '../model/step-variables.ts';
 import { planDiagnostic } from './check-plan.ts';
 import { type Library, type PlacedRow, rowsOf, targetOf } from './library.ts';
@@ -157,7 +157,7 @@ function returnsTo(
   const { to } = leadOf(from, row, library);
   if (to === undefined || seen.has(row)) return false;
   seen.add(row);
-  const first = to.course.steps.find((step) => step.decision || step.risk !== 'read-only');
+  const first = to.course.steps.find((step) => step.decision || statesChange(step));
   if (first === start) return true;
   if (first?.decision === undefined || first.code !== start.code) return false;
   const [origin = row] = seen;

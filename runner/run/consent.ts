@@ -29,7 +29,7 @@ export function decide(step: Step, plan: Plan): PolicyDecision {
 export function classesOf(step: Step): readonly AllowedClass[] {
   const stepClass = classOf(step);
   if (stepClass === 'read-only') return [];
-  return step.risk === 'read-only' && stepClass !== 'unclassed'
+  return step.risk === 'unclassed' && stepClass !== 'unclassed'
     ? [stepClass, 'unclassed']
     : [stepClass];
 }

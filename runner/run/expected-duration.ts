@@ -1,6 +1,8 @@
 // Estimates the duration of runbooks, so that the longest can start first in a parallel run.
+
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
+import { statesChange } from '../model/step-class.ts';
 
 /** Default duration per kind of step in milliseconds. Includes the start of a client; waits usually poll twice. */
 const stepMs = 200;
@@ -16,7 +18,7 @@ export function expectedDuration({ phases }: Plan): number {
 }
 
 function expectedOf({ risk, eventually, stays }: Step): number {
-  const change = risk === 'read-only' ? 0 : changeMs;
+  const change = statesChange({ risk }) ? changeMs : 0;
   const wait = eventually === undefined ? 0 : waitMs;
   return stepMs + change + wait + (stays?.forMs ?? 0);
 }

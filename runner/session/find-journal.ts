@@ -93,7 +93,9 @@ export function findJournalToUndo(runbook: Runbook, wanted: Wanted, cwd: string)
     ({ entries }) =>
       !readProgress(entries).started.practice &&
       entries.some(
-        (entry) => 'change' in entry || (entry.kind === 'finished' && entry.risk !== 'read-only'),
+        (entry) =>
+          'change' in entry ||
+          (entry.kind === 'finished' && !['read-only', 'unclassed'].includes(entry.risk)),
       ),
   );
   const stored = named === undefined ? chooseJournal(changed, wanted) : openJournal(named, cwd);

@@ -45,7 +45,8 @@ function facts(step: Step, t: StepText): readonly Fact[] {
   const list: Fact[] = [];
   const { risk, background, eventually, stays, skipReason } = step;
   if (step.isByHand) list.push({ name: 'hand', text: t('step.byHand') });
-  if (risk !== 'read-only') list.push({ name: 'risk', value: risk, text: t(`step.${risk}`) });
+  if (risk !== 'read-only' && risk !== 'unclassed')
+    list.push({ name: 'risk', value: risk, text: t(`step.${risk}`) });
   if (step.noUndo?.kind === 'impossible')
     list.push({ name: 'undo', text: t('step.impossible', step.noUndo) });
   if (background !== undefined) {

@@ -26,9 +26,7 @@ test('no page has a command or a sentence of a drill', () => {
 
 test('every step states its class', () => {
   const unclassed = pages.flatMap(({ file, steps }) =>
-    steps
-      .filter(({ risk, isMarkedReadOnly }) => risk === 'read-only' && isMarkedReadOnly !== true)
-      .map(({ id }) => `${file} ${id}`),
+    steps.filter(({ risk }) => risk === 'unclassed').map(({ id }) => `${file} ${id}`),
   );
   expect(unclassed).toEqual([]);
 });

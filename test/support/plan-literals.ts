@@ -16,7 +16,7 @@ export function sketchStep(sketch: StepSketch, index = 0): Step {
     language: 'shell',
     codeLine: line + 1,
     span: lineSpan(line),
-    risk: 'read-only',
+    risk: 'unclassed',
     timeoutMs: 20_000,
     expectations: [exitCode(0, line)],
     captures: [],

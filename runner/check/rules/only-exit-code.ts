@@ -1,3 +1,4 @@
+import { statesChange } from '../../model/step-class.ts';
 import { onlyShows } from '../changes/certain-reads.ts';
 import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
@@ -9,8 +10,7 @@ import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation }
 export function* onlyExitCode({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const step of pathsOf(runbook.sections).flatMap(({ steps }) => steps)) {
-    if (step.risk !== 'read-only' || step.skipReason !== undefined || saysWhatComesOut(step))
-      continue;
+    if (statesChange(step) || step.skipReason !== undefined || saysWhatComesOut(step)) continue;
     const isForReading = step.language === 'shell' && onlyShows(step.code);
     yield {
       code: 'check/only-exit-code',

@@ -5,7 +5,7 @@ import { type CheckedPage, codeSpan, type Violation } from '../rule.ts';
 export function* repeatedChange({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     const change = gravest(changes);
-    if (change === undefined || step.risk !== 'read-only' || step.isMarkedReadOnly) continue;
+    if (change === undefined || step.risk !== 'unclassed') continue;
     if (step.eventually === undefined && step.stays === undefined) continue;
     yield {
       code: 'check/repeated-change',

@@ -7,7 +7,7 @@ import { findUnguarded } from '../shell/unguarded.ts';
 export function* unchainedChange({ runbook, traces, lines }: CheckedPage): Iterable<Violation> {
   const pasted = new Set(listReadersSteps(runbook));
   for (const { step, changes } of traces) {
-    if (!pasted.has(step) || step.language !== 'shell' || step.isMarkedReadOnly) continue;
+    if (!pasted.has(step) || step.language !== 'shell' || step.risk === 'read-only') continue;
     const found = findUnguarded(step.code, { errexit: false, pipefail: true }).find(({ next }) =>
       isChange(step)
         ? !onlyReads({ ...step, code: step.code.slice(next.start, next.end) })

@@ -13,7 +13,7 @@ export function* unclassedChange({ traces, lines }: CheckedPage): Iterable<Viola
       };
     const change = gravest(changes);
     // Destruction has a rule of its own.
-    if (step.risk !== 'read-only' || step.isMarkedReadOnly || change?.risk !== 'mutating') continue;
+    if (step.risk !== 'unclassed' || change?.risk !== 'mutating') continue;
     yield {
       code: 'check/unclassed-change',
       span: codeSpan(lines, step, change.at),

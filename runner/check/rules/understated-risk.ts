@@ -10,7 +10,7 @@ export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Viola
       if (risk !== 'destructive' || named.has(at.start)) continue;
       named.add(at.start);
       yield {
-        code: step.isMarkedReadOnly ? 'check/read-only-destruction' : 'check/understated-risk',
+        code: step.risk === 'read-only' ? 'check/read-only-destruction' : 'check/understated-risk',
         span: codeSpan(lines, step, at),
         message: `Unexpected \`${command}\` in ${describeRisk(step)}, expected \`risk=destructive\``,
       };
@@ -18,6 +18,6 @@ export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Viola
   }
 }
 
-function describeRisk({ risk, isMarkedReadOnly }: Step): string {
-  return isMarkedReadOnly || risk === 'mutating' ? `a ${risk} step` : 'a step without `risk`';
+function describeRisk({ risk }: Step): string {
+  return risk === 'unclassed' ? 'a step without `risk`' : `a ${risk} step`;
 }

@@ -1,3 +1,4 @@
+import { statesChange } from '../../model/step-class.ts';
 import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** Before a destructive step, the page must check that it is the right target. */
@@ -8,7 +9,7 @@ export function* unguardedDestruction({ runbook, lines }: CheckedPage): Iterable
     for (const step of steps) {
       if (step.risk !== 'destructive' || step.skipReason !== undefined) continue;
       const above = all.slice(0, all.indexOf(step));
-      if (above.some((other) => other.risk === 'read-only' && saysWhatComesOut(other))) continue;
+      if (above.some((other) => !statesChange(other) && saysWhatComesOut(other))) continue;
       yield {
         code: 'check/unguarded-destruction',
         span: stepSpan(lines, step),

@@ -1,3 +1,4 @@
+import { statesChange } from '../../model/step-class.ts';
 import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** A change must be checked before the next one, or a second problem is added to the first. */
@@ -7,10 +8,10 @@ export function* unseenChange({ runbook, lines }: CheckedPage): Iterable<Violati
     const running = steps.filter(({ skipReason }) => skipReason === undefined);
     for (const [index, step] of running.entries()) {
       const next = running[index + 1];
-      if (step.risk === 'read-only' || step.isByHand || saysWhatComesOut(step)) continue;
+      if (!statesChange(step) || step.isByHand || saysWhatComesOut(step)) continue;
       // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
       if (step.risk === 'unknown') continue;
-      if (next === undefined || next.risk === 'read-only') continue;
+      if (next === undefined || !statesChange(next)) continue;
       yield {
         code: 'check/unseen-change',
         span: stepSpan(lines, next),

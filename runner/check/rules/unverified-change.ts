@@ -1,5 +1,6 @@
 import { isBelow } from '../../model/outline.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
+import { statesChange } from '../../model/step-class.ts';
 import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation } from '../rule.ts';
 
 /** A later step must check the result of a change. */
@@ -8,15 +9,13 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Vio
   for (const { remedy, steps } of pathsOf(runbook.sections)) {
     // The step that led to a remedy runs again after it.
     if (remedy !== undefined) continue;
-    const lastLook = steps.findLastIndex(
-      (step) => step.risk === 'read-only' && saysWhatComesOut(step),
-    );
+    const lastLook = steps.findLastIndex((step) => !statesChange(step) && saysWhatComesOut(step));
     const rest = steps.slice(lastLook + 1);
     const lastWrite = rest.findLastIndex((step) => isTestWrite(step, runbook));
     for (const [index, step] of rest.entries()) {
       // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
       if (step.risk === 'unknown' || step.decision !== undefined) continue;
-      if (step.risk === 'read-only' || step.skipReason !== undefined) continue;
+      if (!statesChange(step) || step.skipReason !== undefined) continue;
       yield {
         code: 'check/unverified-change',
         span: stepSpan(lines, step),

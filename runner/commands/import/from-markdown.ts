@@ -80,7 +80,7 @@ export function fromMarkdown(
     isForPeople && isNew
       ? declareVariables(draft, runbook, placeholders.parameters, alert.known)
       : placeholders.parameters,
-    allSteps(runbook).every(({ isMarkedReadOnly }) => isMarkedReadOnly),
+    allSteps(runbook).every(({ risk }) => risk === 'read-only'),
   );
   return {
     text: `${joinLines(page).trimEnd()}\n`,

@@ -59,7 +59,7 @@ export async function runPage(
 function withoutDefaultRisks(plan: Plan): Plan {
   if (plan.target !== undefined || !isImported(plan.runbook)) return plan;
   const reset = (step: Step): Step =>
-    step.risk === 'unknown' ? { ...step, risk: 'read-only' } : step;
+    step.risk === 'unknown' ? { ...step, risk: 'unclassed' } : step;
   return {
     ...plan,
     phases: plan.phases.map((phase) => ({ ...phase, steps: phase.steps.map(reset) })),

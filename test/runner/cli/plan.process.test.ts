@@ -176,3 +176,12 @@ hint: set it with \`--param TOKEN=abcd\`; \`TOKEN\`: For the API.
     });
   });
 });
+
+test('no form of a plan calls a step without `risk=` read-only', async () => {
+  const folder = await scratchFolder({ 'a.md': page('```bash\ntool --all\n```\n'), ...config });
+  for (const options of [[], ['--json'], ['--target', 'prod']]) {
+    const { stdout } = await runCli(folder, ['plan', 'a.md', ...options]);
+    expect(stdout).toContain('unclassed');
+    expect(stdout).not.toContain('read-only');
+  }
+});

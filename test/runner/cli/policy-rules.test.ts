@@ -22,8 +22,8 @@ const applies = { recognised: { risk: 'mutating', command: 'kubectl apply' } } a
 
 test.for<[Partial<Step>, string, string, readonly string[]]>([
   [{}, 'unclassed', 'unclassed', ['unclassed']],
-  [{ isMarkedReadOnly: true }, 'read-only', 'read-only', []],
-  [{ isMarkedReadOnly: true, ...deletes }, 'read-only', 'read-only', []],
+  [{ risk: 'read-only' }, 'read-only', 'read-only', []],
+  [{ risk: 'read-only', ...deletes }, 'read-only', 'read-only', []],
   [{ risk: 'mutating' }, 'mutating', 'mutating', ['mutating']],
   [{ risk: 'destructive' }, 'destructive', 'destructive', ['destructive']],
   [{ risk: 'unknown' }, 'destructive', 'destructive (risk=unknown)', ['destructive']],
@@ -67,7 +67,7 @@ test('--allow turns the refusal of its own class into a question, and nothing el
 test('a policy that refuses unclassed steps refuses recognised changes too, but no read-only step', () => {
   const plan = under({ unclassed: 'refuse', mutating: 'run' });
   expect(decide(step(applies), plan)).toBe('refuse');
-  expect(decide(step({ isMarkedReadOnly: true }), plan)).toBe('run');
+  expect(decide(step({ risk: 'read-only' }), plan)).toBe('run');
 });
 
 test('every step that would run is judged once, in every plan', () => {

@@ -73,7 +73,7 @@ node-1  <PID integer above 4>  \\<none>
       code: 'cluster status   # with a comment\n  echo "indented"\n',
       codeLine: 15,
       span: { line: 14, column: 1, endLine: 18, endColumn: 4 },
-      risk: 'read-only',
+      risk: 'unclassed',
       timeoutMs: 90_000,
       eventually: { withinMs: 1500, everyMs: 100 },
       expectations: [

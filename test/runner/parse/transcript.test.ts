@@ -35,7 +35,7 @@ describe('a transcript', () => {
         code: 'date +%Y \\\n  -u',
         codeLine: 6,
         span: { line: 6, column: 1, endLine: 8, endColumn: 15 },
-        risk: 'read-only',
+        risk: 'unclassed',
         timeoutMs: 5000,
         mergesStderr: true,
         expectations: [
@@ -64,7 +64,7 @@ describe('a transcript', () => {
         code: 'true',
         codeLine: 10,
         span: { line: 10, column: 1, endLine: 10, endColumn: 7 },
-        risk: 'read-only',
+        risk: 'unclassed',
         timeoutMs: 5000,
         mergesStderr: true,
         expectations: [

@@ -42,9 +42,9 @@ test('the class of a step and the policy decide, also in Teardown', async () => 
   ];
   expect((await begin(steps)).page.data['steps']).toMatchObject([
     { risk: 'read-only', class: 'read-only', when_named: 'runs' },
-    { risk: 'read-only', class: 'unclassed', when_named: 'runs' },
+    { risk: 'unclassed', class: 'unclassed', when_named: 'runs' },
     { class: 'destructive', when_named: 'needs approval' },
-    { risk: 'read-only', class: 'destructive', when_named: 'needs approval' },
+    { risk: 'unclassed', class: 'destructive', when_named: 'needs approval' },
   ]);
   const { page } = await begin(steps, '--target', 'careful');
   expect((await page.run('marked')).data).toMatchObject({ state: 'ran' });
