@@ -59,6 +59,8 @@ export function failureTraps(mark: string): string {
     `__rb_n() { { builtin printf '${mark} N %s %s %s %s\\n' "$@" "\${__rb_step:-0}" >&21; } 2>/dev/null || :; }`,
     '__rb_return() { return "$1"; }',
     `__rb_goes_on() { ${goesOn.join('; ')}; }`,
+    // The first argument has the codes that are answers. The judge learns of them as it does of those inside a pipeline.
+    '__rb_answer() { local __rb_c; for __rb_c in "${@:2}"; do [[ " 0 141 $1 " == *" $__rb_c "* ]] || return "$__rb_c"; __rb_n pipe "$__rb_c" 0; done; }',
     '__rb_begin() { __rb_on=1 __rb_status=1 __rb_early=$1 __rb_file= __rb_jobs=; }',
     // Bash calls no trap after an error in an expansion, such as a division by zero.
     '__rb_end() { __rb_on=; __rb_n end 0 0; [[ $__rb_status == 0 || -z $__rb_early ]] || __rb_n early "$__rb_status" 0; return "$__rb_status"; }',

@@ -147,16 +147,22 @@ class Rewriter {
   }
 
   #statement(node: Statement['command']): void {
-    const isProgram = node.type === 'Command' || node.type === 'Pipeline';
-    const answers =
-      this.#options.acceptsAnswers && isProgram ? listAnsweringCodes(this.#text(node)) : [];
+    const answers = this.#listAnswers(node);
     const [, file] = readsFile.exec(this.#text(node)) ?? [];
     if (node.type === 'AndOr') this.#chain(node);
     else if (this.#isNegated(node)) this.#insert(node.end, '; (exit $?)');
     // `read` fails at the end of a file without a last line break, although it has read the line.
     else if (file !== undefined) this.#insert(node.end, ` || [ -f ${file} -a -r ${file} ]`);
     else if (answers.length === 0) this.#pipeline(node);
-    else this.#insert(node.end, ` || case $? in ${answers.join('|')}) ;; *) (exit $?);; esac`);
+    else this.#insert(node.end, ` || __rb_answer '${answers.join(' ')}' "\${PIPESTATUS[@]}"`);
+  }
+
+  /** The exit code of the step's last command needs no help, because it ends nothing. */
+  #listAnswers(node: Statement['command']): readonly number[] {
+    const isProgram = node.type === 'Command' || node.type === 'Pipeline';
+    const isLast = this.#code.slice(node.end).trim() === '';
+    if (!this.#options.acceptsAnswers || !isProgram || isLast) return [];
+    return listAnsweringCodes(this.#text(node));
   }
 
   #pipeline(node: PipelineNode): void {

@@ -14,7 +14,7 @@ export interface Asked {
 
 /** Pasted output has only the streams. */
 export type Seen = Pick<Observation, 'stdout' | 'stderr'> &
-  Partial<Pick<Observation, 'ending' | 'pipeCodes'>>;
+  Partial<Pick<Observation, 'ending' | 'failed' | 'pipeCodes'>>;
 
 const complaint =
   /connection (?:refused|timed out|reset|closed|to .* (?:refused|failed))|(?:could ?n[o']t|can(?:no|')t|unable to|failed to) (?:connect|resolve|reach)|no route to host|(?:network|host) is unreachable|name or service not known|name resolution|no such host|(?:i\/o|handshake) timeout|deadline exceeded|timed out|\bE(?:CONNREFUSED|HOSTUNREACH|TIMEDOUT|NOTFOUND)\b|permission denied \(publickey|host key verification failed|sudo: a (?:password|terminal) is required|: command not found$|sh: \d+: \S+: not found$/i;
@@ -50,6 +50,7 @@ export function findNoAnswer({ code, expectedCode }: Asked, seen: Seen): string 
   // A client may complain about one server, and then get its answer from another.
   const line = quoted ?? (codes.length > 0 || output.length === 0 ? said : undefined);
   if (line !== undefined) return quoteValue(line, 120);
+  if (seen.failed?.some(({ kind }) => kind === 'not-found')) return 'a missing program';
   const silent = codes.find(
     (each) => [124, 126, 127, 255].includes(each) || (curlCodes.has(each) && /\bcurl\b/.test(code)),
   );

@@ -15,8 +15,10 @@ export function listExitCodes(expected: ExpectedExit): readonly number[] {
 }
 
 const answeringPrograms: readonly (readonly [RegExp, readonly number[]])[] = [
-  // For example: `zgrep -c ERROR app.log.gz`, `journalctl --grep timeout`, `test -e lock`, `runbook-doctor nginx`.
-  [/\b(?:[efpz]?grep|rg|pidof|diff|cmp|test|which|command -v|doctor)(?:\s|$)|(?:^|\s)\[\[? /, [1]],
+  // For example: `zgrep -c ERROR app.log.gz`, `journalctl --grep timeout`.
+  [/(?:^|[\s|;&('"]|bin\/|--)(?:[efpz]?grep|rg|pidof|diff|cmp|which|command -v)\s/, [1]],
+  // For example: `ssh db-a test -e lock`, `runbook-doctor nginx`.
+  [/(?:^|[|;&(]\s*|\b(?:sudo|ssh \S+) )(?:test|\[\[?) |\bdoctor(?:\s|$)/, [1]],
   [/\bsystemctl\b.*\s(?:is-[a-z-]+|status)\b/, [1, 2, 3, 4]],
   [/\bgetent\s/, [2]],
 ];

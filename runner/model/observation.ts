@@ -49,7 +49,7 @@ export interface Observation {
   readonly missing?: MissingProgram | undefined;
   /** From the inside out: a failure in a function or a subshell is also one of its caller. Absent: none. */
   readonly failed?: readonly FailedCommand[];
-  /** Exit codes that a later command of the same pipeline has hidden with its own. Absent: none. */
+  /** Exit codes that a later command has hidden with its own: those in a pipeline, and answers above the last command. Absent: none. */
   readonly pipeCodes?: readonly number[];
   /** By how much the shell's line numbers are too high: it cannot count back, as after a remedy at the end of the page. */
   readonly lineShift?: number;

@@ -14,8 +14,9 @@ export interface ShellOptions {
   readonly pipefail: boolean;
 }
 
-/** Programs that do not fail, unless a redirection does. */
-const infallible = /^(?:|:|echo|printf|true|seq|yes|set|export|local|umask|trap|sleep|date)$/;
+/** Programs that do not fail, unless a redirection does, and the functions that `declare -f` has put into the text. */
+const infallible =
+  /^(?:|:|echo|printf|true|seq|yes|set|export|local|umask|trap|sleep|date|\$\((?:declare|typeset) .*)$/;
 
 /** Returns the options that a `set` command, or the command line of a shell, turns on. */
 export function readShellOptions(text: string): ShellOptions {

@@ -30,6 +30,8 @@ describe('a command that gives no answer', () => {
   test.each([
     [refused, 'anything else'],
     [refused, '`replica`'],
+    [refused, '`Connection refused`'],
+    [`${refused} 2>/dev/null | grep primary; echo looked`, 'anything else'],
     [refused, '`<ROLE word>`'],
     [`${refused} 2>&1 || true`, 'anything else'],
     [`${refused} 2>/dev/null | grep primary`, 'nothing'],
@@ -49,7 +51,7 @@ describe('a command that gives no answer', () => {
   test.each([
     [refused, '', 'no answer'],
     ['no-such-tool', '', 'no answer'],
-    [refused, '', '`Connection refused`'],
+    [refused, 'exit=0,255', '`Connection refused`'],
     [`${refused} || echo down`, '', '`down`'],
     [refused, 'exit=255', 'anything else'],
     ['echo "log: connection refused"; false', '', 'anything else'],

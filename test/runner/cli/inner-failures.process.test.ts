@@ -73,6 +73,8 @@ const cases = [
   ['', `echo up; false; ${later}`, /^fail .* its last command/, table],
   ['', `for a in 1 2; do echo up; false; done`, /^fail .* its last command/, table],
   ['', `echo up; grep a no-such-file; ${later}`, /^fail .* its last command/, table],
+  ['', 'cat no-such-file | grep a; echo up', /^fail The command failed/, table],
+  ['', 'cat no-such-file | grep a', /^fail The command failed/, table],
   ['', 'grep a /dev/null; echo up', /^pass $/, table],
   ['', 'true; echo up; false', /^pass $/, table],
   ['', 'if [ a -gt 1 ]; then echo more; fi', /^pass Unexpected error of a shell in line 11/],
@@ -124,7 +126,8 @@ describe.each([
     ]);
     const runbooks = await run(Object.fromEntries(pages));
     for (const [index, [, code, expected]] of cases.entries()) {
-      const step = runbooks.find(({ file }) => file === `${index}.md`).steps[0];
+      const runbook = runbooks.find(({ file }) => file === `${index}.md`);
+      const [step = runbook] = runbook.steps;
       expect.soft(said(step), code).toMatch(expected);
       expect.soft(step.stdout ?? '', code).not.toContain('LATER');
     }

@@ -36,10 +36,12 @@ test('without `refusals`, the same output is a failure', async () => {
 });
 
 test.for([
-  ['`db-b is down`', 0],
-  ['anything else', 4],
-])('with the row %s, a refusal ends with %i', async ([condition, code]) => {
-  const body = `## Steps\n\n${refusing}${table(`| ${condition} | Continue |`)}`;
+  ['`db-b is down`', 'exit=0,1', 0],
+  ['`db-b is down`', '', 4],
+  ['anything else', 'exit=0,1', 4],
+])('with the row %s and %j, a refusal ends with %i', async ([condition, words, code]) => {
+  const declared = refusing.replace('read-only', `read-only ${words}`);
+  const body = `## Steps\n\n${declared}${table(`| ${condition} | Continue |`)}`;
   expect((await run({ 'a.md': page(body, refusals) }, ['run', 'a.md'])).exitCode).toBe(code);
 });
 
@@ -66,7 +68,10 @@ test.for([
 
 test.for([
   ['handles the failure', step('drain', 'tool || echo drained') + expects('drained')],
-  ['expects it', step('drain', 'tool 2>&1\necho drained') + expects('refused: <any>\ndrained')],
+  [
+    'expects it',
+    step('drain', 'tool 2>&1 || true\necho drained') + expects('refused: <any>\ndrained'),
+  ],
   ['only quotes a log', step('log', "echo 'refused: long ago'; echo end") + expects('...\nend')],
 ])('a page goes on after the words of a refusal if it %s', async ([, steps = '']) => {
   expect((await run({ 'a.md': afterTool(steps) }, ['run', 'a.md'])).exitCode).toBe(0);

@@ -129,7 +129,7 @@ test('a command of a transcript has both streams as one, in their true order', a
   const report = await runSketch({
     steps: [
       merged(
-        'for i in 1 2 3; do echo out $i; echo err $i >&2; done; nosuch; (exit 4)',
+        'for i in 1 2 3; do echo out $i; echo err $i >&2; done; nosuch || true; (exit 4)',
         'out 1\nerr 1\nout 2\nerr 2\nout 3\nerr 3\nbash: line 11: nosuch: command not found',
         4,
       ),

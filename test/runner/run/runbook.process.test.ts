@@ -157,7 +157,7 @@ test('the steps run behind the prefix that the fixture captured', async () => {
     teardown: [
       { code: 'pgrep --runstates S -x sleep', expectations: [exitCode(0), literalText('1')] },
     ],
-    fixtureTeardown: ['pgrep -x nosuch; echo "$ENTER" | grep -q nsenter'],
+    fixtureTeardown: ['! pgrep -x nosuch; echo "$ENTER" | grep -q nsenter'],
   });
   expect(stepLines(report)).toEqual([
     'fixture-setup step-1 pass',
@@ -245,6 +245,6 @@ test('a here-document without its end fails its step before anything runs', asyn
 test('output beyond the limit cannot be judged', async () => {
   const report = await runSketch({ steps: ['head -c 9000000 /dev/zero'] });
   expect(stepLines(report)).toEqual([
-    'steps step-1 error: Too much output to judge: 611392 bytes more than the limit of 8388608',
+    'steps step-1 error: Too much output to judge: more than the limit of 8388608 bytes. Shorten it, for example with `tail`',
   ]);
 });
