@@ -82,6 +82,8 @@ function formatExports(values: Values): string {
 /** Every step runs, in one shell. If a step ends that shell, the trap runs the rest in subshells. */
 function formatTeardown({ variables, steps }: KeptShell): string {
   const texts = steps.map((step) => quote(shellTextOf(step)));
+  // A step that fails leaves every loop around it, so each step has a line of its own.
+  const calls = steps.map((_, index) => `eval "\${__rb_steps[${index}]}" </dev/null; __rb_next $?`);
   return `set -o pipefail; ${failureTraps('')}
 ${formatExports(variables)}
 __rb_steps=(${texts.join(' ')}) __rb_good=(${steps.map(formatGoodCodes).join(' ')}) __rb_at=0 __rb_bad=0
@@ -92,7 +94,7 @@ __rb_rest() {
   exit $__rb_bad
 }
 trap __rb_rest EXIT
-while ((__rb_at < ${steps.length})); do eval "\${__rb_steps[__rb_at]}" </dev/null; __rb_next $?; done
+${calls.join('\n')}
 trap - EXIT
 exit $__rb_bad`;
 }
