@@ -52,6 +52,14 @@ const forms = [
   /(?<![^\s`"':])[\w./*+-]{1,253}:(?:\*|[56]\d{3}|\d{1,2}432):(?:\*|[A-Za-z_][\w.$-]*):(?:\*|[A-Za-z_][\w.@$-]*):(?![\da-f]{0,4}:)([^\s`"]+(?: [^\n`"]*$)?)/m,
   // The same with any other port, which only counts as a whole line.
   /^(?:\S{0,200}pgpass:)?[\w./+-]{1,253}:[1-9]\d{3,4}:(?:\*|[A-Za-z_][\w.$-]*):(?:\*|[A-Za-z_][\w.@$-]*):(?![a-z]+$|[\da-f:]+$)(\S+)$/m,
+  // `Uid=app;Password=two words;`, as in a connection string
+  /(?<=^|;) ?(?:Password|Pwd)=([^;\n"'=]{1,200});/im,
+  // `password: |` above an indented line, as in YAML
+  /(?:password|passphrase|secret|token): [|>][+-]?\r?\n[ \t]+(\S[^\r\n]*)/i,
+  // `| password | hunter2 |`, as in a table of names and values
+  /^\| *[\w.]{0,60}(?:password|secret|token) *\| *([^\s|]+) *\|$/m,
+  // `Unseal Key 1: hunter2`, as Vault prints it
+  /\b(?:Unseal|Recovery) Key(?: \d+)?: (\S{16,})/,
   // `curl -u admin:hunter2`, but not the user and group in `docker run -u 1000:1000`
   /\b(?:curl|etcdctl) (?:[^\n|;&]{0,300}? )??(?:-[A-Za-z]{0,5}[uU] ?|--(?:proxy-)?user[ =])["']?[^\s:"']{0,64}:([^\s"'`]+)/,
   // `/var/lib/php/sessions/sess_k3j5…`, whose name lets anybody take over the session
@@ -73,7 +81,7 @@ const forms = [
   // `https://hooks.slack.com/services/T0/B0/x`, and the webhooks of other chats and pagers
   /\bhooks\.(?:slack|slack-gov|zapier)\.com\/[a-z]+\/([\w/-]{8,})/,
   /:\/\/[^\s"'`]{1,200}?\/(?:(?:incoming)?(?:web)?hook(?:s|b2)?|integrations?(?:\/v1\/\w+)?)\/(?=[\w@/-]{0,200}?(?=[A-Za-z-]{0,40}\d)[\w-]{16})([\w@/-]+)/i,
-  /\b(?:api\.telegram\.org\/bot|hc-ping\.com\/)([\w:-]{16,})/,
+  /\b(?:discord(?:app)?\.com\/api\/webhooks\/|api\.telegram\.org\/bot|hc-ping\.com\/)([\w:/-]{16,})/,
   // `$6$salt$hash`, as in `/etc/shadow`, and the verifier of a role in PostgreSQL
   /(\$(?:[156y]|2[aby]|apr1|argon2id?)\$[\w./=,+-]{1,64}\$[\w./=,+$-]{16,})/,
   /\bSCRAM-SHA-256\$(\d+:[\w+/=$:]{16,})/,

@@ -19,7 +19,8 @@ const secretKey =
 const openKey =
   /^(?:public|pub|host|gpg|primary|foreign|unique|sort|partition|shard|sharding|routing|cache|group|row|range|hash|index|object|label|tag|topology|idempotency|dedup|lock|start|end|first|last|next|min|max|duplicate|missing|unknown|config|s|project|issue|translation)$/;
 /** A name that begins with one of these is a switch or a count, as `NOPASSWD` and `max_token` are. */
-const switchName = /^(?:no ?pass|(?:no|use|has|is|ask|max|min|num|next|page|continuation) )/;
+const switchName =
+  /^(?:no ?pass|(?:no|use|has|is|ask|max|min|num|next|page|continuation) |(?:etcd )?initial cluster token$)/;
 /** `fastcgi_pass` and `ProxyPass` hand a request on, and `first_pass` is a round. */
 const otherPass = /\b(?:proxy|[a-z]*cgi|uwsgi|grpc|memcached|first|second|last|tests?) pass$/;
 
@@ -33,7 +34,7 @@ export function classifyName(name: string): NameKind | undefined {
   const last = words.at(-1) ?? '';
   if (switchName.test(phrase) || otherPass.test(phrase)) return undefined;
   if (/web ?hook/.test(phrase)) return 'webhook';
-  if (phrase === 'pass') return 'doubtful';
+  if (phrase === 'pass' && name !== 'PASS') return 'doubtful';
   if (/^[Kk]ey$/.test(name)) return 'key-or-id';
   if (passwordWord.test(last)) return 'password';
   if (tokenWord.test(last)) return 'token';
@@ -68,12 +69,12 @@ const reference =
   /^(?:\$[({]|\{\w+:$|\$(?:[A-Z_][A-Z\d_]*|[a-z_]+|\d)(?:$|[/\\])|\{\{|<(?:[^<>]*>|[A-Z_]+$|[a-z]+$)|\[(?:secret|masked|redacted|hidden|filtered|not shown|REDACTED|FILTERED)|[[{](?:$|["{[\]}])|[^\p{L}\p{N}]{1,3}$|[*x•.…-]+$|%s$)/u;
 /** Matches a switch, a state or an error, such as `true`, `(none)`, `expired` or `EACCES:`. */
 const remark =
-  /^\(?(?:true|false|yes|no|not|on|off|none|null|nil|undefined|ok|set|unset|empty|missing|required|optional|enabled|disabled|present|absent|found|valid|invalid|expired|revoked|rotated|changed|unchanged|updated|created|accepted|rejected|denied|failed|error|unknown|redacted|hidden|sensitive|default|auto|files|compat|permission|operation|password|authentication|E(?:ACCES|NOENT|PERM|ISDIR))[).,:!]*$/i;
+  /^\(?(?:true|false|yes|no|not|on|off|none|null|nil|undefined|ok|set|unset|empty|missing|required|optional|enabled|disabled|present|absent|found|valid|invalid|expired|revoked|rotated|changed|unchanged|updated|created|accepted|rejected|denied|failed|error|unknown|redacted|hidden|sensitive|default|auto|files|compat|permission|operation|password|authentication|scram-sha-\d+|E(?:ACCES|NOENT|PERM|ISDIR))[).,:!]*$/i;
 /** Matches `/etc/db/node.key`, `~/.ssh/id_rsa` or `certs/node.pem`, but no base64 that begins with a slash. */
 const path =
-  /^(?:(?:file:|unix:|[@-])?(?:~|\.\.?)?\/+(?:[A-Z]?[a-z_.][a-z\d_.-]*(?:\/.*)?)?|[\w./-]+\.(?:key|pem|crt|p12|pfx|jks|json|txt|env|gpg|asc|keytab|conf|ya?ml))$/;
-/** Matches a count or a duration, such as `4096` or `30s`. */
-const amount = /^\d{1,6}(?:[.,]\d+)?(?:ms|[smhd%])?$/;
+  /^(?:(?:file:|unix:|[@-])?(?:~|\.\.?)?\/+(?:[A-Z]?[a-z_.][a-z\d_.-]*(?:\/.*)?)?|id_(?:rsa|ecdsa|ed25519)|[\w./-]+\.(?:key|pem|crt|p12|pfx|jks|json|txt|env|gpg|asc|keytab|conf|ya?ml))$/;
+/** Matches a count, a duration or a position in a hash ring, such as `4096`, `30s` or `-9223372036854775808`. */
+const amount = /^(?:\d{1,6}(?:[.,]\d+)?(?:ms|[smhd%])?|-?\d{17,19})$/;
 const uuid = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 /** The id of a key, which an operator needs, is shorter than this. */
@@ -85,7 +86,7 @@ export function isNamedSecret(name: string, value: string): boolean {
   if (kind === undefined || isNoValue(value)) return false;
   switch (kind) {
     case 'password':
-      return !/^\d$/.test(value) && !(/^(?:OLD)?PWD$/.test(name) && value.startsWith('/'));
+      return !isCountOrFolder(name, value);
     case 'token':
       return !amount.test(value);
     case 'webhook':
@@ -99,6 +100,12 @@ export function isNamedSecret(name: string, value: string): boolean {
   }
 }
 
+/** `PASS` also counts the tests that have passed, and `PWD` is also the working directory. */
+function isCountOrFolder(name: string, value: string): boolean {
+  if (name === 'PASS') return amount.test(value);
+  return /^\d$/.test(value) || (/^(?:OLD)?PWD$/.test(name) && value.startsWith('/'));
+}
+
 /** Returns whether the text only points to a secret or says something about it. */
 export function isNoValue(text: string): boolean {
   return text === '' || reference.test(text) || remark.test(text) || path.test(text);
@@ -106,5 +113,11 @@ export function isNoValue(text: string): boolean {
 
 /** Returns whether a word has letters and digits, as `hunter22` has, and is no time, address or version. */
 export function looksGenerated(word: string): boolean {
-  return /^[^\s:.]{8,}$/.test(word) && /\d/.test(word) && /[a-z].*[a-z]/i.test(word);
+  const isAddressOrVersion = /^[a-z\d_-]+(?:\.[a-z\d_-]+)+$/.test(word);
+  return (
+    /^[^\s:]{8,}$/.test(word) &&
+    /\d/.test(word) &&
+    /[a-z].*[a-z]/i.test(word) &&
+    !isAddressOrVersion
+  );
 }

@@ -79,7 +79,7 @@ export function findNamedCaptures(
       return [stdout, stderr]
         .flatMap((bytes) => renderLines(decode(bytes)))
         .flatMap((line) => findValues(cue, collapseBlanks(line)))
-        .filter((value) => looksGenerated(value.replaceAll(/[.:]/g, '')))
+        .filter(looksGenerated)
         .slice(0, mostValues)
         .map((value) => [piece.capture ?? '', value] as const);
     }),
