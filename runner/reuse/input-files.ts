@@ -1,7 +1,8 @@
 // The files that runs depend on: those that the config declares, and those beside fixtures and scenarios.
 import { createHash } from 'node:crypto';
-import { existsSync, globSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { globSync } from 'glob';
 import { UserError } from '../errors.ts';
 
 /** Not entered below a declared folder. The store of verdicts is in the last one. */

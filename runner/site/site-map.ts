@@ -1,7 +1,8 @@
 // The addresses that a site has: its pages in all languages, the plugin's routes, and its other files.
 
-import { existsSync, globSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { globSync } from 'glob';
 import type { Runbook } from '../model/runbook.ts';
 import {
   findOriginalPath,
@@ -39,7 +40,7 @@ export class SiteMap {
 
   constructor(site: SiteLayout) {
     this.#site = site;
-    for (const name of globSync('**/*.{md,mdx,mdoc}', { cwd: site.folder })) {
+    for (const name of globSync('**/*.{md,mdx,mdoc}', { cwd: site.folder }).sort()) {
       if (/(?:^|\/)_/.test(name)) continue;
       const file = join(site.folder, name);
       const text = readPageBytes(file).toString();

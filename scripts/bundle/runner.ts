@@ -22,7 +22,7 @@ export async function bundleRunner(runner: RunnerBundle): Promise<readonly Metaf
   };
   const { id, metafiles } = await bundleProgram(root, join(target, 'bin'), {
     name: 'runbook',
-    entry: "import './scripts/bundle/old-node-glob.ts'; import './runner/cli/main.ts';",
+    entry: "import './runner/cli/main.ts';",
     sourcePath: 'runbook.cjs',
     tooOld: (oldestNode) => `The runner does not work on Node %s: use ${oldestNode} or newer.`,
     libraries: [

@@ -1,7 +1,8 @@
 // `runbook import`: converts files of similar tools and whole collections, and says what it could not carry over.
 
-import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { globSync } from 'glob';
 import type { AlertRule } from '../../alerts/rule-file.ts';
 import { UserError } from '../../errors.ts';
 import { readAlertRules } from '../../project/alerts/alert-rules.ts';
@@ -99,10 +100,7 @@ function importFolder(
   rules: readonly AlertRule[],
   cwd: string,
 ): readonly Imported[] {
-  const names = globSync('**', {
-    cwd: resolve(cwd, folder),
-    exclude: (path) => basename(path) === 'node_modules',
-  })
+  const names = globSync('**', { cwd: resolve(cwd, folder), ignore: '**/node_modules/**' })
     .filter((name) => statOf(resolve(cwd, folder, name))?.isFile())
     .sort();
   if (names.length === 0) throw new UserError(`\`${folder}\` has no files`);

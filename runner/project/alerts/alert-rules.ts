@@ -1,6 +1,7 @@
 // Reads the repository's rule files. Loaded only if the config has any.
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { globSync } from 'glob';
 import { type AlertRule, parseRuleFile, type RuleFile } from '../../alerts/rule-file.ts';
 import { UserError } from '../../errors.ts';
 import { decodeUtf8 } from '../../system/utf-8.ts';

@@ -1,8 +1,9 @@
 // Resolves arguments to Markdown files: a file itself, all pages below a folder, or the matches of a pattern,
 // sorted by path. Synchronous, because listing takes microseconds and loading `node:fs/promises` a millisecond.
 
-import { globSync, readdirSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { globSync, type Path } from 'glob';
 import { UserError } from '../../errors.ts';
 import { readPageBytes } from '../../site/page-bytes.ts';
 
@@ -75,12 +76,13 @@ function expand(path: string, cwd: string): readonly string[] {
 function match(pattern: string, cwd: string): readonly string[] {
   const spelled = new Set(pattern.split('/'));
   const pages = new Set<string>();
-  const exclude = ({ name }: { readonly name: string }): boolean =>
-    isLeftOut(name) && !spelled.has(name);
-  for (const entry of globSync(pattern, { cwd, withFileTypes: true, exclude })) {
-    // Node applies `exclude` before it enters a folder, but still returns the folder itself.
-    if (exclude(entry)) continue;
-    const absolute = join(entry.parentPath, entry.name);
+  // The working folder and those above it may have any name.
+  const isSkipped = (entry: Path): boolean =>
+    isLeftOut(entry.name) &&
+    !spelled.has(entry.name) &&
+    !`${cwd}/`.startsWith(`${entry.fullpath()}/`);
+  const ignore = { ignored: isSkipped, childrenIgnored: isSkipped };
+  for (const absolute of globSync(pattern, { cwd, absolute: true, ignore })) {
     const path = isAbsolute(pattern) ? absolute : relative(cwd, absolute) || '.';
     const kind = kindOf(absolute);
     if (kind === 'folder') for (const page of walk(path, cwd)) pages.add(page);
