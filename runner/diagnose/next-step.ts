@@ -1,5 +1,6 @@
 // Describes the step at which a diagnosis has stopped, in a form that can be pasted into a new shell.
 
+import * as shlex from 'shlex';
 import { readArray } from '../execute/bindings.ts';
 import { findPrelude } from '../incident/needs.ts';
 import type { Step } from '../model/runbook.ts';
@@ -98,7 +99,7 @@ function writeBlocks(
 function listAssignments(values: Values): readonly string[] {
   return Object.entries(values).map(([name, value]) => {
     const items = readArray(value);
-    return items ? `${name}=(${items.map(shellWord).join(' ')})` : `${name}=${shellWord(value)}`;
+    return items ? `${name}=(${shlex.join(items)})` : `${name}=${shlex.quote(value)}`;
   });
 }
 
@@ -112,7 +113,7 @@ function listGuards(
     ...missing.map((name) => `: "\${${name}:?set it first}"`),
   ];
   if (earlier.some(({ code }) => changesDirectory.test(code)))
-    guards.push(`cd ${shellWord(masker.maskKnown(next.shell['PWD'] ?? ''))}`);
+    guards.push(`cd ${shlex.quote(masker.maskKnown(next.shell['PWD'] ?? ''))}`);
   return guards;
 }
 
@@ -127,8 +128,4 @@ function enclose(
     names.includes(text.replace(/=.*/s, '')) ? `export ${text}` : text,
   );
   return ['(', ...exported, ...removed.map((name) => `unset ${name}`), command, ')'];
-}
-
-export function shellWord(value: string): string {
-  return /^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
 }

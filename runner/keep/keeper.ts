@@ -1,6 +1,8 @@
 // `--keep`: decides which failed runs keep their systems, writes their scripts, and says how to use them.
+
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as shlex from 'shlex';
 import { endScript, isKept, type RunFolder } from '../execute/run-folder.ts';
 import type { Plan } from '../model/plan.ts';
 import { count } from '../report/format-time.ts';
@@ -77,8 +79,6 @@ export class Keeper {
 
 /** With `bash`, because temporary folders are often mounted `noexec`. */
 function formatCall({ path }: RunFolder, script: string): string {
-  const file = join(path, script);
-  const word = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", "'\\''")}'`;
   const isSudo = process.getuid?.() === 0 && process.env['SUDO_UID'] !== undefined;
-  return `${isSudo ? 'sudo ' : ''}bash ${word}`;
+  return `${isSudo ? 'sudo ' : ''}bash ${shlex.quote(join(path, script))}`;
 }

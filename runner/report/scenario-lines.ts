@@ -1,4 +1,5 @@
 // The rows that a run has followed, where it waits, what its scenarios have proved, and how to repeat one.
+import * as shlex from 'shlex';
 import { countScreens } from '../model/first-screen.ts';
 import {
   type RunbookReport,
@@ -112,10 +113,7 @@ export function unprovedLines(
 export function repeatCommands({ runbooks }: RunReport): readonly string[] {
   return runbooks.flatMap(({ outcome, seed, scenario, file, proofs }) => {
     if (seed === undefined || outcome === 'pass' || outcome === 'skip') return [];
-    const path = (scenario?.file ?? file).replace(
-      /^.*[^\w./-].*$/s,
-      (text) => `'${text.replaceAll("'", "'\\''")}'`,
-    );
+    const path = shlex.quote(scenario?.file ?? file);
     return [
       safeLine(`runbook run ${path} --seed ${seed}${proofs ? ` --prove ${proofs.join()}` : ''}`),
     ];

@@ -1,12 +1,12 @@
 // Formats the diagnosis of an alert as Markdown for a ticket: the finding, what comes next, and all that was run.
 
+import * as shlex from 'shlex';
 import {
   type Diagnosis,
   findStep,
   listSkippedSteps,
   withoutSecrets,
 } from '../../diagnose/diagnosis.ts';
-import { shellWord } from '../../diagnose/next-step.ts';
 import type { Summary } from '../../diagnose/summary.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { StepReport } from '../../model/report.ts';
@@ -107,7 +107,7 @@ function guideCommand(diagnosis: Diagnosis): string {
     ...(target ? ['--target', target.name] : []),
     ...withoutSecrets(parameters, diagnosis).flatMap((pair) => ['--param', pair.join('=')]),
   ];
-  return safeLine(`runbook guide ${words.map(shellWord).join(' ')}`);
+  return safeLine(`runbook guide ${shlex.join(words)}`);
 }
 
 function languageOf({ language }: Step): string {

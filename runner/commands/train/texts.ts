@@ -1,5 +1,5 @@
 // What a person is told before and after an exercise, and its record. Pure.
-import { shellWord } from '../../diagnose/next-step.ts';
+import * as shlex from 'shlex';
 import { describeChanges } from '../../model/describe-changes.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunbookReport, RunEnd } from '../../model/report.ts';
@@ -48,7 +48,7 @@ export function formatBriefing(
   const query = values.length > 0 ? `?${new URLSearchParams(values)}` : '';
   return `
 ${alert ? `FIRING: ${alert}` : `TASK: ${runbook.title}`}${rollback ? '; then roll it back' : ''}
-${values.map(([name, value]) => `  ${name}=${shellWord(value)}\n`).join('')}Runbook: ${page ? `${page.href}${query}\n         ` : ''}${runbook.file}
+${values.map(([name, value]) => `  ${name}=${shlex.quote(value)}\n`).join('')}Runbook: ${page ? `${page.href}${query}\n         ` : ''}${runbook.file}
 
 You are in the operator's shell${withinMs ? `, and have ${formatTime(withinMs)}` : ''}.
   exit              when you are done
@@ -101,7 +101,7 @@ export function formatDebriefing(
       : []),
     ...(audited ? [] : ['No audit watched these hosts, so side effects were not judged.']),
     `The cause: ${cause}`,
-    `To repeat it: runbook train ${shellWord(report.scenario?.file ?? scenario)} --seed ${seed}`,
+    `To repeat it: runbook train ${shlex.quote(report.scenario?.file ?? scenario)} --seed ${seed}`,
     `The record: ${path}`,
   ];
   return `\n${lines.flatMap(safeLines).join('\n')}\n`;
