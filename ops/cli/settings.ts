@@ -1,9 +1,10 @@
 // Saved settings instead of environment variables: files with lines `NAME=value`, one per machine and one per user.
-import { chmodSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { decodeUtf8, parseEnvFile } from '../../cluster/contract/functions.ts';
 import { Failure } from './failure.ts';
+import { replaceFile } from './replace-file.ts';
 
 /** The supported variables and their descriptions. */
 export const settings = {
@@ -75,9 +76,7 @@ export function writeSetting(
   const lines = Object.entries(values).map(([key, text]) => `${key}=${quote(text ?? '')}\n`);
   mkdirSync(dirname(file), { recursive: true });
   // The file may contain a key.
-  writeFileSync(`${file}.new`, lines.join(''), { mode: 0o600 });
-  chmodSync(`${file}.new`, 0o600);
-  renameSync(`${file}.new`, file);
+  replaceFile(file, lines.join(''), 0o600);
   return file;
 }
 

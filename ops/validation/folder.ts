@@ -1,8 +1,9 @@
 // The folder of a validation: its report as JSON and HTML, and the mark of the run that is using it.
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../cli/failure.ts';
 import { identifyProcess, isAlive } from '../cli/process-identity.ts';
+import { replaceFile } from '../cli/replace-file.ts';
 import { readTextFile } from '../cli/text-file.ts';
 import { jsonOf } from '../client/answers/contract.ts';
 import { emptyChecklist } from './checklist.ts';
@@ -89,11 +90,9 @@ export function claimFolder(folder: string): () => void {
 }
 
 function write(folder: string, name: string, text: string): void {
-  const draft = join(folder, `.${name}.${process.pid}`);
   try {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(draft, text);
-    renameSync(draft, join(folder, name));
+    replaceFile(join(folder, name), text);
   } catch (error) {
     throw new Failure('could-not', `Cannot write to \`${folder}\`: ${(error as Error).message}`, {
       hint: 'choose another folder with --out',

@@ -1,19 +1,10 @@
 // Writes reports atomically, so that readers never see a partial file.
-import {
-  closeSync,
-  fsyncSync,
-  openSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, openSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { HostTrouble, UserError } from '../errors.ts';
 import { randomWord } from '../execute/random-word.ts';
+import { replaceFile } from './replace-file.ts';
 import { createOutputFolder } from './state-folder.ts';
-import { giveToCaller } from './sudo-owner.ts';
 
 /** Called before the run, so that a long run cannot end without its report. */
 export function prepareReport(path: string, option = '--report'): void {
@@ -53,20 +44,5 @@ function writeFileWhole(path: string, text: string): void {
     return;
   }
   // If the path is a link, its target is replaced and the link is kept.
-  const place = found === undefined ? path : realpathSync(path);
-  const draft = `${place}.${randomWord()}.tmp`;
-  try {
-    const file = openSync(draft, 'w');
-    try {
-      writeFileSync(file, text);
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
-    if (found?.uid !== 0) giveToCaller(draft);
-    renameSync(draft, place);
-  } catch (error) {
-    rmSync(draft, { force: true });
-    throw error;
-  }
+  replaceFile(found === undefined ? path : realpathSync(path), text);
 }

@@ -1,12 +1,5 @@
 // Reads and writes the key file of every node, and the operator's copy, from which new hosts get theirs.
-import {
-  existsSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -14,6 +7,7 @@ import { visibleText } from '../../../cluster/contract/functions.ts';
 import { formatKeyFile, type KeyRow, parseKeyFile } from '../../../cluster/contract.ts';
 import { describeReason, Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
+import { replaceFile } from '../../cli/replace-file.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import {
   parseFields,
@@ -65,10 +59,7 @@ for file in node.json revoked-keys; do cat "$2/$file" 2> /dev/null | tr '\\n' ' 
 }
 
 export function writePrivateFile(path: string, text: string): void {
-  const file = existsSync(path) ? realpathSync(path) : path;
-  const draft = `${file}.${process.pid}.new`;
-  writeFileSync(draft, text, { mode: 0o600, flag: 'wx', flush: true });
-  renameSync(draft, file);
+  replaceFile(existsSync(path) ? realpathSync(path) : path, text, 0o600);
 }
 
 function openCopy(named: string | undefined, nodes: readonly OpenFile[]): readonly OpenFile[] {

@@ -1,9 +1,10 @@
 // `secret rotate`: observes the secrets on the hosts and on the operator's machine, and carries out the plan.
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { Refusal } from '../../cli/failure.ts';
+import { replaceFile } from '../../cli/replace-file.ts';
 import type { Connection } from '../../client/connection.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
 import { connect } from '../../connect/connect.ts';
@@ -117,9 +118,8 @@ function readPair(path: string): Pair {
 
 /** The new file comes last, because it tells a later call that this replacement has begun. */
 function savePair(path: string, pair: Pair): void {
-  writeFileSync(`${path}.old`, pair.old, { mode: 0o600 });
-  writeFileSync(`${path}.draft`, pair.new, { mode: 0o600 });
-  renameSync(`${path}.draft`, `${path}.new`);
+  replaceFile(`${path}.old`, pair.old, 0o600);
+  replaceFile(`${path}.new`, pair.new, 0o600);
 }
 
 function nameSecret(sum: string, pair: Pair): Secret {

@@ -1,20 +1,9 @@
 // Reads a page for an update, and replaces it atomically.
 import { createHash } from 'node:crypto';
-import {
-  access,
-  chmod,
-  constants,
-  open,
-  readFile,
-  realpath,
-  rename,
-  rm,
-  stat,
-} from 'node:fs/promises';
+import { access, constants, readFile, realpath, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { UserError } from '../../errors.ts';
-import { randomWord } from '../../execute/random-word.ts';
-import { giveToCaller } from '../../system/sudo-owner.ts';
+import { replaceFile } from '../../system/replace-file.ts';
 
 export interface PageFile {
   /** As given by the caller. */
@@ -67,23 +56,7 @@ export async function refuseReadOnly(file: PageFile): Promise<void> {
 export async function writePageFile(file: PageFile, text: string): Promise<boolean> {
   const now = await readFile(file.real).catch(() => undefined);
   if (now === undefined || !now.equals(file.bytes)) return false;
-  const { mode, uid } = await stat(file.real);
-  const draft = `${file.real}.${randomWord()}.tmp`;
-  try {
-    const handle = await open(draft, 'wx', mode & 0o777);
-    try {
-      await handle.writeFile((file.hasMark ? '\ufeff' : '') + text);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    if (uid !== 0) giveToCaller(draft);
-    // Restores the mode bits that the umask removed.
-    await chmod(draft, mode & 0o7777);
-    await rename(draft, file.real);
-    return true;
-  } catch (error) {
-    await rm(draft, { force: true });
-    throw error;
-  }
+  const { mode } = await stat(file.real);
+  replaceFile(file.real, (file.hasMark ? '\ufeff' : '') + text, mode & 0o7777);
+  return true;
 }
