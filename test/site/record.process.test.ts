@@ -95,20 +95,21 @@ test('a run of one step cannot be recorded, even in a project of one page', asyn
   });
 });
 
-test.for(['"$PWD"', '"pass""word=hunter22"'])(
-  'output with %s stays out of the record',
-  async (word) => {
-    const root = await runAll({ [diskFile]: disk.replace('echo 40', `echo ${word} >&2; echo 40`) });
-    await runCli(root, ['record', report]);
-    expect(readFileSync(join(root, record), 'utf8').match(/(?<="output":")[^"]*/g)).toEqual([
-      'long',
-      '',
-      'drained',
-    ]);
-    const text = readFileSync(join(root, record), 'utf8');
-    expect([text.includes(root), text.includes('hunter22')]).toEqual([false, false]);
-  },
-);
+test.for([
+  { word: '"$PWD"', examples: [] },
+  { word: '"pass""word=hunter22"', examples: ['password=[masked]\\n40 free'] },
+])('what `echo $word` prints stays out of the record', async ({ word, examples }) => {
+  const root = await runAll({ [diskFile]: disk.replace('echo 40', `echo ${word} >&2; echo 40`) });
+  await runCli(root, ['record', report]);
+  expect(readFileSync(join(root, record), 'utf8').match(/(?<="output":")[^"]*/g)).toEqual([
+    ...examples,
+    'long',
+    '',
+    'drained',
+  ]);
+  const text = readFileSync(join(root, record), 'utf8');
+  expect([text.includes(root), text.includes('hunter22')]).toEqual([false, false]);
+});
 
 async function showEdited(root: string, text: string) {
   writeFileSync(join(root, queueFile), text);
