@@ -13,8 +13,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { HostTrouble } from '../errors.ts';
 import { randomWord } from './random-word.ts';
+import { NoTemporaryFolder } from './run-folder.ts';
 
 /** Runs the program of the same name that comes after the script in `PATH`. A later option replaces an earlier `-F` or `-S`. */
 const script = `#!/bin/sh
@@ -56,10 +56,7 @@ export function provideSsh(
   const own = join(folder, 'ssh');
   const scripts = installScripts(own) ? own : join(cache, 'runbook', 'ssh');
   if (scripts !== own && !installScripts(scripts))
-    throw new HostTrouble(
-      `Cannot give the test its own \`ssh\``,
-      new Error(`no program can be executed in \`${own}\` or \`${scripts}\``),
-    );
+    throw new NoTemporaryFolder([own, scripts].map((each) => `${each} (mounted noexec)`));
   folders.splice(index, 0, scripts);
   return { PATH: folders.join(':'), RB_SSH_CONFIG: config };
 }
