@@ -1,7 +1,7 @@
 // Runs ShellCheck on every shell script of the checkout.
 import { existsSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
-import { matchesAny } from './test/keys.ts';
+import { matchesAny } from './test/files.ts';
 
 /** Scripts with remarks from before the check. Do not add to this list. */
 const exempt = [

@@ -1,11 +1,43 @@
 // `npm test`, `npm run check` and `npm run test:full`. Each ends with a line that begins `N passed, N failed`.
-import { addCounts, describeCount, isGreen } from './test/count.ts';
-import { runFull } from './test/full/run.ts';
-import { runGate } from './test/gate.ts';
+import { choose } from './test/choose.ts';
+import { addCounts, type Count, describeCount, isGreen } from './test/count.ts';
 import { readOptions } from './test/options.ts';
+import { isQuick } from './test/quick.ts';
+import { logFolder, runPart } from './test/run-part.ts';
+import { buildSite } from './test/site-build.ts';
+import { needsSiteBuild, prepareHosts } from './test/suites.ts';
 
 const options = readOptions(process.argv.slice(2));
-const { counts, notes, hasReused } = await (options.size === 'full' ? runFull : runGate)(options);
+const isFull = options.size === 'full';
+const choices = await choose(options);
+const allIds = choices.flatMap(({ ids }) => ids);
+console.log(`Testing with seed ${options.seed}; the whole output is in ${logFolder}/`);
+
+const needsHosts = choices.some(
+  ({ part, ids }) => part.usesHosts && (isFull || !ids.every((id) => isQuick(part.name, id))),
+);
+if (needsHosts) await prepareHosts();
+
+const counts: Count[] = [];
+for (const choice of choices) {
+  // The build uses the core that the first parts leave idle. Only Astro's check cannot run beside it. The full run
+  // builds later, because the site shows the verdicts of its scenarios.
+  if (!isFull && needsSiteBuild(allIds) && !choice.ids.includes('types of the site'))
+    void buildSite();
+  counts.push(await runPart(choice, options));
+}
+
 const total = addCounts(counts);
-console.log(describeCount(total, notes, options.isStrict));
-process.exitCode = isGreen(total, options.isStrict) && (total.passed > 0 || hasReused) ? 0 : 1;
+console.log(describeCount(total, listNotes(), options.isStrict));
+process.exitCode = isGreen(total, options.isStrict) ? 0 : 1;
+
+function listNotes(): string[] {
+  const { size, filters } = options;
+  if (total.passed + total.failed + total.leftOut.length === 0) {
+    const hint = ` For the exhaustive ones: npm run test:full -- ${filters.join(' ')}`;
+    return [`No test matches.${isFull ? '' : hint}`];
+  }
+  if (size === 'quick' && filters.length === 0)
+    return ['More: `npm run check` before a merge, `npm run test:full` before a release.'];
+  return [];
+}

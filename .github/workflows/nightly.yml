@@ -73,13 +73,12 @@ jobs:
       # On the step, because a job that reaches its limit counts as cancelled, not as failed.
       - run: npm run test:full -- --strict --seed new ${{ matrix.choice }}
         timeout-minutes: 90
-      # Also after a pass, for the evidence of flaky tests.
       - uses: actions/upload-artifact@v6
-        if: ${{ !cancelled() }}
+        if: failure()
         with:
           {
-            name: "results-${{ strategy.job-index }}",
-            path: .cache/full,
+            name: "logs-${{ strategy.job-index }}",
+            path: .cache/test,
             include-hidden-files: true,
           }
   audit:

@@ -43,9 +43,6 @@ export function countBrowserTests(
     failed: Math.max(unexpected + flaky, failures.length),
     failures,
     ...(leftOut.length > 0 && { leftOut }),
-    ...(failures.length + leftOut.length === 0 && {
-      passedFiles: new Map(report.suites.map(sizeOfFile)),
-    }),
   };
 }
 
@@ -77,11 +74,6 @@ export function listSpecs(report: PlaywrightReport, file: string): PlaywrightSui
 
 function findSuites({ suites }: PlaywrightReport, file: string): PlaywrightSuite[] {
   return suites.filter((suite) => `test/site/${suite.file}` === file);
-}
-
-function sizeOfFile(suite: PlaywrightSuite): [file: string, tests: number] {
-  const below = (suite.suites ?? []).reduce((sum, each) => sum + sizeOfFile(each)[1], 0);
-  return [`test/site/${suite.file}`, suite.specs.length + below];
 }
 
 function failuresIn(suite: PlaywrightSuite): string[] {

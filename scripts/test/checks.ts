@@ -19,18 +19,13 @@ interface Check {
   readonly undecidedOutput?: RegExp;
   /** A program that npm does not install. */
   readonly needs?: string;
-  /** Patterns of the files that cannot change its result. */
-  readonly ignores: readonly string[];
 }
-
-const prose = ['content/**/*.md', 'cluster/docs/**', '*.md'];
 
 export const checks: readonly Check[] = [
   {
     name: 'format and lint',
     command: ['biome', 'check', '--error-on-warnings', '.'],
     fix: 'npm run fix',
-    ignores: prose,
     isIndependent: true,
   },
   {
@@ -45,7 +40,6 @@ export const checks: readonly Check[] = [
       'warning',
     ],
     fix: 'fix the types above',
-    ignores: [...prose, 'test/**'],
   },
   // After the site's check, which generates the types of its content. They are not in git.
   {
@@ -53,7 +47,6 @@ export const checks: readonly Check[] = [
     // `tsc` is version 6, because Astro's check needs its API.
     command: ['node', 'node_modules/typescript-native/bin/tsc', '--noEmit'],
     fix: 'fix the types above',
-    ignores: prose,
   },
   {
     name: 'room boundaries',
@@ -74,21 +67,18 @@ export const checks: readonly Check[] = [
       'test',
     ],
     fix: 'each rule above says how to fix a break',
-    ignores: prose,
     isIndependent: true,
   },
   {
     name: 'dead code',
     command: ['knip', '--config', 'scripts/config/knip.json'],
     fix: 'delete it, or use it',
-    ignores: prose,
   },
   {
     name: 'shell scripts',
     command: ['node', 'scripts/check-shell.ts'],
     needs: 'shellcheck',
     fix: 'each message above names its line',
-    ignores: prose,
     isIndependent: true,
   },
   {
@@ -103,7 +93,6 @@ export const checks: readonly Check[] = [
       'content/_scenarios',
     ],
     fix: 'each message above names its line',
-    ignores: ['src/**', 'starlight/**', 'test/**'],
     isIndependent: true,
   },
   {
@@ -113,7 +102,6 @@ export const checks: readonly Check[] = [
     // An edit that only machines can judge is no mistake. `.ci/run` and the workflows go on to run it.
     undecidedCode: 3,
     undecidedOutput: /rows? could not be judged/,
-    ignores: ['starlight/**', 'test/**'],
   },
 ];
 
@@ -159,5 +147,5 @@ async function runCheck(check: Check, log: string): Promise<Count> {
     return { ...none, undecided: [summary(name, `${all}\n${fix}`)] };
   if (failed) return countFailure(name, `${all}\n${fix}`);
   if (undecidedOutput?.test(all)) return { ...none, undecided: [summary(name, all)] };
-  return { ...none, passed: 1, passedFiles: new Map([[name, 1]]) };
+  return { ...none, passed: 1 };
 }

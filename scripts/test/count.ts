@@ -9,8 +9,6 @@ export interface Count {
   failures: string[];
   /** The checks that could not decide, each with what it has printed. */
   undecided?: string[];
-  /** The files, or checks, in which everything passed, with the number of their tests. Absent: none is known to. */
-  passedFiles?: ReadonlyMap<string, number>;
 }
 
 /** A test that needs what this system lacks. */
@@ -22,15 +20,6 @@ export interface LeftOut {
 
 /** Gets the result of one file, check or scenario as soon as it is known. */
 export type OnResult = (id: string, count: Count) => void;
-
-/** Of a whole command. */
-export interface Outcome {
-  readonly counts: readonly Count[];
-  /** Paragraphs to print above the last line. */
-  readonly notes: readonly string[];
-  /** Whether earlier passes stand for tests that did not run. */
-  readonly hasReused: boolean;
-}
 
 /** What vitest reports of a test about why it did not run. */
 export interface Marks {
@@ -59,12 +48,11 @@ export function addCounts(counts: readonly Count[]): Required<Count> {
     failures: counts.flatMap(({ failures }) => failures),
     undecided: counts.flatMap(({ undecided = [] }) => undecided),
     leftOut: counts.flatMap(({ leftOut = [] }) => leftOut),
-    passedFiles: new Map(counts.flatMap(({ passedFiles = [] }) => [...passedFiles])),
   };
 }
 
-export function isGreen({ failed, leftOut = [] }: Count, isStrict: boolean): boolean {
-  return failed === 0 && !(isStrict && leftOut.length > 0);
+export function isGreen({ passed, failed, leftOut = [] }: Count, isStrict: boolean): boolean {
+  return passed > 0 && failed === 0 && !(isStrict && leftOut.length > 0);
 }
 
 /** The end of a command's output. */

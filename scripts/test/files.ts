@@ -1,22 +1,36 @@
-// Finds the test files, and the vitest project of each.
+// Lists the test files, and matches paths against patterns and filters.
 import { globSync } from 'node:fs';
-import { relative } from 'node:path';
-import type { TestProjectInlineConfiguration } from 'vitest/config';
-import config from '../../vitest.config.ts';
-import { matchesAny } from './keys.ts';
+import { posix, relative } from 'node:path';
+import { execa } from 'execa';
 
-const projects = (config.test?.projects ?? []) as TestProjectInlineConfiguration[];
-
-export function listTestFiles(): readonly string[] {
-  return globSync('test/**/*.{test,e2e}.ts').sort();
+interface VitestFile {
+  readonly file: string;
+  readonly projectName: string;
 }
 
-/** `browser` for the files of Playwright. */
-export function findProject(file: string): string {
-  const project = projects.find(
-    ({ test }) => matchesAny(file, test?.include ?? []) && !matchesAny(file, test?.exclude ?? []),
-  );
-  return String(project?.test?.name ?? 'browser');
+let listing: Promise<readonly VitestFile[]> | undefined;
+
+async function askVitest(): Promise<readonly VitestFile[]> {
+  const { stdout } = await execa({ preferLocal: true })`vitest list --filesOnly --json`;
+  return JSON.parse(stdout) as VitestFile[];
+}
+
+/** `projects`: names from `vitest.config.ts`. */
+export async function listVitestFiles(projects: readonly string[]): Promise<readonly string[]> {
+  listing ??= askVitest();
+  return (await listing)
+    .filter(({ projectName }) => projects.includes(projectName))
+    .map(({ file }) => relative('.', file))
+    .sort();
+}
+
+/** Playwright cannot list them before the site is built. */
+export function listBrowserFiles(): readonly string[] {
+  return globSync('test/**/*.e2e.ts').sort();
+}
+
+export function matchesAny(path: string, patterns: readonly string[]): boolean {
+  return patterns.some((pattern) => posix.matchesGlob(path, pattern));
 }
 
 /** Without filters, everything matches. */

@@ -1,45 +1,43 @@
 // The command line of the three test commands.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { partAliases, parts } from './full/parts.ts';
+import { fullParts } from './parts.ts';
 
 export interface Options {
   readonly size: 'quick' | 'check' | 'full';
   readonly filters: readonly string[];
-  readonly isFresh: boolean;
   readonly isStrict: boolean;
-  readonly onlyChecks: boolean;
+  readonly skipsQuick: boolean;
   readonly seed: number;
-  readonly resumes: boolean;
-  readonly parts: readonly string[];
+  /** Undefined means all of them. */
+  readonly parts: readonly string[] | undefined;
   readonly shard: { readonly index: number; readonly of: number };
 }
 
-const names = parts.map(({ name }) => name);
+const names = fullParts.map(({ name }) => name);
 const usage = `Usage: npm test | npm run check | npm run test:full  [-- OPTION… FILTER…]
 
   npm test           a few minutes: every part, one scenario, and the site in a browser
-  npm run check      before a merge: linters, types and tests, unless they have passed and not changed since
+  npm run check      before a merge: linters, types and tests
   npm run test:full  before a release: also the exhaustive tests, every scenario, coverage and mutants
 
   FILTER       only the files whose path contains it; \`pages\` checks the pages against the programs and the record
   --strict     fail if a test is left out because this system lacks something
-  --fresh      forget what has passed before
   --no-tests   only the checks: format, types, boundaries, dead code, scripts, pages
   --seed N     for random inputs and clusters: a number, or \`new\` (default: 1)
 
+For check:
+  --skip-quick  leave out what \`npm test\` runs
+
 For test:full:
-  --resume     only what has failed or not run yet, each with the seed that it had
   --shard I/N  only every Nth file or scenario of each part
   --part NAME  only this part; may be repeated:
                ${names.join(', ')}
-               (remedies is another name for scenarios)
 
 Examples:
   npm test -- pages
   npm test -- runner/parse
   npm run test:full -- --part scenarios node-down
-  npm run test:full -- --resume
 `;
 
 /** Ends the process after help or a mistake. */
@@ -62,27 +60,23 @@ export function parseOptions(args: readonly string[]): Options {
     args: [...args],
     allowPositionals: true,
     options: {
-      ...{ check: flag, full: flag, resume: flag, fresh: flag, strict: flag, 'no-tests': flag },
+      ...{ check: flag, full: flag, strict: flag, 'no-tests': flag, 'skip-quick': flag },
       ...{ seed: text, shard: text, part: { ...text, multiple: true } },
     },
   });
-  const { full, resume, fresh, part, shard, seed, 'no-tests': onlyChecks } = values;
-  if (!full && (resume || part || shard))
-    throw new Error('--resume, --part and --shard belong to `npm run test:full`');
-  if (resume && (fresh || seed))
-    throw new Error('--resume continues a run as it was, so it takes neither --fresh nor --seed');
-  const chosen = part?.map((name) => partAliases.get(name) ?? name);
-  const unknown = chosen?.find((name) => !names.includes(name));
+  const { full, check, part, shard, seed } = values;
+  const { 'no-tests': onlyChecks, 'skip-quick': skipsQuick } = values;
+  if (!full && (part || shard)) throw new Error('--part and --shard belong to `npm run test:full`');
+  if (!check && skipsQuick) throw new Error('--skip-quick belongs to `npm run check`');
+  const unknown = part?.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`There is no part \`${unknown}\``);
   return {
-    size: full ? 'full' : values.check || onlyChecks ? 'check' : 'quick',
+    size: full ? 'full' : check || onlyChecks ? 'check' : 'quick',
     filters: positionals,
-    isFresh: fresh,
     isStrict: values.strict,
-    onlyChecks,
+    skipsQuick,
     seed: parseSeed(seed),
-    resumes: resume,
-    parts: onlyChecks ? ['checks'] : (chosen ?? names),
+    parts: onlyChecks ? ['checks'] : part,
     shard: parseShard(shard),
   };
 }

@@ -1,10 +1,9 @@
 // What `npm test` runs. It needs no more than `npm start` does; a test that wants another program says so with
 // `test/support/needs.ts`. Process and browser tests join by name, so that the time does not grow by itself.
 import { pageChecks } from './checks.ts';
-import { findProject } from './files.ts';
-import { matchesAny } from './keys.ts';
+import { matchesAny } from './files.ts';
 
-/** Each takes several seconds, so `npm run check` runs them, whenever their inputs have changed. */
+/** Each takes several seconds, so only `npm run check` runs them. */
 export const slowUnitTests = [
   'test/cluster/node/simulation.test.ts',
   'test/cluster/replication/{simulation,simulation-moves}.test.ts',
@@ -15,12 +14,12 @@ export const slowUnitTests = [
   'test/runner/commands/update/properties.test.ts',
   'test/runner/judge/{jq,properties}.test.ts',
   'test/runner/parse/{any-input,damaged-pages}.test.ts',
-  'test/scripts/groups.test.ts',
+  'test/scripts/test-commands.test.ts',
 ];
 
 export const quickTests = [
   'test/content/one-scenario.process.test.ts',
-  'test/promises/*.process.test.ts',
+  'test/promises/{failures,isolation,secrets}.process.test.ts',
   'test/runner/cli/{decisions,false-green,live-policy,run-command}.process.test.ts',
   'test/runner/commands/{guide/guide-transcript,mcp/decisions}.process.test.ts',
   'test/runner/run/secrets.process.test.ts',
@@ -29,8 +28,8 @@ export const quickTests = [
   'test/site/published/incident.e2e.ts',
 ];
 
-/** `id`: a test file, or the name of a check. */
-export function isQuick(id: string): boolean {
-  if (pageChecks.includes(id)) return true;
-  return findProject(id) === 'unit' ? !matchesAny(id, slowUnitTests) : matchesAny(id, quickTests);
+/** `id`: a test file of that part, or the name of a check. */
+export function isQuick(part: string, id: string): boolean {
+  if (part === 'checks') return pageChecks.includes(id);
+  return part === 'unit' ? !matchesAny(id, slowUnitTests) : matchesAny(id, quickTests);
 }

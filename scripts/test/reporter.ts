@@ -19,7 +19,7 @@ function describeError({ message, stack = message, diff }: TestError): string {
 declare module 'vitest' {
   interface TaskMeta {
     lacks?: string;
-    /** The file of a scenario whose result is saved apart from that of the test file. */
+    /** The file of a scenario whose result is reported apart from that of the test file. */
     scenario?: string;
   }
 }

@@ -4,8 +4,6 @@ import type { OnResult } from './count.ts';
 export interface SuiteRun {
   readonly isFull: boolean;
   readonly seed: number;
-  /** It repeats a failure, which the record must keep whatever comes of it. */
-  readonly isRepeat?: boolean;
   readonly log: string;
   readonly onResult: OnResult;
   readonly env?: Readonly<Record<string, string>>;

@@ -16,7 +16,7 @@ import type { SuiteRun } from './suite-run.ts';
 import { countResult, countVitest, type VitestMessage } from './vitest.ts';
 
 /** Empties the log, and returns an `execa` that writes to it. */
-function createStarter({ isFull, isRepeat, seed, log, env }: SuiteRun) {
+function createStarter({ isFull, seed, log, env }: SuiteRun) {
   mkdirSync(dirname(log), { recursive: true });
   writeFileSync(log, '');
   function* removeColors(line: unknown) {
@@ -29,7 +29,6 @@ function createStarter({ isFull, isRepeat, seed, log, env }: SuiteRun) {
     reject: false,
     env: {
       TEST_SCOPE: isFull ? 'full' : 'change',
-      TEST_REPEAT: isRepeat ? 'yes' : '',
       TEST_SEED: `${seed}`,
       ASTRO_TELEMETRY_DISABLED: '1',
       ...env,

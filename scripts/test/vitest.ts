@@ -27,9 +27,7 @@ export function countResult(result: VitestResult, isFull: boolean): Count {
   if (message !== '') failures.push(summary(name, message));
   const passed = tests.filter(({ status }) => status === 'passed').length;
   const leftOut = listLeftOut(name, tests, isFull);
-  // One that lacks something is asked again each time, because that may have come since.
-  const passedFiles = new Map(failures.length + leftOut.length === 0 ? [[name, passed]] : []);
-  return { passed, failed: failures.length, failures, leftOut, passedFiles };
+  return { passed, failed: failures.length, failures, leftOut };
 }
 
 /** `exitCode`: undefined after a signal. `output`: all that vitest has printed. */
@@ -44,7 +42,5 @@ export function countVitest(
   const errors = messages.filter((message) => typeof message === 'string');
   if (exitCode !== 0 && total.failed + errors.length === 0) errors.push(output);
   if (errors.length === 0) return total;
-  // Such an error may belong to any file.
-  const failure = countFailure('vitest ended with an error', errors.join('\n'));
-  return { ...addCounts([total, failure]), passedFiles: new Map() };
+  return addCounts([total, countFailure('vitest ended with an error', errors.join('\n'))]);
 }

@@ -9,7 +9,6 @@ import { readRecord } from '../../ops/testbed/state/record.ts';
 import { type RunbookReport, type RunReport, runReportSchema } from '../../runner/index.ts';
 import { findFailedGuard } from '../../runner/model/report.ts';
 import { formatTrouble } from '../../runner/report/step-trouble.ts';
-import { failedGuard } from '../../scripts/test/full/verdict.ts';
 import { hostsOf, type Mode, root } from '../ops/support/ops.ts';
 import { processesWith } from '../support/find-processes.ts';
 import { firstSeed } from '../support/seeds.ts';
@@ -94,7 +93,7 @@ function describeRunbook({ file, scenario, seed, outcome, reason, steps }: Runbo
   const losses = steps
     .filter((step) => step.outcome !== 'pass')
     .flatMap(({ stdout, stderr }) => /^Not found:\n.*/m.exec(`${stdout}\n${stderr}`) ?? []);
-  const guard = findFailedGuard(steps) ? [failedGuard] : [];
+  const guard = findFailedGuard(steps) ? ['A check for harm did not pass'] : [];
   return [head, ...guard, ...losses, ...taken, last?.stdout ?? '', last?.stderr ?? '', ...bad].join(
     '\n',
   );

@@ -1,9 +1,13 @@
 // Several scenarios in one call of the runner. `test/scenarios/` runs each of them alone.
 import { test } from 'vitest';
-import { fewScenarios } from '../../scripts/test/groups.ts';
 import { needsMachines } from '../ops/support/machines.ts';
 import { hasNamespaces } from '../ops/support/ops.ts';
 import { expectAllPass } from './expect-scenarios.ts';
+
+/** Between them they use every stand-in of a namespace: `ssh`, `sudo`, `systemctl` and `journalctl`. */
+const fewScenarios = ['planned/node-added', 'planned/logs-read', 'upgrades/rolled-back'].map(
+  (name) => `content/_scenarios/${name}.md`,
+);
 
 /** Only against a runner that hangs: every step and every page has a time limit of its own. */
 const deadlineMs = 180 * 60_000;

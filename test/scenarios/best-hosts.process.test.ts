@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { Proof } from '../../runner/model/audit.ts';
+import { recordRuns } from '../../scripts/verify/record.ts';
 import { listAllScenarios } from '../../scripts/verify/scenarios.ts';
 import { expectGreen, expectNoClusterIn } from '../content/expect-scenarios.ts';
 import { createLiar } from '../content/mutants/liar.ts';
@@ -17,7 +18,7 @@ import { needsNamespaces } from '../ops/support/ops.ts';
 import { findDifference, readLibrary } from '../site/support/replay-run.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { firstSeed } from '../support/seeds.ts';
-import { recordFirstTry, testEachScenario } from './chosen.ts';
+import { testEachScenario } from './chosen.ts';
 
 /** For all scenarios together. */
 const mutantsMin = 300;
@@ -69,7 +70,7 @@ testEachScenario(
   findNeeds,
   async (file) => {
     const { report, tried } = await runScenario(file, chooseProofs(file));
-    recordFirstTry(report);
+    recordRuns(report);
     expectGreen(report, hasMachines ? 'machine' : 'namespace');
     expect(await liar.findSurvivors(tried)).toEqual([]);
     for (const run of report.runbooks) expect(await findDifference(library, run)).toBeUndefined();

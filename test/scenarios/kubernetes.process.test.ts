@@ -10,11 +10,12 @@ import { whyNoContainers } from '../../lab/index.ts';
 import { findingCodes } from '../../ops/commands/doctor/codes.ts';
 import { runReportSchema } from '../../runner/index.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
+import { recordRuns } from '../../scripts/verify/record.ts';
 import { listAllScenarios } from '../../scripts/verify/scenarios.ts';
 import { findDifference, readLibrary } from '../site/support/replay-run.ts';
 import { needs } from '../support/needs.ts';
 import { firstSeed } from '../support/seeds.ts';
-import { chosen, recordFirstTry, testEachScenario } from './chosen.ts';
+import { chosen, testEachScenario } from './chosen.ts';
 
 const all = await listAllScenarios();
 const isWhole = chosen.length === readdirSync('content/_scenarios/kubernetes').length;
@@ -50,7 +51,7 @@ beforeAll(() => {
     expect(tap, stderr).not.toBe('');
     const result = runReportSchema.parse(JSON.parse(readFileSync(report, 'utf8')));
     const { runbooks } = result;
-    recordFirstTry(result);
+    recordRuns(result);
     for (const path of [labs, report]) rmSync(path, { recursive: true });
     expect(runbooks).toHaveLength(chosen.length);
     const library = readLibrary();

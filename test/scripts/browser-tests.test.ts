@@ -17,7 +17,6 @@ test('tests that passed are counted, and nothing failed', () => {
     passed: 2,
     failed: 0,
     failures: [],
-    passedFiles: new Map([['test/site/steps.e2e.ts', 2]]),
   });
 });
 

@@ -1,13 +1,15 @@
-// The parts of the full run, each of which can run alone.
-import { checks, runChecks } from '../checks.ts';
-import type { Count } from '../count.ts';
-import { findProject, listTestFiles } from '../files.ts';
-import { mutationAreas } from '../mutation-areas.ts';
-import type { SuiteRun } from '../suite-run.ts';
-import { measureCoverage, runBrowser, runMutants, runVitest } from '../suites.ts';
+// The parts of the test commands. Each has a line in the output and a log.
+import { checks, runChecks } from './checks.ts';
+import type { Count } from './count.ts';
+import { listBrowserFiles, listVitestFiles } from './files.ts';
+import { mutationAreas } from './mutation-areas.ts';
+import type { SuiteRun } from './suite-run.ts';
+import { measureCoverage, runBrowser, runMutants, runVitest } from './suites.ts';
 
 export interface Part {
   readonly name: string;
+  /** What its line shows instead of the name. */
+  readonly title?: string;
   /** What gets a result of its own: test files, scenarios, or names. */
   readonly list: () => readonly string[] | Promise<readonly string[]>;
   readonly run: (ids: readonly string[], suite: SuiteRun) => Promise<Count>;
@@ -19,9 +21,9 @@ export interface Part {
 function defineFiles(name: string, projects = [name]): Part {
   return {
     name,
-    list: () => listTestFiles().filter((file) => projects.includes(findProject(file))),
-    run: name === 'browser' ? runBrowser : runVitest,
-    usesHosts: name !== 'browser' && name !== 'unit',
+    list: () => listVitestFiles(projects),
+    run: runVitest,
+    usesHosts: name !== 'unit',
   };
 }
 
@@ -34,7 +36,7 @@ function defineScenarios(
   return {
     name,
     list: async () => {
-      const { listAllScenarios } = await import('../../verify/scenarios.ts');
+      const { listAllScenarios } = await import('../verify/scenarios.ts');
       return (await listAllScenarios()).filter(({ tags }) => takes(tags)).map((one) => one.file);
     },
     run: (ids, suite) =>
@@ -49,12 +51,28 @@ function defineScenarios(
 const runsAnywhere = (tags: readonly string[]): boolean =>
   !tags.includes('machines') && !tags.includes('kubernetes');
 
-/** Other names that `--part` accepts. The part `scenarios` also proves the undos and reboots. */
-export const partAliases: ReadonlyMap<string, string> = new Map([['remedies', 'scenarios']]);
+const checksPart: Part = {
+  name: 'checks',
+  list: () => checks.map(({ name }) => name),
+  run: runChecks,
+  isByName: true,
+};
 
-/** The scenarios come early: they find the most. */
-export const parts: readonly Part[] = [
-  { name: 'checks', list: () => checks.map(({ name }) => name), run: runChecks, isByName: true },
+const browserPart: Part = { name: 'browser', list: listBrowserFiles, run: runBrowser };
+
+export const partsOfCheck: readonly Part[] = [
+  checksPart,
+  { ...defineFiles('runbooks'), title: 'runbooks on real clusters' },
+  { ...defineFiles('unit'), title: 'unit tests' },
+  { ...defineFiles('process'), title: 'tests with real processes' },
+  { ...defineFiles('machines'), title: 'tests on machines' },
+  { ...defineFiles('proof'), title: 'containers and faults' },
+  { ...browserPart, title: 'the site in a browser' },
+];
+
+/** Each can run alone. The scenarios come early: they find the most. */
+export const fullParts: readonly Part[] = [
+  checksPart,
   defineFiles('unit'),
   defineScenarios('scenarios', 'best-hosts', (tags) => !tags.includes('kubernetes')),
   defineScenarios(
@@ -72,7 +90,7 @@ export const parts: readonly Part[] = [
   defineScenarios('kubernetes-controls', 'kubernetes-controls', (tags) =>
     tags.includes('kubernetes'),
   ),
-  defineFiles('browser'),
+  browserPart,
   { name: 'coverage', list: () => ['coverage'], run: measureCoverage, isByName: true },
   { name: 'mutants', list: () => Object.keys(mutationAreas), run: runMutants, isByName: true },
 ];

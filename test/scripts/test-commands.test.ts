@@ -1,0 +1,95 @@
+// What the test commands choose, and what they count as a failure.
+import { globSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { choose } from '../../scripts/test/choose.ts';
+import { addCounts, type Count, countFailure, isGreen } from '../../scripts/test/count.ts';
+import { matchesAny } from '../../scripts/test/files.ts';
+import { parseOptions } from '../../scripts/test/options.ts';
+import type { Part } from '../../scripts/test/parts.ts';
+import { quickTests, slowUnitTests } from '../../scripts/test/quick.ts';
+import { runPart } from '../../scripts/test/run-part.ts';
+import { countVitest } from '../../scripts/test/vitest.ts';
+
+const testFiles = globSync('test/**/*.{test,e2e}.ts').sort();
+
+async function listChosen(...args: string[]): Promise<string[]> {
+  const choices = await choose(parseOptions(args));
+  return choices.flatMap(({ ids }) => ids).sort();
+}
+
+test('the full run has each test file in one part, and every scenario', async () => {
+  const ids = await listChosen('--full');
+  expect(ids.filter((id) => id.startsWith('test/'))).toEqual(
+    testFiles.filter((file) => !file.startsWith('test/scenarios/')),
+  );
+  expect(new Set(ids.filter((id) => id.endsWith('.md')))).toEqual(
+    new Set(globSync('content/_scenarios/*/*.md')),
+  );
+});
+
+test('`npm test` names only files that exist, and has tests of every part', async () => {
+  for (const pattern of [...quickTests, ...slowUnitTests])
+    expect(
+      testFiles.filter((file) => matchesAny(file, [pattern])),
+      pattern,
+    ).toHaveLength(pattern.split(',').length);
+  expect((await listChosen()).map((file) => file.split('/')[1])).toEqual(
+    expect.arrayContaining(['cluster', 'content', 'deployments', 'lab', 'ops', 'runner', 'site']),
+  );
+});
+
+test('`npm test` and `check --skip-quick` together run all of `check`, each thing once', async () => {
+  const both = [...(await listChosen()), ...(await listChosen('--check', '--skip-quick'))];
+  expect(both.sort()).toEqual(await listChosen('--check'));
+});
+
+const pass: Count = { passed: 1, failed: 0, failures: [] };
+
+/** Runs a part of the scenarios `a` and `b` that reports these results. */
+function runReporting(results: Record<string, Count>): Promise<Count> {
+  const ids = ['a', 'b'];
+  const part: Part = {
+    name: 'scenarios',
+    list: () => ids,
+    run: async (_, { onResult }) => {
+      for (const [id, count] of Object.entries(results)) onResult(id, count);
+      return addCounts(Object.values(results));
+    },
+  };
+  return runPart({ part, ids }, { size: 'full', seed: 7 });
+}
+
+test('a failure of the full run names its log, and the command that repeats it', async () => {
+  const { failures } = await runReporting({ a: pass, b: countFailure('b', 'no answer') });
+  expect(failures.join('\n')).toMatch(/no answer.*scenarios\.log.*--part scenarios --seed 7 'b'$/s);
+});
+
+test('a file or scenario that reports no result is a failure', async () => {
+  expect(await runReporting({ a: pass })).toMatchObject({ passed: 1, failed: 1 });
+});
+
+test('a run in which nothing passed is not green', () => {
+  expect(isGreen(addCounts([]), false)).toBe(false);
+});
+
+test('an unhandled error, a crash and an unfinished test are failures', () => {
+  const fileWith = (status: string) => ({
+    name: 'a.test.ts',
+    message: '',
+    assertionResults: [{ fullName: 'it works', status, failureMessages: [] }],
+  });
+  expect(countVitest([fileWith('passed')], 0, false).failed).toBe(0);
+  expect(countVitest([fileWith('passed'), 'unhandled'], 0, false).failed).toBe(1);
+  expect(countVitest([fileWith('passed')], undefined, false).failed).toBe(1);
+  expect(countVitest([fileWith('pending')], 0, false).failed).toBe(1);
+});
+
+test('the seed is fixed unless a new one is asked for', () => {
+  expect(parseOptions(['--full']).seed).toBe(1);
+  expect(parseOptions(['--full', '--seed', 'new']).seed).toBeGreaterThan(1);
+});
+
+test.for(['--part unit', '--skip-quick', '--full --part nope', '--full --shard 3/2', '--seed x'])(
+  '`%s` is refused',
+  (args) => expect(() => parseOptions(args.split(' '))).toThrow(),
+);
