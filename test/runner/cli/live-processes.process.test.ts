@@ -10,11 +10,11 @@ import { fence, livePage } from './live-page.ts';
 import { cliEnvironment, main, node, page, startCli } from './run-cli.ts';
 
 /** Writes to the output of its step all the time, and answers when it is asked. Ends with its folder. */
-const service = `sh -c 'echo $$ >service; while [ -e service ]; do echo out; echo error >&2; [ -e asked ] && echo yes >>answers; sleep 0.02; done'`;
+const service = `sh -c 'echo $$ >service && while [ -e service ]; do echo out; echo error >&2; [ -e asked ] && echo yes >>answers; sleep 0.02; done'`;
 const start = (how = `nohup ${service} &`): string =>
   fence('bash risk=mutating', `${how}\nuntil [ -s service ]; do sleep 0.02; done`);
 const hangs = (attributes = ''): string =>
-  fence(`bash ${attributes}`, "sh -c 'echo $$ >hanging; exec sleep 60'");
+  fence(`bash ${attributes}`, "sh -c 'echo $$ >hanging && exec sleep 60'");
 
 async function expectServing(folder: string): Promise<void> {
   const pid = readPid(join(folder, 'service'));
