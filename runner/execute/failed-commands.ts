@@ -72,10 +72,18 @@ export function failureTraps(mark: string): string {
   ].join('; ');
 }
 
-/** Returns one line that runs `command` until something in it fails. The loop is what the trap leaves. */
-export function untilFailure(command: string, beginsEarly: boolean): string {
+/**
+ * Returns one line that runs `code` until something in it fails. The loop is what the trap leaves. Only the code itself
+ * gets standard error, so that `set -x` shows nothing of the rest.
+ */
+export function untilFailure(
+  code: string,
+  { beginsEarly, mergesStderr }: { readonly beginsEarly: boolean; readonly mergesStderr: boolean },
+): string {
+  const begin = `__rb_begin '${beginsEarly ? 1 : ''}'`;
   const lastStatus = '__rb_return "${__rb_r-0}" && \\builtin :';
-  return `__rb_begin '${beginsEarly ? 1 : ''}'; for __rb_once in 1; do ${lastStatus}; ${command}; __rb_status=$?; done; __rb_end`;
+  const run = `\\builtin eval ${quoteForBash(code)} 2>&${mergesStderr ? 1 : 23} 23>&-`;
+  return `{ ${begin}; for __rb_once in 1; do ${lastStatus}; ${run}; __rb_status=$?; done; __rb_end; } 23>&2 2>/dev/null`;
 }
 
 /** Bash code for the end of a step. A job started with `&` keeps the old number, so its lines are not taken for a later step's. */

@@ -25,9 +25,7 @@ function strictTextOf(step: Step): string {
     acceptsFailure: expected !== 0,
     acceptsAnswers: expected === 'any',
   });
-  // `eval` limits the redirection to this code, even if the code has syntax errors.
-  const command = `\\builtin eval ${quoteForBash(code)}${step.mergesStderr ? ' 2>&1' : ''}`;
-  return untilFailure(command, beginsEarly);
+  return untilFailure(code, { beginsEarly, mergesStderr: step.mergesStderr === true });
 }
 
 /** Leading line breaks, so that tracebacks have the right line number. */

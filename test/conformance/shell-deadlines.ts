@@ -99,8 +99,8 @@ export function testShellDeadlines({ openShell }: ShellBench): void {
   });
 
   test('an endless background writer does not keep the session from closing', async () => {
-    const { run, session } = openShell({ keptBytes: 100_000 });
-    expect((await run('yes & sleep 0.05; exit 3')).end).toBe('shell-exited 3');
+    const { run, session } = openShell({ keptBytes: 1_000_000_000 });
+    expect((await run('while :; do echo y; done & sleep 0.05; exit 3')).end).toBe('shell-exited 3');
     await session.close();
   });
 }

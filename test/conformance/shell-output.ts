@@ -74,12 +74,10 @@ export function testShellOutputs({ openShell, runSteps }: ShellBench): void {
     expect(seen.droppedStdoutBytes).toBe(0);
   });
 
-  test('output beyond the limit is counted, not kept', async () => {
-    const { observe, run } = openShell({ keptBytes: 1000 });
-    const seen = await observe('head -c 300000 /dev/zero | tr "\\0" x; printf abc >&2');
-    expect([seen.stdout.length, seen.droppedStdoutBytes]).toEqual([1000, 299_000]);
-    expect([seen.stderr.length, seen.droppedStderrBytes]).toEqual([3, 0]);
-    expect(await run('echo next')).toEqual({ end: '0', out: 'next\n', err: '' });
+  test('a step is ended once its output has passed the limit', async () => {
+    const { observe } = openShell({ keptBytes: 1000 });
+    const seen = await observe('printf abc >&2; yes');
+    expect([seen.ending.kind, seen.stdout.length, seen.stderr.length]).toEqual(['flooded', 1000, 3]);
   });
 
   test('output without a final newline ends where it ends', async () => {

@@ -139,6 +139,13 @@ describe.each([
     expect(await run({ 'a.md': page(body) })).toMatchObject([{ outcome: 'pass' }]);
   });
 
+  test('a job that fails after its own step fails the step that is running', async () => {
+    const steps = ['mkfifo go; (cat go; false; true) &> /dev/null &', 'echo > go; wait'];
+    const body = steps.map((code) => `\`\`\`bash\n${code}\n\`\`\`\n\n`).join('');
+    const [report] = await run({ 'a.md': page(body) });
+    expect(report.steps.map(said)).toEqual(['pass ', expect.stringMatching(/^fail .*line 11.* job/)]);
+  });
+
   test('a failure ends a background step too', async () => {
     const body = `\`\`\`bash risk=read-only background\nfalse\necho ready\n\`\`\`\n\n\`\`\`text expect\nready\n\`\`\`\n`;
     expect(await run({ 'a.md': page(body) })).toMatchObject([{ outcome: 'fail' }]);

@@ -5,25 +5,25 @@ import { connect } from '../mcp/assistant.ts';
 import { openGuide } from './guide-page.ts';
 import { livePage, step } from './live-pages.ts';
 
-const steps = [step('look', 'false\necho seen'), '**Teardown**\n\n', step('last', 'true')];
+const steps = [step('look', 'no-such-program || true\necho seen'), '**Teardown**\n\n', step('last', 'true')];
 
-test('the guide names a false Teardown, and a command that failed in a step that held', async () => {
+test('the guide names a false Teardown, and a missing program in a step that held', async () => {
   const folder = await scratchFolder(livePage(steps));
   const screen = openGuide(folder, ['docs/page.md'], { columns: 400 });
   await screen.waitFor('check/misplaced-teardown');
   await screen.waitFor(/ ›$/);
   screen.answer('');
-  await screen.waitFor('warning: Unexpected exit code `1`');
+  await screen.waitFor('warning: Unexpected missing program');
   await screen.waitFor(/ ›$/);
   screen.answer('');
   expect(await screen.exit()).toBe(0);
 });
 
-test('an assistant is told of a command that failed in a step that held', async () => {
+test('an assistant is told of a missing program in a step that held', async () => {
   const assistant = await connect(await scratchFolder(livePage(steps)), []);
   const page = await assistant.start('page');
   expect((await page.run('look')).data).toMatchObject({
     outcome: 'pass',
-    warnings: [expect.stringContaining('Unexpected exit code `1`')],
+    warnings: [expect.stringContaining('Unexpected missing program')],
   });
 });
