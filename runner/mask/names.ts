@@ -17,7 +17,7 @@ const secretKey =
   /^(?:api|access|secret|private|auth|master|admin|root|encryption|signing|account|licen[sc]e|app|client|shared|service|deploy|unseal|recovery|ssh|tls|ssl)$/;
 /** The keys of databases, caches and signatures, as in `primary_key` or `public_key`. */
 const openKey =
-  /^(?:public|pub|host|gpg|primary|foreign|unique|sort|partition|shard|sharding|routing|cache|group|row|range|hash|index|object|label|tag|topology|idempotency|dedup|lock|start|end|first|last|next|min|max|duplicate|missing|unknown|config|s|project|issue|translation)$/;
+  /^(?:public|pub|host|gpg|primary|foreign|unique|sort|partition|shard|sharding|cache|group|row|range|hash|index|object|label|tag|topology|idempotency|dedup|lock|start|end|first|last|next|min|max|duplicate|missing|unknown|config|s|project|issue|translation)$/;
 /** A name that begins with one of these is a switch or a count, as `NOPASSWD` and `max_token` are. */
 const switchName =
   /^(?:no ?pass|(?:no|use|has|is|ask|max|min|num|next|page|continuation) |(?:etcd )?initial cluster token$)/;
@@ -33,6 +33,8 @@ export function classifyName(name: string): NameKind | undefined {
   const phrase = words.join(' ');
   const last = words.at(-1) ?? '';
   if (switchName.test(phrase) || otherPass.test(phrase)) return undefined;
+  // The id of a run is part of the paths that the runner prints.
+  if (name === 'RB_SESSION') return undefined;
   if (/web ?hook/.test(phrase)) return 'webhook';
   if (phrase === 'pass' && name !== 'PASS') return 'doubtful';
   if (/^[Kk]ey$/.test(name)) return 'key-or-id';
@@ -45,7 +47,7 @@ export function classifyName(name: string): NameKind | undefined {
 /** `qualifier` is the word before `key`. */
 function classifyKey(qualifier: string): NameKind | undefined {
   if (openKey.test(qualifier)) return undefined;
-  if (/^(?:old|new|current|previous)$/.test(qualifier)) return 'key-or-id';
+  if (/^(?:old|new|current|previous|routing)$/.test(qualifier)) return 'key-or-id';
   return secretKey.test(qualifier) ? 'token' : 'doubtful';
 }
 

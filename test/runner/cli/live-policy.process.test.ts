@@ -5,7 +5,7 @@ import { page } from './run-cli.ts';
 
 const recognised = fence('bash', 'echo ran >>effects; rm -rf spool');
 const destroying = (attributes: string): string =>
-  fence(`bash ${attributes}`, 'echo ran >>effects; false && kubectl delete namespace shop; true');
+  fence(`bash ${attributes}`, 'echo ran >>effects; true || kubectl delete namespace shop');
 
 test.each([
   ['a recognised change', 'production', recognised, 'Confirmation required'],
