@@ -1,5 +1,4 @@
 // The entry point for the script that a page loads first: small, and nothing behind it needs Node.
 export { composeCommand, type Need, quoteWord } from './incident/command.ts';
 export { findFlaw } from './incident/flaw.ts';
-export { listNames } from './model/aliases.ts';
 export { type Parameter, readLabel } from './model/parameter.ts';

@@ -87,12 +87,6 @@ export { type VacuityDocument, vacuityDocumentSchema } from './report/vacuity-sc
 export { judgeFirstScreen } from './run/first-screen.ts';
 export { mergeReports } from './run/merge-reports.ts';
 export { type RunOptions, runRunbooks } from './run/run.ts';
-export {
-  type FormerNames,
-  listFormerAnchors,
-  readFormerNames,
-  withFormerNames,
-} from './site/former-names.ts';
 export { findOriginal, readLayout } from './site/layout.ts';
 export { SiteLinks } from './site/site-links.ts';
 export { SiteMap } from './site/site-map.ts';
@@ -107,6 +101,5 @@ export { maskRunbookReport } from './mask/mask-report.ts';
 export { createMasker } from './mask/plan-masker.ts';
 export { describeChanges } from './model/describe-changes.ts';
 export { allSteps } from './model/outline.ts';
-export { readFormerSteps } from './parse/outline.ts';
 export { guides } from './system/guides.ts';
 export { createOutputFolder } from './system/state-folder.ts';

@@ -2,7 +2,6 @@
 
 import { unescape as decode } from 'node:querystring';
 import type { Violation } from '../check/rule.ts';
-import { listNames } from '../model/aliases.ts';
 import { closestWord } from '../model/closest-word.ts';
 import { oneOf } from '../model/one-of.ts';
 import { alertSlug, runbookUrlPath } from '../parse/alert-slug.ts';
@@ -125,13 +124,13 @@ export class AlertLinks {
     if (page.runbook.file !== file) return `leads to another page, ${quoted(page)}`;
     if (anchor !== '' && !page.hasAnchor(anchor)) return `has the dead anchor \`#${anchor}\``;
     const lacking = page.runbook.runbook?.parameters.find(
-      ({ label = '', name, aliases = [] }) =>
-        given.includes(label) && ![label, name, ...aliases].some((key) => keys.includes(key)),
+      ({ label = '', name }) =>
+        given.includes(label) && ![label, name].some((key) => keys.includes(key)),
     );
     if (lacking)
       return `does not fill in \`${lacking.name}\`: add \`${lacking.label}={{ $labels.${lacking.label} }}\` to its query`;
     const labels = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
-      each.label ? [each.label, ...listNames(each)] : [],
+      each.label ? [each.label, each.name] : [],
     );
     const isIdle =
       keys.length > 0 && labels.length > 0 && !keys.some((key) => labels.includes(key));
@@ -198,7 +197,7 @@ function* checkAnchorAndQuery(
     };
   }
   const known = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
-    [each.label ?? [], listNames(each)].flat(),
+    [each.label ?? [], each.name].flat(),
   );
   for (const key of keys.filter((each) => !known.includes(each)))
     yield {
@@ -217,7 +216,7 @@ function* checkLabels(
   const lacking = (page.runbook.runbook?.parameters ?? []).flatMap((parameter) => {
     const { label, type, default: usual } = parameter;
     if (label === undefined || type === 'secret' || usual !== undefined) return [];
-    return [label, ...listNames(parameter)].some((key) => keys.includes(key)) ? [] : label;
+    return [label, parameter.name].some((key) => keys.includes(key)) ? [] : label;
   });
   if (lacking.length === 0) return;
   const query = [...new Set(lacking)].map((label) => `${label}={{ $labels.${label} | urlquery }}`);

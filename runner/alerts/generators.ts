@@ -10,7 +10,6 @@ import { parseRunbook } from '../parse/parse-runbook.ts';
 import { readReferences } from '../parse/references.ts';
 import { pagePath } from '../plan/site-paths.ts';
 import type { AlertsConfig } from '../project/config/runbook-config.ts';
-import { type FormerNames, listFormerAnchors } from '../site/former-names.ts';
 
 type Generator = AlertsConfig['generator'];
 
@@ -29,7 +28,6 @@ export function readSitePage(
   text: string,
   generator: Generator,
   site?: SiteLayout,
-  formerNames: FormerNames = {},
 ): SitePage {
   const { runbook } = parseRunbook({ path: file, text });
   const taken = new Set<string>();
@@ -42,9 +40,8 @@ export function readSitePage(
       anchor: own ?? (generator === 'mkdocs' ? mkdocsAnchor(title, taken) : heading.anchor),
     };
   });
-  const former = headings.flatMap((heading) => listFormerAnchors(heading, formerNames));
   const steps = allSteps(runbook).map(({ id }) => `step-${id}`);
-  const ofPlugin = generator === 'starlight' ? ['_top', ...steps, ...former] : [];
+  const ofPlugin = generator === 'starlight' ? ['_top', ...steps] : [];
   const anchors = new Set([...headings.map(({ anchor }) => anchor), ...ofPlugin]);
   let htmlAnchors: ReadonlySet<string> | undefined;
   const hasAnchor = (anchor: string): boolean => {

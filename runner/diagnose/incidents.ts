@@ -1,7 +1,6 @@
 // Sorts the alerts of a notification into groups. For all alerts of a group, their page would run the same commands.
 
 import { isUserError, UserError } from '../errors.ts';
-import { findValue } from '../model/aliases.ts';
 import type { Alert } from '../project/alerts/alert-labels.ts';
 import type { AlertPages } from '../project/alerts/alert-page.ts';
 import type { LoadedPage } from '../project/pages/load-pages.ts';
@@ -86,7 +85,7 @@ function splitBySubject(
 ): readonly AlertGroup[] {
   const pages = [page.runbook, ...(page.library?.pages.values() ?? [])];
   const parameters = pages.flatMap(({ runbook }) => runbook?.parameters ?? []);
-  const open = parameters.filter((parameter) => findValue(parameter, given) === undefined);
+  const open = parameters.filter(({ name }) => given[name] === undefined);
   const used = new Set(open.map(({ label }) => label));
   // The subject is written as JSON, so that equal ones are the same key of a map.
   const pickSubject = ({ labels }: Alert) =>

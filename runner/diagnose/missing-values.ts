@@ -1,5 +1,4 @@
 // Lets a diagnosis begin although the alert lacks a value that only a later step needs.
-import { findValue } from '../model/aliases.ts';
 import { allSteps } from '../model/outline.ts';
 import { readLabel } from '../model/parameter.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
@@ -11,9 +10,7 @@ export function omitMissingValues(page: Runbook, { given = {}, labels = {} }: Pl
   const first = allSteps(page).find(({ skipReason }) => skipReason === undefined);
   const parameters = page.runbook?.parameters ?? [];
   const missing = parameters
-    .filter(
-      (each) => (findValue(each, given) ?? readLabel(each, labels) ?? each.default) === undefined,
-    )
+    .filter((each) => (given[each.name] ?? readLabel(each, labels) ?? each.default) === undefined)
     .map(({ name }) => name);
   // A table may lead to pages that take their values from this one, so only a plain sequence of steps is shortened.
   const isPlain = allSteps(page).every(({ decision, each }) => !decision && !each);

@@ -1,5 +1,4 @@
 // The library has the runbooks of a site as a browser gets them, and the programs that its state machine walks through.
-import { listNames } from '../model/aliases.ts';
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
 import type { Procedure, Route } from '../model/route.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
@@ -100,12 +99,10 @@ function indexLinks(pages: readonly PublishedPage[]): ReadonlyMap<string, string
   return targets;
 }
 
-/** Returns the variables of a page, with the aliases of its parameters and without its secrets. */
+/** Returns the variables of a page, without its secrets. */
 function listOpenNames(page: Runbook): readonly string[] {
   const secrets = secretNames(page, undefined, []);
-  const parameters = page.runbook?.parameters ?? [];
-  const names = [...listDeclaredNames(page), ...parameters.flatMap(listNames)];
-  return names.filter((name) => !secrets.includes(name));
+  return listDeclaredNames(page).filter((name) => !secrets.includes(name));
 }
 
 /** Joins routes into one. Where two have the same key, the later one counts. */

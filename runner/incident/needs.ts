@@ -12,7 +12,6 @@ import type { Need } from './command.ts';
 export function listDeclaredNames(page: Runbook): readonly string[] {
   return [
     ...(page.runbook?.parameters ?? []).map(({ name }) => name),
-    ...Object.keys(page.runbook?.captureAliases ?? {}),
     ...allSteps(page).flatMap((step) => [
       ...listCaptures(step),
       ...(step.each ?? []).flatMap(({ element, list }) => [element, list]),

@@ -1,6 +1,5 @@
 // Says what comes next in an incident, and what a halt or the end leaves to do.
 
-import { findValue } from '../model/aliases.ts';
 import { type Parameter, readLabel } from '../model/parameter.ts';
 import { stepKey } from '../model/route.ts';
 import { splitList } from '../walk/loops.ts';
@@ -32,7 +31,7 @@ export function listAwaited(standing: Standing): readonly PlacedName[] {
   for (const parameter of parameters) {
     if (parameter.type === 'secret') continue;
     const value =
-      findValue(parameter, variables) ?? readLabel(parameter, state.labels) ?? parameter.default;
+      variables[parameter.name] ?? readLabel(parameter, state.labels) ?? parameter.default;
     if (value === undefined || findFlaw(value, parameter))
       awaited.push({ file, name: parameter.name });
   }

@@ -1,6 +1,5 @@
 // Drives the runner's state machine without a shell: the variables are part of the state.
 
-import { findValue } from '../model/aliases.ts';
 import { readLabel } from '../model/parameter.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Halt } from '../walk/draft.ts';
@@ -41,7 +40,7 @@ export function beginWalk(library: SiteLibrary, { file, labels, values }: Incide
   const defaults: string[] = [];
   for (const parameter of parameters) {
     if (parameter.type === 'secret') continue;
-    const stated = findValue(parameter, given) ?? readLabel(parameter, labels);
+    const stated = given[parameter.name] ?? readLabel(parameter, labels);
     const value = stated ?? parameter.default;
     if (value === undefined) continue;
     variables[parameter.name] = value;

@@ -4,8 +4,6 @@ import type { ValueType } from './expectation.ts';
 export interface Parameter {
   /** Name of the shell variable: upper-case letters, digits, `_`. */
   readonly name: string;
-  /** Other names under which a value is accepted, such as earlier ones. Default: none. */
-  readonly aliases?: readonly string[];
   /** Type of the value; `secret` is masked everywhere. Default `string`. */
   readonly type: ValueType;
   /** One sentence for the person who has to provide the value. */
@@ -18,14 +16,10 @@ export interface Parameter {
   readonly example: string;
   /** Used if there is no other value. Default: none, so a run without a value is refused. */
   readonly default?: string;
-  /** Like a default, but readers are asked for a value and never see it. Default: none. */
-  readonly fallback?: string;
   /** Name of the alert label that contains the value. Default: none. */
   readonly label?: string;
   /** The label is an address such as `db-1:9100`, of which the parameter takes the host. Default: no. */
   readonly withoutPort?: boolean;
-  /** The page still accepts a value, but no longer uses it or asks for it. Default: no. */
-  readonly obsolete?: boolean;
 }
 
 /** Returns the value that an alert gives to a parameter. Null stands for a label in which several alerts differ. */

@@ -33,8 +33,6 @@ export interface LinkedPage {
   readonly digest?: string | undefined;
   /** Their names. */
   readonly parameters: readonly string[];
-  /** Its parameters and captures that have aliases. Absent: none. */
-  readonly aliased?: readonly Parameter[];
   /** They run when the run first reaches the page, and again for other values of its parameters. */
   readonly setup: readonly Step[];
   readonly teardown: readonly Step[];

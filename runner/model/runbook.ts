@@ -112,10 +112,8 @@ export interface Section {
 export interface Heading {
   /** The part of a link after `#`. */
   readonly anchor: string;
-  /** Those of the `<a id>` tags directly above it, and of `_former-names.json`. Absent: none. */
+  /** Those of the `<a id>` tags directly above it. Absent: none. */
   readonly formerAnchors?: readonly string[];
-  /** The names of removed steps whose work this section does now. Absent: none. */
-  readonly formerSteps?: readonly string[];
   readonly title: string;
   readonly line: number;
   readonly lastLine: number;
@@ -147,8 +145,6 @@ export interface RunbookFacts {
   readonly tags: readonly string[];
   /** Input values of the page, in the order of the front matter. */
   readonly parameters: readonly Parameter[];
-  /** For captures that are not parameters, the other names under which a linking page may supply them. */
-  readonly captureAliases?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Time limit for all steps of one run in milliseconds. Default 600,000. */
   readonly timeoutMs: number;
 }

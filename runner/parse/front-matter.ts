@@ -6,7 +6,7 @@ import { shortestSecret } from '../model/parameter-value.ts';
 import type { FixtureFacts, RunbookFacts } from '../model/runbook.ts';
 import { alertNameForm } from './alert-slug.ts';
 import { abbreviateUnits, parseDuration, parseWait } from './duration.ts';
-import { captureAliasesSchema, parametersSchema } from './parameter-schema.ts';
+import { parametersSchema } from './parameter-schema.ts';
 
 const sentence = (expected: string) =>
   z.string({ error: expected }).refine((text) => text.trim() !== '', { error: expected });
@@ -71,7 +71,6 @@ export const runbookFactsSchema = z
     /** Input values of the page. Default: none. */
     parameters: parametersSchema.default([]),
     /** For captures that are not parameters, the other names under which a linking page may supply them. */
-    captureAliases: captureAliasesSchema.optional(),
     /** Time limit for all steps of a run. Default `10m`. */
     timeout: z
       .string({ error: 'expected a time such as `10m`, at most `24h`' })

@@ -21,14 +21,12 @@ export function readHeadings(
     while ((found[after]?.depth ?? 0) > depth) after += 1;
     const next = found[after];
     const anchor = /\{#([^\s}]+)\}$/.exec(title)?.[1] ?? slugger.slug(title);
-    const above = readMarksAbove(lines, line);
+    const above = readAnchorsAbove(lines, line);
     const formerAnchors = [...above.matchAll(anchorTag)].map(([, id = '']) => id);
-    const formerSteps = readFormerSteps(above);
     const lastLine = next === undefined ? lines.length : next.span.line - 1;
     return {
       anchor,
       ...(formerAnchors.length > 0 && { formerAnchors }),
-      ...(formerSteps.length > 0 && { formerSteps }),
       title,
       line,
       lastLine,
@@ -38,21 +36,10 @@ export function readHeadings(
 
 const anchorTag = /<a (?:id|name)=["']([^"'<>]+)["']><\/a>/g;
 
-const formerStepsComment = /<!--\s*replaces steps:([a-z0-9\s-]*?)-->/g;
-
-/** Returns the names in the comments `<!-- replaces steps: … -->` of a text. */
-export function readFormerSteps(text: string): readonly string[] {
-  return [...text.matchAll(formerStepsComment)].flatMap(
-    ([, names = '']) => names.match(/\S+/g) ?? [],
-  );
-}
-
-/** Returns the lines directly above a heading that only say what it used to be called, or what it replaces. */
-function readMarksAbove(lines: readonly string[], line: number): string {
-  const withoutMarks = (text: string | undefined) =>
-    text?.replaceAll(anchorTag, '').replaceAll(formerStepsComment, '');
+/** Returns the lines directly above a heading that have nothing but anchors. */
+function readAnchorsAbove(lines: readonly string[], line: number): string {
   let first = line - 1;
-  while (withoutMarks(lines[first - 1])?.trim() === '') first -= 1;
+  while (lines[first - 1]?.replaceAll(anchorTag, '').trim() === '') first -= 1;
   return lines.slice(first, line - 1).join('');
 }
 

@@ -20,14 +20,6 @@ const value = z
   .union([z.string(), z.number(), z.boolean()], { error: 'expected a value, in quotes' })
   .transform(String);
 
-const expectedName = { error: 'expected the name of a variable of your own, such as `NODE_ID`' };
-const variable = z.string(expectedName).refine((name) => !nameProblem(name), expectedName);
-const aliasList = z.array(variable, { error: 'expected a list of names, such as `[HOST]`' });
-
-export const captureAliasesSchema = z.record(variable, aliasList, {
-  error: 'expected names of captures with their aliases, such as `NODE: [HOST]`',
-});
-
 const parameterSchema = z.strictObject(
   {
     /** Type of the value. Default `string`. */
@@ -50,8 +42,6 @@ const parameterSchema = z.strictObject(
     example: value.optional(),
     /** Used if there is no other value. Default: none, so a run without a value is refused. */
     default: value.optional(),
-    /** Used if a script gives no value. Unlike a default, the site does not offer it. Default: none. */
-    fallback: value.optional(),
     /** Name of the alert label that contains the value. Default: none. */
     label: z
       .string({ error: 'expected the name of an alert label' })
@@ -59,10 +49,6 @@ const parameterSchema = z.strictObject(
       .optional(),
     /** The label is an address such as `db-1:9100`, of which the parameter takes the host. Default false. */
     withoutPort: z.boolean({ error: 'expected `true` or `false`' }).optional(),
-    /** Other names under which a value is accepted, such as earlier ones. Default: none. */
-    aliases: aliasList.optional(),
-    /** The page still accepts a value, but no longer uses it or asks for it. Default false. */
-    obsolete: z.boolean({ error: 'expected `true` or `false`' }).optional(),
   },
   {
     error: ({ code }) =>
@@ -80,14 +66,7 @@ export const parametersSchema = z
     error: 'expected names of shell variables, each with `description` and `example`',
   })
   .superRefine((parameters, context) => {
-    const taken = new Set(Object.keys(parameters));
     for (const [name, declared] of Object.entries(parameters)) {
-      for (const [index, alias] of (declared.aliases ?? []).entries()) {
-        const message = 'expected a name that no parameter or other alias has';
-        if (taken.has(alias))
-          context.addIssue({ code: 'custom', path: [name, 'aliases', index], message });
-        taken.add(alias);
-      }
       const problem = nameProblem(name);
       if (problem !== undefined) {
         context.addIssue({ code: 'custom', path: [name], message: problem, params: { of: 'key' } });
@@ -120,25 +99,22 @@ function* valueProblems(
     yield [[], 'expected an `example` or a `default`'];
   const wanted = example === undefined ? undefined : wantedInstead(whole, example);
   if (wanted !== undefined) yield [['example'], `expected ${wanted}`];
-  for (const key of ['default', 'fallback'] as const) {
-    const instead = judgePreset(key, declared[key], whole);
-    if (instead !== undefined) yield [[key], `expected ${instead}`];
-  }
+  const instead = judgeDefault(declared.default, whole);
+  if (instead !== undefined) yield [['default'], `expected ${instead}`];
 }
 
-/** Returns what is expected instead. Only a default may be empty, which makes its parameter optional. */
-function judgePreset(
-  key: 'default' | 'fallback',
+/** Returns what is expected instead. A default may be empty, which makes its parameter optional. */
+function judgeDefault(
   preset: string | undefined,
   form: Parameters<typeof wantedInstead>[0],
 ): string | undefined {
   if (preset === undefined) return undefined;
-  if (form.type === 'secret') return `no ${key}: a page must not contain secrets`;
-  return wantedInstead(key === 'default' ? { ...form, default: preset } : form, preset);
+  if (form.type === 'secret') return 'no default: a page must not contain secrets';
+  return wantedInstead({ ...form, default: preset }, preset);
 }
 
 function toParameter([name, declared]: readonly [string, DeclaredParameter]): Parameter {
-  const { type, description, example, pattern, choices, label, aliases, obsolete } = declared;
+  const { type, description, example, pattern, choices, label } = declared;
   return {
     name,
     type,
@@ -147,11 +123,8 @@ function toParameter([name, declared]: readonly [string, DeclaredParameter]): Pa
     ...(choices && { choices }),
     example: example ?? declared.default ?? '',
     ...(declared.default !== undefined && { default: declared.default }),
-    ...(declared.fallback !== undefined && { fallback: declared.fallback }),
     ...(label !== undefined && { label }),
     ...(declared.withoutPort && { withoutPort: true }),
-    ...(aliases && { aliases }),
-    ...(obsolete && { obsolete }),
   };
 }
 

@@ -3,7 +3,6 @@ import type { Node } from 'mdast';
 import { visit } from 'unist-util-visit';
 import type { SourceSpan } from '../model/source.ts';
 import { parseMarkdown } from './markdown.ts';
-import { readFormerSteps } from './outline.ts';
 
 export interface Reference {
   readonly target: string;
@@ -26,7 +25,6 @@ export function readReferences(text: string) {
     if (node.type !== 'html') return;
     for (const [, id = ''] of node.value.matchAll(/\s(?:id|name)=["']([^"']+)/g))
       htmlAnchors.push(id);
-    htmlAnchors.push(...readFormerSteps(node.value).map((name) => `step-${name}`));
     const target = /^<!--\s*shared:\s*(.+\.md)\s*-->/i.exec(node.value)?.[1];
     if (target !== undefined) copies.push({ target, span: spanOf(node) });
     const last = copies.at(-1);

@@ -1,6 +1,5 @@
 // Checks where the rows of a page's decisions lead.
 
-import { listNames } from '../model/aliases.ts';
 import { type DecisionRow, describeWhen, isExternal } from '../model/decision.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
@@ -48,9 +47,7 @@ function deadEnd(page: Runbook, { step, row }: PlacedRow, library: Library): Tex
   if (target === undefined)
     return { message: `Unexpected link to \`${link.page}\`, expected one to a page nearby` };
   const heading = link.anchor === undefined ? undefined : findHeading(target, link.anchor);
-  // The parser finds a page's own remedies, and it knows only the anchors in the text.
-  const isFound = link.page === '' ? heading?.anchor === link.anchor : heading !== undefined;
-  if (link.anchor !== undefined && !isFound) {
+  if (link.anchor !== undefined && heading === undefined) {
     const anchors = (target.headings ?? []).map(({ anchor }) => `\`#${anchor}\``);
     return {
       message: `Unexpected anchor \`#${link.anchor}\`, expected a heading of \`${target.file}\``,
@@ -182,7 +179,7 @@ function lackingValue(page: Runbook, row: DecisionRow, library: Library): Text |
   ]);
   const lacking = to.course.parameters.find(
     (parameter) =>
-      !listNames(parameter).some((name) => known.has(name)) &&
+      !known.has(parameter.name) &&
       parameter.default === undefined &&
       !(parameter.label && page.runbook?.alerts.length),
   );

@@ -1,6 +1,5 @@
 // Checks that a scenario and its page share nothing but an alert's labels and the page's parameters.
 
-import { findValue, listNames } from '../model/aliases.ts';
 import type { Diagnostic } from '../model/diagnostic.ts';
 import { listVariables } from '../model/instruction.ts';
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
@@ -47,7 +46,7 @@ export function checkHandOver(
   const key = frontMatter.alert === undefined ? 'page' : 'alert';
   return [
     ...Object.keys(frontMatter.parameters)
-      .filter((name) => !declared.some((parameter) => listNames(parameter).includes(name)))
+      .filter((name) => !declared.some((parameter) => parameter.name === name))
       .map((name) =>
         refuse('parameters', `Unexpected \`${name}\`, expected a parameter of \`${page.file}\``),
       ),
@@ -62,8 +61,8 @@ export function checkHandOver(
     ...checkSection(page, frontMatter.section).map((message) => refuse('section', message)),
     ...checkAsked(scenario, set).map((message) => refuse('asked', message)),
     ...declared
-      .filter((each) => (each.default ?? each.fallback) === undefined)
-      .filter((each) => findValue(each, frontMatter.parameters) === undefined)
+      .filter((each) => each.default === undefined)
+      .filter(({ name }) => frontMatter.parameters[name] === undefined)
       .filter(({ label }) => label === undefined || !(label in frontMatter.labels))
       .map(({ name, label }) => {
         const how = label && frontMatter.alert ? `the label \`${label}\`` : 'it in `parameters`';

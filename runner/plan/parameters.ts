@@ -1,6 +1,5 @@
 // Resolves and validates the values of a page's parameters.
 
-import { describeConflict, findValue, listAliasedCaptures, listNames } from '../model/aliases.ts';
 import { allSteps, includeUndos } from '../model/outline.ts';
 import { type Parameter, readLabel } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
@@ -43,25 +42,19 @@ export function settleParameters(
   const problems: PlanProblem[] = [];
   for (const parameter of runbook.runbook?.parameters ?? []) {
     const { name } = parameter;
-    const fromFixture = listNames(parameter).some((each) => captured.has(each));
-    const value =
-      givenValue(parameter, sources) ?? (fromFixture ? undefined : findPreset(parameter));
+    const fromFixture = captured.has(name);
+    const value = givenValue(parameter, sources) ?? (fromFixture ? undefined : parameter.default);
     if (value === undefined) {
       if (!fromFixture && !isOnlyForSkippedSteps(name, runbook, fixture))
         problems.push(missing(parameter, runbook.file));
       continue;
     }
     values[name] = value;
-    const message =
-      describeConflict(parameter, sources.given ?? {}) ?? refuseValue(parameter, value);
+    const message = refuseValue(parameter, value);
     if (message !== undefined)
       problems.push({ parameter: name, message, hint: whatItIs(parameter) });
   }
   return { values, problems };
-}
-
-function findPreset(parameter: Parameter): string | undefined {
-  return parameter.default ?? parameter.fallback;
 }
 
 function isOnlyForSkippedSteps(name: string, page: Runbook, fixture: Runbook | undefined): boolean {
@@ -98,9 +91,7 @@ export function undeclaredParameters(
   names: readonly string[],
 ): readonly string[] {
   const declared = new Set(
-    runbooks.flatMap(({ runbook }) =>
-      [...(runbook?.parameters ?? []), ...listAliasedCaptures(runbook)].flatMap(listNames),
-    ),
+    runbooks.flatMap(({ runbook }) => (runbook?.parameters ?? []).map(({ name }) => name)),
   );
   return names.filter((name) => !declared.has(name));
 }
@@ -109,7 +100,7 @@ function givenValue(
   parameter: Parameter,
   { given = {}, labels = {} }: ParameterSources,
 ): string | undefined {
-  return findValue(parameter, given) ?? readLabel(parameter, labels);
+  return given[parameter.name] ?? readLabel(parameter, labels);
 }
 
 function capturedBySetup(fixture: Runbook | undefined): readonly string[] {

@@ -1,6 +1,5 @@
 // Creates the plans of a page's runs from the runbook and its fixture.
 
-import { listAliasedCaptures, listNames, omitAliases, renameAliases } from '../model/aliases.ts';
 import type { LeftOut, Plan, PlannedPhase, PlannedTarget, WorkingFolder } from '../model/plan.ts';
 import { listRollbackPath, listSteps } from '../model/run-order.ts';
 import type { Runbook } from '../model/runbook.ts';
@@ -107,7 +106,7 @@ export function planRun(
     ...findRollbackStart(page, options),
     ...selectAlertValues(page, route, options),
     parameters: {
-      ...omitAliases(page.runbook.parameters, givenForLinked(linked, options)),
+      ...givenForLinked(linked, options),
       ...(isLive && givenVariables(page, options)),
       ...settleParameters(page, around, options).values,
     },
@@ -151,7 +150,7 @@ function givenForLinked(
   linked: readonly Runbook[],
   { given = {} }: PlanOptions,
 ): Plan['parameters'] {
-  const names = linked.flatMap(({ runbook }) => runbook?.parameters ?? []).flatMap(listNames);
+  const names = linked.flatMap(({ runbook }) => runbook?.parameters ?? []).map(({ name }) => name);
   return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
 }
 
@@ -175,8 +174,7 @@ function courseOf(
 /** The caller may stand in for a step that is left out, and set its variables. */
 function givenVariables(page: Runbook, { given = {} }: PlanOptions): Plan['parameters'] {
   const setters = settersOf(page);
-  const renamed = renameAliases(listAliasedCaptures(page.runbook), given);
-  return Object.fromEntries(Object.entries(renamed).filter(([name]) => setters.has(name)));
+  return Object.fromEntries(Object.entries(given).filter(([name]) => setters.has(name)));
 }
 
 /** A named target already exists, so no fixture is needed. */

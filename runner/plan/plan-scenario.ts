@@ -1,6 +1,5 @@
 // Creates the plan of a scenario: its Cause, then the page as an operator follows it, then its Outcome.
 
-import { renameAliases } from '../model/aliases.ts';
 import { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { Runbook } from '../model/runbook.ts';
@@ -55,7 +54,7 @@ export function planScenario(
     part('scenario-teardown', 'Teardown'),
     ...ofKind('fixture-teardown'),
   ];
-  const given = renameAliases(page.runbook?.parameters ?? [], options.given ?? {});
+  const { given = {} } = options;
   const isGiven = ([name]: readonly [string, string]) => Object.hasOwn(given, name);
   const plan: Plan = {
     ...own,

@@ -1,6 +1,5 @@
 // Works out where each row of each decision leads, as far as a run can get.
 
-import { listAliasedCaptures } from '../model/aliases.ts';
 import type { DecisionRow } from '../model/decision.ts';
 import { findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
 import {
@@ -12,7 +11,7 @@ import {
 } from '../model/route.ts';
 import { listSteps, rollbackSteps } from '../model/run-order.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
-import { namesNeededBy, namesSetBy } from '../model/step-variables.ts';
+import { namesNeededBy } from '../model/step-variables.ts';
 import { type Library, targetOf } from './library.ts';
 import { liveCourse } from './live-steps.ts';
 
@@ -49,16 +48,11 @@ export function planRoute(
 function describeLinked(page: Runbook): LinkedPage {
   const { title, sha256, digest, runbook } = page;
   const parameters = (runbook?.parameters ?? []).map(({ name }) => name);
-  const aliased = [
-    ...(runbook?.parameters ?? []).filter(({ aliases }) => aliases),
-    ...listAliasedCaptures(runbook),
-  ];
   return {
     title,
     sha256,
     digest,
     parameters,
-    ...(aliased.length > 0 && { aliased }),
     setup: listSteps(page, 'setup'),
     teardown: ownCourse(page).teardown,
   };
@@ -104,13 +98,7 @@ export function leadOf(from: Runbook, row: DecisionRow, library: Library | undef
   const needed = new Set(
     includeUndos([...listSteps(page, 'setup'), ...steps]).flatMap(namesNeededBy),
   );
-  const captures = listAliasedCaptures(page.runbook).filter(
-    ({ name }) => heading && needed.has(name) && !steps.flatMap(namesSetBy).includes(name),
-  );
-  const parameters = [
-    ...page.runbook.parameters.filter(({ name }) => !heading || needed.has(name)),
-    ...captures,
-  ];
+  const parameters = page.runbook.parameters.filter(({ name }) => !heading || needed.has(name));
   const course = { file: page.file, title: (heading ?? page).title, steps, parameters };
   const key = heading === undefined ? page.file : `${page.file}#${heading.anchor}`;
   const kind = action === 'continue' ? 'leave' : action;

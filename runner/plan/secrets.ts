@@ -1,6 +1,5 @@
 // Collects the shell variables with secrets: those that the page declares or captures, and those of the config.
 
-import { listNames } from '../model/aliases.ts';
 import { placeholdersOf } from '../model/placeholders.ts';
 import type { Runbook } from '../model/runbook.ts';
 
@@ -12,7 +11,7 @@ export function secretNames(
 ): readonly string[] {
   const parameters = (runbook.runbook?.parameters ?? [])
     .filter(({ type }) => type === 'secret')
-    .flatMap(listNames);
+    .map(({ name }) => name);
   const steps = [runbook, fixture]
     .flatMap((page) => page?.sections ?? [])
     .flatMap(({ steps: own }) => own);

@@ -1,38 +1,35 @@
 // Reads a journal that was begun before a parameter of its page was renamed.
-import type { Parameter } from '../model/parameter.ts';
+import type { Runbook } from '../model/runbook.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { Progress } from './resume.ts';
 
 /** The earlier page may have used today's name for something else, such as a loop. That value is dropped. */
-export function renameParameters(
+export function dropReusedNames(
   progress: Progress,
   entries: readonly JournalEntry[],
-  parameters: readonly Parameter[],
+  page: Pick<Runbook, 'sha256' | 'runbook'>,
 ): Progress {
-  const noted = entries.map((entry) =>
-    entry.kind === 'variable' && entry.source === 'parameter' ? entry.name : entry.kind,
-  );
-  const renameOne = (before: Progress, { name, aliases = [] }: Parameter): Progress => {
-    const alias = aliases.find((each) => noted.includes(each));
-    if (alias === undefined) return before;
-    // A rollback notes all that it inherits as parameters, the real ones first.
-    const isCurrent =
-      noted.slice(0, noted.indexOf(alias)).includes(name) ||
-      (noted.includes('resumed') && noted.includes(name, noted.indexOf('resumed')));
-    const rename = (key: string): readonly string[] => {
-      if (key === (isCurrent ? alias : name)) return [];
-      return [key === alias ? name : key];
-    };
-    const variables = Object.entries(before.variables).flatMap(([key, value]) =>
-      rename(key).map((each) => [each, value]),
-    );
-    return {
-      ...before,
-      variables: Object.fromEntries(variables),
-      secrets: before.secrets.flatMap(rename),
-      lost: { ...before.lost, variables: before.lost.variables.flatMap(rename) },
-      ...(!isCurrent && { renamed: [...(before.renamed ?? []), name] }),
-    };
+  if (progress.started.sha256 === page.sha256) return progress;
+  const today = (page.runbook?.parameters ?? []).map(({ name }) => name);
+  const noted = listParameters(entries);
+  const firstGone = noted.findIndex((name) => !today.includes(name));
+  if (firstGone < 0) return progress;
+  // A rollback notes all that it inherits as parameters, the real ones first.
+  const first = progress.started.rollback ? noted.slice(0, firstGone) : noted;
+  const resumed = entries.findIndex(({ kind }) => kind === 'resumed');
+  const real = [...first, ...(resumed < 0 ? [] : listParameters(entries.slice(resumed)))];
+  const isKept = (name: string): boolean => real.includes(name) || !today.includes(name);
+  const variables = Object.entries(progress.variables).filter(([name]) => isKept(name));
+  return {
+    ...progress,
+    variables: Object.fromEntries(variables),
+    secrets: progress.secrets.filter(isKept),
+    lost: { ...progress.lost, variables: progress.lost.variables.filter(isKept) },
   };
-  return parameters.reduce(renameOne, progress);
+}
+
+function listParameters(entries: readonly JournalEntry[]): readonly string[] {
+  return entries.flatMap((entry) =>
+    entry.kind === 'variable' && entry.source === 'parameter' ? entry.name : [],
+  );
 }

@@ -18,8 +18,6 @@ export interface Progress {
   readonly inFlight?: string;
   /** Last value of each variable. */
   readonly variables: Readonly<Record<string, string>>;
-  /** Parameters that the journal has only under an alias so far. */
-  readonly renamed?: readonly string[];
   /** Variables whose values are not in the journal, because they are secrets or contain one. */
   readonly secrets: readonly string[];
   /** What the steps had set in their shell, and the journal cannot set again. */

@@ -48,16 +48,7 @@ export class InjectionGuard {
     this.#plan = plan;
     this.#lists = new Map(loops.map(({ element, list }) => [element, list]));
     this.#labelled = listParameters(plan).filter(({ label }) => label !== undefined);
-    const captures = steps.flatMap(listCaptures);
-    const outside = new Set([
-      ...captures,
-      ...this.#lists.keys(),
-      ...this.#labelled.map(({ name }) => name),
-    ]);
-    const aliased = listParameters(plan).filter(({ aliases }) =>
-      aliases?.some((alias) => outside.has(alias)),
-    );
-    this.#captures = new Set([...captures, ...aliased.map(({ name }) => name)]);
+    this.#captures = new Set(steps.flatMap(listCaptures));
     for (const [name, value] of Object.entries(plan.target?.env ?? {}))
       this.#tracker.set(name, value);
   }

@@ -2,7 +2,6 @@
 
 import { readVariables } from '../execute/kept-variables.ts';
 import type { Session } from '../execute/session.ts';
-import { renameAliases } from '../model/aliases.ts';
 import type { Plan, PlannedScenario } from '../model/plan.ts';
 import { expandValues, referencedNames } from '../model/scenario.ts';
 import { selectAlertValues, settleParameters } from '../plan/parameters.ts';
@@ -32,9 +31,8 @@ export async function valuesForPage(
   if (missing !== undefined) return `The Cause of \`${file}\` has not set \`${missing}\``;
   const variables = new Map([...read].map(([name, { value }]) => [name, value]));
   const labels = expandValues(facts.labels, variables);
-  const declared = plan.runbook.runbook?.parameters ?? [];
   const given = {
-    ...renameAliases(declared, expandValues(facts.parameters, variables)),
+    ...expandValues(facts.parameters, variables),
     ...plan.parameters,
   };
   const { values, problems } = settleParameters(plan.runbook, undefined, { given, labels });

@@ -18,7 +18,6 @@ import {
   withhold,
 } from '../mask/unknown-secret.ts';
 import { nameSecrets, secretValues } from '../mask/unnamed-secrets.ts';
-import { describeConflict, findValue } from '../model/aliases.ts';
 import type { Observation } from '../model/observation.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import { isTeardown, listTags, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
@@ -270,9 +269,9 @@ export class RunValues {
     for (const parameter of parameters) {
       const { name } = parameter;
       if (Object.hasOwn(this.#plan.parameters, name)) continue;
-      const value = findValue(parameter, captured);
+      const value = captured[name];
       if (value === undefined) continue;
-      const refused = describeConflict(parameter, this.fixture) ?? refuseValue(parameter, value);
+      const refused = refuseValue(parameter, value);
       this.#captured.fixture = { [name]: value, ...this.fixture };
       if (refused !== undefined) this.#refusal ??= `${refused} (captured by the fixture)`;
     }

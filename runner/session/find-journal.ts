@@ -7,7 +7,7 @@ import { readProcess } from '../execute/process-table.ts';
 import { hasMask } from '../mask/secrets.ts';
 import type { Runbook } from '../model/runbook.ts';
 import { listUndoneSteps, splitUndoRuns } from '../present/changes.ts';
-import { renameParameters } from '../present/renamed-parameters.ts';
+import { dropReusedNames } from '../present/renamed-parameters.ts';
 import { type Progress, readProgress } from '../present/resume.ts';
 import { standingsOf } from '../present/standing.ts';
 import { readOuterValues } from './checkpoint-reader.ts';
@@ -166,13 +166,13 @@ function describeLaterRun(
   return later ? [`a later run has made changes with the same values, see \`${later.path}\``] : [];
 }
 
-function readOwnProgress(entries: StoredJournal['entries'], { runbook }: Runbook): Progress {
+function readOwnProgress(entries: StoredJournal['entries'], page: Runbook): Progress {
   const progress = readProgress(entries);
   const outer = Object.entries(readOuterValues(entries)).filter(
     ([name]) => Object.hasOwn(progress.variables, name) || progress.lost.variables.includes(name),
   );
   const variables = { ...progress.variables, ...Object.fromEntries(outer) };
-  return renameParameters({ ...progress, variables }, entries, runbook?.parameters ?? []);
+  return dropReusedNames({ ...progress, variables }, entries, page);
 }
 
 function rollbackSince(stored: StoredJournal, { file }: Runbook, cwd: string): string | undefined {

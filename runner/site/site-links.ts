@@ -4,12 +4,11 @@ import { dirname, extname, join, relative, resolve } from 'node:path';
 import type { Violation } from '../check/rule.ts';
 import { UserError } from '../errors.ts';
 import { isExternal } from '../model/decision.ts';
-import { allSteps, findHeading } from '../model/outline.ts';
+import { allSteps } from '../model/outline.ts';
 import { removeBase, type SiteLayout } from '../model/site.ts';
 import { readReferences } from '../parse/references.ts';
 import { spanInLine } from '../parse/source-text.ts';
 import { findLinked, pagePath } from '../plan/site-paths.ts';
-import { formerNamesFile, listFormerAnchors, readFormerNames } from './former-names.ts';
 import { SiteMap, withSlash } from './site-map.ts';
 
 export class SiteLinks {
@@ -40,7 +39,7 @@ export class SiteLinks {
         },
       ];
     if (!this.map.texts.has(file)) return [];
-    const deadLinks = readReferences(text).links.flatMap(({ target, span }): Violation[] => {
+    return readReferences(text).links.flatMap(({ target, span }): Violation[] => {
       const message = isExternal({ page: target })
         ? undefined
         : this.#whyDead(file, target, isRunbook);
@@ -51,20 +50,6 @@ export class SiteLinks {
         'if the link is right, set `site.base`, `site.locales` or `site.routes` in the config';
       return [{ code: 'check/dead-link', span, message, ...(isUnknown && { hint }) }];
     });
-    return [...deadLinks, ...this.#findLostSections(file)];
-  }
-
-  /** Former names lead nowhere once their section has been renamed or removed. */
-  #findLostSections(file: string): readonly Violation[] {
-    const targets = [...new Set(Object.values(readFormerNames(file)))];
-    return targets
-      .filter((anchor) => findHeading(this.map.parse(file), anchor) === undefined)
-      .map((anchor) => ({
-        code: 'check/dead-link',
-        span: spanInLine(1, 1, 3),
-        message: `This page has no heading \`#${anchor}\`, to which \`${formerNamesFile}\` leads older links`,
-        hint: `put \`<a id="${anchor}"></a>\` above the heading that replaces it`,
-      }));
   }
 
   #whyUnpublished(file: string, text: string): string | undefined {
@@ -108,7 +93,6 @@ export class SiteLinks {
       '_top',
       ...(runbook.runbook ? ['tests'] : []),
       ...(runbook.headings ?? []).map(({ anchor }) => anchor),
-      ...(runbook.headings ?? []).flatMap((each) => listFormerAnchors(each, readFormerNames(file))),
       ...allSteps(runbook).map(({ id }) => `step-${id}`),
       ...readReferences(this.map.texts.get(file) ?? '').htmlAnchors,
     ];

@@ -48,7 +48,8 @@ export function outlineSteps(page: Runbook, options: OutlineOptions = {}): reado
 }
 
 export function outlineParameters({ runbook }: Runbook): string {
-  return JSON.stringify([runbook?.parameters, runbook?.captureAliases], (name, value) =>
+  // Stored records have digests of this exact text, so the unused second field stays.
+  return JSON.stringify([runbook?.parameters, null], (name, value) =>
     forReaders.has(name) ? undefined : value,
   );
 }

@@ -1,6 +1,5 @@
 // Calls the procedure that a row leads to, with its parameters, and leaves it again.
 
-import { describeConflict, listNames } from '../model/aliases.ts';
 import { type Parameter, readLabel } from '../model/parameter.ts';
 import { refuseValue } from '../model/parameter-value.ts';
 import type { LinkedPage } from '../model/route.ts';
@@ -9,7 +8,7 @@ import { namesSetBy } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { Draft } from './draft.ts';
 import { bind, endScope, isFree } from './scopes.ts';
-import { type Bindings, type CallFrame, createFrame, type PageUse, type Values } from './state.ts';
+import { type Bindings, type CallFrame, createFrame, type PageUse } from './state.ts';
 
 /** Calls a procedure, and goes to its first step. Returns the reason why it cannot be called, if there is one. */
 export function pushCall(
@@ -22,9 +21,9 @@ export function pushCall(
   if (state.stack.some((frame) => frame.procedure === procedure))
     return `The pages lead in a circle: “${title}” is reached again before it has ended`;
 
-  const resolved = listParametersToBind(draft, file, parameters).map((parameter) =>
-    resolveArgument(draft, parameter, file),
-  );
+  const resolved = parameters
+    .filter(({ type }) => !program.source.omitsSecrets || type !== 'secret')
+    .map((parameter) => resolveArgument(draft, parameter, file));
   const problem = resolved.find((each) => typeof each === 'string');
   if (problem !== undefined) return problem;
 
@@ -40,25 +39,6 @@ export function pushCall(
   frame.hasSetup = isLinked && !reuseSetup(draft, file);
   draft.goTo(program.getBody(frame).steps[0]?.id);
   return undefined;
-}
-
-/**
- * Returns the procedure's own parameters, and those of its page that the row has captured under an alias. The procedure
- * does not use the latter, but a remedy further down may.
- */
-function listParametersToBind(
-  { program, frame }: Draft,
-  file: string,
-  own: readonly Parameter[],
-): readonly Parameter[] {
-  const captured = frame.findings.at(-1)?.captured ?? {};
-  const isCaptured = (alias: string) => captured[alias] && program.handed.has(alias);
-  const aliased = program.source.route?.pages[file]?.aliased ?? [];
-  const passedOn = aliased.filter(
-    ({ name, aliases }) => !own.some((each) => each.name === name) && aliases?.some(isCaptured),
-  );
-  const all = [...own, ...passedOn];
-  return program.source.omitsSecrets ? all.filter(({ type }) => type !== 'secret') : all;
 }
 
 /** Ends the current procedure. A linked page leaves only those values that its caller does not have. */
@@ -85,12 +65,8 @@ interface Argument {
  */
 function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argument | string {
   const { name } = parameter;
-  const offered = readOffered(draft, parameter, file);
-  const conflict = describeConflict(parameter, offered);
-  if (conflict !== undefined) return `${conflict} (for \`${file}\`)`;
-  const [key = name] = Object.keys(offered);
-  const origin = findOrigin(draft, key);
-  const given = offered[key] ?? null;
+  const origin = findOrigin(draft, name);
+  const given = origin === undefined ? null : draft.read(name);
   const labelled = readLabel(parameter, draft.state.labels);
   const ambiguity = describeAmbiguity(parameter, file, { given, origin, labelled });
   if (ambiguity !== undefined) return `${ambiguity}; choose with \`--param ${name}=VALUE\``;
@@ -98,8 +74,6 @@ function resolveArgument(draft: Draft, parameter: Parameter, file: string): Argu
   if (value === undefined) return `\`${file}\` needs a value for \`${name}\``;
   const refused = refuseValue(parameter, value);
   if (refused !== undefined) return `${refused} (a parameter of \`${file}\`)`;
-  // Like a label, an alias gives the parameter a value only for this call.
-  if (key !== name) return { name, value, source: origin === 'default' ? origin : 'label' };
   if (given !== null) return { name, value };
   return { name, value, source: labelled === undefined ? 'default' : 'label' };
 }
@@ -123,28 +97,6 @@ function describeAmbiguity(
   if (origin === 'default' && labelled !== undefined && labelled !== given)
     return `\`${name}\` has its default, \`${given}\`, but \`${file}\` takes it from the label \`${label}\`, which is \`${labelled}\``;
   return undefined;
-}
-
-/** Returns the caller's values for a parameter, under its name or an alias. Only the nearest ones count. */
-function readOffered(draft: Draft, parameter: Parameter, file: string): Values {
-  const { state, frame } = draft;
-  const known = listNames(parameter).flatMap((name) => {
-    const value = findOrigin(draft, name) === undefined ? null : draft.read(name);
-    return value === null ? [] : [[name, value] as const];
-  });
-  const page = state.stack.findLast(({ isLinked }) => isLinked);
-  const ranks: readonly ((name: string) => boolean)[] = [
-    // A section of the same page keeps the page's own value.
-    (name) => file === draft.file && name === parameter.name,
-    // The row that leads here has just captured it.
-    (name) => typeof frame.findings.at(-1)?.captured[name] === 'string',
-    // The calling page has set it.
-    (name) => Object.hasOwn(page?.shadowed ?? {}, name),
-    // It is not a mere leftover of a page that has ended.
-    (name) => !state.results.includes(name),
-  ];
-  const nearest = ranks.map((isNear) => known.filter(([name]) => isNear(name)));
-  return Object.fromEntries(nearest.find((found) => found.length > 0) ?? known);
 }
 
 /** Says where a variable got its value. Returns undefined if the walk has not set it, so that it is not handed on. */

@@ -1,5 +1,4 @@
 // A finding is a row that has matched, with its captures. The walk compares findings to see whether a remedy has helped.
-import { listNames } from '../model/aliases.ts';
 import { type DecisionRow, describeWhen } from '../model/decision.ts';
 import { includeUndos } from '../model/outline.ts';
 import { stepKey, type Transition } from '../model/route.ts';
@@ -72,7 +71,7 @@ function listNamesOfRemedy(
   // The set grows while it is read, until no procedure leads to a new one.
   for (const procedure of courses) {
     const body = program.getBody({ procedure, hasSetup: true });
-    names.push(...body.parameters.flatMap(listNames));
+    names.push(...body.parameters.map(({ name }) => name));
     for (const each of includeUndos(body.steps)) {
       names.push(...usedNames(each), ...namesNeededBy(each));
       for (const next of listCourses(ways[stepKey(body.file, each)] ?? [])) courses.add(next);

@@ -1,6 +1,5 @@
 // A program has all the steps that a walk can reach. It indexes them once, and never changes.
 
-import { listNames } from '../model/aliases.ts';
 import type { Change } from '../model/change.ts';
 import { type Procedure, type Route, routedSteps, stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
@@ -54,7 +53,7 @@ export class Program {
     this.written = new Set(all.flatMap(namesSetBy));
     this.handed = new Set(
       Object.values(route?.courses ?? {}).flatMap(({ parameters }) =>
-        parameters.flatMap(listNames),
+        parameters.map(({ name }) => name),
       ),
     );
     // Without a loop or a table, every step runs, and so every capture has its value.

@@ -1,6 +1,5 @@
 // Moves a walk to a step that its reader has chosen, and ends or begins the procedures and loops on the way.
 
-import { listNames } from '../model/aliases.ts';
 import { type Parameter, readLabel } from '../model/parameter.ts';
 import { stepKey } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
@@ -92,7 +91,7 @@ function callCourse(draft: Draft, { file, course }: Destination): void {
   bindMissingParameters(draft, parameters);
 }
 
-/** Gives each parameter without a value that of an alias, or else the alert's label, or else its default. */
+/** Gives each parameter without a value the alert's label, or else its default. */
 function bindMissingParameters(draft: Draft, parameters: readonly Parameter[]): void {
   const { state, frame } = draft;
   shadow(
@@ -101,8 +100,7 @@ function bindMissingParameters(draft: Draft, parameters: readonly Parameter[]): 
     'binding',
   );
   for (const parameter of parameters.filter(({ name }) => draft.read(name) === null)) {
-    const aliased = listNames(parameter).flatMap((name) => draft.read(name) ?? []);
-    const given = aliased[0] ?? readLabel(parameter, state.labels);
+    const given = readLabel(parameter, state.labels);
     const value = given ?? parameter.default;
     if (value === undefined) continue;
     bind(draft, parameter.name, value);

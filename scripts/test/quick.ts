@@ -8,7 +8,6 @@ export const slowUnitTests = [
   'test/cluster/node/simulation.test.ts',
   'test/cluster/replication/{simulation,simulation-moves}.test.ts',
   'test/cluster/swim/simulation-{anything,faults}.test.ts',
-  'test/content/released-names.test.ts',
   'test/ops/load/{open-loop,write-once}.test.ts',
   'test/repo/{corrections,needs,openapi,package,rooms}.test.ts',
   'test/runner/commands/update/properties.test.ts',

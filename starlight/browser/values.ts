@@ -1,10 +1,5 @@
 // The values that an alert's link gives to a page, and whether they can be right.
-import {
-  type Parameter as Declared,
-  findFlaw,
-  listNames,
-  readLabel,
-} from '../../runner/browser.ts';
+import { type Parameter as Declared, findFlaw, readLabel } from '../../runner/browser.ts';
 
 /** A value that the reader sets once for the whole page; a shell variable in its commands. */
 export type Parameter = Pick<Declared, 'name'> & Partial<Declared>;
@@ -28,26 +23,28 @@ export function readLink(query: string, parameters: readonly Parameter[]): Link 
   const refusals: Record<string, string> = {};
   for (const parameter of parameters) {
     const { name, label = name } = parameter;
-    const [key = label, ...aliases] = listNames(parameter).filter((each) => given.has(each));
-    const keys = [key, ...aliases];
+    const key = chooseKey(given, parameter);
     const [value, ...more] = new Set(
-      keys
-        .flatMap((each) =>
-          given.getAll(each).map((text) => readLabel(parameter, { [each]: text }) ?? text),
-        )
-        .map((each) => normalized(each, parameter)),
+      given
+        .getAll(key)
+        .map((text) => normalized(readLabel(parameter, { [key]: text }) ?? text, parameter)),
     );
     if (value === undefined) continue;
     const reason = more.length > 0 ? 'the link has several values for it' : flaw(value, parameter);
     if (reason === undefined) values[name] = value;
     else refusals[name] = `The link’s ${key} “${shortened(value)}” was not filled in: ${reason}.`;
-    for (const each of [label, ...keys]) others.delete(each);
+    for (const each of [label, key]) others.delete(each);
     if (reason === undefined && parameter.label)
       others.set(label, parameter.withoutPort ? (given.get(label) ?? value) : value);
   }
   others.delete('incident');
   const labels = [...others].filter(([key]) => new Set(others.getAll(key)).size === 1);
   return { values, refusals, labels: Object.fromEntries(labels) };
+}
+
+/** A value under the parameter's own name wins over one under its label. */
+function chooseKey(given: URLSearchParams, { name, label = name }: Parameter): string {
+  return given.has(name) ? name : label;
 }
 
 /** An alert's address names it, so its link does not need the label `alertname` for a page that has such a parameter. */
@@ -58,8 +55,7 @@ export function addAlertName(
 ): string {
   const given = new URLSearchParams(query);
   const parameter = parameters.find(({ label }) => label === 'alertname');
-  if (alert && parameter && !listNames(parameter).some((name) => given.has(name)))
-    given.set('alertname', alert);
+  if (alert && parameter && !given.has(parameter.name)) given.set('alertname', alert);
   return given.toString();
 }
 

@@ -12,8 +12,6 @@ import {
   parseRunbook,
   type Runbook,
   readAlertRules,
-  readFormerNames,
-  withFormerNames,
 } from '../../runner/index.ts';
 import { readLastDrills } from './drills.ts';
 import { readGitHistory } from './git-history.ts';
@@ -47,7 +45,7 @@ export function readPage(file: string) {
   const [text, known] = [readFileSync(absolute), parsed.get(file)];
   const { runbook } = known?.text.equals(text) ? known : parseRunbook({ path: file, text });
   parsed.set(file, { text, runbook });
-  return { absolute, runbook: withFormerNames(runbook, readFormerNames(absolute)) };
+  return { absolute, runbook };
 }
 
 /** A translation has the tests of its original, unless its steps differ. `page` is the one that was tested. */

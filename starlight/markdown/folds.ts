@@ -100,7 +100,6 @@ export function skipAnchorsAbove(nodes: readonly RootContent[], heading: number)
 }
 
 function isAnchorList(node: Nodes | undefined): boolean {
-  if (node?.type === 'html') return node.value.startsWith('<div><a id=');
   return node?.type === 'paragraph' && node.children.every(({ type }) => type === 'html');
 }
 

@@ -2,23 +2,15 @@
 // fences by line number.
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Code, Html, Nodes, Parent, Root } from 'mdast';
+import type { Code, Nodes, Parent, Root } from 'mdast';
 import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
-import {
-  allSteps,
-  parseRunbook,
-  type Runbook,
-  readFormerNames,
-  readFormerSteps,
-  type Step,
-} from '../../runner/index.ts';
+import { allSteps, parseRunbook, type Runbook, type Step } from '../../runner/index.ts';
 import { stepLabels } from '../labels/steps.ts';
 import { useLabels } from '../labels/translate.ts';
 import { markDecision } from './decision-table.ts';
 import { readFileWording } from './file-wording.ts';
 import { markFolds } from './folds.ts';
-import { addFormerAnchors } from './former-names.ts';
 import { wrapLoops } from './loop-block.ts';
 import { markRemedyEnds } from './remedy-end.ts';
 import { type StepBlock, toGroup } from './step-group.ts';
@@ -32,15 +24,12 @@ export function remarkSteps({ escalation }: { readonly escalation?: string | und
     if (page === undefined) return;
     const findLine = ({ position }: Nodes): number =>
       (position?.start.line ?? 0) + page.linesBefore;
-    addFormerAnchors(tree, page.runbook, readFormerNames(file.path), findLine);
-    if (page.runbook.runbook === undefined) return;
     const left = new Map(allSteps(page.runbook).map((step) => [step.span.line, step]));
     const all = [...left.values()];
     const deciding = new Map(all.map((step) => [step.decision?.span.line, step]));
     const undone = new Map(all.map((step) => [step.undo?.span.line, step]));
     const wording = readFileWording(file);
     const t = useLabels(stepLabels, wording);
-    visit(tree, 'html', keepStepAnchors);
     markFolds(tree, page.runbook, findLine, t);
     markRemedyEnds(tree, page.runbook, findLine, t);
     wrapLoops(tree, page.runbook, findLine, t);
@@ -84,19 +73,13 @@ export function remarkSteps({ escalation }: { readonly escalation?: string | und
   };
 }
 
-/** A link to a removed step leads to the section that replaces it. */
-function keepStepAnchors(node: Html): void {
-  const anchors = readFormerSteps(node.value).map((name) => `<a id="step-${name}"></a>`);
-  if (anchors.length > 0) node.value = `<div>${anchors.join('')}</div>`;
-}
-
 interface Page {
   readonly runbook: Runbook;
   /** Astro passes the content without front matter. This is the number of lines before it. */
   readonly linesBefore: number;
 }
 
-/** `undefined` for pages without steps or former names. Throws an error with the reasons if the runner cannot parse the page. */
+/** `undefined` for pages without steps. Throws an error with the reasons if the runner cannot parse the page. */
 function readPage(file: VFile): Page | undefined {
   if (file.path.endsWith('.mdx')) return undefined;
   const bytes = readFileSync(file.path);
@@ -111,8 +94,7 @@ function readPage(file: VFile): Page | undefined {
     );
     throw new Error(lines.join('\n'));
   }
-  const hasFormerNames = Object.keys(readFormerNames(file.path)).length > 0;
-  if (runbook.runbook === undefined && !hasFormerNames) return undefined;
+  if (runbook.runbook === undefined) return undefined;
   return { runbook, linesBefore: linesAbove(bytes.toString(), String(file)) };
 }
 

@@ -28,7 +28,9 @@ describe('the reference of the HTTP API', () => {
       [...text.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading),
     );
     expect(described.toSorted()).toEqual(all.toSorted());
-    const anchors = [...(overview?.text ?? '').matchAll(/<a id="([^"]+)"/g)].map(([, id]) => id);
+    const anchors = [
+      ...(overview?.text ?? '').matchAll(/^\| \[`[A-Z]+ [^`]+`\]\([^#)]+#([^)]+)\)/gm),
+    ].map(([, id]) => id);
     expect(new Set(anchors).size).toBe(all.length);
   });
 });

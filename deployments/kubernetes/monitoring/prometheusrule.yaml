@@ -68,7 +68,7 @@ spec:
           annotations:
             summary: Engram node {{ $labels.instance }} is down
             description: Prometheus has not reached {{ $labels.instance }} for more than a minute. Spaces whose primary was there have failed over; spaces with a copy there have one copy fewer until the node or a replacement is back.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}&PLATFORM=kubernetes
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-down?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramMajorityLost
           expr: |
@@ -87,7 +87,7 @@ spec:
           annotations:
             summary: No Engram node has a majority
             description: "No node can reach more than half of the voters. All spaces are read-only until a majority is back; acknowledged writes are safe on disk. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ range query (printf \"count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)\" $labels.cluster) | sortByLabel \"instance\" }}. {{ .Labels.instance }} cannot reach {{ range $i, $missed := query (printf \"engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0\" $labels.cluster .Labels.instance) | sortByLabel \"member\" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}"
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost?PLATFORM=kubernetes
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-majority-lost
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramSpaceWithoutQuorum
           expr: min by (cluster) (engram_cluster_spaces_without_quorum{job="engram"}) > 0
@@ -114,7 +114,7 @@ spec:
           annotations:
             summary: Engram nodes are up but cannot reach each other{{ range $i, $node := query (printf "avg by (member) (engram_cluster_member_state{job='engram', cluster='%s'} > bool 0) >= 0.5" $labels.cluster) | sortByLabel "member" }}{{ if $i }},{{ else }}; cut off:{{ end }} {{ $node.Labels.member }}{{ end }}
             description: Some nodes answer Prometheus but not each other. The side with a majority keeps working; every other side is read-only until the partition heals{{ range query (printf "count by (instance) (engram_cluster_member_state{job='engram', cluster='%s'} > 0)" $labels.cluster) | sortByLabel "instance" }}. {{ .Labels.instance }} cannot reach {{ range $i, $missed := query (printf "engram_cluster_member_state{job='engram', cluster='%s', instance='%s'} > 0" $labels.cluster .Labels.instance) | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $missed.Labels.member }}{{ end }}{{ end }}.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned?PLATFORM=kubernetes
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-cluster-partitioned
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_copies
       interval: 10s
@@ -181,7 +181,7 @@ spec:
           annotations:
             summary: The disk on {{ $labels.instance }} is filling up
             description: The volume of the data directory on {{ $labels.instance }} has less than 20% free, or will be full within a day. A node with a full disk stops accepting writes.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}&PLATFORM=kubernetes
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-disk-filling-up?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramNodeCrashLoop
           expr: changes(process_start_time_seconds{job="engram"}[15m]) >= 3
@@ -193,7 +193,7 @@ spec:
           annotations:
             summary: Engram on {{ $labels.instance }} keeps restarting
             description: The process on {{ $labels.instance }} has started {{ $value }} times in 15 minutes. Its copies never catch up, so losing a second node can stop writes.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}&PLATFORM=kubernetes
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-node-crash-loop?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
         - alert: EngramClockSkew
           expr: abs(engram_clock_timestamp_seconds{job="engram"} - timestamp(engram_clock_timestamp_seconds{job="engram"})) > 5
@@ -243,7 +243,7 @@ spec:
           annotations:
             summary: Engram nodes are running {{ $value }} versions
             description: For two hours, the nodes of one cluster have run {{ $value }} different versions. New features stay off until the upgrade is complete.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch?PLATFORM=kubernetes
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramRebalanceStuck
           expr: max by (cluster) (engram_cluster_rebalance_stuck{job="engram"}) > 0

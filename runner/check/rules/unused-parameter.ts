@@ -15,8 +15,7 @@ export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Viol
     ...(decision?.rows ?? []).flatMap(({ cells }) => cells[0] ?? []),
     ...expectations.map((expectation) => ('source' in expectation ? expectation.source : '')),
   ]);
-  for (const { name, obsolete } of frontMatter.parameters) {
-    if (obsolete) continue;
+  for (const { name } of frontMatter.parameters) {
     const used = new RegExp(`\\b${name}\\b`);
     if (texts.some((text) => used.test(text))) continue;
     // The site fills it into commands within the text too.

@@ -11,14 +11,6 @@ import { guides } from '../../system/guides.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import { manualFolder } from '../../system/shipped-files.ts';
 
-/** Earlier guides, and those that have taken their place. */
-const renamed = new Map([
-  ['branches-and-parameters', 'parameters'],
-  ['hard-cases', 'runbook-format'],
-]);
-
-const oldAnchors = /^(?:<a id="[^"]+"><\/a>)+\n\n/gm;
-
 const widestText = 100;
 
 export async function explainCommand(subject: string | undefined, io: Io): Promise<number> {
@@ -40,7 +32,7 @@ function listShippedGuides(): readonly string[] {
 
 function read(subject: string): Page {
   const shipped = listShippedGuides();
-  const guide = shipped.find((path) => basename(path) === (renamed.get(subject) ?? subject));
+  const guide = shipped.find((path) => basename(path) === subject);
   const codes = diagnosticCodes();
   if (guide !== undefined) return readPage(guide);
   if (codes.includes(subject)) return readPage(`reference/errors/${subject}`);
@@ -68,7 +60,7 @@ function readPage(path: string): Page {
   return {
     title: field('title'),
     description: field('description'),
-    text: text.replaceAll(oldAnchors, ''),
+    text,
   };
 }
 

@@ -2,7 +2,6 @@
 
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
-import { renameAliases } from '../../model/aliases.ts';
 import { findPage, isFile } from '../../project/alerts/alert-page.ts';
 import { localTarget } from '../../project/config/targets.ts';
 import type { LoadedPage } from '../../project/pages/load-pages.ts';
@@ -35,7 +34,7 @@ export async function guideCommand(
   if (await refusePage(opened, io)) return exitCodes.usage;
   const page = onlyPage(opened, path);
   const { runbook, fixture, library } = page;
-  const stated = renameAliases(runbook.runbook?.parameters ?? [], given.param ?? {});
+  const stated = given.param ?? {};
   const fromLink = Object.keys(values).filter((name) => stated[name] === undefined);
   const options = { ...placed, param: { ...values, ...stated }, fromLink };
   refuseKind(page, path);

@@ -217,8 +217,7 @@ function openWriter(
 
 function takeParameters(variables: Variables, plan: Plan, found: Found | undefined): void {
   const { variables: known = {}, secrets = [] } = found?.isUndone === false ? found.progress : {};
-  const noted = Object.entries(known).filter(([name]) => !found?.progress.renamed?.includes(name));
-  variables.restore(Object.fromEntries(noted));
+  variables.restore(known);
   for (const [name, value] of Object.entries(plan.parameters)) {
     // The journal only contains the names of secrets, so their values are restored without writing them to it.
     const isKept = secrets.includes(name) || found?.progress.lost.variables.includes(name);

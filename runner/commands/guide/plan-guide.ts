@@ -1,7 +1,6 @@
 // Creates the plan of a guided run, and asks for missing values.
 
 import { UserError } from '../../errors.ts';
-import { omitAliases } from '../../model/aliases.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
@@ -46,7 +45,7 @@ export async function planGuide(
   });
   // What the caller says now wins over the journal; `acceptDifferences` then asks about it.
   const stated: Values = {
-    ...omitAliases(parameters, found?.progress.variables ?? {}),
+    ...found?.progress.variables,
     ...Object.fromEntries(fromAlert),
     ...base.given,
   };

@@ -2,7 +2,6 @@
 
 import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
-import { findValue, listNames } from '../../model/aliases.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { planRun } from '../../plan/plan-run.ts';
 import type { ResolvedTarget } from '../../project/config/targets.ts';
@@ -52,7 +51,7 @@ export class PageSessions {
       ...linked.flatMap((one) => one.runbook?.parameters ?? []),
     ];
     const secret = declared.find(
-      (each) => each.type === 'secret' && findValue(each, parameters) !== undefined,
+      ({ type, name }) => type === 'secret' && Object.hasOwn(parameters, name),
     );
     if (secret !== undefined)
       throw new UserError(
@@ -112,8 +111,7 @@ export class PageSessions {
     return Object.fromEntries(
       parameters
         .filter(({ type }) => type === 'secret')
-        .flatMap(listNames)
-        .flatMap((name) => {
+        .flatMap(({ name }) => {
           const value = this.#io.env[name];
           return value === undefined ? [] : [[name, value] as const];
         }),

@@ -120,9 +120,9 @@ function pagesFor(name: string, all: readonly Runbook[], folders: readonly strin
 function valuesOf(query: URLSearchParams, { runbook }: Runbook): FoundPage['values'] {
   const values: Record<string, string> = {};
   for (const parameter of runbook?.parameters ?? []) {
-    const { name, aliases = [], label = name, type } = parameter;
-    const [key = label, ...others] = [name, ...aliases].filter((each) => query.has(each));
-    const [value, ...more] = new Set([key, ...others].flatMap((each) => query.getAll(each)));
+    const { name, label = name, type } = parameter;
+    const key = query.has(name) ? name : label;
+    const [value, ...more] = new Set(query.getAll(key));
     if (more.length > 0)
       throw new UserError(
         `The link has ${more.length + 1} values of \`${key}\`, and \`${name}\` takes one`,

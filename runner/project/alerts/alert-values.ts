@@ -1,6 +1,5 @@
 // Holds the labels of `--alert` against the parameters that take their values from them.
 import { UserError } from '../../errors.ts';
-import { findValue } from '../../model/aliases.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { PlanOptions } from '../../plan/plan-run.ts';
@@ -22,8 +21,7 @@ export function agreedLabels(
   ];
   for (const parameter of pages.flatMap(({ runbook }) => runbook?.parameters ?? [])) {
     const { name, label, type } = parameter;
-    const values =
-      label === undefined || findValue(parameter, given) !== undefined ? [] : valuesOf(label);
+    const values = label === undefined || given[name] !== undefined ? [] : valuesOf(label);
     if (values.length < 2) continue;
     const shown = values
       .slice(0, shownValues)
@@ -52,11 +50,7 @@ export function alertNotes(plans: readonly Plan[], { labels, given = {} }: PlanO
     const isOther = alertname !== undefined && alerts.length > 0 && !alerts.includes(alertname);
     const defaults = (runbook?.parameters ?? []).flatMap((parameter) => {
       const { name, label } = parameter;
-      if (
-        label === undefined ||
-        Object.hasOwn(labels, label) ||
-        findValue(parameter, given) !== undefined
-      )
+      if (label === undefined || Object.hasOwn(labels, label) || given[name] !== undefined)
         return [];
       const value = parameters[name];
       return value === undefined

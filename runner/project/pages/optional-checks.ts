@@ -1,7 +1,6 @@
 // The checks that the config has turned on, for `check` and `lsp`.
 import { checkOptional, isTurnedOn, type OptionalSettings } from '../../check/check-optional.ts';
 import { listShellSteps } from '../../check/rules/shellcheck.ts';
-import { listNames } from '../../model/aliases.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { allSteps } from '../../model/outline.ts';
 import type { Runbook } from '../../model/runbook.ts';
@@ -55,7 +54,7 @@ function listSharedNames(
     ...fixtures.flatMap((page) => allSteps(page).flatMap(({ captures }) => captures)),
     ...[...new Set([...linked, ...callers])].flatMap((page) => [
       ...allSteps(page).flatMap(namesSetBy),
-      ...(page.runbook?.parameters ?? []).flatMap(listNames),
+      ...(page.runbook?.parameters ?? []).map(({ name }) => name),
     ]),
   ];
 }

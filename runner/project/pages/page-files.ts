@@ -9,7 +9,6 @@ import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SiteLayout } from '../../model/site.ts';
 import type { SourceSpan } from '../../model/source.ts';
-import { readFormerNames, withFormerNames } from '../../site/former-names.ts';
 import { findOriginal } from '../../site/layout.ts';
 import { readPageBytes } from '../../site/page-bytes.ts';
 import { buildId } from '../../system/build-id.ts';
@@ -93,7 +92,7 @@ export class PageFiles {
     const file = {
       absolute,
       source,
-      runbook: withFormerNames(checked.runbook, readFormerNames(absolute)),
+      runbook: checked.runbook,
       diagnostics: [...checked.diagnostics],
     };
     this.#read.set(absolute, file);

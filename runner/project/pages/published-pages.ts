@@ -5,7 +5,6 @@ import { globSync } from 'glob';
 import { readSitePage, type SitePage } from '../../alerts/generators.ts';
 import { UserError } from '../../errors.ts';
 import type { SiteLayout } from '../../model/site.ts';
-import { readFormerNames } from '../../site/former-names.ts';
 import { findOriginal } from '../../site/layout.ts';
 import { readPageBytes } from '../../site/page-bytes.ts';
 import type { AlertsConfig } from '../config/runbook-config.ts';
@@ -27,7 +26,7 @@ export function publishedPages(
     .map((file) => {
       const path = join(cwd, file);
       const text = readPageBytes(path).toString();
-      return readSitePage(file, text, generator, site, readFormerNames(path));
+      return readSitePage(file, text, generator, site);
     })
     .filter(({ paths }) => paths.length > 0);
 }

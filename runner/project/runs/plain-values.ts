@@ -1,7 +1,6 @@
 // Values from an assistant or an alert reach steps that run without approval, and a step may pass them to a second
 // shell. So they must be plain text, unless the page says which values it takes.
 import { UserError } from '../../errors.ts';
-import { listNames } from '../../model/aliases.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
@@ -16,11 +15,9 @@ export function refuseShellSyntax({ runbook, parameters, phases, route, alert }:
   const own = runbook.runbook?.parameters ?? [];
   const linked = Object.values(route?.courses ?? {})
     .flatMap((course) => course.parameters)
-    .flatMap((parameter) => listNames(parameter).map((key) => ({ ...parameter, key })))
-    .filter(({ key }) => !own.some(({ name }) => name === key));
-  const all = [...own.map((parameter) => ({ ...parameter, key: parameter.name })), ...linked];
-  for (const { name, key, label = '', type, pattern, choices, default: usual } of all) {
-    const value = parameters[key] ?? alert?.labels[label] ?? undefined;
+    .filter(({ name }) => !own.some((each) => each.name === name));
+  for (const { name, label = '', type, pattern, choices, default: usual } of [...own, ...linked]) {
+    const value = parameters[name] ?? alert?.labels[label] ?? undefined;
     if (value === undefined || value === usual || type === 'secret') continue;
     if (pattern !== undefined || choices !== undefined) continue;
     const found = syntaxIn(

@@ -27,15 +27,14 @@ export function plannedValues(
 }
 
 function sourceOf(
-  { name, aliases = [], label, example }: Parameter,
+  { name, label, example }: Parameter,
   plan: Plan,
   {
     options,
     problems,
   }: { readonly options: PlanOptions; readonly problems: readonly PlanProblem[] },
 ): string {
-  if ([name, ...aliases].some((key) => Object.hasOwn(options.given ?? {}, key)))
-    return 'from --param';
+  if (Object.hasOwn(options.given ?? {}, name)) return 'from --param';
   if (label !== undefined && Object.hasOwn(options.labels ?? {}, label))
     return `from the alert’s label ${label}`;
   if (Object.hasOwn(plan.parameters, name)) return 'the page’s default';

@@ -2,7 +2,6 @@
 
 import { classifyLabel, describeInjection, TaintTracker } from '../../check/taint/tracker.ts';
 import { UserError } from '../../errors.ts';
-import { findValue, listNames } from '../../model/aliases.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { Plan } from '../../model/plan.ts';
 import { alertVariable } from '../../model/scenario.ts';
@@ -17,9 +16,8 @@ export function refuseLabelsAsCode(
 ): void {
   const outside = listParameters(plan).flatMap((parameter) => {
     const { name } = parameter;
-    const stated = findValue(parameter, given);
-    if (stated !== undefined && !listNames(parameter).some((key) => untrusted.includes(key)))
-      return [];
+    const stated = given[name];
+    if (stated !== undefined && !untrusted.includes(name)) return [];
     const value = stated ?? readLabel(parameter, labels);
     const origin = value === undefined ? undefined : classifyLabel(parameter, value);
     return value === undefined || origin === undefined ? [] : [{ name, value, origin }];

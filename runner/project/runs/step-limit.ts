@@ -1,10 +1,10 @@
 // `--step NAME`: runs a page up to this step, including everything before it and the teardown.
 import { UserError } from '../../errors.ts';
 import { closestWord } from '../../model/closest-word.ts';
-import { allSteps, stepsBelow } from '../../model/outline.ts';
+import { allSteps } from '../../model/outline.ts';
 import type { Plan, PlannedPhase } from '../../model/plan.ts';
 import { type Route, stepKey, type Transition } from '../../model/route.ts';
-import type { Heading, Runbook, Step } from '../../model/runbook.ts';
+import type { Step } from '../../model/runbook.ts';
 
 /** Among the runs of one page, returns the first that contains the step, without the steps after it. */
 export function limitToStep(plans: readonly Plan[], name: string): Plan {
@@ -81,8 +81,6 @@ function unknownStep(plans: readonly Plan[], name: string): UserError {
       `Unexpected \`--step ${name}\`, expected a step above Teardown, which always runs`,
     );
   }
-  const successor = plan?.runbook.headings?.find(({ formerSteps }) => formerSteps?.includes(name));
-  if (plan && successor) return describeRemovedStep(plan.runbook, name, successor);
   const known = plans.flatMap(({ phases }) =>
     phases.filter(({ kind }) => kind === 'steps').flatMap(({ steps }) => steps.map(({ id }) => id)),
   );
@@ -91,15 +89,5 @@ function unknownStep(plans: readonly Plan[], name: string): UserError {
   return new UserError(
     `Unexpected step \`${name}\`, expected ${expected}`,
     `\`runbook plan ${file}\` lists all steps`,
-  );
-}
-
-function describeRemovedStep(page: Runbook, name: string, successor: Heading): UserError {
-  const ids = stepsBelow(page, successor).map(({ id }) => `\`${id}\``);
-  return new UserError(
-    `The step \`${name}\` has been removed. The section “${successor.title}” replaces it`,
-    ids.length > 0
-      ? `that section has ${ids.join(', ')}`
-      : `read ${page.file}:${successor.line}, which says where to go`,
   );
 }

@@ -87,12 +87,11 @@ ${rows.join('\n')}
 `;
 }
 
-/** The id of the link is the anchor that the operation had when all of them were on this page. */
 function operationRow({ slug }: Resource, name: EndpointName): string {
   const endpoint: Endpoint = endpoints[name];
   const { method, path, summary } = endpoint;
   const anchor = anchorOf(endpoint);
-  const link = `<a id="${anchor}" href="/reference/http-api/${slug}/#${anchor}"><code>${method} ${path}</code></a>`;
+  const link = `[\`${method} ${path}\`](/reference/http-api/${slug}/#${anchor})`;
   return `| ${link} | ${firstStatement(summary).replaceAll('|', '\\|')} |`;
 }
 

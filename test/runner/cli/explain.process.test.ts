@@ -28,9 +28,3 @@ test.each([
     stderr: `error: Unexpected subject \`${subject}\`, expected a guide or a diagnostic code\nhint: ${hint}\n`,
   });
 });
-
-test('a renamed guide is found by its old name, and printed without old anchors', async () => {
-  const { stdout } = await runCli('/', ['explain', 'branches-and-parameters']);
-  expect(stdout).toMatch(/^# Parameters\n/);
-  expect(stdout).not.toContain('<a id');
-});

@@ -121,7 +121,7 @@ test('`another known cause` must link to a page with a table', async () => {
 
 const withAside = page(
   `## Steps\n\n${step('whole', 'echo a')}${expects('a')}` +
-    `<!-- replaces steps: old-one -->\n\n## How it works\n\n<!-- aside -->\n\n${step('part', 'echo b')}${expects('b')}`,
+    `## How it works\n\n<!-- aside -->\n\n${step('part', 'echo b')}${expects('b')}`,
 );
 
 const scenarioOf = (section: string) =>
@@ -175,20 +175,3 @@ test.for([':::danger\nThe outage begins here.\n:::', '> [!WARNING]\n> The outage
     expect(steps.map(({ warning }) => warning)).toEqual(['The outage begins here.', undefined]);
   },
 );
-
-test('an obsolete parameter is still accepted, and is not reported as unused', async () => {
-  const facts =
-    '  parameters:\n    OLD: { description: Unused., example: a, default: a, obsolete: true }\n';
-  const files = { 'a.md': page(`## Steps\n\n${step('a', 'echo a')}${expects('a')}`, facts) };
-  expect((await run(files, ['check', '--strict', 'a.md'])).exitCode).toBe(0);
-  expect((await run(files, ['run', 'a.md', '--param', 'OLD=b'])).exitCode).toBe(0);
-});
-
-test('a fallback serves a script that gives no value, and is no default for readers', async () => {
-  const facts = '  parameters:\n    TO: { description: The release., example: b, fallback: a }\n';
-  const text = page(`## Steps\n\n${step('a', 'echo "$TO"')}${expects('a')}`, facts);
-  expect((await run({ 'a.md': text }, ['run', 'a.md'])).exitCode).toBe(0);
-  expect((await run({ 'a.md': text }, ['run', 'a.md', '--param', 'TO=b'])).exitCode).toBe(1);
-  const [parameter] = parseRunbook({ path: 'a.md', text }).runbook.runbook?.parameters ?? [];
-  expect(parameter).not.toHaveProperty('default');
-});

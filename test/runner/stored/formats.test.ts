@@ -2,10 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseRecord } from '../../../runner/index.ts';
+import { parseRecord, parseRunbook } from '../../../runner/index.ts';
 import { readReport } from '../../../runner/project/results/read-report.ts';
 import { runbookName } from '../../../runner/report/name.ts';
+import { findJournal } from '../../../runner/session/find-journal.ts';
 import { parseReport } from '../../../starlight/data/last-report.ts';
+import { scratchFolder } from '../../support/scratch.ts';
 
 const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');
 
@@ -25,3 +27,28 @@ test('a record keeps the run of a page with a Drill section, but not that of its
     ['sell', 'count'],
   ]);
 });
+
+const renamedPage = `---
+title: Restart a host
+runbook:
+  { risk: low, duration: 1m, prerequisites: [], rollback: None., parameters: { NODE: { description: The host., example: a } } }
+---
+`;
+const journal = readSample('journal-before-rename.jsonl');
+
+test.for([
+  ['a run', journal, false],
+  [
+    'a rollback, which notes every value as a parameter',
+    journal.replace('"practice"', '"rollback":true,"practice"').replace('"capture"', '"parameter"'),
+    true,
+  ],
+] as const)(
+  'a renamed parameter does not get the capture of that name from %s',
+  async ([, text, isRollback]) => {
+    const folder = await scratchFolder({ 'journal.jsonl': text });
+    const { runbook } = parseRunbook({ path: 'page.md', text: renamedPage });
+    const wanted = { named: 'journal.jsonl', isRollback, place: 'here', values: {} };
+    expect(findJournal(runbook, wanted, folder).progress.variables).toEqual({ HOST: 'a' });
+  },
+);

@@ -7,7 +7,7 @@ import { change, look, page, table, walkPages, walkProgram } from './walk-pages.
 const ask = (name: string, link: string, row = 'bad') =>
   look(name) + table(`\`${row}\` | [Fix](${link})`, 'nothing | Continue');
 const prints = { ask: ['bad b', ''], inner: ['bad', ''] };
-const aliased = page(change('fix $NODE'), { NODE: 'aliases: [OLD]' });
+const fix = page(change('fix $NODE'), { NODE: '' });
 
 test('a secret is required, unless it stays in the reader’s shell', () => {
   const linked = page(change('fix $NODE'), { KEY: 'type: secret', NODE: 'default: a' }).replace(
@@ -20,31 +20,33 @@ test('a secret is required, unless it stays in the reader’s shell', () => {
   expect(walkProgram(omitting, createWalkState('ask'), { prints }).ran).toBe('ask, fix a, ask');
 });
 
-test('under an alias, a given value overrules the alert further down, and a default does not', () => {
+test('a given value overrules the alert further down, and a default does not', () => {
   const pages = [
-    page(ask('ask', 'q.md') + look('end $NODE'), { OLD: 'default: a' }),
-    page(ask('inner', 'r.md'), { NODE: 'aliases: [OLD]' }),
+    page(ask('ask', 'q.md') + look('end $NODE'), { NODE: 'default: a' }),
+    page(ask('inner', 'r.md'), { NODE: '' }),
     page(change('fix $NODE'), { NODE: 'label: node' }),
   ];
   const run = (given = {}) => walkPages(pages, { prints, given, labels: { node: 'hit' } });
-  expect(run({ OLD: 'a' }).ran).toBe('ask, inner, fix a, inner, ask, end ∅');
+  expect(run({ NODE: 'a' }).ran).toBe('ask, inner, fix a, inner, ask, end a');
   expect(run().halts).toEqual([expect.stringContaining('`NODE` has its default, `a`')]);
 });
 
 test('the calling page’s value comes before that of the page above it', () => {
   const top = page(ask('ask', 'q.md'), { NODE: 'default: top' });
-  const middle = page(ask('inner', 'r.md'), { OLD: 'default: middle' });
-  expect(walkPages([top, middle, aliased], { prints }).ran).toContain('fix middle');
+  const middle = page(ask('inner', 'r.md'), { NODE: 'default: middle' });
+  expect(walkPages([top, middle, fix], { prints }).ran).toContain('fix middle');
 });
 
 test('a page’s own value comes before the result of an earlier call', () => {
   const top = page(ask('ask', 'q.md') + ask('inner', 'r.md'), { NODE: 'default: own' });
-  expect(walkPages([top, look('find OLD=left'), aliased], { prints }).ran).toContain('fix own');
+  expect(walkPages([top, look('find NODE=left'), fix], { prints }).ran).toContain('fix own');
 });
 
-test('a remedy on the same page keeps its parameter if a row captures the alias', () => {
-  const body = `${ask('ask', '#fix', 'bad <OLD word>')}## Fix\n\n${change('fix $NODE')}`;
-  expect(walkPages([page(body, { NODE: 'aliases: [OLD], default: a' })], { prints }).ran).toBe(
-    'ask, fix a, ask',
-  );
+const remedy = `<a id="before"></a>\n\n### Fix\n\n${change('fix $NODE')}`;
+
+test('a row may link to a remedy by an anchor above its heading', () => {
+  const own = ask('ask', '#before', 'bad <NODE word>') + remedy;
+  expect(walkPages([own], { prints }).ran).toBe('ask, fix b, ask');
+  const pages = [ask('ask', 'q.md#before', 'bad <NODE word>'), page(remedy, { NODE: '' })];
+  expect(walkPages(pages, { prints }).ran).toBe('ask, fix b, ask');
 });

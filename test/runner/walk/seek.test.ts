@@ -109,10 +109,9 @@ test('a rollback does not lead back to the page', () => {
   expect(walkPages([body], { prints }).ran).toBe('back');
 });
 
-const keys = 'aliases: [OLD], label: node, default: usual';
+const keys = 'label: node, default: usual';
 test.each([
-  [keys, { shell: { NODE: 'own', OLD: 'old' } }, 'own', {}],
-  [keys, { shell: { OLD: 'old' }, labels: { node: 'hit' } }, 'old', { NODE: 'label' }],
+  [keys, { shell: { NODE: 'own' } }, 'own', {}],
   [keys, { labels: { node: 'hit' } }, 'hit', { NODE: 'label' }],
   [keys, {}, 'usual', { NODE: 'default' }],
   ['', {}, '∅', {}],

@@ -104,8 +104,8 @@ class Terminal {
     const { alert, parameters: given = {}, labels = {} } = scenario?.facts ?? {};
     const template = shippedRules().find(({ name }) => name === alert)?.runbookUrl ?? '';
     const [query, typed] = [new URLSearchParams(), {} as Record<string, string>];
-    for (const { name, label = '', aliases = [] } of runbook.runbook?.parameters ?? []) {
-      if ([name, ...aliases].some((each) => each in given)) typed[name] = values[name] ?? '';
+    for (const { name, label = '' } of runbook.runbook?.parameters ?? []) {
+      if (name in given) typed[name] = values[name] ?? '';
       else if (label in labels && template.includes(`${label}=`))
         query.set(label, values[name] ?? '');
     }
