@@ -117,10 +117,7 @@ export const catalog = {
     'Voters that are alive, this node included.',
   ),
   voters: gauge('engram_cluster_voters', 'Nodes that count for the majority of the cluster.'),
-  partitionTotal: gauge(
-    'engram_cluster_partition_total',
-    'Older name of `engram_cluster_voters`; prefer that one.',
-  ),
+  partitionTotal: gauge('engram_cluster_partition_total', 'The same as `engram_cluster_voters`.'),
   partitionRatio: gauge(
     'engram_cluster_partition_ratio',
     'Reachable voters as a share of all, 0 to 1.',
@@ -139,7 +136,7 @@ export const catalog = {
   ),
   divergence: gauge(
     'engram_cluster_divergence_count',
-    'Older name of `engram_cluster_divergent_copies`; prefer that one.',
+    'The same as `engram_cluster_divergent_copies`.',
   ),
   conflictsUnresolved: gauge(
     'engram_cluster_conflicts_unresolved',
@@ -232,10 +229,6 @@ export const catalog = {
   members: gauge(
     'engram_cluster_members',
     'Members in any state, except decommissioned and forgotten ones.',
-  ),
-  membersTotal: gauge(
-    'engram_cluster_membership_total',
-    'Older name of `engram_cluster_members`; prefer that one.',
   ),
   snapshotLastSuccess: gauge(
     'engram_snapshot_last_success_timestamp_seconds',

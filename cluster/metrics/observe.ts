@@ -129,7 +129,6 @@ function updateMembers(metrics: Metrics, { peers, condition, groups }: GaugeSour
   metrics.membersDead.set(inState('dead'));
   metrics.membersLeft.set(inState('left'));
   metrics.members.set(members.length);
-  metrics.membersTotal.set(members.length);
   metrics.memberState.reset();
   for (const { id, state, draining } of members) {
     const name = state === 'left' && draining ? 'drained' : state;

@@ -32,8 +32,6 @@ export interface Violation {
   readonly span: SourceSpan;
   readonly message: string;
   readonly hint?: string;
-  /** Not reported, but a comment that silences it is not needless: earlier versions asked for one. */
-  readonly isTolerated?: true;
 }
 
 export type Rule = (page: CheckedPage) => Iterable<Violation>;

@@ -47,12 +47,12 @@ function removeSilenced(
   isKnown: (code: string) => boolean,
 ): readonly Violation[] {
   const used = new Set<Silence>();
-  const left = findings.filter(({ code, span, isTolerated }) => {
+  const left = findings.filter(({ code, span }) => {
     const silence = silences.find(
       (each) => each.code === code && span.line >= each.from && span.line <= each.to,
     );
     if (silence !== undefined) used.add(silence);
-    return silence === undefined && !isTolerated;
+    return silence === undefined;
   });
   return [...left, ...silences.flatMap((silence) => diagnose(silence, used.has(silence), isKnown))];
 }

@@ -11,13 +11,12 @@ export function* onlyExitCode({ runbook, lines }: CheckedPage): Iterable<Violati
   if (runbook.runbook === undefined) return;
   for (const step of pathsOf(runbook.sections).flatMap(({ steps }) => steps)) {
     if (statesChange(step) || step.skipReason !== undefined || saysWhatComesOut(step)) continue;
-    const isForReading = step.language === 'shell' && onlyShows(step.code);
+    if (step.language === 'shell' && onlyShows(step.code)) continue;
     yield {
       code: 'check/only-exit-code',
       span: stepSpan(lines, step),
       message: `Unexpected step \`${step.id}\` without an \`expect\` block, expected a sample of its output`,
       hint: 'show the output in a `text expect` or `json expect` block directly below',
-      ...(isForReading && { isTolerated: true }),
     };
   }
 }

@@ -12,7 +12,7 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Vio
     const lastLook = steps.findLastIndex((step) => !statesChange(step) && saysWhatComesOut(step));
     const rest = steps.slice(lastLook + 1);
     const lastWrite = rest.findLastIndex((step) => isTestWrite(step, runbook));
-    for (const [index, step] of rest.entries()) {
+    for (const step of rest.slice(lastWrite + 1)) {
       // Of a step with `risk=unknown`, as `import` writes it, nobody has said that it changes anything.
       if (step.risk === 'unknown' || step.decision !== undefined) continue;
       if (!statesChange(step) || step.skipReason !== undefined) continue;
@@ -21,7 +21,6 @@ export function* unverifiedChange({ runbook, lines }: CheckedPage): Iterable<Vio
         span: stepSpan(lines, step),
         message: `Unexpected ${step.risk} step \`${step.id}\` without a check of its result, expected a read-only step with an \`expect\` block below`,
         hint: 'add a step with `risk=read-only` that shows the result, and its output in a `text expect` block',
-        ...(index <= lastWrite && { isTolerated: true }),
       };
     }
   }

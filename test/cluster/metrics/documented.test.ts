@@ -30,7 +30,6 @@ const documented: Readonly<Record<string, Documented>> = {
   engram_cluster_membership_suspect: gauge,
   engram_cluster_membership_dead: gauge,
   engram_cluster_membership_left: gauge,
-  engram_cluster_membership_total: gauge,
   engram_cluster_partition_state: gauge,
   engram_cluster_partition_reachable: gauge,
   engram_cluster_partition_total: gauge,
@@ -92,7 +91,7 @@ test('every edge that an objective names is a bucket of the durations', () => {
 });
 
 test('counters end in `_total`, and nothing else does', () => {
-  const gaugesOf = ['engram_cluster_membership_total', 'engram_cluster_partition_total'];
+  const gaugesOf = ['engram_cluster_partition_total'];
   for (const { name, kind } of specs) {
     if (gaugesOf.includes(name)) continue;
     expect({ name, isCounter: kind === 'counter' }).toEqual({

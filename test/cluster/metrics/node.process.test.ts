@@ -54,7 +54,6 @@ test('a node tells of its process, its disk and its clock', async () => {
 test('metrics that were renamed have the same value under both names', async () => {
   const series = await metricsOf(cluster.node(0));
   for (const [name, older, value] of [
-    ['engram_cluster_members', 'engram_cluster_membership_total', 3],
     ['engram_cluster_voters', 'engram_cluster_partition_total', 3],
     ['engram_cluster_divergent_copies', 'engram_cluster_divergence_count', 0],
   ] as const)
@@ -70,7 +69,6 @@ test('promtool objects to nothing but the older names', async () => {
   const names = all.split('\n').flatMap((line) => line.split(' ')[0] || []);
   expect(names.toSorted()).toEqual([
     'engram_cluster_divergence_count',
-    'engram_cluster_membership_total',
     'engram_cluster_partition_total',
   ]);
 });

@@ -16,9 +16,7 @@ test('names are unique and follow the conventions', () => {
   for (const { name, kind } of Object.values(catalog)) {
     expect(name).toMatch(/^(engram|process)_[a-z_]+$/);
     expect(name.endsWith('_total')).toBe(
-      kind === 'counter' ||
-        name === 'engram_cluster_membership_total' ||
-        name === 'engram_cluster_partition_total',
+      kind === 'counter' || name === 'engram_cluster_partition_total',
     );
   }
 });

@@ -13,8 +13,8 @@ test('a step that only shows something needs none', () => {
   expect(codesOf(pageOf([['bash', 'uptime']]), about)).toEqual([]);
 });
 
-test('a comment that silenced the check for such a step may stay', () => {
-  expect(codesOf(pageOf([silence, ['bash', 'uptime']]), about)).toEqual([]);
+test('a comment that silences the check for such a step is needless', () => {
+  expect(codesOf(pageOf([silence, ['bash', 'uptime']]), about)).toEqual(['check/needless-silence']);
 });
 
 test('that comment is needless above a step with a sample', () => {

@@ -6,7 +6,6 @@ import { page } from '../cli/run-cli.ts';
 
 const ok = fence('text expect', 'OK');
 const write = fence('bash risk=mutating', 'store put probe 1');
-const silence = '<!-- runbook ignore-page check/unverified-change: a test write -->\n\n';
 
 function check(end: string): readonly string[] {
   const text = page(`## Steps\n\n${fence('bash risk=mutating', 'store repair')}${ok}${end}`);
@@ -14,14 +13,12 @@ function check(end: string): readonly string[] {
   return checkRunbook(runbook, text, { template: [] }).map(({ code }) => code);
 }
 
-test.for([
-  '## Verification\n\n',
-  '### 3. Verify the fix\n\n',
-  '## Verification\n\n### Write\n\n',
-  `## Verification\n\n${silence}`,
-])('a write with an expectation below %j checks the page', (heading) => {
-  expect(check(heading + write + ok)).toEqual([]);
-});
+test.for(['## Verification\n\n', '### 3. Verify the fix\n\n', '## Verification\n\n### Write\n\n'])(
+  'a write with an expectation below %j checks the page',
+  (heading) => {
+    expect(check(heading + write + ok)).toEqual([]);
+  },
+);
 
 test.for([
   `## Verification\n\n${write}`,
