@@ -226,6 +226,6 @@ export interface Runbook {
   readonly headings?: readonly Heading[];
   /** Number of blocks that `run: marked` leaves out. Absent: none. */
   readonly unmarkedBlocks?: number;
-  /** Whether its steps were not read, because it has a Drill section, drill-only text or a branch. Absent: no. */
+  /** Whether its steps were not read, because it has a removed form, such as a Drill section. Absent: no. */
   readonly isRefused?: true;
 }

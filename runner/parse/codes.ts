@@ -61,8 +61,8 @@ export const parseCodes = {
     'Name the section exactly `Setup` or `Teardown`, or choose a name that cannot be confused with them.',
   ),
   'parse/removed-form': error(
-    'The page has a Drill section, drill-only text or a branch. Such steps cause a failure on purpose, so nothing of the page runs, and the site does not publish it.',
-    'Move the steps that cause the failure to the Cause of a [scenario](/guides/scenarios/), and those that clean up to its Teardown. Put a way out of a failure in a section that a [decision](/guides/decisions/) leads to.',
+    'The page has a Drill section, drill-only text, a branch or a `replaces steps` comment. Nothing of the page runs, and the site does not publish it.',
+    'Delete a `replaces steps` comment. Move the steps that cause a failure to the Cause of a [scenario](/guides/scenarios/), and those that clean up to its Teardown. Put a way out of a failure in a section that a [decision](/guides/decisions/) leads to.',
   ),
   'parse/unclosed-fence': error(
     'A code block has no closing fence, so it includes the rest of the page.',

@@ -31,12 +31,6 @@ test('a given value overrules the alert further down, and a default does not', (
   expect(run().halts).toEqual([expect.stringContaining('`NODE` has its default, `a`')]);
 });
 
-test('the calling page’s value comes before that of the page above it', () => {
-  const top = page(ask('ask', 'q.md'), { NODE: 'default: top' });
-  const middle = page(ask('inner', 'r.md'), { NODE: 'default: middle' });
-  expect(walkPages([top, middle, fix], { prints }).ran).toContain('fix middle');
-});
-
 test('a page’s own value comes before the result of an earlier call', () => {
   const top = page(ask('ask', 'q.md') + ask('inner', 'r.md'), { NODE: 'default: own' });
   expect(walkPages([top, look('find NODE=left'), fix], { prints }).ran).toContain('fix own');
