@@ -24,6 +24,8 @@ function digest({
   const flow = [decision?.rows.map(({ cells }) => cells), each, isByHand, undo?.code].filter(
     Boolean,
   );
-  const text = JSON.stringify([code, language, risk, sources, ...flow]);
+  // Stored journals call an unclassed step read-only.
+  const spelled = risk === 'unclassed' ? 'read-only' : risk;
+  const text = JSON.stringify([code, language, spelled, sources, ...flow]);
   return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

@@ -43,8 +43,16 @@ export function outlineSteps(page: Runbook, options: OutlineOptions = {}): reado
   }
   // Stored records have digests of this exact text, so the unused third field stays.
   return page.sections.flatMap(({ role, steps }) =>
-    steps.map((step) => JSON.stringify([role, rollback.has(step), false, step], replace)),
+    steps.map((step) =>
+      JSON.stringify([role, rollback.has(step), false, spellRisk(step)], replace),
+    ),
   );
+}
+
+/** Spells the risk as the digests of stored records do. */
+function spellRisk({ risk, ...rest }: Step): object {
+  if (risk === 'read-only') return { risk, isMarkedReadOnly: true, ...rest };
+  return { risk: risk === 'unclassed' ? 'read-only' : risk, ...rest };
 }
 
 export function outlineParameters({ runbook }: Runbook): string {

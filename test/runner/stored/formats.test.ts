@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseRecord, parseRunbook } from '../../../runner/index.ts';
+import { digestSteps, parseRecord, parseRunbook } from '../../../runner/index.ts';
 import { readReport } from '../../../runner/project/results/read-report.ts';
 import { runbookName } from '../../../runner/report/name.ts';
 import { findJournal } from '../../../runner/session/find-journal.ts';
@@ -26,6 +26,11 @@ test('a record keeps the run of a page with a Drill section, but not that of its
   expect(runs.map(({ pages }) => pages['page.md']?.steps.map(({ id }) => id))).toEqual([
     ['sell', 'count'],
   ]);
+});
+
+test('a page keeps the digest under which a record knows it', () => {
+  const { runbook } = parseRunbook({ path: 'page.md', text: readSample('page.md') });
+  expect(digestSteps(runbook)).toBe('adbeb0dace3ebec2');
 });
 
 const renamedPage = `---
