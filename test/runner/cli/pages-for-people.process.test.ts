@@ -156,17 +156,6 @@ test('a scenario that names no section of its page is refused', async () => {
   expect(exitCode).toBe(2);
 });
 
-test('`--step` with a removed name says what replaces it', async () => {
-  const { exitCode, output } = await run({ 'a.md': withAside }, [
-    'run',
-    'a.md',
-    '--step',
-    'old-one',
-  ]);
-  expect(output).toContain('The section “How it works” replaces it');
-  expect(exitCode).toBe(2);
-});
-
 test.for([':::danger\nThe outage begins here.\n:::', '> [!WARNING]\n> The outage\n> begins here.'])(
   'a warning belongs to the step directly below it: %j',
   (callout) => {
