@@ -430,8 +430,8 @@
   refuses
 /guides/parameters/: >-
   pass a variable to a page; use the alert's labels; default value; input field; optional parameter; required field;
-  validate a value with a pattern; choices for a field; secret parameter; mask a password or token in a step; rename a
-  parameter; fill in the node from the alert
+  validate a value with a pattern; choices for a field; secret parameter; mask a password or token in a step;
+  fill in the node from the alert
 /guides/scenarios/: >-
   test my page; break the cluster in a test; write a test for a runbook; Cause and Outcome; run one scenario; meaning of
   fixed, mitigated, handed over, missed and harm; unproved step or row; step is marked not tested; debug a failed
