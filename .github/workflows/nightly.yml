@@ -76,11 +76,7 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          {
-            name: "logs-${{ strategy.job-index }}",
-            path: .cache/test,
-            include-hidden-files: true,
-          }
+          { name: "logs-${{ strategy.job-index }}", path: .cache/test, include-hidden-files: true }
   audit:
     runs-on: ubuntu-latest
     container: { image: "node:24-bookworm" }

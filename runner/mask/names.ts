@@ -18,9 +18,12 @@ const secretKey =
 /** The keys of databases, caches and signatures, as in `primary_key` or `public_key`. */
 const openKey =
   /^(?:public|pub|host|gpg|primary|foreign|unique|sort|partition|shard|sharding|cache|group|row|range|hash|index|object|label|tag|topology|idempotency|dedup|lock|start|end|first|last|next|min|max|duplicate|missing|unknown|config|s|project|issue|translation)$/;
-/** A name that begins with one of these is a switch or a count, as `NOPASSWD` and `max_token` are. */
+/**
+ * A name that begins with one of these is a switch or a count, as `NOPASSWD` and `max_token` are. `RB_SESSION` is the id
+ * of a run, which is part of the paths that the runner prints.
+ */
 const switchName =
-  /^(?:no ?pass|(?:no|use|has|is|ask|max|min|num|next|page|continuation) |(?:etcd )?initial cluster token$)/;
+  /^(?:no ?pass|(?:no|use|has|is|ask|max|min|num|next|page|continuation) |(?:etcd )?initial cluster token$|rb session$)/;
 /** `fastcgi_pass` and `ProxyPass` hand a request on, and `first_pass` is a round. */
 const otherPass = /\b(?:proxy|[a-z]*cgi|uwsgi|grpc|memcached|first|second|last|tests?) pass$/;
 
@@ -33,8 +36,6 @@ export function classifyName(name: string): NameKind | undefined {
   const phrase = words.join(' ');
   const last = words.at(-1) ?? '';
   if (switchName.test(phrase) || otherPass.test(phrase)) return undefined;
-  // The id of a run is part of the paths that the runner prints.
-  if (name === 'RB_SESSION') return undefined;
   if (/web ?hook/.test(phrase)) return 'webhook';
   if (phrase === 'pass' && name !== 'PASS') return 'doubtful';
   if (/^[Kk]ey$/.test(name)) return 'key-or-id';

@@ -77,7 +77,11 @@ export function testShellOutputs({ openShell, runSteps }: ShellBench): void {
   test('a step is ended once its output has passed the limit', async () => {
     const { observe } = openShell({ keptBytes: 1000 });
     const seen = await observe('printf abc >&2; yes');
-    expect([seen.ending.kind, seen.stdout.length, seen.stderr.length]).toEqual(['flooded', 1000, 3]);
+    expect([seen.ending.kind, seen.stdout.length, seen.stderr.length]).toEqual([
+      'flooded',
+      1000,
+      3,
+    ]);
   });
 
   test('output without a final newline ends where it ends', async () => {

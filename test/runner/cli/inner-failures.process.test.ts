@@ -143,7 +143,10 @@ describe.each([
     const steps = ['mkfifo go; (cat go; false; true) &> /dev/null &', 'echo > go; wait'];
     const body = steps.map((code) => `\`\`\`bash\n${code}\n\`\`\`\n\n`).join('');
     const [report] = await run({ 'a.md': page(body) });
-    expect(report.steps.map(said)).toEqual(['pass ', expect.stringMatching(/^fail .*line 11.* job/)]);
+    expect(report.steps.map(said)).toEqual([
+      'pass ',
+      expect.stringMatching(/^fail .*line 11.* job/),
+    ]);
   });
 
   test('a failure ends a background step too', async () => {

@@ -30,7 +30,10 @@ test.each([
 test('`risk=read-only` outranks a recognized destruction only with a reason', async () => {
   const step = destroying('risk=read-only');
   const plain = await livePage(`## Steps\n\n${step}`);
-  expect(await plain.runbook('run a.md --target strict')).toMatchObject({ exitCode: 2, effects: [] });
+  expect(await plain.runbook('run a.md --target strict')).toMatchObject({
+    exitCode: 2,
+    effects: [],
+  });
   const reason = '<!-- runbook ignore check/read-only-destruction: it is a scratch copy -->';
   const { runbook } = await livePage(`## Steps\n\n${reason}\n\n${step}`);
   expect(await runbook('run a.md --target strict')).toMatchObject({

@@ -14,7 +14,7 @@ export function change(words: string, name = 'change'): string {
   return step(`${name} risk=mutating`, `echo "${words}" >>effects`);
 }
 
-export const findVictim = step('find', 'echo tenant-$((40+2))', '<VICTIM word>');
+export const findVictim = step('find risk=read-only', 'echo tenant-$((40+2))', '<VICTIM word>');
 export const nodeParameter =
   '  parameters:\n    NODE: { description: The node., example: node-1, label: instance }\n';
 /** Leaves state of each kind in a shell whose process is named in `shell.pid`. */

@@ -5,7 +5,11 @@ import { connect } from '../mcp/assistant.ts';
 import { openGuide } from './guide-page.ts';
 import { livePage, step } from './live-pages.ts';
 
-const steps = [step('look', 'no-such-program || true\necho seen'), '**Teardown**\n\n', step('last', 'true')];
+const steps = [
+  step('look', 'no-such-program || true\necho seen'),
+  '**Teardown**\n\n',
+  step('last', 'true'),
+];
 
 test('the guide names a false Teardown, and a missing program in a step that held', async () => {
   const folder = await scratchFolder(livePage(steps));
