@@ -1,6 +1,5 @@
 // Short hashes by which a record tells what an edit has changed. None of them depends on prose, or on a place on the page.
 import { createHash } from 'node:crypto';
-import type { DecisionRow } from '../model/decision.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
@@ -24,15 +23,6 @@ export const digestChecks = remember(({ expectations, decision, refusals }: Step
   const rows = decision?.rows.map(({ when, action, via }) => [when, action, via]);
   return digest([expectations, rows, refusals]);
 });
-
-/** Of a step without its table. Like `digestRow`, it serves runs that have no trace. */
-export function digestWritten({ language, code, expectations }: Step): string {
-  return digest([language, code, expectations]);
-}
-
-export function digestRow({ when, action, link, undoes }: DecisionRow): string {
-  return digest([when, action, link?.page, link?.anchor, undoes]);
-}
 
 /** The proof of an undo holds for one change together with that undo. */
 export function digestUndo(step: Step): string | undefined {

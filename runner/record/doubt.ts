@@ -26,8 +26,6 @@ export const proofs = {
   visit: (file: string, command: string, checks: string) => `step ${file} ${command} ${checks}`,
   /** One command has run directly after another. An empty digest is the beginning or the end of the page. */
   order: (before: string, after: string) => `order ${before} ${after}`,
-  /** Some run has passed on the page as it is now. */
-  page: (file: string) => `page ${file}`,
   frame: (file: string, digest: string) => `frame ${file} ${digest}`,
   undo: (file: string, digest: string) => `undo ${file} ${digest}`,
 };

@@ -12,9 +12,6 @@ const step = z.object({
   ms: z.number().min(0),
   /** Index of the row that matched. */
   row: z.int().min(0).optional(),
-  /** Only in a run without a trace: the digests of the step and of its row, as they were then. */
-  digest: z.string().optional(),
-  rowDigest: z.string().optional(),
   /** Of several runs, only one has it for each step. */
   example: z.object({ output: z.string(), values: z.record(z.string(), z.string()) }).optional(),
   changed: z

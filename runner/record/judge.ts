@@ -42,10 +42,7 @@ export function judgeRecord(
     const name = nameRecordedRun({ file: locate(plan.runbook.file), scenario });
     return judgeRun(plan, byName.get(name), locate);
   });
-  const given = new Set([
-    ...record.flatMap(listExecuted),
-    ...runs.flatMap((run) => listUpheld(run, locate)),
-  ]);
+  const given = new Set(record.flatMap(listExecuted));
   const judged = new Set(runs.flatMap((run) => listJudged(run, locate)));
   // Output that suits an edit in one scenario does not make up for output that contradicts it in another.
   const isEnded = ({ proof = '', contradiction }: Doubt): boolean =>
@@ -109,11 +106,6 @@ function listExecuted({ file, trace }: RecordedRun): readonly string[] {
 function listOrders({ visits }: Trace): readonly string[] {
   const commands = ['', ...visits.map(({ command }) => command), ''];
   return commands.slice(1).map((command, at) => proofs.order(commands[at] ?? '', command));
-}
-
-/** Returns the pages for which the run's verdict holds. */
-function listUpheld({ path, doubts }: JudgedRun, locate: Locate): readonly string[] {
-  return doubts.length > 0 ? [] : path.map(({ file }) => proofs.page(locate(file)));
 }
 
 /** Returns the steps whose checks have held for the recorded output. */

@@ -3,13 +3,21 @@ import * as z from 'zod';
 import { runReportSchema } from './report-schema.ts';
 
 const branchRun = z.looseObject({ file: z.string(), sha256: z.string(), branch: z.string() });
-const anyReport = z.looseObject({ runbooks: z.array(z.unknown()) });
+const anyReport = z.looseObject({
+  runbooks: z.array(z.looseObject({})),
+  environment: z.record(z.string(), z.unknown()).optional(),
+});
 
 export const storedReportSchema = z.preprocess(upgradeReport, runReportSchema);
 
 function upgradeReport(value: unknown): unknown {
   const { data: report } = anyReport.safeParse(value);
-  return report === undefined ? value : { ...report, runbooks: report.runbooks.map(upgradeRun) };
+  if (report === undefined) return value;
+  // The first reports named one kind of hosts for all their runs.
+  const hosts = report.environment?.['fixture.ISOLATION'];
+  const isForAll = hosts !== undefined && report.runbooks.every((run) => !('facts' in run));
+  const shared = isForAll ? { facts: { ISOLATION: hosts } } : {};
+  return { ...report, runbooks: report.runbooks.map((run) => upgradeRun({ ...shared, ...run })) };
 }
 
 /** The run of a branch becomes that of a scenario. It keeps its outcome, and is never taken for the page's own run. */

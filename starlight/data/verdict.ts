@@ -5,7 +5,6 @@ import {
   hasPassed,
   type Outcome,
   type RunbookReport,
-  type RunReport,
   type StepReport,
 } from '../../runner/index.ts';
 import { testLabels } from '../labels/tests.ts';
@@ -23,7 +22,7 @@ export interface ShownRun extends RunbookReport {
   readonly isUnchecked?: boolean;
 }
 
-export interface Results extends Partial<Pick<RunReport, 'environment'>> {
+export interface Results {
   readonly runbooks: readonly ShownRun[];
 }
 
@@ -117,11 +116,7 @@ const hostKinds = ['machine', 'kubernetes', 'namespace', 'loopback'] as const;
 
 /** The kind of hosts that the page's fixture captured, which shows how realistic the test was. */
 export function describeHosts(report: Results, wording: Wording): string {
-  // Older reports name one kind for all pages.
-  const isOlder = report.runbooks.every(({ facts }) => facts === undefined);
-  const kinds = report.runbooks.map((run) =>
-    isOlder ? report.environment?.['fixture.ISOLATION'] : run.facts?.['ISOLATION'],
-  );
+  const kinds = report.runbooks.map(({ facts }) => facts?.['ISOLATION']);
   const t = useLabels(testLabels, wording);
   return inList(
     hostKinds.filter((kind) => kinds.includes(kind)).map((kind) => t(`tests.hosts.${kind}`)),

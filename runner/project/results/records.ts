@@ -3,11 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
-import type { Runbook } from '../../model/runbook.ts';
-import { parseRunbook } from '../../parse/parse-runbook.ts';
 import { formatRecord, parseRecord, type RecordedRun } from '../../record/format.ts';
-import { addStepDigests, mergeRuns } from '../../record/merge.ts';
-import { readPageBytes } from '../../site/page-bytes.ts';
+import { mergeRuns } from '../../record/merge.ts';
 import { prepareReport, writeReport } from '../../system/write-report.ts';
 
 export interface RecordFile {
@@ -30,16 +27,7 @@ export function addToRecord(
 ): readonly RecordedRun[] {
   const earlier = existsSync(path) ? readRuns(path, root) : [];
   const exists = (file: string): boolean => existsSync(resolve(root, file));
-  const parsed = new Map<string, Runbook>();
-  const readPage = (file: string): Runbook | undefined => {
-    if (!parsed.has(file) && exists(file))
-      parsed.set(
-        file,
-        parseRunbook({ path: file, text: readPageBytes(resolve(root, file)) }).runbook,
-      );
-    return parsed.get(file);
-  };
-  const merged = mergeRuns(earlier, runs, exists).map((run) => addStepDigests(run, readPage));
+  const merged = mergeRuns(earlier, runs, exists);
   prepareReport(path, '--out');
   writeReport(path, formatRecord(merged));
   return merged;

@@ -112,20 +112,6 @@ test('a record of an earlier release holds until a page is edited, and then asks
   });
 });
 
-test('once a run has been added to such a record, its other runs keep their unedited steps', async () => {
-  const { edit, runbook, folder } = await recordedProject();
-  await removeTraces(folder);
-  await runbook('run docs/_scenarios/full.md --report .runbook/report.json');
-  await runbook('record .runbook/report.json');
-  await edit(down, 'all is well', 'all is <word>');
-  expect((await runbook('judge docs')).exitCode).toBe(0);
-  await edit(down, '`off <', '`of <');
-  expect(await runbook('judge docs')).toMatchObject({
-    exitCode: 3,
-    stdout: expect.stringContaining('docs/_scenarios/off.md'),
-  });
-});
-
 test('without a record in the config, it says what to set', async () => {
   const { edit, runbook } = await recordedProject();
   await edit('runbook.config.mjs', '"record":"runbook-record.json",', '');

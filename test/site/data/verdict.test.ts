@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Outcome, RunbookReport, RunReport, StepReport } from '../../../runner/index.ts';
+import { parseReport } from '../../../starlight/data/last-report.ts';
 import {
   describeHosts,
   pageVerdict,
@@ -67,9 +68,13 @@ describe('the verdict of a page', () => {
   test('says on which hosts the page was proven, if the report knows', () => {
     const environment = { 'fixture.ISOLATION': 'machine' };
     const simulated = { ...report({ facts: { ISOLATION: 'namespace' } }), environment };
-    expect(
-      [report(), { ...report(), environment }, simulated].map((one) => describeHosts(one, english)),
-    ).toEqual(['', 'on Debian machines', 'on simulated hosts']);
+    const stored = [report(), { ...report(), environment }, simulated];
+    const read = stored.map((one) => parseReport('report.json', JSON.stringify(one)));
+    expect(read.map((one) => describeHosts(one, english))).toEqual([
+      '',
+      'on Debian machines',
+      'on simulated hosts',
+    ]);
   });
 
   test('says how much of it is reused, and has the date of its oldest run', () => {
