@@ -8,7 +8,7 @@
 //   __rb_on       not empty while a step runs. The runner's own questions to the shell may fail
 //   __rb_status   the exit code of the step
 //   __rb_early    not empty while more commands follow the current one
-//   __rb_file     where a subshell leaves its exit code, if bash would discard that
+//   __rb_file     where a subshell below `__rb_level` leaves its exit code, if bash would discard that
 //   __rb_jobs     the processes that the step has started with `&`
 //   __rb_is_job   not empty in such a process, if the step does not wait for it
 //   __rb_handler  the page's own ERR trap
@@ -49,9 +49,9 @@ export function failureTraps(mark: string): string {
     `[[ $__rb_on ]] && ${isInPage} || return 0`,
     `case $1:$3 in ${harmless.join('|')}) return 0;; esac`,
     'local __rb_c; for __rb_c in "${@:4}"; do [[ $# == 4 || $__rb_c == 0 || $__rb_c == "$1" ]] || __rb_n pipe "$__rb_c" "$2"; done',
-    'if [[ $__rb_early || $3 == __rb_value* ]]; then __rb_n early "$1" "$2"; else __rb_n other "$1" "$2"; fi',
+    'if [[ $__rb_early || $3 == __rb_value* || -s $__rb_file ]]; then __rb_n early "$1" "$2"; else __rb_n other "$1" "$2"; fi',
     '[[ -z $__rb_is_job ]] || (($1 > 128)) || __rb_n job "$1" "$2"',
-    '[[ -z $__rb_file ]] || { builtin echo "$1" >|"$__rb_file"; } 2>/dev/null',
+    '[[ -z $__rb_file || $BASH_SUBSHELL == "$__rb_level" ]] || { builtin echo "$1" >|"$__rb_file"; } 2>/dev/null',
     '__rb_status=$1; return 1',
   ];
   return [

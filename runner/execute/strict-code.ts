@@ -180,7 +180,9 @@ class Rewriter {
     const mayReplaceTrap = replacesTrap.test(this.#text(node));
     const before = [
       ...ahead.map((each) => `__rb_value${each.pos}=${this.#rewrite(each)}; `),
-      isWatched ? `__rb_file=\${__rb_d:+$__rb_d/failed-\${__rb_step-}-${node.pos}}; ` : '',
+      isWatched
+        ? `__rb_file=\${__rb_d:+$__rb_d/failed-\${__rb_step-}-${node.pos}} __rb_level=$BASH_SUBSHELL; `
+        : '',
     ].join('');
     const after = [
       mayReplaceTrap ? '; ${__rb_trap:+__rb_rearm}' : '',
@@ -232,5 +234,5 @@ class Rewriter {
 /** Fails with the exit code that a subshell of the command at `pos` has left behind, if any has. */
 function checkFile(pos: number): string {
   const file = `"\${__rb_d-}/failed-\${__rb_step-}-${pos}"`;
-  return `[ ! -s ${file} ] || (exit "$(<${file})")`;
+  return `__rb_file=; [ ! -s ${file} ] || { __rb_early=1; (exit "$(<${file})"); }`;
 }

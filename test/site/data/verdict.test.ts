@@ -67,8 +67,9 @@ function report(facts: Partial<RunbookReport> = {}): RunReport {
 describe('the verdict of a page', () => {
   test('says on which hosts the page was proven, if the report knows', () => {
     const environment = { 'fixture.ISOLATION': 'machine' };
-    const simulated = { ...report({ facts: { ISOLATION: 'namespace' } }), environment };
-    const stored = [report(), { ...report(), environment }, simulated];
+    const sha256 = '0'.repeat(64);
+    const simulated = { ...report({ sha256, facts: { ISOLATION: 'namespace' } }), environment };
+    const stored = [report({ sha256 }), { ...report({ sha256 }), environment }, simulated];
     const read = stored.map((one) => parseReport('report.json', JSON.stringify(one)));
     expect(read.map((one) => describeHosts(one, english))).toEqual([
       '',

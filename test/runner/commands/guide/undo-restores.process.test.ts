@@ -148,7 +148,7 @@ describe('a remedy that does not help', () => {
   ) =>
     `${look('diagnose', printed)}${table(`${row} | [Fix](#fix)`, 'anything else | Continue', ...same)}## Fix\n\n${fix}`;
   const restart = change('restart', 'echo restart >>effects', 'echo undo >>effects');
-  const tries = '$(grep -c restart effects 2>/dev/null)';
+  const tries = '$(grep -c restart effects 2>/dev/null || true)';
 
   test('does not overwrite its own backup', async () => {
     const raise = change(
