@@ -139,7 +139,12 @@ class Rewriter {
 
   #isQuestion(node: PipelineNode): boolean {
     if (node.type === 'TestCommand' || node.type === 'ArithmeticCommand') return true;
-    return this.#isNegated(node) || listAnsweringCodes(this.#text(node)).length > 0;
+    if (this.#isNegated(node)) return true;
+    const text = this.#text(node);
+    // With its output, as in `dump | grep -v secret > file`, the command does work that may fail.
+    if (node.type === 'Pipeline')
+      return /\|\s*[ef]?grep [^|]*(?:-\w*q|--quiet|> ?\/dev\/null)[^|]*$/.test(text);
+    return listAnsweringCodes(text).length > 0 && !/>(?! ?\/dev\/null|&)/.test(text);
   }
 
   #isNegated(node: PipelineNode): boolean {
