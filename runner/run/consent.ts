@@ -61,13 +61,16 @@ export function describeStep(step: Step, current = step): string {
   return `the ${describeClass(step)} step \`${step.id}\`${part}`;
 }
 
-/** Says why a refused step does not run, and names the line that would allow it. */
-export function describeRefusal(step: Step, plan: Plan, current = step): string {
+/** Says why a refused step does not run, and names the line that would allow it. `hasAllow`: the command has `--allow`. */
+export function describeRefusal(step: Step, plan: Plan, current = step, hasAllow = true): string {
   const what = describeStep(step, current);
   if (plan.target === undefined)
     return `Without a fixture or a target, the runner refuses ${what}; ${suggestLocal(step)}`;
-  const flags = listRefusedClasses([step], plan.target).map((name) => `--allow ${name}`);
-  return `The policy of target \`${plan.target.name}\` refuses ${what}; \`${flags.join(' ')}\` lets it run`;
+  const classes = listRefusedClasses([step], plan.target);
+  const line = hasAllow
+    ? `\`${classes.map((name) => `--allow ${name}`).join(' ')}\``
+    : `\`${classes.map((name) => `${name}: 'confirm'`).join(', ')}\` in that policy`;
+  return `The policy of target \`${plan.target.name}\` refuses ${what}; ${line} lets it run`;
 }
 
 export function suggestLocal(step: Step): string {

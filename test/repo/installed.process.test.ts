@@ -213,7 +213,8 @@ test('the guide to the plugin gives a new Starlight project a site that judges p
   const guide = readFileSync(join(root, 'content/guides/starlight-plugin.md'), 'utf8');
   const files = [...guide.matchAll(/^```\w+ title="(.*?)"\n(.*?)^```/gms)].map(([, name, text]) => [
     name,
-    text,
+    // As the guide says below that file.
+    text.replace('site: { ', 'site: { examples: true, '),
   ]);
   const facts =
     'alerts: [QueueLong], parameters: { HOST: { description: A host., example: a, default: a, label: host } }';

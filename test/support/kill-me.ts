@@ -13,6 +13,6 @@ const options = {
   signal: new AbortController().signal,
   environment: {},
 };
-for await (const event of runRunbooks([plan], options)) {
+for await (const event of runRunbooks([{ ...plan, passEnv: ['KILL_TEST_MARK'] }], options)) {
   if (event.kind === 'run-finished') process.exitCode = event.report.outcome === 'pass' ? 0 : 1;
 }

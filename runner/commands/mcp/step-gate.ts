@@ -60,7 +60,7 @@ export class StepGate {
     const refused = await findInRemedy(turn, (each) => this.decisionFor(each) === 'refused');
     if (refused !== undefined) {
       this.hasRefused = true;
-      return { kind: 'refused', reason: describeRefusal(refused, this.#of.plan, step) };
+      return { kind: 'refused', reason: describeRefusal(refused, this.#of.plan, step, false) };
     }
     if (brief.obstacle !== undefined) return { kind: 'refused', reason: brief.obstacle };
     if (brief.missing.length > 0 && (classOf(step) !== 'read-only' || step.isByHand)) {

@@ -85,7 +85,7 @@ test('a runner killed at any moment leaves no process and no folder that the nex
 
 test('a step that prints without end dies with its runner', async () => {
   const mark = `${process.pid}-yes`;
-  const runner = startRunner(mark, 'yes');
+  const runner = startRunner(mark, 'yes | while read -r line; do echo "$line"; done');
   const isStarted = await pollUntil(
     () => marked(mark).some((pid) => commandLineOf(pid) === 'yes'),
     30_000,

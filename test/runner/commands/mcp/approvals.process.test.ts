@@ -51,7 +51,9 @@ test('the class of a step and the policy decide, also in Teardown', async () => 
   expect((await page.run('plain')).data).toMatchObject({ state: 'needs-approval' });
   await page.skip('plain');
   await page.skip('unknown');
-  expect((await page.run('known')).text).toContain('`--allow destructive` lets it run');
+  expect((await page.run('known')).text).toContain(
+    "`destructive: 'confirm'` in that policy lets it run",
+  );
 });
 
 test('the approver sees the values of the step, and the checks that failed or were skipped', async () => {

@@ -34,7 +34,8 @@ test('the policy refuses a step of another page', full, async () => {
   const { page } = await begin('full on sdb', '--target', 'frozen');
   expect((await page.run('start')).data).toEqual({
     state: 'refused',
-    reason: 'The policy of target `frozen` refuses mutating steps',
+    reason:
+      "The policy of target `frozen` refuses the mutating step `start`; `mutating: 'confirm'` in that policy lets it run",
   });
 });
 
