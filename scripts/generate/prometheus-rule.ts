@@ -1,8 +1,7 @@
 // The shipped rules as a resource of the Prometheus operator, which reads no rule files.
-import { globSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { parseRunbook } from '../../runner/index.ts';
 import { monitoringFiles } from '../monitoring/files.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
@@ -12,7 +11,6 @@ export function prometheusRule(): GeneratedFile {
   const folder = join(deployments, 'prometheus');
   // Some of the rule files are generated as well, and may be about to change.
   const generated = new Map(monitoringFiles().map(({ path, text }) => [path, text]));
-  const tabbed = alertsWithTabs();
   const groups = readdirSync(folder)
     .filter((name) => name.endsWith('-alerts.yml'))
     .sort()
@@ -22,7 +20,7 @@ export function prometheusRule(): GeneratedFile {
       return (parse(text) as { readonly groups: readonly { readonly rules: readonly Rule[] }[] })
         .groups;
     })
-    .map((group) => ({ ...group, rules: group.rules.map((rule) => forKubernetes(rule, tabbed)) }));
+    .map((group) => ({ ...group, rules: group.rules.map(forKubernetes) }));
   const resource = {
     apiVersion: 'monitoring.coreos.com/v1',
     kind: 'PrometheusRule',
@@ -46,25 +44,10 @@ export function prometheusRule(): GeneratedFile {
 type Rule = {
   readonly alert?: string;
   readonly labels?: object;
-  readonly annotations?: { readonly runbook_url: string };
 };
 
 /** The operator routes an alert by its label `namespace`, which an aggregation drops. */
-function forKubernetes(rule: Rule, tabbed: readonly string[]): Rule {
-  const { alert, labels, annotations } = rule;
-  if (alert === undefined || annotations === undefined) return rule;
-  const url = annotations.runbook_url;
-  const tab = tabbed.includes(alert) ? `${url.includes('?') ? '&' : '?'}PLATFORM=kubernetes` : '';
-  return {
-    ...rule,
-    labels: { ...labels, namespace: 'engram' },
-    annotations: { ...annotations, runbook_url: url + tab },
-  };
-}
-
-function alertsWithTabs(): readonly string[] {
-  return globSync(join(deployments, '../content/operations/**/*.md')).flatMap((path) => {
-    const facts = parseRunbook({ path, text: readFileSync(path) }).runbook.runbook;
-    return facts?.parameters.some(({ name }) => name === 'PLATFORM') ? facts.alerts : [];
-  });
+function forKubernetes(rule: Rule): Rule {
+  if (rule.alert === undefined) return rule;
+  return { ...rule, labels: { ...rule.labels, namespace: 'engram' } };
 }

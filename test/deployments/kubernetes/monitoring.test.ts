@@ -24,12 +24,11 @@ test('the rules and routes are what `npm run reference` writes', () => {
     expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
-test('an alert has the label by which the operator routes it, and opens the Kubernetes tab', () => {
+test('an alert has the label by which the operator routes it', () => {
   const rule = parse(read('prometheusrule.yaml'))
     .spec.groups.flatMap(({ rules }: { rules: object[] }) => rules)
     .find(({ alert }: { alert?: string }) => alert === 'EngramMajorityLost');
   expect(rule.labels.namespace).toBe(parse(read('alertmanagerconfig.yaml')).metadata.namespace);
-  expect(rule.annotations.runbook_url).toMatch(/\?PLATFORM=kubernetes$/);
 });
 
 test('the operator gets every alert', () => {
