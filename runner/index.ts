@@ -64,11 +64,12 @@ export { findLinked, pagePath } from './plan/site-paths.ts';
 export { readAlertRules, rulePatterns } from './project/alerts/alert-rules.ts';
 export { loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
+export { addToRecord } from './project/results/committed-record.ts';
 export { type DrillResult, drillsPath, readDrills } from './project/results/drill-results.ts';
 export { locateEarlierRuns, overlayRuns } from './project/results/earlier-runs.ts';
-export { carryOverRecord } from './project/results/judge-pages.ts';
+export { localRecordFolder } from './project/results/local-record.ts';
 export { readRecordedEnds } from './project/results/recorded-ends.ts';
-export { addToRecord } from './project/results/records.ts';
+export { readResults, type TestResult } from './project/results/test-results.ts';
 export {
   type PreparedRuns,
   type PrepareOptions,
@@ -77,8 +78,10 @@ export {
 export { limitToStep } from './project/runs/step-limit.ts';
 export type { CarriedRun } from './record/carry-over.ts';
 export { digestSteps } from './record/digests.ts';
-export { formatRecord, parseRecord, type RecordedRun, type RecordedStep } from './record/format.ts';
-export { summarizeRuns } from './record/summarize.ts';
+export { isRecordedPass, type RecordedRun, type RecordedStep } from './record/format.ts';
+export { formatRecord, parseRecord } from './record/record-file.ts';
+export type { StaleReason } from './record/stale-reason.ts';
+export { removeOutput, summarizeRuns } from './record/summarize.ts';
 export { type CheckDocument, checkDocumentSchema } from './report/check-schema.ts';
 export { formatDiagnostic } from './report/code-frame.ts';
 export { runReportSchema } from './report/report-schema.ts';

@@ -38,7 +38,7 @@ async function verify(request: Request): Promise<number> {
   const report = readReportSince(options.report, startedAt);
   if (code === 0 && isStrict && report) code = judgeRetries(report);
   if (report && request.savesFacts) say(saveRecordings(report));
-  if (report && request.isRecorded) recordRuns(report).forEach(say);
+  if (report && request.isRecorded) (await recordRuns(report)).forEach(say);
   if (code === 0 && isKubernetes) code = await verifyCompose(args, request.namesPaths);
   if (code <= 1 && options.report.startsWith('.runbook/report.'))
     say(

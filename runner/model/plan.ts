@@ -49,6 +49,9 @@ export function isTeardown({ kind }: PlannedPhase): boolean {
  */
 export type WorkingFolder = 'caller' | 'page' | 'new';
 
+/** The seed of a run without `--seed`. */
+export const defaultSeed = 1;
+
 /** Everything that a run will do, in order, and everything that its decisions can lead to. */
 export interface Plan {
   readonly runbook: Runbook;

@@ -2,6 +2,7 @@ import type { AuditedChange, Proof } from './audit.ts';
 import type { Estimate } from './estimate.ts';
 import type { ScreenVerdict } from './first-screen.ts';
 import type { PhaseKind } from './plan.ts';
+import type { RunInputs } from './run-inputs.ts';
 import type { Trace } from './trace.ts';
 import { type Mismatch, type Outcome, worstOutcome } from './verdict.ts';
 
@@ -163,8 +164,10 @@ export interface RunbookReport {
   /** Only for the main path of a page that passed. */
   readonly estimate?: Estimate;
   readonly steps: readonly StepReport[];
-  /** Only for a test that has passed, in a project that keeps a record or examples. */
+  /** Only for a test that has passed. */
   readonly trace?: Trace;
+  /** Absent: it is no whole test, or what it has depended on is not known. */
+  readonly inputs?: RunInputs;
 }
 
 /** Totals of a run. Zero runbooks, steps or assertions is an error, never a success. */
@@ -180,20 +183,20 @@ export interface Totals {
   readonly flaky: number;
 }
 
-/** A step that a change can affect, and that no run has executed and passed. */
+/** A test that no longer holds, or an edit that no test reaches, which `--changed` has not executed and passed. */
 export interface Unexecuted {
   readonly file: string;
   readonly line: number;
-  /** Absent: a whole scenario, or a whole page, had to run. */
+  /** The step of the edit. Absent: it is a test. */
   readonly step?: string;
-  /** `budget`: there was no time. `unselected`: only runs that were left out reach it. `unreached`: its runs did not get there. */
+  /** `budget`: there was no time. `unselected`: the caller has left it out. `unreached`: no run has passed it. */
   readonly reason: 'budget' | 'unselected' | 'unreached';
 }
 
 /** What a run with `--changed` has set out to execute, and what is missing. */
 export interface ChangeReport {
   readonly since: string;
-  /** The number of affected steps. */
+  /** The number of tests that no longer hold, and of edits that no test reaches. */
   readonly affected: number;
   readonly unexecuted: readonly Unexecuted[];
 }
@@ -221,7 +224,7 @@ export interface RunReport {
   readonly changed?: ChangeReport;
 }
 
-/** A run that has left out an affected step, or has had nothing to execute, is not a complete pass. */
+/** A run that has left out an affected test, or has had nothing to execute, is not a complete pass. */
 export function judgeWithChanges(
   outcomes: readonly Outcome[],
   changed: ChangeReport | undefined,

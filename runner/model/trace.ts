@@ -5,10 +5,6 @@ import type { AlertValues } from './plan.ts';
 type Values = Readonly<Record<string, string>>;
 
 export interface Trace {
-  /** The digest of the scenario's steps and keys. Absent: the run had no scenario. */
-  readonly scenario?: string | undefined;
-  /** The digest of what lies around the steps: the page's parameters, its time limit and its Teardown. */
-  readonly frame: string;
   /** The variables with which the page began. */
   readonly values: Values;
   readonly alert?: AlertValues | undefined;
@@ -20,6 +16,8 @@ export interface Trace {
   readonly hasHandedOver?: true | undefined;
   /** The undos that `--prove undo` has proved. */
   readonly undos?: readonly ProvedUndo[] | undefined;
+  /** The digests of all steps and rows on the pages that the run has reached, with blanks between them. */
+  readonly places?: string | undefined;
 }
 
 /** One execution of a step, or a manual step that the run has come to. */
@@ -57,7 +55,7 @@ export interface VisitOutput {
   readonly failed?: readonly FailedCommand[] | undefined;
   readonly missing?: MissingProgram | undefined;
   readonly pipeCodes?: readonly number[] | undefined;
-  /** Something in it has been masked, so an expectation may fail on it and yet hold in a real run. */
+  /** Something in it has been masked, so it cannot judge another expectation. */
   readonly isMasked?: true | undefined;
 }
 

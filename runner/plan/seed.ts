@@ -1,11 +1,11 @@
 // Gives each run a seed of its own, derived from the caller's, so that the runs of one call see different systems.
 import { basename } from 'node:path';
-import type { Plan } from '../model/plan.ts';
+import { defaultSeed, type Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { runSeedVariable, seedVariable } from '../model/scenario.ts';
 
 /** Without a seed if none of the steps draws from it. The result does not depend on where the files are. */
-export function withSeed(plan: Plan, steps: readonly Step[], given = 1): Plan {
+export function withSeed(plan: Plan, steps: readonly Step[], given = defaultSeed): Plan {
   if (!steps.some(({ code }) => code.includes(seedVariable) || code.includes(runSeedVariable)))
     return plan;
   // Every character counts, also the last space: a recorded seed must draw the same system again.

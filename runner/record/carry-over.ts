@@ -1,10 +1,11 @@
-// Gives the site the recorded runs whose verdicts hold for edited pages, as those pages would have recorded them. Pure.
+// Gives the site a recorded run whose output upholds the edits of its pages, as those pages would have recorded it. Pure.
 import { escapeControls } from '../model/escape-controls.ts';
+import type { Plan } from '../model/plan.ts';
 import { joinStreams } from '../model/screen-text.ts';
 import { digestUndo } from './digests.ts';
 import { type Locate, listEditedPages } from './edited-pages.ts';
-import { keepOneExample, type RecordedRun, type RecordedStep } from './format.ts';
-import type { JudgedRun, Judgment } from './judge.ts';
+import type { RecordedRun, RecordedStep } from './format.ts';
+import type { JudgedRun } from './judge.ts';
 import type { ReplayedStep } from './replay.ts';
 
 export interface CarriedRun extends RecordedRun {
@@ -12,40 +13,15 @@ export interface CarriedRun extends RecordedRun {
   readonly editedPages?: readonly string[];
 }
 
-/** A page with an open doubt gains nothing, so that the runs which hold cannot hide one that does not. */
-export function carryOver(
-  record: readonly RecordedRun[],
-  { runs, open }: Judgment,
-  locate: Locate,
-): readonly CarriedRun[] {
-  const doubted = new Set(open.filter(({ isOfUndo }) => !isOfUndo).map(({ file }) => file));
-  const carried = new Map(
-    runs
-      .filter(
-        ({ isEdited, doubts, recorded }) => isEdited && doubts.length === 0 && recorded?.trace,
-      )
-      .map((run) => [run.recorded, run]),
-  );
-  const current = record.map((recorded) => {
-    const run = carried.get(recorded);
-    return run ? rewriteRun(recorded, run, doubted, locate) : recorded;
-  });
-  return keepOneExample(current);
-}
-
-function rewriteRun(
-  recorded: RecordedRun,
-  { plan, path }: JudgedRun,
-  doubted: ReadonlySet<string>,
-  locate: Locate,
-): CarriedRun {
-  const edited = [...listEditedPages(plan, recorded, locate)].flatMap(([file, digest]) => {
-    if (doubted.has(file)) return [];
+export function carryOver(plan: Plan, run: JudgedRun, locate: Locate): CarriedRun {
+  const { recorded, path, isEdited, stale } = run;
+  if (!isEdited || stale.some(({ kind }) => kind === 'page')) return recorded;
+  const edited = [...listEditedPages(plan, recorded, locate)].map(([file, digest]) => {
     const before = recorded.pages[locate(file)]?.steps ?? [];
     const steps = path
       .filter((each) => each.file === file && !(each.step.isByHand && !each.visit?.asked))
       .map((each) => rewriteStep(each, before));
-    return [[locate(file), { digest, steps }] as const];
+    return [locate(file), { digest, steps }] as const;
   });
   const undos = recorded.trace?.undos?.flatMap((undo) => {
     const change = path.find(({ step }) => digestUndo(step) === undo.digest)?.step;

@@ -1,5 +1,6 @@
 // Short hashes by which a record tells what an edit has changed. None of them depends on prose, or on a place on the page.
 import { createHash } from 'node:crypto';
+import type { DecisionRow } from '../model/decision.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
@@ -31,6 +32,18 @@ export function digestUndo(step: Step): string | undefined {
   return digest([digestCommand(step), digestCommand(undo), digestChecks(undo)]);
 }
 
+/** Of what a row looks for, and where it leads. */
+export const digestRow = remember(({ when, action, link, undoes }: DecisionRow) =>
+  digest([when, action, link?.page, link?.anchor, undoes]),
+);
+
+/** Of a fixture's steps and keys. The titles of its sections say when their steps run. */
+export const digestFixture = remember(({ fixture, sections }: Runbook) => {
+  const parts = sections.filter(({ steps }) => steps.length > 0);
+  const steps = parts.map(({ title, steps }) => [title, steps.map(describeStep)]);
+  return digest([JSON.stringify(fixture), steps]);
+});
+
 /** Of the scenario's own steps and keys. The fixture is not part of it. */
 export function digestScenario({ scenario, phases }: Plan): string | undefined {
   if (scenario === undefined) return undefined;
@@ -57,7 +70,8 @@ function describeStep(step: Step): readonly unknown[] {
   return [digestCommand(step), digestChecks(step), step.skipReason !== undefined];
 }
 
-function digest(value: unknown): string {
+/** Of any plain data, without the places on a page that it names. */
+export function digest(value: unknown): string {
   const text = JSON.stringify(value, (name, part) =>
     name === 'span' || name === 'line' ? undefined : part,
   );
@@ -69,11 +83,11 @@ function hash(text: string): string {
 }
 
 /** Hundreds of runs pass through the same step, and its table may have a hundred rows. */
-function remember(compute: (step: Step) => string): (step: Step) => string {
-  const known = new WeakMap<Step, string>();
-  return (step) => {
-    const value = known.get(step) ?? compute(step);
-    known.set(step, value);
+function remember<Part extends object>(compute: (part: Part) => string): (part: Part) => string {
+  const known = new WeakMap<Part, string>();
+  return (part) => {
+    const value = known.get(part) ?? compute(part);
+    known.set(part, value);
     return value;
   };
 }

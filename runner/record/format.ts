@@ -1,7 +1,8 @@
-// The record: what a site needs of a whole run, small enough to commit.
+// A recorded run: what the site and the judge need of a test run, small enough to commit.
 import * as z from 'zod';
+import { proofs } from '../model/audit.ts';
 import { runEnds } from '../model/report.ts';
-import { traceSchema } from '../report/trace-schema.ts';
+import { inputsSchema, traceSchema } from '../report/trace-schema.ts';
 
 const outcome = z.enum(['pass', 'fail', 'error', 'skip']);
 
@@ -27,13 +28,17 @@ const step = z.object({
     .optional(),
 });
 
-const run = z.object({
+export const recordedRunSchema = z.object({
   /** The page that it began with. Paths are relative to the config file. */
   file: z.string(),
   scenario: z
     .object({ file: z.string(), title: z.string(), alert: z.string().optional() })
     .optional(),
   outcome,
+  /** Absent: it passed. The step may be one of the fixture or the scenario. The reason may quote output. */
+  failure: z
+    .object({ file: z.string(), step: z.string().optional(), reason: z.string().optional() })
+    .optional(),
   end: z.enum(runEnds).optional(),
   /** The better end of an earlier run, which stays the measure until somebody accepts this one. */
   acceptedEnd: z.enum(runEnds).optional(),
@@ -49,6 +54,7 @@ const run = z.object({
   /** The checks for harm that could not look. Absent: all could. */
   unchecked: z.array(z.string()).readonly().optional(),
   seed: z.int().optional(),
+  proofs: z.array(z.enum(proofs)).readonly().optional(),
   startedAt: z.iso.datetime(),
   commit: z.string().optional(),
   ms: z.number().min(0),
@@ -56,34 +62,17 @@ const run = z.object({
   hosts: z.string().optional(),
   /** By file: the digest of the page's steps at that time, and those that were executed. */
   pages: z.record(z.string(), z.object({ digest: z.string(), steps: z.array(step) })),
-  /** Absent: it did not pass, or an older release has recorded it. */
+  /** Absent: they are not known, so the run does not hold. */
+  inputs: inputsSchema.optional(),
+  /** Absent: it did not pass, or cannot be replayed. */
   trace: traceSchema.optional(),
 });
 
-/** A stored record may have runs of branches. No page with a branch runs, so they prove nothing and are dropped. */
-const storedRuns = z
-  .array(run.extend({ branch: z.string().optional() }))
-  .transform((runs) => runs.filter(({ branch }) => branch === undefined));
-
-const recordSchema = z.object({ schema: z.literal(1), runs: storedRuns });
-
-export type RecordedRun = z.infer<typeof run>;
+export type RecordedRun = z.infer<typeof recordedRunSchema>;
 export type RecordedStep = z.infer<typeof step>;
 
-/** `path` is for the message. */
-export function parseRecord(path: string, text: string): readonly RecordedRun[] {
-  try {
-    return recordSchema.parse(JSON.parse(text.replace(/^\uFEFF/, ''))).runs;
-  } catch (cause) {
-    throw new Error(
-      `Unexpected content of \`${path}\`, expected a record of schema 1. Restore it, or write it again with \`runbook record\`.`,
-      { cause },
-    );
-  }
-}
-
-/** A record has one run of each name. */
-export function nameRecordedRun(run: {
+/** Names the scenario, or the page that has run by itself. */
+export function nameTest(run: {
   readonly file: string;
   readonly scenario?: { readonly file: string } | undefined;
 }): string {
@@ -93,51 +82,4 @@ export function nameRecordedRun(run: {
 /** Only finished runs are recorded, so `skip` means that the page itself marks some of its steps with `skip=`. */
 export function isRecordedPass({ outcome }: RecordedRun): boolean {
   return outcome === 'pass' || outcome === 'skip';
-}
-
-/** One line for each run. */
-export function formatRecord(runs: readonly RecordedRun[]): string {
-  const lines = keepOneExample(runs).map((each) => JSON.stringify(each));
-  return `{"schema":1,"runs":[\n${lines.join(',\n')}\n]}\n`;
-}
-
-/** Returns the runs in a stable order, with one example for each step. A single run keeps all, so that it can be shown. */
-export function keepOneExample<Run extends RecordedRun>(runs: readonly Run[]): readonly Run[] {
-  const sorted = structuredClone(runs).toSorted((a, b) =>
-    nameRecordedRun(a) < nameRecordedRun(b) ? -1 : 1,
-  );
-  // A page's own runs first, and among them that of the first row: tables begin with the most frequent cause.
-  // Hand-overs come last, or the example of a check would be the output that stops the page. A run that needed further
-  // pages is less typical. Of two runs that are otherwise equal, the one that prints less has usually found part of its
-  // work done.
-  const visits = sorted
-    .flatMap((each) =>
-      Object.entries(each.pages).map(([file, page]) => ({
-        ...page,
-        file,
-        length: page.steps.reduce((sum, { example }) => sum + (example?.output.length ?? 0), 0),
-        pageCount: Object.keys(each.pages).length,
-        hasStopped: each.end === 'handed-over',
-        rank:
-          file === each.file
-            ? (page.steps.find(({ row }) => row !== undefined)?.row ?? 0)
-            : Number.MAX_SAFE_INTEGER,
-      })),
-    )
-    .toSorted(
-      (a, b) =>
-        Number(a.hasStopped) - Number(b.hasStopped) ||
-        a.rank - b.rank ||
-        a.pageCount - b.pageCount ||
-        b.length - a.length,
-    );
-  const shown = new Set<string>();
-  for (const { file, digest, steps } of visits)
-    for (const each of steps.filter(({ example }) => example)) {
-      const key = `${file} ${digest} ${each.id}`;
-      if (shown.has(key) && runs.length > 1)
-        Object.assign(each, { example: undefined, changed: undefined });
-      shown.add(key);
-    }
-  return sorted;
 }

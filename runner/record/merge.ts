@@ -1,30 +1,64 @@
-// Adds the runs of a report to those that a record already has. Pure.
-import { nameRecordedRun, type RecordedRun } from './format.ts';
+// Says which runs a record keeps when it gets others. Pure.
+import { isRecordedPass, nameTest, type RecordedRun } from './format.ts';
+import { isVariable, listChangedInputs, listDifferences } from './inputs.ts';
 
-/** A new run replaces the earlier one of its scenario. `exists` tells whether the project still has a file. */
-export function mergeRuns(
-  earlier: readonly RecordedRun[],
-  added: readonly RecordedRun[],
-  exists: (file: string) => boolean,
-): readonly RecordedRun[] {
-  const before = new Map(earlier.map((run) => [nameRecordedRun(run), run]));
-  const repeated = new Set(added.map(nameRun));
-  const kept = earlier.filter(
-    (run) => !repeated.has(nameRun(run)) && exists(run.file) && exists((run.scenario ?? run).file),
+/** The newer run decides, whichever list has it. Of two copies of one run, the added one stays. */
+export function mergeRuns<Run extends RecordedRun>(
+  earlier: readonly Run[],
+  added: readonly Run[],
+): readonly Run[] {
+  const oldestFirst = [...earlier, ...added].toSorted((one, other) =>
+    one.startedAt.localeCompare(other.startedAt),
   );
-  return [...kept, ...added.map((run) => keepUndos(run, before.get(nameRecordedRun(run))))];
+  // A scenario may have moved to another page.
+  const byTest = Map.groupBy(oldestFirst, (run) => run.scenario?.file ?? nameTest(run));
+  return [...byTest.values()].flatMap((runs) => runs.reduce(addRun<Run>, []));
 }
 
-/** A scenario may have moved to another page. */
-function nameRun(run: RecordedRun): string {
-  return run.scenario?.file ?? nameRecordedRun(run);
+function addRun<Run extends RecordedRun>(kept: readonly Run[], run: Run): readonly Run[] {
+  const before = kept.findLast((each) => hasSameValues(each, run));
+  return [...kept.filter((each) => !replaces(run, each)), before ? inherit(run, before) : run];
 }
 
-/** The proof of an undo outlasts a run that did not ask for it, as long as the change and its undo are the same. */
-function keepUndos(run: RecordedRun, before: RecordedRun | undefined): RecordedRun {
+/** Runs with different values, such as those of two tabs, stand side by side until the page or an input changes. */
+function replaces(run: RecordedRun, before: RecordedRun): boolean {
+  if (isSameVersion(run, before))
+    return hasSameValues(run, before) && (isRecordedPass(before) || provesAsMuch(run, before));
+  // A run with other parameters says nothing about the defaults, which a full run would take.
+  return run.file !== before.file || !hasParameters(run) || hasParameters(before);
+}
+
+function hasSameValues(one: RecordedRun, other: RecordedRun): boolean {
+  return listDifferences(one.inputs?.given, other.inputs?.given).length === 0;
+}
+
+function hasParameters({ inputs }: RecordedRun): boolean {
+  return Object.keys(inputs?.given ?? {}).some((name) => !isVariable(name) && name !== '--seed');
+}
+
+function provesAsMuch(run: RecordedRun, { proofs = [] }: RecordedRun): boolean {
+  return proofs.every((proof) => run.proofs?.includes(proof));
+}
+
+/** Two runs may reach different pages, and `frame` and `linked` depend on those. */
+function isSameVersion(run: RecordedRun, before: RecordedRun): boolean {
+  const hasOtherPage = Object.entries(before.pages).some(
+    ([file, { digest }]) => digest !== (run.pages[file]?.digest ?? digest),
+  );
+  const changed = listChangedInputs(before.inputs, run.inputs);
+  return run.file === before.file && !hasOtherPage && changed.every(({ kind }) => kind === 'page');
+}
+
+/** A pass takes over the undos that are still proved, and counts a failure that nothing has fixed as a try. */
+function inherit<Run extends RecordedRun>(run: Run, before: RecordedRun): Run {
+  if (!isRecordedPass(run)) return run;
+  if (!isRecordedPass(before)) {
+    const isRetry = isSameVersion(run, before) && provesAsMuch(run, before);
+    return isRetry ? { ...run, retries: run.retries ?? 1 } : run;
+  }
   const { trace } = run;
   if (trace === undefined || trace.undos !== undefined) return run;
-  const undos = before?.trace?.undos?.filter(({ file, digest }) =>
+  const undos = before.trace?.undos?.filter(({ file, digest }) =>
     trace.visits.some((visit) => visit.file === file && visit.undo === digest),
   );
   return undos?.length ? { ...run, trace: { ...trace, undos } } : run;

@@ -35,11 +35,10 @@ export function rejudgeStep(
 ): Rejudged {
   if (visit.checks === digestChecks(step)) return { kind: 'holds', answer: recallAnswer(visit) };
   const { output } = visit;
-  if (output === undefined) return { kind: 'unknown' };
+  // A mask can make an expectation fail, and it can also hide what `absent` looks for.
+  if (output === undefined || output.isMasked) return { kind: 'unknown' };
   const verdict = judgeStep(step, restoreObservation(step, output, visit.ms), variables);
-  const failure = findFailure(step, visit, verdict);
-  if (failure === undefined) return { kind: 'holds', answer: verdict };
-  return output.isMasked ? { kind: 'unknown' } : failure;
+  return findFailure(step, visit, verdict) ?? { kind: 'holds', answer: verdict };
 }
 
 function findFailure(step: Step, visit: Visit, verdict: Verdict): Rejudged | undefined {

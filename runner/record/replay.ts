@@ -1,12 +1,12 @@
 // Walks through the pages as they are now, and answers each step from the trace of a recorded run. Pure.
 //
-// After a doubt, the walk goes on as if the output had stayed the same. That proves nothing, but it finds the other
-// edits on the way, so that one new run can prove them all.
-import type { DecisionRow } from '../model/decision.ts';
+// After an edit that the trace cannot judge, the walk goes on as if the output had stayed the same. That proves
+// nothing, but it finds the other edits on the way.
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Trace, Visit } from '../model/trace.ts';
 import { usedNames } from '../model/used-names.ts';
+import type { DiffLine } from '../model/verdict.ts';
 import { createProgram } from '../run/walk.ts';
 import type { Halt } from '../walk/draft.ts';
 import { settleRow } from '../walk/futility.ts';
@@ -15,10 +15,11 @@ import { findPosition, type Position } from '../walk/position.ts';
 import type { Program } from '../walk/program.ts';
 import { type Bindings, createWalkState, type WalkState } from '../walk/state.ts';
 import { digestCommand } from './digests.ts';
-import { type Doubt, firstLine, proofs } from './doubt.ts';
 import type { Locate } from './edited-pages.ts';
+import { locateRow, type Spot } from './places.ts';
 import { RecalledShell } from './recalled-shell.ts';
 import { type Answer, recallAnswer, rejudgeStep } from './rejudge-step.ts';
+import { firstLine, type StaleReason } from './stale-reason.ts';
 import { ToldToPerson } from './told-to-person.ts';
 
 export interface ReplayedStep {
@@ -30,14 +31,12 @@ export interface ReplayedStep {
   /** The row that is followed, among the page's own and the shared ones. */
   readonly row?: number | undefined;
   readonly captured: Readonly<Record<string, string>>;
-  /** No doubt came before it, or with it. */
-  readonly isCertain: boolean;
 }
 
 export interface Replay {
   readonly path: readonly ReplayedStep[];
   /** Empty if the page would execute the same commands, and judge their output as good. */
-  readonly doubts: readonly Doubt[];
+  readonly stale: readonly StaleReason[];
 }
 
 export interface ReplaySource {
@@ -50,7 +49,10 @@ export interface ReplaySource {
 
 export function replayTrace(source: ReplaySource): Replay {
   const phase = source.plan.phases.find(({ kind }) => kind === 'steps');
-  if (phase === undefined) return { path: [], doubts: [] };
+  if (phase === undefined) {
+    const stale = source.trace.visits.slice(0, 1).map(({ id }) => `\`${id}\` no longer runs`);
+    return { path: [], stale: stale.map((message) => ({ kind: 'page', message })) };
+  }
   const program = createProgram(source.plan, phase);
   const start = createWalkState(phase.steps[0]?.id, source.trace.alert);
   return new Replayer(source, program, start).run();
@@ -64,7 +66,7 @@ class Replayer {
   readonly #shell: RecalledShell;
   readonly #told = new ToldToPerson();
   readonly #path: ReplayedStep[] = [];
-  readonly #doubts: Doubt[] = [];
+  readonly #stale: StaleReason[] = [];
   /** The visits that have not been used yet. */
   readonly #left: Visit[];
   #state: WalkState;
@@ -85,7 +87,7 @@ class Replayer {
       if (position === undefined) this.#end(halt);
       event = position && this.#take(position);
     }
-    return { path: this.#path, doubts: this.#doubts };
+    return { path: this.#path, stale: this.#stale };
   }
 
   #advance(event: WalkEvent): Halt | undefined {
@@ -116,8 +118,7 @@ class Replayer {
     this.#shell.assign(visit.shell);
     const walk = { program: this.#program, state: this.#state };
     const row = settleRow(walk, step, answer);
-    const isCertain = this.#doubts.length === 0;
-    this.#path.push({ file, step, visit, row, captured: answer.captured, isCertain });
+    this.#path.push({ file, step, visit, row, captured: answer.captured });
     this.#told.noteOutput(step, row, visit, this.#state.stack.length - 1);
     return {
       ...passed,
@@ -138,7 +139,11 @@ class Replayer {
     const visit = this.#left[at];
     if (visit === undefined || !isOfStep(visit)) return undefined;
     const [removed] = this.#left.splice(0, at + 1);
-    if (removed !== visit) this.#doubtOrder(file, step, `\`${removed?.id}\` no longer runs before`);
+    if (removed !== visit)
+      this.#note(
+        { file, span: step.span },
+        `\`${removed?.id}\` no longer runs before \`${step.id}\``,
+      );
     return visit;
   }
 
@@ -160,11 +165,11 @@ class Replayer {
       (visit) => visit.file === this.#source.locate(file) && visit.command === digestCommand(step),
     );
     if (step.decision !== undefined || step.isByHand || isKnown) {
-      this.#doubtPath(`\`${step.id}\``, { file, step });
+      this.#noteOtherPath(`\`${step.id}\``, { file, step });
       return undefined;
     }
-    this.#doubtOrder(file, step, 'The recorded run did not execute');
-    this.#path.push({ file, step, captured: {}, isCertain: false });
+    this.#note({ file, span: step.span }, `The recorded run did not execute \`${step.id}\``);
+    this.#path.push({ file, step, captured: {} });
     return passed;
   }
 
@@ -178,109 +183,93 @@ class Replayer {
     const fault =
       this.#told.findUnasked(instruction, visit.asked ?? []) ??
       (judgesHandOver ? this.#told.findVagueness({ instruction }, names) : undefined);
-    if (fault !== undefined) this.#contradict({ file, span: step.span, message: fault });
-    this.#path.push({ file, step, visit, captured: {}, isCertain: this.#doubts.length === 0 });
+    if (fault !== undefined) this.#contradict({ file, span: step.span }, fault);
+    this.#path.push({ file, step, visit, captured: {} });
     return visit.asked === undefined ? undefined : passed;
   }
 
   /** Returns undefined if it is not known how the page goes on. */
   #judge({ file, step }: Position, visit: Visit): Answer | undefined {
-    const proof = proofs.step(this.#source.locate(file), step);
-    const place = { file, span: step.span, step: step.id };
+    const spot = { file, span: step.span };
     if (visit.command !== digestCommand(step))
-      this.#doubts.push({ ...place, proof, message: `The command of \`${step.id}\` has changed` });
-    else if (!this.#hasSameValues(file, step, visit)) return undefined;
+      this.#note(spot, `The command of \`${step.id}\` has changed`);
+    else if (!this.#hasSameValues(spot, step, visit)) return undefined;
     const judged = rejudgeStep(step, visit, this.#shell.variables);
-    if (judged.kind === 'holds') return judged.answer;
+    if (judged.kind === 'holds') {
+      this.#compareCaptures(spot, visit, judged.answer);
+      return judged.answer;
+    }
     if (judged.kind === 'unknown') {
       const message = `The checks of \`${step.id}\` have changed, and the record lacks its whole output`;
-      this.#doubts.push({ ...place, proof, message });
+      this.#note(spot, message);
     } else {
       const { message, mismatch, row } = judged;
-      // Another scenario may prove an expectation, but it would not take the same row.
-      const isOfTable = row !== undefined || mismatch?.expectation === 'decision';
       const at = row ? locateRow(file, row) : { file, span: mismatch?.span ?? step.span };
-      this.#contradict(
-        { ...at, message, ...(!isOfTable && { step: step.id, proof }) },
-        mismatch?.diff,
-      );
+      this.#contradict(at, message, mismatch?.diff);
     }
     return step.decision === undefined ? recallAnswer(visit) : undefined;
   }
 
-  #hasSameValues(file: string, step: Step, { values = {} }: Visit): boolean {
-    // After a doubt the values are a guess, and so is a difference.
-    if (this.#doubts.length > 0) return true;
+  /** A program may read a capture from its environment, although no step names it. */
+  #compareCaptures(spot: Spot, { captured = {} }: Visit, answer: Answer): void {
+    const known = this.#shell.variables;
+    const [before, now] = [
+      { ...known, ...captured },
+      { ...known, ...answer.captured },
+    ];
+    const name = Object.keys(before).find((each) => before[each] !== now[each]);
+    if (name !== undefined) this.#note(spot, `\`${name}\` would get another value, or none`);
+  }
+
+  #hasSameValues(spot: Spot, step: Step, { values = {} }: Visit): boolean {
+    // After an edit that could not be judged, the values are a guess, and so is a difference.
+    if (this.#stale.length > 0) return true;
     const name = usedNames(step).find((each) => !this.#shell.mayHave(each, values[each]));
     if (name === undefined) return true;
-    const now = this.#shell.variables[name];
-    const place = { file, span: step.span };
-    if (now === undefined)
-      this.#contradict({
-        ...place,
-        message: `\`${name}\` no longer has a value for \`${step.id}\``,
-      });
-    else
-      this.#doubts.push({
-        ...place,
-        message: `\`${step.id}\` would get another value of \`${name}\``,
-      });
+    if (this.#shell.variables[name] === undefined)
+      this.#contradict(spot, `\`${name}\` no longer has a value for \`${step.id}\``);
+    else this.#note(spot, `\`${step.id}\` would get another value of \`${name}\``);
     return false;
   }
 
   #end(halt: Halt | undefined): void {
     const { trace, judgesHandOver } = this.#source;
     const next = this.#left.find((visit) => this.#hasCommand(visit));
-    const last = this.#path.at(-1);
     if (halt !== undefined && (halt.kind === 'fail' || !trace.hasHandedOver || next)) {
       const message = `The page would now stop here, where the recorded run went on: ${halt.reason}`;
-      this.#contradict({ ...this.#locateLastRow(), message });
+      this.#contradict(this.#locateLastRow(), message);
     } else if (next !== undefined || (halt === undefined && trace.hasHandedOver)) {
-      this.#doubtPath('its end');
-    } else if (this.#left[0] !== undefined && last !== undefined) {
-      const message = `\`${this.#left[0].id}\` no longer runs after \`${last.step.id}\``;
-      const proof = proofs.order(digestCommand(last.step), '');
-      this.#doubts.push({ file: last.file, span: last.step.span, message, proof });
+      this.#noteOtherPath('its end');
+    } else if (this.#left[0] !== undefined) {
+      this.#note(this.#locateLastRow(), `\`${this.#left[0].id}\` no longer runs`);
     } else if (halt !== undefined && judgesHandOver) {
       const message = this.#told.findVagueness({ reason: halt.reason }, trace.names ?? []);
-      if (message !== undefined) this.#contradict({ ...this.#locateLastRow(), message });
+      if (message !== undefined) this.#contradict(this.#locateLastRow(), message);
     }
   }
 
-  #doubtOrder(file: string, step: Step, words: string): void {
-    const before = this.#path.at(-1)?.step;
-    const proof = proofs.order(before ? digestCommand(before) : '', digestCommand(step));
-    const message = `${words} \`${step.id}\``;
-    this.#doubts.push({ file, span: step.span, step: step.id, message, proof });
+  #note(spot: Spot, message: string): void {
+    this.#stale.push({ kind: 'page', ...spot, message });
   }
 
-  /** A page that takes another path has to show that it still mends this very cause. */
-  #doubtPath(destination: string, at?: Pick<Position, 'file' | 'step'>): void {
+  /** A page that takes another path has to show that it still fixes this very cause. */
+  #noteOtherPath(destination: string, at?: Pick<Position, 'file' | 'step'>): void {
     const last = this.#path.at(-1);
-    const place =
+    const spot =
       at && last?.row === undefined ? { file: at.file, span: at.step.span } : this.#locateLastRow();
-    this.#doubts.push({ ...place, message: `The page would take another path, to ${destination}` });
+    this.#note(spot, `The page would take another path, to ${destination}`);
   }
 
   /** Only output that the page would really meet can contradict it. */
-  #contradict(doubt: Doubt, diff: NonNullable<Doubt['contradiction']>['diff'] = []): void {
-    const isCertain = this.#doubts.length === 0;
-    this.#doubts.push(isCertain ? { ...doubt, contradiction: { diff } } : doubt);
+  #contradict(spot: Spot, message: string, diff: readonly DiffLine[] = []): void {
+    const contradiction = this.#stale.length === 0 ? { diff } : undefined;
+    this.#stale.push({ kind: 'page', ...spot, message, contradiction });
   }
 
-  #locateLastRow(): Pick<Doubt, 'file' | 'span'> {
+  #locateLastRow(): Spot {
     const last = this.#path.at(-1);
     if (last === undefined) return { file: this.#source.plan.runbook.file, span: firstLine };
     const row = last.step.decision?.rows[last.row ?? -1];
     return row ? locateRow(last.file, row) : { file: last.file, span: last.step.span };
   }
-}
-
-/** A row that comes from a shared table stands on the page of that table. */
-export function locateRow(
-  file: string,
-  { span, via, origin }: DecisionRow,
-): Pick<Doubt, 'file' | 'span'> {
-  if (via === undefined || origin === undefined) return { file, span };
-  return { file: origin.file, span: { ...firstLine, line: origin.line, endLine: origin.line + 1 } };
 }

@@ -40,10 +40,7 @@ export function summarizeRuns(
       run.digests?.[file] ?? digests.get(sha256) ?? readDigest(resolve(cwd, file), sha256);
     digests.set(sha256, digest);
     const mayShow = (step: StepReport): boolean =>
-      keepsOutput &&
-      hasPassed(run) &&
-      step.refusal === undefined &&
-      !listTexts(step).some(isPrivate);
+      hasPassed(run) && step.refusal === undefined && !listTexts(step).some(isPrivate);
     const steps = run.steps
       .filter((step) => step.file === file && !(run.scenario && step.outcome === 'skip'))
       .map((step) => summarizeStep(step, mayShow(step)));
@@ -51,7 +48,7 @@ export function summarizeRuns(
   };
   // A release that masked less may have written the report.
   const masked = runbooks.map((run) => maskRunbookReport(removeProofs(run), masker));
-  return masked.map((run) => {
+  const summarized = masked.map((run): RecordedRun => {
     const { scenario, outcome, end, startedAt } = run;
     const pages = Object.entries({ [run.file]: run.sha256, ...run.linked });
     const unchecked = run.steps.filter((step) => step.unchecked).map(({ id }) => id);
@@ -64,20 +61,38 @@ export function summarizeRuns(
         alert: scenario.alert,
       },
       outcome,
+      failure: hasPassed(run) ? undefined : describeFailure(run, locate, places),
       end,
       acceptedEnd: run.recordedEnd,
       firstScreen: run.firstScreen,
       retries: run.flaky?.length,
       unchecked: unchecked.length > 0 ? unchecked : undefined,
       seed: run.seed,
+      proofs: run.proofs,
       startedAt,
       commit: environment['commit']?.slice(0, 8),
       ms: Math.round(run.durationMs),
       hosts: run.facts?.['ISOLATION'],
       pages: Object.fromEntries(pages.map(([file, sha256]) => summarizePage(run, file, sha256))),
-      trace: trace && relocate(keepsOutput ? trace : removeOutput(trace), locate),
+      inputs: run.inputs,
+      trace: trace && relocate(trace, locate),
     };
   });
+  return keepsOutput ? summarized : summarized.map(removeOutput);
+}
+
+function describeFailure(
+  run: RunbookReport,
+  locate: (file: string) => string,
+  places: TraceMasker,
+): RecordedRun['failure'] {
+  const step = run.steps.find(({ outcome }) => outcome === 'fail' || outcome === 'error');
+  const reason = step?.reason ?? run.reason;
+  return {
+    file: locate((step ?? run).file),
+    step: step?.id,
+    reason: reason && places.mask(reason),
+  };
 }
 
 /** The folders and the name of the machine that ran the test are no secrets, but do not belong in a repository. */
@@ -93,15 +108,26 @@ function createPlaceMasker(root: string): TraceMasker {
   return { mask, maskKnown: mask, maskValue: (_, value) => mask(value) };
 }
 
-/** The reasons of a refusal and of a failed command quote the output too. A replay only needs to know of them. */
-function removeOutput(trace: Trace): Trace {
-  const visits = trace.visits.map((visit) => ({
+/** Returns the run without all that quotes what its steps have printed. */
+export function removeOutput<Run extends RecordedRun>(run: Run): Run {
+  const { failure, trace } = run;
+  const pages = Object.entries(run.pages).map(([file, page]) => {
+    const steps = page.steps.map(({ example: _, changed: __, ...step }) => step);
+    return [file, { ...page, steps }];
+  });
+  // A replay only needs to know that a command has declined or failed.
+  const visits = trace?.visits.map((visit) => ({
     ...visit,
     output: undefined,
     refusal: visit.refusal && 'The command declined to act',
     noAnswer: visit.noAnswer && 'The command gave no answer',
   }));
-  return { ...trace, visits };
+  return {
+    ...run,
+    failure: failure && { ...failure, reason: undefined },
+    pages: Object.fromEntries(pages),
+    trace: trace && { ...trace, visits },
+  };
 }
 
 function relocate(trace: Trace, locate: (file: string) => string): Trace {

@@ -8,7 +8,8 @@ import type { Step } from '../model/runbook.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import type { ProvedUndo, Trace, Visit, VisitOutput } from '../model/trace.ts';
 import { usedNames } from '../model/used-names.ts';
-import { digestChecks, digestCommand, digestFrame, digestScenario, digestUndo } from './digests.ts';
+import { digestChecks, digestCommand, digestUndo } from './digests.ts';
+import { listPlaces } from './places.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -70,14 +71,13 @@ export class Tracer {
 
   finish(plan: Plan, hasHandedOver: boolean): Trace {
     const visits = this.#visits;
-    const files = visits.map(({ file }) => file);
+    const places = listPlaces(plan, new Set(visits.map(({ file }) => file)));
     return {
-      scenario: digestScenario(plan),
-      frame: digestFrame(plan, files),
       ...this.#start,
       visits,
       hasHandedOver: hasHandedOver || undefined,
       undos: this.#undos.length > 0 ? this.#undos : undefined,
+      places: [...new Set(places.map(({ digest }) => digest))].join(' '),
     };
   }
 }

@@ -4,7 +4,7 @@ import { proofs } from '../model/audit.ts';
 import { phaseKinds } from '../model/plan.ts';
 import type { RunReport } from '../model/report.ts';
 import { runEnds } from '../model/report.ts';
-import { traceSchema } from './trace-schema.ts';
+import { inputsSchema, traceSchema } from './trace-schema.ts';
 
 const outcome = z
   .enum(['pass', 'fail', 'error', 'skip'])
@@ -211,23 +211,27 @@ const unproved = z
 const changed = z
   .object({
     since: z.string().describe('The commit or branch that the caller has named.'),
-    affected: counter.describe('Number of steps that the changes can affect.'),
+    affected: counter.describe(
+      'Number of tests that no longer hold, and of edits that no test reaches.',
+    ),
     unexecuted: z
       .array(
         z.object({
           file,
           line: place,
-          step: z.string().describe('Absent if a whole scenario had to run.').exactOptional(),
+          step: z.string().describe('Present for an edit that no test reaches.').exactOptional(),
           reason: z
             .enum(['budget', 'unselected', 'unreached'])
             .describe(
-              'budget: there was no time. unselected: only runs that were left out reach it. unreached: its runs did not get there.',
+              'budget: there was no time. unselected: the caller has left it out. unreached: no run has passed it.',
             ),
         }),
       )
-      .describe('The affected steps that no run has executed and passed.'),
+      .describe('Those that no run has executed and passed.'),
   })
-  .describe('Present for a run with --changed. With unexecuted steps, the outcome is not pass.');
+  .describe(
+    'Present for a run with --changed. If something was not executed, the outcome is not pass.',
+  );
 
 export const runbookReportSchema = z.object({
   file,
@@ -310,6 +314,9 @@ export const runbookReportSchema = z.object({
   steps: z.array(step),
   trace: traceSchema
     .describe('What the steps of the page did, for the record. Only for a test that has passed.')
+    .exactOptional(),
+  inputs: inputsSchema
+    .describe('Digests of what a test has depended on, for the record.')
     .exactOptional(),
 });
 

@@ -1,5 +1,6 @@
-// The schema of a trace, which reports and records share.
+// The schemas of a trace and of a run's inputs, which reports and records share.
 import * as z from 'zod';
+import { projectInputs, type RunInputs } from '../model/run-inputs.ts';
 import type { Trace } from '../model/trace.ts';
 
 const values = z.record(z.string(), z.string());
@@ -43,12 +44,17 @@ const visit = z.object({
 });
 
 export const traceSchema: z.ZodType<Trace> = z.object({
-  scenario: z.string().optional(),
-  frame: z.string(),
   values,
   alert: z.object({ labels: bindings, defaults: texts }).optional(),
   names: texts.optional(),
   visits: z.array(visit),
   hasHandedOver: z.literal(true).optional(),
   undos: z.array(z.object({ file: z.string(), id: z.string(), digest: z.string(), ms })).optional(),
+  places: z.string().optional(),
+});
+
+export const inputsSchema: z.ZodType<RunInputs> = z.object({
+  project: z.partialRecord(z.enum(projectInputs), z.string()),
+  commands: values,
+  given: values,
 });

@@ -11,14 +11,15 @@ import { estimateOfRun } from './estimate.ts';
 import { describeStep, reportRow } from './step-report.ts';
 import { RunValues } from './values.ts';
 
-export interface VerdictStore {
-  readonly find: (plan: Plan) => RunbookReport | undefined;
-  /** Undefined removes what is kept for the plan. */
-  readonly keep: (plan: Plan, report: RunbookReport | undefined) => void;
+export interface RunRecord {
+  /** Returns the report of an earlier run that still holds, if the caller wants to reuse verdicts. */
+  readonly findPass?: ((plan: Plan) => RunbookReport | undefined) | undefined;
+  /** Resolves to the report with the inputs of its run. */
+  readonly keep: (plan: Plan, report: RunbookReport) => Promise<RunbookReport>;
 }
 
 interface ReuseOptions {
-  readonly verdicts?: VerdictStore;
+  readonly record?: RunRecord | undefined;
   readonly env: Record<string, string>;
   readonly recordedEndsOf?: ((plan: Plan) => readonly RecordedEnd[]) | undefined;
 }
@@ -34,34 +35,30 @@ export function isReusable({ outcome, flaky, reason, steps }: RunbookReport): bo
 /** The kept report with the titles and lines that the page has now. Undefined, without events, if there is none. */
 export function reuseVerdict(
   plan: Plan,
-  { verdicts, env, recordedEndsOf }: ReuseOptions,
+  { record, env, recordedEndsOf }: ReuseOptions,
   emit: (event: RunEvent) => void,
 ): RunbookReport | undefined {
-  const kept = verdicts?.find(plan);
+  const kept = record?.findPass?.(plan);
   if (kept === undefined || !isReusable(kept)) return undefined;
   // The record may have got a better end since.
   if (holdToRecord(kept, recordedEndsOf?.(plan) ?? []).outcome !== 'pass') return undefined;
   const steps = kept.steps.flatMap((step) => refreshed(step, plan) ?? []);
   if (steps.length !== kept.steps.length) return undefined;
-  const { outcome, startedAt, durationMs, facts, handOver, end, firstScreen, unaudited } = kept;
-  const estimate = estimateOfRun(plan, outcome, steps);
+  const { handOver, estimate: _, unmarkedBlocks: __, ...unplaced } = kept;
+  const estimate = estimateOfRun(plan, kept.outcome, steps);
   const { masker } = new RunValues(plan, env);
   const at =
     handOver && steps.findLast(({ file, id }) => file === handOver.file && id === handOver.step);
   const unmasked: RunbookReport = {
+    ...unplaced,
     ...describeRun(plan, steps, kept.scenario),
-    ...{ outcome, reused: true, startedAt, durationMs, steps },
+    reused: true,
+    steps,
     ...(handOver &&
       at && {
         handOver: { ...handOver, line: at.line, reason: at.row?.action ?? handOver.reason },
       }),
     ...(estimate && { estimate }),
-    ...(facts && { facts }),
-    ...(end && { end }),
-    ...(firstScreen && { firstScreen }),
-    ...(unaudited && { unaudited }),
-    ...(kept.trace && { trace: kept.trace }),
-    ...(plan.proofs && { proofs: plan.proofs }),
   };
   const report = maskRunbookReport(unmasked, masker);
   emit({ kind: 'runbook-started', plan: maskPlan(plan, masker) });

@@ -19,7 +19,7 @@ import { lookAtProcessors } from './host-pressure.ts';
 import { createOrderedEmitter, runConcurrently } from './ordered-events.ts';
 import { RunProgress } from './progress.ts';
 import { pauseForQuestions } from './question-pause.ts';
-import { isReusable, reuseVerdict, type VerdictStore } from './reused-verdicts.ts';
+import { type RunRecord, reuseVerdict } from './reused-verdicts.ts';
 import { isBad, reportPlanNotRun, runWithRetries } from './run-with-retries.ts';
 import { createThrottle } from './throttle.ts';
 import { timestamp } from './timestamp.ts';
@@ -56,8 +56,8 @@ export interface RunOptions {
   readonly shard?: { readonly index: number; readonly of: number };
   /** Pages that cannot run, which the report names as errors. Default: none. */
   readonly wrong?: readonly { readonly plan: Plan; readonly reason: string }[];
-  /** Where passes are kept, so that an unchanged run is not executed again. Default: everything is executed. */
-  readonly verdicts?: VerdictStore;
+  /** Gets each run as it ends, and may know a pass that need not be repeated. Default: nothing is recorded. */
+  readonly record?: RunRecord | undefined;
   /** Asked before each step of a page. Without it, no step runs that the target's policy wants confirmed. */
   readonly gate?: StepGate | undefined;
   /** Reports the output of steps that pass, too. Default false. */
@@ -211,8 +211,7 @@ async function runEach(
         ...(options.keepsExamples && { keepsExamples: true }),
       };
       const result = await runWithRetries(plan, retries, context);
-      runbooks[index] = result.report;
-      options.verdicts?.keep(plan, isReusable(result.report) ? result.report : undefined);
+      runbooks[index] = (await options.record?.keep(plan, result.report)) ?? result.report;
       bash ||= result.bash;
       if (bail && isBad(result.report.outcome)) {
         stopReason = `\`${result.report.file}\` did not pass, so the run stopped (\`--bail\`)`;

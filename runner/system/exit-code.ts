@@ -43,7 +43,7 @@ export function judgeRun(
   interrupted: boolean,
 ): RunEnd {
   if (interrupted) return { code: exitCodes.interrupted };
-  // If no selected run reaches an affected step, the report says so, and there is nothing more that this call could do.
+  // With `--changed`, nothing runs if every recorded run holds.
   if (changed !== undefined && runbooks.length === 0) return { code: exitCodes.pass };
   const reason = emptyLedger(totals);
   const detail = reason === undefined ? {} : { reason };

@@ -27,11 +27,6 @@ export const mutationAreas: Readonly<Record<string, MutationArea>> = {
     tests: ['test/runner/walk/*.test.ts'],
     minimumPercent: 85,
   },
-  reuse: {
-    sources: ['runner/reuse/key.ts'],
-    tests: ['test/runner/run/*-key.test.ts'],
-    minimumPercent: 90,
-  },
   masking: {
     sources: ['runner/mask/**/*.ts'],
     tests: ['test/runner/mask/*.test.ts'],

@@ -14,18 +14,22 @@ const records = {
 };
 
 /** Returns one sentence for each record that has changed. */
-export function recordRuns({ runbooks, environment }: RunReport): readonly string[] {
+export async function recordRuns({ runbooks, environment }: RunReport): Promise<readonly string[]> {
   const root = process.cwd();
   const commit = environment['commit'] ?? findCommit(root);
   const runs = summarizeRuns(
     { runbooks: runbooks.filter(hasFinished), environment: commit ? { commit } : {} },
     { root, cwd: root, env: process.env, keepsOutput: true },
   );
-  return Object.entries(records).flatMap(([hosts, file]) => {
+  const sentences: string[] = [];
+  for (const [hosts, file] of Object.entries(records)) {
     const own = runs.filter((run) => run.hosts === hosts);
-    if (own.length === 0) return [];
-    addToRecord(file, own, root);
+    if (own.length === 0) continue;
+    await addToRecord(file, own, root);
     const passed = own.filter(({ outcome }) => outcome === 'pass').length;
-    return `Added to ${file}: ${passed} passed, ${own.length - passed} did not. Commit it to publish them.`;
-  });
+    sentences.push(
+      `Added to ${file}: ${passed} passed, ${own.length - passed} did not. Commit it to publish them.`,
+    );
+  }
+  return sentences;
 }

@@ -1,12 +1,10 @@
 // Reads the committed record, and gives its runs the shape that a report has.
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import {
   type CarriedRun,
-  carryOverRecord,
-  digestSteps,
+  readResults,
   parseRecord,
-  parseRunbook,
   type RecordedRun,
   type RecordedStep,
   type StepReport,
@@ -27,28 +25,16 @@ export async function readJudgedRecord(
   pattern: string | undefined,
   { root, folder, configFolder }: Readonly<Record<'root' | 'folder' | 'configFolder', string>>,
 ): Promise<readonly ShownRun[]> {
-  const runs = readRuns(pattern, root);
-  const place = { cwd: configFolder, env: process.env };
-  const judged = hasEditedPage(runs, configFolder)
-    ? await carryOverRecord(runs, relative(configFolder, resolve(root, folder)) || '.', place)
-    : runs;
-  return expandRuns(judged, root, configFolder);
+  const pages = relative(configFolder, resolve(root, folder)) || '.';
+  const record = pattern && relative(configFolder, resolve(root, pattern));
+  const results = await readResults(pages, { cwd: configFolder, env: process.env }, record);
+  return expandRuns(results.flatMap(({ runs }) => runs), root, configFolder);
 }
 
 function readRuns(pattern: string | undefined, root: string): readonly RecordedRun[] {
   return globSync(pattern ?? [], { cwd: root })
     .sort()
     .flatMap((path) => parseRecord(path, readFileSync(resolve(root, path), 'utf8')));
-}
-
-/** Judging loads every page and scenario, which a site without edits can do without. */
-function hasEditedPage(runs: readonly RecordedRun[], configFolder: string): boolean {
-  const traced = runs.flatMap(({ trace, pages }) => (trace ? Object.entries(pages) : []));
-  return [...Map.groupBy(traced, ([file]) => resolve(configFolder, file))].some(([path, own]) => {
-    if (!existsSync(path)) return false;
-    const today = digestSteps(parseRunbook({ path, text: readFileSync(path) }).runbook);
-    return own.some(([, { digest }]) => digest !== today);
-  });
 }
 
 function expandRuns(

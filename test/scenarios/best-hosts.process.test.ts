@@ -70,7 +70,7 @@ testEachScenario(
   findNeeds,
   async (file) => {
     const { report, tried } = await runScenario(file, chooseProofs(file));
-    recordRuns(report);
+    await recordRuns(report);
     expectGreen(report, hasMachines ? 'machine' : 'namespace');
     expect(await liar.findSurvivors(tried)).toEqual([]);
     for (const run of report.runbooks) expect(await findDifference(library, run)).toBeUndefined();

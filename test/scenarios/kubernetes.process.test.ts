@@ -51,7 +51,7 @@ beforeAll(() => {
     expect(tap, stderr).not.toBe('');
     const result = runReportSchema.parse(JSON.parse(readFileSync(report, 'utf8')));
     const { runbooks } = result;
-    recordRuns(result);
+    await recordRuns(result);
     for (const path of [labs, report]) rmSync(path, { recursive: true });
     expect(runbooks).toHaveLength(chosen.length);
     const library = readLibrary();

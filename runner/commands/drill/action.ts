@@ -8,7 +8,7 @@ import { Keeper } from '../../keep/keeper.ts';
 import { loadConfig } from '../../project/config/config.ts';
 import { openPages, type PageOptions } from '../../project/pages/open-pages.ts';
 import { type DrillResult, keepDrills, readDrills } from '../../project/results/drill-results.ts';
-import { forgetFailures } from '../../project/results/forget-passes.ts';
+import { OpenedRecord } from '../../project/results/open-record.ts';
 import { planPage } from '../../project/runs/plan-page.ts';
 import { environmentOf, refusePages } from '../../project/runs/prepare-runs.ts';
 import { planningOptions } from '../../project/runs/select-runs.ts';
@@ -55,6 +55,8 @@ export async function drillCommand(
   const folder = mkdtempSync(join(tmpdir(), 'drill-'));
   const expect = ({ alert }: { readonly alert: string }) => expectedOf(alert, config.drill);
   const keeper = options.keep ? new Keeper() : undefined;
+  // A drill has monitoring, which the scenario's own test has not, so only its failures count.
+  const record = await OpenedRecord.open(settings, plans, { isPartial: true }, io);
   const ran = await runAll(
     drills,
     expect,
@@ -65,7 +67,8 @@ export async function drillCommand(
   // After all drills, so that a check does not slow one down.
   for (const drill of ran) {
     const { report } = drill;
-    await forgetFailures([report], opened, io);
+    const plan = plans.find(({ scenario }) => scenario?.file === report.scenario?.file);
+    if (plan) await record?.keep(plan, report);
     const { first } = spanOf(drill, expect(drill), report.scenario?.labels);
     const plain = judgeDrill(drill, expect(drill));
     const result = {
@@ -77,6 +80,7 @@ export async function drillCommand(
       isChecked ? await undisturbed(() => check(result, { ...drill, first }), io) : result,
     );
   }
+  await record?.close();
   const bad = judged.filter(({ problems }) => problems.length > 0).length;
   if (bad === 0) rmSync(folder, { recursive: true });
   else await io.stderr.write(`Reports and notifications are in ${folder}\n`);

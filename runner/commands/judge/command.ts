@@ -8,7 +8,7 @@ export function addJudge(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('judge')
     .description(
-      "judge edited pages against the output in the config's `record`, and execute nothing; exit with 1 if it contradicts a page, and with 3 if a scenario must run again",
+      'say whether the recorded runs still hold, and execute nothing; exit with 1 if their output contradicts a page, and with 3 if only a run can tell',
     )
     .argument(...pathsArgument)
     .option('--json', 'print the result as JSON')

@@ -3,7 +3,11 @@
 import { UserError } from '../../errors.ts';
 import { maskRunbookReport } from '../../mask/mask-report.ts';
 import { createMasker } from '../../mask/plan-masker.ts';
-import type { RunReport } from '../../model/report.ts';
+import { hasFinished, type RunReport } from '../../model/report.ts';
+import { loadConfig } from '../../project/config/config.ts';
+import { recordsOutput } from '../../project/config/runbook-config.ts';
+import { hasFiles } from '../../project/results/committed-record.ts';
+import { addToLocalRecord } from '../../project/results/local-record.ts';
 import { readReportFile } from '../../project/results/read-report.ts';
 import { replay } from '../../project/results/replay.ts';
 import {
@@ -12,6 +16,7 @@ import {
   type ReportingOptions,
 } from '../../project/results/report-choices.ts';
 import { reportRun } from '../../project/results/report-run.ts';
+import { summarizeRuns } from '../../record/summarize.ts';
 import { mergeReports } from '../../run/merge-reports.ts';
 import { judgeRun } from '../../system/exit-code.ts';
 import type { Io } from '../../system/io.ts';
@@ -49,9 +54,20 @@ export async function mergeCommand(
   const masker = createMasker(io.env);
   const runbooks = merged.runbooks.map((run) => maskRunbookReport(run, masker));
   const report = await reportRun(replay({ ...merged, runbooks }), choices, io);
+  await recordReport(report, io);
   const { code, reason } = judgeRun(report, options, io.signal.aborted);
   if (reason !== undefined) await io.stderr.write(`${reason}\n`);
   return code;
+}
+
+/** The shards have run elsewhere, and a site that is built here reads only this checkout's record. */
+async function recordReport(report: RunReport, { cwd, env }: Io): Promise<void> {
+  if (report.target !== undefined) return;
+  const { config, folder: root } = await loadConfig(undefined, cwd);
+  const place = { root, cwd, env, keepsOutput: recordsOutput(config) };
+  const runbooks = report.runbooks.filter(hasFinished);
+  const runs = summarizeRuns({ ...report, runbooks }, place);
+  for (const run of runs.filter((each) => hasFiles(each, root))) await addToLocalRecord(root, run);
 }
 
 async function readPart(file: string, io: Io): Promise<Part> {

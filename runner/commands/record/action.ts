@@ -1,112 +1,79 @@
-// `runbook record`: adds the runs of a report to the record, if they are whole tests of the pages as they are now.
-
+// `runbook record`: adds the runs of this checkout, or those of a report, to the committed record.
 import { relative, resolve } from 'node:path';
+import { hasMagic } from 'glob';
 import { UserError } from '../../errors.ts';
-import type { Plan } from '../../model/plan.ts';
-import { hasFinished, type RunbookReport } from '../../model/report.ts';
-import type { Step } from '../../model/runbook.ts';
-import { loadConfig } from '../../project/config/config.ts';
+import { type LoadedConfig, loadConfig } from '../../project/config/config.ts';
 import { recordsOutput } from '../../project/config/runbook-config.ts';
-import { localTarget } from '../../project/config/targets.ts';
-import { planKey, runKey } from '../../project/results/last-run.ts';
-import { readReportFile } from '../../project/results/read-report.ts';
-import { addToRecord } from '../../project/results/records.ts';
-import { prepareRuns } from '../../project/runs/prepare-runs.ts';
-import { formatRecord, isRecordedPass, type RecordedRun } from '../../record/format.ts';
-import { summarizeRuns } from '../../record/summarize.ts';
+import {
+  addToRecord,
+  defaultRecord,
+  findRecords,
+  hasFiles,
+} from '../../project/results/committed-record.ts';
+import { readLocalRecord } from '../../project/results/local-record.ts';
+import { isRecordedPass, type RecordedRun } from '../../record/format.ts';
+import { formatRecord } from '../../record/record-file.ts';
+import { removeOutput } from '../../record/summarize.ts';
 import { count } from '../../report/format-time.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import type { Io } from '../../system/io.ts';
 import { prepareReport, writeReport } from '../../system/write-report.ts';
+import { readReportRuns } from './report-runs.ts';
 
 export interface RecordOptions {
-  readonly out: string;
+  readonly out?: string;
   readonly scenario?: string;
   readonly json?: boolean;
   readonly config?: string;
 }
 
 export async function recordCommand(
-  file: string,
-  { out, scenario, json, ...options }: RecordOptions,
+  report: string | undefined,
+  { out, json, ...options }: RecordOptions,
   io: Io,
 ): Promise<number> {
-  const report = await readReportFile(file, io.cwd);
-  const { config, folder: root } = await loadConfig(options.config, io.cwd);
-  if (report.target !== undefined)
+  const settings = await loadConfig(options.config, io.cwd);
+  const isDemo = options.scenario !== undefined;
+  if (isDemo && (report === undefined || out === undefined))
     throw new UserError(
-      `\`${file}\` is a report of the target \`${report.target}\`, not of a test`,
-      'run the pages with `--target local`',
+      '`--scenario` needs a report, and a file of its own',
+      'for example: runbook record report.json --scenario FILE --out demo.json',
     );
-  const folders = config.site ? [config.site.folder] : (config.pages ?? ['.']);
-  const pages = folders.map((folder) => relative(io.cwd, resolve(root, folder)) || '.');
-  const prepared = await prepareRuns(
-    scenario === undefined ? pages : [scenario],
-    { ...options, target: localTarget, keepsOthers: true },
-    io,
-  );
-  if (typeof prepared === 'number') return prepared;
-  const plans = new Map(prepared.plans.map((plan) => [planKey(plan, io.cwd), plan]));
-  const runbooks = report.runbooks.filter(
-    (run) => hasFinished(run) && (scenario === undefined || plans.has(runKey(run, io.cwd))),
-  );
-  if (runbooks.length === 0)
-    throw new UserError(
-      `\`${file}\` has no finished run to record`,
-      `run \`${scenario ?? pages.join(' ')}\` first`,
-    );
-  for (const run of runbooks) requireWhole(file, run, plans.get(runKey(run, io.cwd)));
-  const place = { root, cwd: io.cwd, env: io.env, keepsOutput: recordsOutput(config) };
-  const added = summarizeRuns({ ...report, runbooks }, place);
-  const edited = added
-    .flatMap((run) => Object.entries(run.pages))
-    .find(([, { digest }]) => digest === '');
-  if (edited !== undefined) throw describeEdited(edited[0]);
-  const path = resolve(io.cwd, out);
-  const runs = scenario === undefined ? addToRecord(path, added, root) : writeDemo(path, added);
+  const path = out === undefined ? chooseRecord(settings) : resolve(io.cwd, out);
+  const added =
+    report === undefined
+      ? readOwnRuns(settings)
+      : await readReportRuns(report, options, settings, io);
+  if (typeof added === 'number') return added;
+  const runs = isDemo ? writeDemo(path, added) : await addToRecord(path, added, settings.folder);
+  const file = out ?? relative(io.cwd, path);
   const passed = added.filter(isRecordedPass).length;
   const others =
     runs.length > added.length
       ? `, beside ${count(runs.length - added.length, 'earlier run')}`
       : '';
-  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed) in ${out}${others}. Commit it to publish them.`;
-  const document = { schema: 1, file: out, runs: added.length, passed, total: runs.length };
+  const summary = `Recorded ${count(added.length, 'run')} (${passed} passed) in ${file}${others}. Commit it to publish them.`;
+  const document = { schema: 1, file, runs: added.length, passed, total: runs.length };
   await io.stdout.write(`${json ? JSON.stringify(document) : summary}\n`);
   return exitCodes.pass;
 }
 
-/** `plan` is undefined for a run that this system could not repeat, such as one that needs a cluster. */
-function requireWhole(file: string, run: RunbookReport, plan: Plan | undefined): void {
-  if (plan === undefined) return;
-  const today = { ...plan.route?.pages, [plan.runbook.file]: plan.runbook };
-  const edited = Object.entries(run.digests ?? {}).find(
-    ([page, digest]) => digest !== (today[page]?.digest ?? digest),
-  );
-  if (edited !== undefined) throw describeEdited(edited[0]);
-  const step = findUnvisited(plan, run);
-  if (step !== undefined)
-    throw new UserError(
-      `\`${file}\` is not a whole run: step \`${step.id}\` of \`${plan.runbook.file}\` was not part of it`,
-      'run the page again, without `--step`',
-    );
-}
-
-function describeEdited(page: string): UserError {
-  return new UserError(
-    `\`${page}\` has changed since the run`,
-    'run it again, and record that run',
+function chooseRecord({ config: { record = defaultRecord }, folder }: LoadedConfig): string {
+  if (!hasMagic(record, { magicalBraces: true })) return resolve(folder, record);
+  const [only, ...others] = findRecords(record, folder);
+  if (only !== undefined && others.length === 0) return only;
+  throw new UserError(
+    `The config's \`record\` is the pattern \`${record}\`, which does not name one file`,
+    'choose the file with `--out`',
   );
 }
 
-/** A whole run reports each step of the main path, or says why it was left out. Loops and tabs depend on values. */
-function findUnvisited(plan: Plan, run: RunbookReport): Step | undefined {
-  const told = new Set([
-    ...run.steps.map(({ id }) => id),
-    ...(run.leftOut ?? []).flatMap(({ steps }) => steps),
-  ]);
-  const main = plan.phases.flatMap(({ kind, steps }) => (kind === 'steps' ? steps : []));
-  const isEdited = run.digests === undefined && run.sha256 !== plan.runbook.sha256;
-  return isEdited ? undefined : main.find(({ id, each }) => each === undefined && !told.has(id));
+/** The config may have allowed output when a test ran, and forbid it now. */
+function readOwnRuns({ config, folder }: LoadedConfig): readonly RecordedRun[] {
+  const runs = readLocalRecord(folder)
+    .filter((run) => hasFiles(run, folder))
+    .map(({ reusable: _, ...run }) => run);
+  return recordsOutput(config) ? runs : runs.map(removeOutput);
 }
 
 /** A demo is shown and never judged, so it needs no trace. It replaces what the file had. */

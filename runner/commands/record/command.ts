@@ -8,13 +8,15 @@ export function addRecord(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('record')
     .description(
-      'add the runs of a report to a file to commit, for the site, for `judge` and for `run --changed`',
+      "add this checkout's test runs to the record that you commit, for the site, for `judge` and for `run --changed`",
     )
-    .argument('<report>', 'JSON report of a test run, of all pages or of some')
+    .argument(
+      '[report]',
+      'add only the runs of this JSON report, which may be from another computer',
+    )
     .option(
       '--out <file>',
-      'the record to add to; it is created if it is missing',
-      'runbook-record.json',
+      "the record to add to; it is created if it is missing (default: the config's `record`, or `runbook-record.json`)",
     )
     .option(
       '--scenario <file>',
@@ -25,15 +27,15 @@ export function addRecord(program: Command, io: Io, onExit: OnExit): void {
     .addHelpText(
       'after',
       examples([
-        ['runbook record .runbook/report.json', 'after `runbook run` or `runbook merge`'],
-        ['runbook record all.json --out src/record.json', 'to another file'],
+        ['runbook record', 'after `runbook run` or `runbook merge`'],
+        ['runbook record all.json --out src/record.json', 'one report, to another file'],
         [
           'runbook record all.json --scenario _scenarios/full.md --out demo.json',
           'for visitors to click through',
         ],
       ]),
     )
-    .action(async (file: string, options: RecordOptions) => {
+    .action(async (file: string | undefined, options: RecordOptions) => {
       const { recordCommand } = await import('./action.ts');
       onExit(await recordCommand(file, options, io));
     });

@@ -2,10 +2,11 @@
 
 import { UserError } from '../../errors.ts';
 import type { RunReport } from '../../model/report.ts';
+import { recordsOutput } from '../../project/config/runbook-config.ts';
 import { localTarget } from '../../project/config/targets.ts';
-import { forgetFailures } from '../../project/results/forget-passes.ts';
 import { keepLastRun, planKey, readDurations } from '../../project/results/last-run.ts';
-import type { OpenedVerdicts } from '../../project/results/open-verdicts.ts';
+import { OpenedRecord } from '../../project/results/open-record.ts';
+import { acceptWorseEnds } from '../../project/results/recorded-ends.ts';
 import {
   chosenReporters,
   prepareReports,
@@ -18,13 +19,12 @@ import {
   type PrepareOptions,
   prepareRuns,
 } from '../../project/runs/prepare-runs.ts';
-import type { VerdictStore } from '../../run/reused-verdicts.ts';
+import type { JudgedTest } from '../../record/judge.ts';
 import { type RunOptions, runRunbooks } from '../../run/run.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../system/exit-code.ts';
 import { type Io, isLive } from '../../system/io.ts';
 import type { ChosenRuns } from './changed.ts';
-import { chooseTracing, openRecord } from './open-record.ts';
 
 export interface RunCommandOptions extends PrepareOptions, ReportingOptions {
   /** Default 1. */
@@ -50,20 +50,27 @@ export async function runCommand(
   io: Io,
 ): Promise<number> {
   const choices = chosenReporters(options, io);
-  const prepared = await prepareChosenRuns(paths, options, io, () =>
+  const prepared = await prepareRuns(paths, settleOptions(options), io, () =>
     prepareReports(choices, options, io),
   );
   if (typeof prepared === 'number') return prepared;
   if ((options.retry ?? 0) > 0 && prepared.plans.some(({ isLive: live }) => live))
     await io.stderr.write('note: on a target, `--retry` repeats no run that has begun a change\n');
-  const record = await openRecord(prepared, options, io);
-  const verdicts = await verdictsFor(prepared, options, io);
-  const { recordedEndsOf } = record;
-  const report = await runPlans({ ...prepared, verdicts, recordedEndsOf }, choices, options, io);
-  await record.close?.(report);
-  await verdicts?.close();
-  await forgetFailures(report.runbooks, prepared.opened, io);
-  // A partial run is not recorded: `--failed` uses the last run of whole pages.
+  const { settings } = prepared.opened;
+  const { acceptEnds, step } = options;
+  if (acceptEnds && settings.config.record === undefined)
+    throw new UserError(
+      '`--accept-ends` writes to a record, and the config names none',
+      'set `record` to the file that `runbook record` writes',
+    );
+  const use = { isPartial: step !== undefined, acceptEnds };
+  const record = await OpenedRecord.open(settings, prepared.plans, use, io);
+  const { reused, ...chosen } = await choosePlans(prepared, record, options, io);
+  const connected = record?.connect(reused) ?? {};
+  const report = await runPlans({ ...prepared, ...chosen }, connected, choices, options, io);
+  await record?.close();
+  if (acceptEnds && record) await acceptEndsOf(report, prepared, io);
+  // `--failed` uses the last run of whole pages.
   if (options.step === undefined) await keepLastRun(report, io);
   if (report.outcome === 'skip' && report.totals.runbooks === 0 && !report.changed) {
     await io.stderr.write('This shard has no runbooks\n');
@@ -76,62 +83,56 @@ export async function runCommand(
   return code === exitCodes.error && isOnlyPages ? exitCodes.usage : code;
 }
 
-type ChosenPlans = PreparedRuns & Partial<Pick<ChosenRuns, 'mayReuse' | 'costOf' | 'conclude'>>;
-
-async function prepareChosenRuns(
-  paths: readonly string[],
-  options: RunCommandOptions,
-  io: Io,
-  before: () => Promise<void>,
-): Promise<ChosenPlans | number> {
-  const { changed, shard: _, ...unsharded } = options;
+function settleOptions(options: RunCommandOptions): PrepareOptions {
+  const { changed, step, target = localTarget } = options;
+  if (options.acceptEnds && step !== undefined)
+    throw new UserError('`--accept-ends` needs whole runs', 'leave out `--step`');
   if (changed === undefined) {
     if (options.budget !== undefined)
       throw new UserError(
         '`--budget` needs `--changed`',
         'add `--changed HEAD`, or name another commit',
       );
-    return prepareRuns(paths, { ...options, keepsOthers: true }, io, before);
+    return { ...options, keepsOthers: true };
   }
-  if (options.step !== undefined)
+  if (step !== undefined)
     throw new UserError('`--changed` chooses whole runs', 'leave out `--step`');
-  // Affected steps are found in tests, so a default target does not apply.
-  const { target = localTarget } = options;
   if (target !== localTarget)
     throw new UserError('`--changed` chooses among tests, not on a target', 'leave out `--target`');
-  const prepared = await prepareRuns(paths, { ...unsharded, target }, io, before);
-  if (typeof prepared === 'number') return prepared;
-  const { chooseChanged } = await import('./changed.ts');
-  return { ...prepared, ...(await chooseChanged(prepared, { ...options, changed }, io)) };
+  // A default target does not apply.
+  return { ...options, target };
 }
 
-async function verdictsFor(
-  prepared: ChosenPlans,
-  { reuse = false, fresh = false }: RunCommandOptions,
+/** `reused` are the tests that are reported, but not executed if they hold. */
+async function choosePlans(
+  { opened }: PreparedRuns,
+  record: OpenedRecord | undefined,
+  { changed, reuse, fresh, step, ...options }: RunCommandOptions,
   io: Io,
-): Promise<OpenedVerdicts | undefined> {
-  if (prepared.plans.some(({ target }) => target !== undefined)) {
+): Promise<Partial<ChosenRuns> & { readonly reused?: readonly JudgedTest[] }> {
+  if (record === undefined) {
     if (reuse) await io.stderr.write('note: on a target, no verdict is reused\n');
-    return undefined;
+    return {};
   }
-  if (!reuse && prepared.opened.settings.config.reuse !== true) return undefined;
-  const { openVerdicts } = await import('../../project/results/open-verdicts.ts');
-  return openVerdicts(prepared, fresh || prepared.mayReuse === false, io);
+  if (changed !== undefined) {
+    const { chooseChanged } = await import('./changed.ts');
+    return chooseChanged(record.judge(), opened, { ...options, changed }, io);
+  }
+  const reuses = (reuse ?? opened.settings.config.reuse) && !fresh && step === undefined;
+  return reuses ? { reused: record.judge() } : {};
+}
+
+async function acceptEndsOf(report: RunReport, { opened }: PreparedRuns, io: Io): Promise<void> {
+  const { config, folder: root } = opened.settings;
+  const place = { root, cwd: io.cwd, env: io.env, keepsOutput: recordsOutput(config) };
+  const accepted = await acceptWorseEnds(config.record ?? '', report, place);
+  const lines = accepted.length > 0 ? accepted : ['No end is worse than the recorded one.'];
+  await io.stderr.write(`${lines.join('\n')}\n`);
 }
 
 async function runPlans(
-  {
-    plans,
-    wrong,
-    env,
-    verdicts,
-    gate,
-    opened,
-    recordedEndsOf,
-    costOf,
-    conclude,
-  }: ChosenPlans &
-    Pick<RunOptions, 'recordedEndsOf'> & { readonly verdicts: VerdictStore | undefined },
+  { plans, wrong, env, gate, costOf, conclude }: PreparedRuns & Partial<ChosenRuns>,
+  ofRecord: Partial<RunOptions>,
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
   io: Io,
@@ -154,13 +155,10 @@ async function runPlans(
     ...(bail !== undefined && { bail }),
     ...(keepGoing !== undefined && { keepGoing }),
     ...(shard !== undefined && { shard }),
-    ...(verdicts !== undefined && { verdicts }),
     ...(isWatched && { progressEveryMs: 1_000 }),
     gate,
-    recordedEndsOf,
+    ...ofRecord,
     deferTeardown: keeper?.deferTeardown,
-    keepsExamples: opened.settings.config.site?.examples === true,
-    tracing: chooseTracing(opened.settings.config),
     budgetMs: options.budget,
     concludeChanges: conclude,
     durationOf: (plan) => durations?.get(planKey(plan, io.cwd)) ?? costOf?.(plan),

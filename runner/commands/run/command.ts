@@ -25,11 +25,11 @@ export function addRun(program: Command, io: Io, onExit: OnExit): void {
   addSelection(command)
     .option(
       '--changed <commit>',
-      "run only the cheapest scenarios that execute every step which can be affected by the changes since this commit, or by an edit since the config's `record`",
+      'run only the tests whose recorded run no longer holds; without `inputs.files` in the config, any other file that has changed since this commit concerns them all',
     )
     .option(
       '--budget <time>',
-      'with `--changed`, stop after about this time, such as `10m`: affected steps come first, and other scenarios fill the rest',
+      'with `--changed`, stop after about this time, such as `10m`: failed tests and edited pages come first, and tests that hold fill the rest',
       readBudget,
     );
   addCourse(addConsent(addPlace(command)))

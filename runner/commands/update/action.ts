@@ -4,8 +4,9 @@ import { resolve } from 'node:path';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
 import type { Masker } from '../../mask/masker.ts';
 import type { Plan } from '../../model/plan.ts';
-import { type RunbookReport, waitsForPerson } from '../../model/report.ts';
-import { forgetFailures, forgetPasses } from '../../project/results/forget-passes.ts';
+import { type RunbookReport, type StepReport, waitsForPerson } from '../../model/report.ts';
+import { stepKey } from '../../model/route.ts';
+import { OpenedRecord } from '../../project/results/open-record.ts';
 import {
   type PreparedRuns,
   type PrepareOptions,
@@ -82,18 +83,33 @@ async function runAndSettle(
 ): Promise<readonly RunbookReport[]> {
   const maskers = new Set<Masker>();
   const met = new Set(plans.map(({ runbook }) => runbook.file));
+  // A run goes on where a test would have ended, so only its failures count.
+  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: true }, io);
   // The report of a step whose sample is replaced says that it passed.
-  let hasMismatch = false;
+  const mismatched = new Set<string>();
   const context = { env, signal: io.signal, gate, onStep: () => undefined };
   const ran = await runPage(plans, context, async (tried) => {
-    hasMismatch ||= tried.verdict.outcome === 'fail';
+    if (tried.verdict.outcome === 'fail') mismatched.add(stepKey(tried.phase.file, tried.step));
     maskers.add(tried.masker);
     met.add(tried.phase.file);
     return (await files.get(tried.phase.file)?.settle(tried)) ?? { verdict: tried.verdict };
   });
   for (const path of met) files.get(path)?.ended(ran, maskers);
-  await (hasMismatch ? forgetPasses : forgetFailures)(ran.reports, opened, io);
+  for (const [at, plan] of plans.entries()) {
+    const report = ran.reports[at];
+    if (report) await record?.keep(plan, markMismatches(report, mismatched));
+  }
+  await record?.close();
   return ran.reports;
+}
+
+function markMismatches(report: RunbookReport, mismatched: ReadonlySet<string>): RunbookReport {
+  const hasFailed = (step: StepReport): boolean => mismatched.has(stepKey(step.file, step));
+  if (!report.steps.some(hasFailed)) return report;
+  const steps = report.steps.map((step) =>
+    hasFailed(step) ? { ...step, outcome: 'fail' as const } : step,
+  );
+  return { ...report, outcome: 'fail', steps };
 }
 
 function endOf(outcomes: readonly PageOutcome[], { check }: UpdateCommandOptions, io: Io): number {

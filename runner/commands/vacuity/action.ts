@@ -4,7 +4,7 @@
 import { NothingToDo } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { RunReport } from '../../model/report.ts';
-import { forgetFailures } from '../../project/results/forget-passes.ts';
+import { OpenedRecord } from '../../project/results/open-record.ts';
 import {
   type PreparedRuns,
   type PrepareOptions,
@@ -45,7 +45,6 @@ export async function vacuityCommand(
   const ledger = new Ledger();
   const report =
     only === 'controls' ? undefined : await runAndExamine(prepared, ledger, options, io);
-  await forgetFailures(report?.runbooks ?? [], prepared.opened, io);
   const start = performance.now();
   const controls =
     only === 'assertions' || io.signal.aborted
@@ -70,13 +69,15 @@ export async function vacuityCommand(
 
 /** Each run is examined as soon as it has finished, so that its output can be released. */
 async function runAndExamine(
-  { plans, env, gate }: PreparedRuns,
+  { plans, env, gate, opened }: PreparedRuns,
   ledger: Ledger,
-  { jobs, json }: VacuityCommandOptions,
+  { jobs, json, step }: VacuityCommandOptions,
   io: Io,
 ): Promise<RunReport> {
   const tried = new Map<Plan, AttemptedStep[]>();
+  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: !!step }, io);
   const events = runRunbooks(plans, {
+    ...record?.connect(),
     env,
     gate,
     signal: io.signal,
@@ -97,7 +98,10 @@ async function runAndExamine(
   const left = [...plans];
   for await (const event of events) {
     await progress?.on(event);
-    if (event.kind === 'run-finished') return event.report;
+    if (event.kind === 'run-finished') {
+      await record?.close();
+      return event.report;
+    }
     if (event.kind !== 'runbook-finished') continue;
     const plan = left.shift();
     if (plan === undefined) throw new Error('A run ended without a plan');

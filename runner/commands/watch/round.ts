@@ -6,7 +6,7 @@ import { resolveTarget } from '../../project/config/targets.ts';
 import { filesOf, type LoadedPage } from '../../project/pages/load-pages.ts';
 import { type OpenedPages, onlyTagged, type PageOptions } from '../../project/pages/open-pages.ts';
 import { onlyErrors, printDiagnostics, summarize } from '../../project/pages/print-diagnostics.ts';
-import { forgetFailures } from '../../project/results/forget-passes.ts';
+import { OpenedRecord } from '../../project/results/open-record.ts';
 import { reportRun } from '../../project/results/report-run.ts';
 import { enforcePolicy } from '../../project/runs/enforce-policy.ts';
 import { policyGate } from '../../project/runs/policy-gate.ts';
@@ -112,7 +112,9 @@ async function runGood(
   const { plans, lacking } = await selectRuns(opened, how.paths, selection, { target, io });
   if (target !== undefined && !(await enforcePolicy(plans, target, consentOf({}), io)))
     return undefined;
+  const record = await OpenedRecord.open(opened.settings, plans, { isPartial: !!step }, io);
   const events = runRunbooks(plans, {
+    ...record?.connect(),
     wrong: lacking,
     env: environmentOf(opened, io),
     gate: target && policyGate(target, consentOf({}), io),
@@ -123,6 +125,6 @@ async function runGood(
     ...(bail !== undefined && { bail }),
   });
   const report = await reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
-  await forgetFailures(report.runbooks, opened, io);
+  await record?.close();
   return report;
 }

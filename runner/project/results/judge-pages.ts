@@ -1,52 +1,43 @@
-// Plans every run of the opened pages, and judges them against a record.
+// Plans every test of the opened pages, and judges them against the committed record and the checkout's own.
 import { relative, resolve } from 'node:path';
-import { UserError } from '../../errors.ts';
 import type { Plan } from '../../model/plan.ts';
-import { type CarriedRun, carryOver } from '../../record/carry-over.ts';
-import type { Locate } from '../../record/edited-pages.ts';
-import type { RecordedRun } from '../../record/format.ts';
-import { type Judgment, judgeRecord } from '../../record/judge.ts';
+import { type Locate, nameTestOf } from '../../record/edited-pages.ts';
+import { type JudgedTest, judgeRecord, type Question } from '../../record/judge.ts';
+import { mergeRuns } from '../../record/merge.ts';
 import { expectedDuration } from '../../run/expected-duration.ts';
-import type { Io } from '../../system/io.ts';
-import { type OpenedPages, openPages } from '../pages/open-pages.ts';
+import type { LoadedConfig } from '../config/config.ts';
+import type { OpenedPages } from '../pages/open-pages.ts';
 import { checkUntested } from '../pages/untested.ts';
 import { planPage } from '../runs/plan-page.ts';
-import { splitWrongPages } from '../runs/wrong-pages.ts';
-import { readRecords } from './records.ts';
+import { readRecords } from './committed-record.ts';
+import { type LocalRun, readLocalRecord } from './local-record.ts';
 
-/** `purpose` is the command or option that needs the record. */
-export function judgePages(opened: OpenedPages, purpose: string, cwd: string): Judgment {
-  const { config, folder } = opened.settings;
-  if (config.record === undefined)
-    throw new UserError(
-      `\`${purpose}\` needs a record of earlier runs, and the config names none`,
-      'set `record` to the file that `runbook record` writes; see `runbook explain test-an-edit`',
-    );
-  const record = readRecords(config.record, folder).flatMap(({ runs }) => runs);
-  return judgeRecord(planAll(opened), record, createLocator(folder, cwd));
+/** `record` is the pattern of the committed files. */
+export function judgePlans(
+  plans: readonly Plan[],
+  { record, root }: { readonly record: string | undefined; readonly root: string },
+  question: Question,
+): readonly JudgedTest[] {
+  const committed = record === undefined ? [] : readRecords(record, root);
+  const tests = plans.map((plan) => nameTestOf(plan, question.locate));
+  const runs = mergeRuns<LocalRun>(
+    committed.flatMap((file) => file.runs),
+    readLocalRecord(root, tests),
+  );
+  return judgeRecord(plans, runs, question);
 }
 
-/** For a site. The runs of a page with a mistake stay as they are, so the site shows that page as changed. */
-export async function carryOverRecord(
-  record: readonly RecordedRun[],
-  pages: string,
-  place: Pick<Io, 'cwd' | 'env'>,
-): Promise<readonly CarriedRun[]> {
-  const all = await openPages([pages], { isLive: false }, place);
-  const opened = splitWrongPages(all)?.rest;
-  if (opened === undefined) return record;
-  const locate = createLocator(opened.settings.folder, place.cwd);
-  return carryOver(record, judgeRecord(planAll(opened), record, locate), locate);
+export function findRecordPlace({ config, folder }: LoadedConfig) {
+  return { record: config.record, root: folder };
 }
 
-/** Returns how long each plan is likely to take, in milliseconds. */
-export function estimateCosts({ runs }: Judgment): (plan: Plan) => number {
-  const recorded = new Map(runs.map(({ plan, recorded: run }) => [plan, run?.ms]));
-  return (plan) => Math.max(1, recorded.get(plan) ?? expectedDuration(plan));
+/** Returns how long a test is likely to take, in milliseconds. */
+export function estimateCost({ plan, runs }: JudgedTest): number {
+  return Math.max(1, runs[0]?.recorded.ms ?? expectedDuration(plan));
 }
 
 /** Whether or not this system could execute them. */
-function planAll({ pages, settings }: OpenedPages): readonly Plan[] {
+export function planAll({ pages, settings }: OpenedPages): readonly Plan[] {
   return pages
     .filter(({ runbook }) => runbook.runbook !== undefined)
     .flatMap((page) => {
@@ -55,7 +46,7 @@ function planAll({ pages, settings }: OpenedPages): readonly Plan[] {
     });
 }
 
-function createLocator(root: string, cwd: string): Locate {
+export function createLocator(root: string, cwd: string): Locate {
   const known = new Map<string, string>();
   return (file) => {
     const path = known.get(file) ?? relative(root, resolve(cwd, file));

@@ -1,15 +1,11 @@
 // Reads the ends of scenarios from the records that the config names, and writes the worse ones that a person accepts.
 import { relative, resolve } from 'node:path';
-import type { Plan } from '../../model/plan.ts';
+import { defaultSeed, type Plan } from '../../model/plan.ts';
 import { isWorseEnd, type RecordedEnd } from '../../model/recorded-end.ts';
 import { hasFinished, type RunReport } from '../../model/report.ts';
-import { formatRecord, type RecordedRun } from '../../record/format.ts';
+import type { RecordedRun } from '../../record/format.ts';
 import { type RecordPlace, summarizeRuns } from '../../record/summarize.ts';
-import { writeReport } from '../../system/write-report.ts';
-import { readRecords } from './records.ts';
-
-/** Records that do not give their seed were made before it was stored, most likely with the default. */
-const defaultSeed = 1;
+import { addToRecord, readRecords } from './committed-record.ts';
 
 /** Returns a function that finds the ends of a plan's scenario. Another seed draws another system, and has none. */
 export function readRecordedEnds(
@@ -38,26 +34,25 @@ function isSameRun(left: RecordedRun, right: RecordedRun): boolean {
 }
 
 /** Replaces the recorded runs that have a better end than those of the report. Returns one sentence for each. */
-export function acceptWorseEnds(
+export async function acceptWorseEnds(
   pattern: string,
   report: RunReport,
   place: RecordPlace,
-): readonly string[] {
+): Promise<readonly string[]> {
   const runbooks = report.runbooks.filter((run) => run.scenario && hasFinished(run));
   const newRuns = summarizeRuns({ ...report, runbooks }, place);
   const accepted: string[] = [];
   for (const { path, runs } of readRecords(pattern, place.root)) {
-    const updated = runs.map((recorded) => {
+    const worse = runs.flatMap((recorded) => {
       const before = recorded.acceptedEnd ?? recorded.end;
       const run = newRuns.find((each) => isSameRun(each, recorded));
-      if (before === undefined || run?.end === undefined || !isWorseEnd(run.end, before))
-        return recorded;
+      if (before === undefined || run?.end === undefined || !isWorseEnd(run.end, before)) return [];
       accepted.push(
         `Accepted \`${run.end}\` in place of \`${before}\` for ${run.scenario?.file}. Commit ${relative(place.cwd, path)} to keep it.`,
       );
       return run;
     });
-    if (updated.some((run, index) => run !== runs[index])) writeReport(path, formatRecord(updated));
+    if (worse.length > 0) await addToRecord(path, worse, place.root);
   }
   return accepted;
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { findUsageMistakes } from '../../../runner/check/usage/find-mistakes.ts';
 import { readUsage } from '../../../runner/check/usage/usage.ts';
 import { readSnippets } from '../../../runner/parse/snippets.ts';
-import { mayCall } from '../../../runner/record/affected.ts';
+import { mayCall } from '../../../runner/record/may-call.ts';
 
 const programs = readUsage({
   tool: ['--version'],

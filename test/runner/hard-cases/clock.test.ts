@@ -20,7 +20,7 @@ test('no duration is measured by the clock on the wall', () => {
     // They only format time stamps.
     'incident/from-report.ts',
     'incident/log.ts',
-    'reuse/store.ts',
+    'system/file-lock.ts',
   ]);
   const sources = files.filter((file) => file.endsWith('.ts') && !others.has(file));
   // A time stamp is the only thing that this clock is for.

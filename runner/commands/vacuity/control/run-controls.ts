@@ -1,6 +1,5 @@
 // Runs each control that a scenario needs, unless it has a stored verdict.
 
-import { openControlVerdicts } from '../../../project/results/open-verdicts.ts';
 import type { PreparedRuns } from '../../../project/runs/prepare-runs.ts';
 import type { VacuityControl } from '../../../report/vacuity-schema.ts';
 import { runRunbooks } from '../../../run/run.ts';
@@ -8,6 +7,7 @@ import { describeEnvironment } from '../../../system/environment.ts';
 import { type Io, wantsColor } from '../../../system/io.ts';
 import { Progress } from '../progress.ts';
 import { type ControlVerdict, requireAnswer } from './judge-control.ts';
+import { openKeptControls } from './kept-controls.ts';
 import { type ControlKind, type PlannedControl, planControls } from './kinds.ts';
 import { hasOutcome } from './plan-control.ts';
 import { formatControl } from './print-controls.ts';
@@ -33,8 +33,7 @@ export async function runControls(
   const planned = prepared.plans.filter(hasOutcome).flatMap(planControls);
   if (planned.length === 0) return noControls;
   const reuses = reuse ?? prepared.opened.settings.config.reuse;
-  const plans = planned.map(({ plan }) => plan);
-  const store = reuses ? openControlVerdicts({ ...prepared, plans }, fresh, io) : undefined;
+  const store = reuses ? await openKeptControls(planned, prepared.opened.settings, io) : undefined;
   const progress = json ? undefined : new Progress(io);
   const controls: Record<ControlKind, VacuityControl[]> = { idle: [], 'hand-over': [] };
   const add = async ({ kind, plan }: PlannedControl, verdict: ControlVerdict) => {
@@ -44,9 +43,9 @@ export async function runControls(
   };
   const left: PlannedControl[] = [];
   for (const control of planned) {
-    const kept = store?.find(control.plan);
+    const kept = fresh ? undefined : store?.find(control);
     if (control.exemption) await add(control, { result: 'exempt', ...control.exemption });
-    else if (kept) await add(control, { ...control.judge(kept), reused: true });
+    else if (kept) await add(control, { ...kept, reused: true });
     else left.push(control);
   }
   const plansToRun = left.map(({ plan }) => plan);
@@ -61,9 +60,8 @@ export async function runControls(
     const control = left.shift();
     if (control === undefined) throw new Error('A run ended without a plan');
     const verdict = control.judge(event.report);
-    store?.keep(control.plan, verdict.result === 'can-fail' ? event.report : undefined);
+    store?.keep(control, verdict);
     await add(control, verdict);
   }
-  await store?.close();
   return controls;
 }
