@@ -2,9 +2,8 @@
 import type { Plan } from '../model/plan.ts';
 import { type Locate, listReachedPages } from './edited-pages.ts';
 import type { RecordedRun } from './format.ts';
-import type { JudgedTest } from './judge.ts';
 import { listPlaces, listPlacesOfStep, locateRow, type Place, type Spot } from './places.ts';
-import type { ReplayedStep } from './replay.ts';
+import type { Replay, ReplayedStep } from './replay.ts';
 import type { StaleReason } from './stale-reason.ts';
 
 export interface UntestedEdit {
@@ -14,9 +13,11 @@ export interface UntestedEdit {
   readonly reason: StaleReason & Spot;
 }
 
+type ReplayedRun = Replay & { readonly recorded: RecordedRun };
+
 /** What a page already had when a run reached it is no edit. That run has listed it as unproved. */
 export function findUntestedEdits(
-  tests: readonly Omit<JudgedTest, 'untested'>[],
+  tests: readonly { readonly plan: Plan; readonly runs: readonly ReplayedRun[] }[],
   record: readonly RecordedRun[],
   locate: Locate,
 ): readonly UntestedEdit[] {
@@ -25,16 +26,23 @@ export function findUntestedEdits(
     .filter(({ recorded }) => recorded.trace?.places !== undefined)
     .toSorted((one, other) => one.recorded.ms - other.recorded.ms);
   const known = new Set(record.flatMap(({ trace }) => trace?.places?.split(' ') ?? []));
-  const taken = new Set(runs.flatMap(({ path }) => path).flatMap(listTaken).flatMap(nameSpots));
+  const taken = new Set(
+    runs
+      .flatMap(({ path }) => path)
+      .flatMap(listTaken)
+      .flatMap(nameSpots),
+  );
   const edits = runs.flatMap(({ plan, recorded }) => {
     const visited = new Set(recorded.trace?.visits.map(({ file }) => file));
-    const files = listReachedPages(plan, recorded, locate).filter((file) => visited.has(locate(file)));
+    const files = listReachedPages(plan, recorded, locate).filter((file) =>
+      visited.has(locate(file)),
+    );
     return listPlaces(plan, new Set(files))
       .filter((place) => !known.has(place.digest) && canBeWrong(place))
       .map((place) => ({ plan, place, reason: describeEdit(place) }));
   });
-  return [...Map.groupBy(edits, ({ place }) => nameSpots(place)[0] ?? '')].flatMap(([name, same]) =>
-    taken.has(name) ? [] : same.slice(0, 1),
+  return [...Map.groupBy(edits, ({ place }) => nameSpots(place)[0] ?? '')].flatMap(
+    ([name, same]) => (taken.has(name) ? [] : same.slice(0, 1)),
   );
 }
 

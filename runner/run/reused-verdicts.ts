@@ -50,9 +50,9 @@ export function reuseVerdict(
   const at =
     handOver && steps.findLast(({ file, id }) => file === handOver.file && id === handOver.step);
   const unmasked: RunbookReport = {
+    reused: true,
     ...unplaced,
     ...describeRun(plan, steps, kept.scenario),
-    reused: true,
     steps,
     ...(handOver &&
       at && {

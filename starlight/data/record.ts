@@ -3,10 +3,10 @@ import { globSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import {
   type CarriedRun,
-  readResults,
   parseRecord,
   type RecordedRun,
   type RecordedStep,
+  readResults,
   type StepReport,
 } from '../../runner/index.ts';
 import type { ShownRun } from './verdict.ts';
@@ -28,7 +28,11 @@ export async function readJudgedRecord(
   const pages = relative(configFolder, resolve(root, folder)) || '.';
   const record = pattern && relative(configFolder, resolve(root, pattern));
   const results = await readResults(pages, { cwd: configFolder, env: process.env }, record);
-  return expandRuns(results.flatMap(({ runs }) => runs), root, configFolder);
+  return expandRuns(
+    results.flatMap(({ runs }) => runs),
+    root,
+    configFolder,
+  );
 }
 
 function readRuns(pattern: string | undefined, root: string): readonly RecordedRun[] {

@@ -31,7 +31,7 @@ export async function judgeCommand(
     throw new NothingToDo('No runbook with a test was found in the given paths');
   const { settings } = opened;
   const { surroundingsOf, problem } = (await watchSurroundings(settings, io))(plans);
-  if (problem !== undefined) throw problem;
+  if (problem !== undefined) await io.stderr.write(`note: ${problem.message}, so no run holds\n`);
   const locate = createLocator(settings.folder, io.cwd);
   const question = { locate, surroundingsOf, isForPlan: false };
   const document = describeJudgment(judgePlans(plans, findRecordPlace(settings), question));

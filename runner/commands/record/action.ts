@@ -1,6 +1,5 @@
 // `runbook record`: adds the runs of this checkout, or those of a report, to the committed record.
 import { relative, resolve } from 'node:path';
-import { hasMagic } from 'glob';
 import { UserError } from '../../errors.ts';
 import { type LoadedConfig, loadConfig } from '../../project/config/config.ts';
 import { recordsOutput } from '../../project/config/runbook-config.ts';
@@ -59,7 +58,7 @@ export async function recordCommand(
 }
 
 function chooseRecord({ config: { record = defaultRecord }, folder }: LoadedConfig): string {
-  if (!hasMagic(record, { magicalBraces: true })) return resolve(folder, record);
+  if (!/[*?[{]/.test(record)) return resolve(folder, record);
   const [only, ...others] = findRecords(record, folder);
   if (only !== undefined && others.length === 0) return only;
   throw new UserError(

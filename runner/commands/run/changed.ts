@@ -43,7 +43,11 @@ export async function chooseChanged(
   { changed, budget }: ChangedOptions,
   io: Io,
 ): Promise<ChosenRuns> {
-  const undeclared = findUndeclared(await listChangedFiles(changed, opened.settings.folder), opened, io.cwd);
+  const undeclared = findUndeclared(
+    await listChangedFiles(changed, opened.settings.folder),
+    opened,
+    io.cwd,
+  );
   const message = `\`${undeclared}\` has changed, and the config has no \`inputs.files\``;
   const tests = judged.map((test) =>
     undeclared ? { ...test, stale: [...test.stale, { kind: 'files', message } as const] } : test,
@@ -68,12 +72,17 @@ export async function chooseChanged(
 }
 
 /** Without `inputs.files`, nobody has said what the tests depend on, so any file but a page or the record may matter. */
-function findUndeclared(changed: readonly string[], { settings, sources }: OpenedPages, cwd: string) {
+function findUndeclared(
+  changed: readonly string[],
+  { settings, sources }: OpenedPages,
+  cwd: string,
+) {
   const { config, folder } = settings;
   if (config.inputs?.files !== undefined) return undefined;
   const known = new Set([
-...findRecords(config.record ?? defaultRecord, folder),
-...[...sources.keys()].map((file) => resolve(cwd, file))]);
+    ...findRecords(config.record ?? defaultRecord, folder),
+    ...[...sources.keys()].map((file) => resolve(cwd, file)),
+  ]);
   const isPage = (file: string): boolean =>
     existsSync(file)
       ? statSync(file).isFile() && isTestedPage(file, readFileSync(file))

@@ -95,7 +95,9 @@ function digestFiles(plans: readonly Plan[], { settings, table, digests, cwd }: 
     ...(config.path ?? []).flatMap((path) => listFiles(path, root)),
   ]);
   const listAbove = ({ runbook, scenario }: Plan): readonly string[] =>
-    [runbook, scenario ?? runbook].flatMap(({ file }) => [...foldersUpwards(dirname(resolve(cwd, file)))]);
+    [runbook, scenario ?? runbook].flatMap(({ file }) => [
+      ...foldersUpwards(dirname(resolve(cwd, file))),
+    ]);
   const ofTests = new Map(
     [...new Set(plans.flatMap(listAbove))].map((above) => [
       above,

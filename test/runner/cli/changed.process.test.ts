@@ -1,5 +1,5 @@
-// `run --changed` executes what a change can affect, and says what it has left out.
-import { rm } from 'node:fs/promises';
+// `run --changed` executes every test that no longer holds, and says what it has left out.
+import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunReport } from '../../../runner/index.ts';
@@ -20,8 +20,8 @@ test.for([
   ['the prose of a scenario', 'docs/_scenarios/full.md', []],
   ['a file that is no input', 'README.txt', []],
   ['the file of one command', 'src/backup/prune.c', ['full']],
-  ['the file of another command', 'src/start.c', ['stopped']],
-  ['a file of no command in particular', 'src/shared.c', ['full', 'stopped']],
+  ['the file of another command', 'src/start.c', ['stopped', 'stopped']],
+  ['a file of no command in particular', 'src/shared.c', ['full', 'off', 'stopped', 'stopped']],
 ] as const)('a change of %s runs only what it must', async ([, file, expected]) => {
   const project = await recordedProject();
   await project.edit(file);
@@ -30,33 +30,36 @@ test.for([
   expect(report.outcome).toBe(expected.length === 0 ? 'skip' : 'pass');
 });
 
-test('a deleted file and a committed change count too', async () => {
+test('a committed change counts until its tests have passed, and so does a new file', async () => {
   const project = await recordedProject();
   await project.edit('src/start.c');
   await project.commit();
-  expect((await runChanged(project)).ran).toEqual([]);
-  expect((await runChanged(project, '--changed HEAD^')).ran).toEqual(['stopped']);
-  await rm(join(project.folder, 'src/backup/prune.c'));
+  expect((await runChanged(project)).ran).toEqual(['stopped', 'stopped']);
+  expect((await runChanged(project, '--changed HEAD^')).ran).toEqual([]);
+  await writeFile(join(project.folder, 'src/backup/ignored.log'), '');
   expect((await runChanged(project)).ran).toEqual(['full']);
 });
 
-test('a broken command fails in the step that calls it', async () => {
+test('a broken command fails, and again in the next call', async () => {
   const project = await recordedProject();
   await project.edit('bin/tool', 'echo pruned', 'echo removed');
   const { exitCode, report } = await runChanged(project);
-  expect(report.changed?.unexecuted).toContainEqual(
-    expect.objectContaining({ step: 'prune', reason: 'unreached' }),
-  );
+  expect(report.changed?.unexecuted).toEqual([
+    { file: 'docs/_scenarios/full.md', line: 1, reason: 'unreached' },
+  ]);
   expect(exitCode).toBe(1);
+  expect(await runChanged(project)).toMatchObject({ exitCode: 1, ran: ['full'] });
 });
 
-test('without declared inputs, any file concerns everything, and no stored verdict hides its change', async () => {
+test('without declared inputs, any file but a page concerns every test', async () => {
   const project = await recordedProject();
   await project.edit('runbook.config.mjs', '"inputs":{"files":["bin","src"],', '"inputs":{');
   await project.commit();
-  expect((await project.runbook('run docs --reuse')).exitCode).toBe(0);
-  await project.edit('bin/tool', 'echo pruned', 'echo removed');
-  expect((await runChanged(project, '--changed HEAD --reuse')).exitCode).toBe(1);
+  expect((await project.runbook('run docs')).exitCode).toBe(0);
+  await project.edit('docs/down.md');
+  expect((await runChanged(project)).ran).toEqual([]);
+  await project.edit('README.txt');
+  expect((await runChanged(project, '--changed HEAD --reuse')).ran).toHaveLength(4);
 });
 
 test('an edited undo is proved', async () => {
@@ -71,12 +74,14 @@ test('an edited undo is proved', async () => {
 
 test('a budget says what it has left out, and the next call takes that', async () => {
   const project = await recordedProject();
-  await project.edit('src/shared.c');
+  await project.edit('src/start.c');
   const first = await runChanged(project, '--changed HEAD --budget 1ms');
-  expect([first.exitCode, first.report.outcome, first.ran.length]).toEqual([0, 'skip', 1]);
-  expect(first.report.changed?.unexecuted[0]?.reason).toBe('budget');
+  expect([first.exitCode, first.report.outcome, first.ran]).toEqual([0, 'skip', ['stopped']]);
+  const [left] = first.report.changed?.unexecuted ?? [];
+  expect(left?.reason).toBe('budget');
   const second = await runChanged(project, '--changed HEAD --budget 1ms');
-  expect([...first.ran, ...second.ran].toSorted()).toEqual(['full', 'stopped']);
+  expect(second.report.runbooks.map(({ scenario }) => scenario?.file)).toEqual([left?.file]);
+  await project.edit('src/shared.c');
   const { stdout } = await project.runbook('run docs --changed HEAD --budget 1ms');
   expect(stdout).toContain('so this is not a complete pass');
 });
@@ -90,7 +95,7 @@ test('an edited page comes first in a budget, and other scenarios fill the rest'
   expect([ran.length, report.outcome]).toEqual([4, 'pass']);
 });
 
-test('shards divide the chosen runs, and their reports merge', async () => {
+test('shards run each test once, even one after the other, and their reports merge', async () => {
   const project = await recordedProject();
   await project.edit('src/shared.c');
   const parts = ['1', '2', '3'].map((index) => `.runbook/part-${index}.json`);
@@ -102,10 +107,10 @@ test('shards divide the chosen runs, and their reports merge', async () => {
     );
     sizes.push(ran.length);
   }
-  expect(sizes).toEqual([1, 1, 0]);
+  expect(sizes).toEqual([2, 1, 1]);
   expect(await project.runbook(`merge ${parts.join(' ')}`)).toMatchObject({
     exitCode: 0,
-    stdout: expect.stringContaining('5 of 5 affected steps passed'),
+    stdout: expect.stringContaining('4 of 4 affected tests and edits passed'),
   });
 });
 

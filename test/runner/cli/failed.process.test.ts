@@ -88,7 +88,7 @@ describe('--failed', () => {
     const folder = await scratchFolder({ ...files, '.runbook': 'a file' });
     const { exitCode, stderr } = await runCli(folder, ['run', 'a.md']);
     expect(stderr).toMatch(
-      /^note: `\.runbook\/last-run\.json` could not be written \(E[A-Z]+\), so `--failed` cannot use this run\n$/,
+      /^note: `\.runbook\/record` could not be written .*\nnote: `\.runbook\/last-run\.json` could not be written \(E[A-Z]+\), so `--failed` cannot use this run\n$/,
     );
     expect(exitCode).toBe(0);
   });

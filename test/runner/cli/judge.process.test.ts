@@ -1,4 +1,5 @@
 // An edited page is judged against the recorded output, and nothing is executed.
+import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -10,17 +11,17 @@ const verify = fence('bash name=verify risk=read-only', 'tool status');
 async function judgeEdit(file: string, from: string, to: string) {
   const project = await recordedProject();
   await project.edit(file, from, to);
-  await rm(join(project.folder, 'bin/tool'));
+  const calls = join(project.folder, 'calls.log');
+  await rm(calls);
   const { exitCode, stdout, stderr } = await project.runbook('judge docs --json');
   expect(stdout, stderr).not.toBe('');
+  expect(existsSync(calls)).toBe(false);
   const lines = (await readFile(join(project.folder, file), 'utf8')).split('\n');
   return { exitCode, lines, ...JSON.parse(stdout) };
 }
 
 test.for([
   ['a wider expectation', down, 'all is well', 'all is <word>'],
-  ['a new row', down, '| `healthy`', '| `on fire` | Stop: leave the room |\n| `healthy`'],
-  ['a new shared row', findings, '| `full`', '| `on fire` | Stop: leave the room |\n| `full`'],
   ['a renamed step', down, 'name=verify', 'name=check'],
   ['a reworded manual step', down, 'Press the power button of', 'Switch on the power of'],
   ['a new capture', findings, '<integer>', '<COUNT integer>'],
@@ -47,15 +48,15 @@ test.for([
 });
 
 test.for([
-  ['an edited command', down, 'tool status', 'tool status --all', 1],
+  ['an edited command', down, 'tool status', 'tool status --all', 4],
   [
     'a new step',
     down,
     verify,
     `${fence('bash risk=read-only', 'date')}${fence('text expect', '<any>')}${verify}`,
-    1,
+    4,
   ],
-  ['an edited undo', down, 'echo "stopped $NODE"', 'echo stopped "$NODE"', 1],
+  ['an edited undo', down, 'echo "stopped $NODE"', 'echo stopped "$NODE"', 2],
   [
     'a row that leads to another fix',
     down,
@@ -69,56 +70,53 @@ test.for([
   expect([exitCode, contradictions, mustRun.length]).toEqual([3, [], count]);
 });
 
-test('a row that no recorded output matches is named as not judged', async () => {
-  const row = '| `on fire` | Stop: leave the room |';
-  const { unjudgedRows, lines } = await judgeEdit(findings, '| `full`', `${row}\n| \`full\``);
-  expect(unjudgedRows).toEqual([{ file: findings, line: lines.indexOf(row) + 1 }]);
-});
+const onFire = '| `on fire` | Stop: leave the room |';
 
-test('a row that was not judged is not summed up as a record that holds', async () => {
+test.for([
+  ['a new row', down, '| `healthy`', `${onFire}\n| \`healthy\``],
+  ['a new shared row', findings, '| `full`', `${onFire}\n| \`full\``],
+])(
+  '%s that no recorded output matches cannot be judged',
+  async ([, file = '', from = '', to = '']) => {
+    const { exitCode, unjudgedRows, lines } = await judgeEdit(file, from, to);
+    expect(unjudgedRows).toEqual([{ file, line: lines.indexOf(onFire) + 1 }]);
+    expect(exitCode).toBe(3);
+  },
+);
+
+test('`--changed` then runs a test of that table, and says that the row was not taken', async () => {
   const { edit, runbook } = await recordedProject();
-  await edit(findings, '| `full`', '| `on fire` | Stop: leave the room |\n| `full`');
-  const { stdout } = await runbook('judge docs');
-  expect(stdout).toContain('but 1 row could not be judged');
-  expect(stdout).not.toContain('The record holds');
+  await edit(down, '| `healthy`', `${onFire}\n| \`healthy\``);
+  expect((await runbook('judge docs')).stdout).toContain('1 edit could not be judged');
+  const { stdout } = await runbook('run docs --changed HEAD');
+  expect(stdout).toMatch(/not a complete pass.*had no passing run: docs\/down.md:\d+/s);
 });
 
-test('one recorded run of an edited command ends the doubt about all its scenarios', async () => {
+test('the run of one scenario says nothing about the others that execute an edited command', async () => {
   const { edit, runbook } = await recordedProject();
   await edit(down, 'tool status', 'tool status --all');
-  await runbook('run docs --changed HEAD --report .runbook/report.json');
-  expect((await runbook('record .runbook/report.json')).stdout).toContain('Recorded 1 run');
+  await runbook('run docs/_scenarios/full.md');
   expect(await runbook('judge docs')).toMatchObject({
-    exitCode: 0,
+    exitCode: 3,
     stdout: expect.stringContaining('1 unchanged, 0 judged again and upheld, 3 outdated'),
   });
 });
 
-async function removeTraces(folder: string): Promise<void> {
-  const path = join(folder, 'runbook-record.json');
-  const { runs } = JSON.parse(await readFile(path, 'utf8'));
-  const older = runs.map((run: object) => ({ ...run, trace: undefined }));
-  await writeFile(path, JSON.stringify({ schema: 1, runs: older }));
-}
-
-test('a record of an earlier release holds until a page is edited, and then asks for a run', async () => {
-  const { edit, runbook, folder } = await recordedProject();
-  await removeTraces(folder);
-  expect((await runbook('judge docs')).exitCode).toBe(0);
-  await edit(findings, '<integer>', '<number>');
+test('a declared file that is missing keeps every run from holding', async () => {
+  const { folder, runbook } = await recordedProject();
+  await rm(join(folder, 'bin/tool'));
   expect(await runbook('judge docs')).toMatchObject({
     exitCode: 3,
-    stdout: expect.stringContaining('docs/_scenarios/full.md'),
+    stderr: expect.stringContaining('No file matches `bin`'),
   });
 });
 
-test('without a record in the config, it says what to set', async () => {
+test("without a record in the config, the checkout's own runs count", async () => {
   const { edit, runbook } = await recordedProject();
   await edit('runbook.config.mjs', '"record":"runbook-record.json",', '');
-  expect(await runbook('judge docs')).toMatchObject({
-    exitCode: 2,
-    stderr: expect.stringContaining('set `record`'),
-  });
+  expect((await runbook('judge docs')).exitCode).toBe(3);
+  await runbook('run docs');
+  expect((await runbook('judge docs')).exitCode).toBe(0);
 });
 
 test('a run that hands over after a step by hand is judged by its last words', async () => {

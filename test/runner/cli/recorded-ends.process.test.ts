@@ -60,7 +60,7 @@ test('writing the record again does not accept a worse end', async () => {
 test('a verdict from before the record is not reused if its end is worse', async () => {
   const { folder, runPage } = await recordFix();
   const recorded = readFileSync(join(folder, 'record.json'));
-  await runPage('--reuse', '--accept-ends');
+  await runPage('--accept-ends');
   expect((await runPage('--reuse')).run.reused).toBe(true);
   writeFileSync(join(folder, 'record.json'), recorded);
   expect((await runPage('--reuse')).run.outcome).toBe('fail');

@@ -1,5 +1,5 @@
 // A small project in git whose scenarios have all been run and recorded, for the tests of `judge` and `--changed`.
-import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { chmod, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
@@ -51,6 +51,7 @@ ${fence('bash name=diagnose risk=read-only', 'tool doctor')}| If it reports | Th
 ${fence('bash name=prune risk=mutating', 'tool backup prune')}${fence('text expect', 'pruned <integer>')}`;
 
 const tool = `#!/bin/sh
+echo "$*" >> "$(dirname "$0")/../calls.log"
 case $1 in
   doctor) cat state ;;
   start) echo healthy > state; echo "$2 started" ;;
@@ -93,6 +94,7 @@ export async function recordedProject() {
       ['backup/prune', 'start', 'doctor', 'shared'].map((name) => [`src/${name}.c`, '']),
     ),
     'README.txt': '',
+    '.gitignore': '*.log',
     'docs/down.md': alertPage,
     'docs/findings.md': findings,
     'docs/_scenarios/stopped-a.md': scenario('stopped db-a'),
@@ -110,9 +112,12 @@ export async function recordedProject() {
     await git('add', '--all');
     await git('commit', '--quiet', '--message', 'A change');
   };
-  const first = await runbook('run docs --prove undo --report .runbook/report.json');
-  expect(first.exitCode, first.stdout + first.stderr).toBe(0);
-  await runbook('record .runbook/report.json');
+  for (const words of ['run docs --prove undo', 'record']) {
+    const { exitCode, stdout, stderr } = await runbook(words);
+    expect(exitCode, stdout + stderr).toBe(0);
+  }
+  // As in a colleague's clone, only the committed record is there.
+  await rm(join(folder, '.runbook'), { recursive: true });
   await git('init', '--quiet');
   await commit();
   return {

@@ -1,5 +1,5 @@
 // `runbook run --reuse`: what is executed again, and what the reports say of the rest.
-import { chmod, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
+import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RunbookReport } from '../../../runner/index.ts';
@@ -45,7 +45,7 @@ async function repository(others = {}) {
   const executions = () => (readIfThere(join(folder, 'runs')) ?? '').split('\n').length - 1;
   return {
     folder,
-    store: join(folder, '.runbook/verdicts'),
+    store: join(folder, '.runbook/record'),
     async run(args: readonly string[] = [], env = {}) {
       const before = executions();
       const result = await runCli(folder, ['run', 'docs', ...args], env);
@@ -68,12 +68,10 @@ async function passedOnce(others = {}) {
   return repo;
 }
 
-test('nothing is reused or kept unless the config or the option asks for it', async () => {
+test('nothing is reused unless the config or the option asks for it', async () => {
   const repo = await passedOnce({ 'runbook.config.mjs': noTemplate });
-  expect(await readdir(join(repo.folder, '.runbook'))).not.toContain('verdicts');
-  expect((await repo.run(['--reuse'])).executed).toBe(1);
-  expect((await repo.run(['--reuse'])).executed).toBe(0);
   expect((await repo.run()).executed).toBe(1);
+  expect((await repo.run(['--reuse'])).executed).toBe(0);
 });
 
 describe('a run is executed again after a change of', () => {
@@ -143,7 +141,7 @@ test('every report says that a verdict is reused, and from when', async () => {
   const repo = await passedOnce();
   const [name = ''] = await readdir(repo.store);
   const entry = JSON.parse(await readFile(join(repo.store, name), 'utf8'));
-  entry.report.startedAt = '2026-01-05T10:00:00.000Z';
+  entry.runs[0].reusable.report.startedAt = '2026-01-05T10:00:00.000Z';
   await writeFile(join(repo.store, name), JSON.stringify(entry));
   const reporters = reporterNames.flatMap((each) => ['--reporter', `${each}:out/${each}`]);
   expect((await repo.run(reporters)).executed).toBe(0);
@@ -177,7 +175,7 @@ describe('never reused is', () => {
     expect(stderr).toContain('no verdict is reused');
   });
 
-  test('a run whose key would be made from a secret', async () => {
+  test('a run with a secret among its inputs', async () => {
     const repo = await repository();
     const withSecret = () => repo.run([], { TOKEN: 'correct-horse-battery' });
     expect([(await withSecret()).executed, (await withSecret()).executed]).toEqual([1, 1]);
@@ -196,8 +194,8 @@ test.each<[string, (text: string) => string]>([
   ['empty', () => ''],
   ['cut off', (text) => text.slice(0, 200)],
   ['of another shape', () => '[1]'],
-  ['of another key', (text) => text.replace('"key":"', '"key":"0')],
-  ['of other steps', (text) => text.replace('"id":"count"', '"id":"other"')],
+  ['of another system', (text) => text.replace('"system":"', '"system":"0')],
+  ['of other steps', (text) => text.replaceAll('"id":"count"', '"id":"other"')],
   ['a failure', (text) => text.replace('"outcome":"pass"', '"outcome":"fail"')],
 ])('an entry that is %s is a miss, and is replaced', { tags: 'full' }, async (_, damage) => {
   const repo = await passedOnce();
@@ -213,16 +211,7 @@ test('a store that cannot be written costs a note, and no verdict', async () => 
   await writeFile(repo.store, 'a file');
   const { exitCode, executed, stderr } = await repo.run();
   expect({ exitCode, executed }).toEqual({ exitCode: 0, executed: 1 });
-  expect(stderr).toContain('`.runbook/verdicts` could not be written');
-});
-
-test('entries that nobody has used for a month are removed', async () => {
-  const repo = await passedOnce();
-  const [used = ''] = await readdir(repo.store);
-  await writeFile(join(repo.store, 'unused.json'), '');
-  for (const name of [used, 'unused.json']) await utimes(join(repo.store, name), 0, 0);
-  expect((await repo.run()).executed).toBe(0);
-  expect(await readdir(repo.store)).toEqual([used]);
+  expect(stderr).toContain('`.runbook/record` could not be written');
 });
 
 test('an input that matches no file is refused, because it would never change', async () => {
