@@ -1,5 +1,6 @@
 // Turns pasted output, or a click, into entries of the log.
 import { canJudgePasted } from '../judge/can-judge-pasted.ts';
+import { findErrorLine } from '../judge/command-failure.ts';
 import { judgePasted, type PastedVerdict } from '../judge/judge-pasted.ts';
 import { hasMask, maskForms } from '../mask/secrets.ts';
 import { withheldOutput } from '../mask/unknown-secret.ts';
@@ -12,8 +13,8 @@ import type { Values } from '../walk/state.ts';
 import { listPlaceholders } from './captures.ts';
 import { findDoubt } from './doubt.ts';
 import { offerStep } from './offer.ts';
-import { isOnlyCommand, outputIn } from './pasted-output.ts';
-import { type EntryOf, shortenOutput } from './record.ts';
+import { isOnlyCommand, readPaste } from './pasted-output.ts';
+import { type Doubt, type EntryOf, omitPaste, shortenOutput } from './record.ts';
 import { Replay } from './replay.ts';
 import type { Visit } from './visit.ts';
 
@@ -37,7 +38,7 @@ export interface Answer {
 
 /** Judging a longer paste would block the page. */
 const charactersMax = 1_000_000;
-/** A banner or a warning above the real output has fewer lines than this. */
+/** A banner or a warning around the real output has fewer lines than this. */
 const noteLinesMax = 20;
 
 /** Judges pasted output as the runner would, and returns the entries that record the result. */
@@ -49,15 +50,20 @@ export async function answerWithOutput(
   if (pasted.length > charactersMax) throw new Error('It is longer than a million characters.');
   const { file, steps } = block;
   const [step] = steps;
-  const { command, values, needs, standing } = offerStep(replay, file, steps);
+  const offer = offerStep(replay, file, steps);
+  const { command, values, needs } = offer;
   const lines = command.text.split('\n');
   if (isOnlyCommand(pasted, lines))
     return { entries: [], problems: [], secrets: [], isCommand: true };
 
-  const output = outputIn(pasted, lines);
+  const paste = readPaste(pasted, lines);
+  const { output } = paste;
   const { problems, row, captured, ...verdict } = await judgeBlock(block, output, values);
-  const doubt = findDoubt(replay, { file, step, row, captured, variables: standing.variables });
-  const outcome = verdict.outcome === 'pass' && doubt ? 'unjudged' : verdict.outcome;
+  const doubt =
+    verdict.outcome === 'fail'
+      ? undefined
+      : findDoubt(replay, { file, step, offer, paste, row, captured });
+  const outcome = doubt ? 'unjudged' : verdict.outcome;
 
   // Output is not stored if the block prints a secret or uses one.
   const secrets = secretNames(replay.library.getPage(file), undefined, []);
@@ -72,12 +78,25 @@ export async function answerWithOutput(
   // A paste answers only the first step of a transcript.
   const entries = answerWithClick(replay, block, row, storedValues)
     .slice(0, 1)
-    .map((entry): Result => ({ ...entry, source: 'paste', outcome, output: storedOutput }));
+    .map((entry): Result => {
+      const result = {
+        ...entry,
+        source: 'paste' as const,
+        outcome,
+        ...(doubt && { doubt: maskDoubt(doubt) }),
+      };
+      return { ...(isSecret ? omitPaste(result) : result), output: storedOutput };
+    });
   return {
-    entries: [...entries, ...(await reuseOutput(replay, entries, pasted))],
+    entries: [...entries, ...(await reuseOutput(replay, entries, output))],
     problems: problems.map((problem) => fillPlaceholders(problem, isSecret ? {} : values)),
     secrets: Object.keys(captured).filter((name) => secrets.includes(name)),
   };
+}
+
+/** A doubt quotes the paste, and is stored with it. */
+function maskDoubt(doubt: Doubt): Doubt {
+  return 'found' in doubt ? { ...doubt, found: shortenOutput(maskForms(doubt.found), 200) } : doubt;
 }
 
 /** Judges output as far as a browser can. The outcome `unjudged` leaves the decision to the reader. */
@@ -88,9 +107,9 @@ async function judgeBlock(
 ): Promise<PastedVerdict & { readonly outcome: Result['outcome'] }> {
   const [step] = steps;
   if (steps.length > 1 || !canJudgePasted(step)) {
-    // All that can be recognized then is a command that has refused to act.
-    const onlyRefusals = { expectations: [], ...(step.refusals && { refusals: step.refusals }) };
-    const verdict = await judgePasted(onlyRefusals, output, values);
+    // All that can be recognized then is a command that has refused to act, or has given no answer.
+    const { decision: _, ...unchecked } = step;
+    const verdict = await judgePasted({ ...unchecked, expectations: [] }, output, values);
     return { ...verdict, outcome: verdict.problems.length > 0 ? 'fail' : 'unjudged' };
   }
   const verdict = await judgePasted(step, output, values);
@@ -118,14 +137,14 @@ export async function confirmOutput(
 async function reuseOutput(
   replay: Replay,
   entries: readonly Result[],
-  pasted: string,
+  output: string,
 ): Promise<readonly Result[]> {
   const after = new Replay(replay.library, {
     ...replay.incident,
     entries: [...replay.incident.entries, ...entries],
   });
   const next = findRepetition(after);
-  const reused = next ? (await answerWithOutput(after, next, pasted)).entries : [];
+  const reused = next ? (await answerWithOutput(after, next, `${output}\n`)).entries : [];
   return reused
     .filter((each) => each.outcome === 'pass')
     .map(({ output: _, ...entry }): Result => ({ ...entry, source: 'reuse' }));
@@ -139,7 +158,7 @@ function fillPlaceholders(message: string, values: Values): string {
 }
 
 /**
- * Judges the output without its first lines, and returns the verdict if it then passes. A terminal also shows
+ * Judges the output without its first or its last lines, and returns the verdict if it then passes. A terminal also shows
  * standard error, such as a login banner, and only the reader can tell that from wrong output.
  */
 async function judgeWithoutNotes(
@@ -149,9 +168,12 @@ async function judgeWithoutNotes(
 ): Promise<PastedVerdict | undefined> {
   if (step.decision || step.expectations.some(({ kind }) => kind === 'absent')) return undefined;
   const lines = output.split('\n');
+  if (findErrorLine(step.code, output) !== undefined) return undefined;
   for (let count = 1; count < Math.min(lines.length, noteLinesMax); count++) {
-    const verdict = await judgePasted(step, lines.slice(count).join('\n'), values);
-    if (verdict.problems.length === 0) return verdict;
+    for (const rest of [lines.slice(count), lines.slice(0, -count)]) {
+      const verdict = await judgePasted(step, rest.join('\n'), values);
+      if (verdict.problems.length === 0) return verdict;
+    }
   }
   return undefined;
 }

@@ -9,13 +9,20 @@ export interface Need {
   readonly isForCheck?: true;
   /** The command tests it, or has a fallback. */
   readonly isOptional?: true;
-  /** A program reads it from its environment. */
-  readonly isExported?: true;
   /** If it is the element of a loop, this is the variable with the list. */
   readonly list?: string;
 }
 
 type Values = Readonly<Record<string, string>>;
+
+/** This says what a shell needs in order to run a step's code as the test did. */
+interface Dialect {
+  readonly prelude?: string | undefined;
+  readonly language?: string | undefined;
+}
+
+/** These commands read a program from standard input. */
+const interpreters: Values = { python: 'python3 -', node: 'node --input-type=module -' };
 
 export interface Command {
   /** These lines stand above and below the step's own code. */
@@ -32,7 +39,7 @@ export function composeCommand(
   code: string,
   needs: readonly Need[],
   values: Values,
-  prelude?: string,
+  { prelude, language }: Dialect = {},
 ): Command {
   const used = needs.filter(({ isForCheck }) => !isForCheck);
   const lacking = used.filter(({ name, isOptional }) => values[name] === undefined && !isOptional);
@@ -47,6 +54,11 @@ export function composeCommand(
     above.push(`{ : ${guards.join(' ')}`);
     below.push('}');
   }
+  const interpreter = interpreters[language ?? ''];
+  if (interpreter !== undefined) {
+    above.push(`${interpreter} <<'END_OF_STEP'`);
+    below.unshift('END_OF_STEP');
+  }
   if (prelude) above.unshift(prelude);
   // Copying nothing would leave the previous command in the clipboard.
   const text =
@@ -56,13 +68,14 @@ export function composeCommand(
   return { above, below, missing, text };
 }
 
-/** Returns the line that gives a variable its value, or nothing if the reader's shell must have it. */
+/** Returns the line that gives a variable its value. A run exports all values, so the programs of a step may read them. */
 function assignValue(need: Need, value: string | undefined): readonly string[] {
-  const { name, isSetInShell, isOptional, isExported } = need;
+  const { name, isSetInShell, isOptional } = need;
+  if (value === undefined && isSetInShell) return [`export ${name}`];
   // The shell may still have the value of an earlier incident.
-  if (value === undefined) return isOptional && !isSetInShell ? [`unset ${name}`] : [];
+  if (value === undefined) return isOptional ? [`unset ${name}`] : [];
   const word = isSetInShell ? `\${${name}:-${quoteWord(value)}}` : quoteWord(value);
-  return [`${isExported ? 'export ' : ''}${name}=${word}`];
+  return [`export ${name}=${word}`];
 }
 
 /** Quotes a value so that it is one word for the shell, whatever is in it. */

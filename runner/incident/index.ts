@@ -4,6 +4,7 @@ export { findJudgedLines } from '../judge/judged-lines.ts';
 export { type DecisionRow, describeWhen } from '../model/decision.ts';
 export { fillVariables } from '../model/instruction.ts';
 export { allSteps, findHeading, stepsBelow } from '../model/outline.ts';
+export { classOf } from '../model/step-class.ts';
 export { targetOf } from '../plan/library.ts';
 export type { PlacedStep, Position } from '../walk/position.ts';
 export {
@@ -14,8 +15,9 @@ export {
   findRepetition,
   listQuestions,
 } from './answer.ts';
+export { findBasis } from './basis.ts';
 export { refuseCapture } from './captures.ts';
-export { findDoubt, listUnmentioned } from './doubt.ts';
+export { listUnmentioned } from './doubt.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
 export { writeLog } from './log.ts';
@@ -23,13 +25,15 @@ export { findResult, type Offer, offerStep } from './offer.ts';
 export { findCleanup, findReturn, listAwaited, listSubjects } from './outlook.ts';
 export { findMissingProgram } from './pasted-output.ts';
 export {
+  type Doubt,
   type Entry,
   type EntryOf,
   type Incident,
   incidentLimits,
+  omitPaste,
   parseIncident,
   type SharedIncident,
 } from './record.ts';
 export { Replay } from './replay.ts';
 export { omitSecrets, shareIncident } from './share.ts';
-export { isDone, type Visit } from './visit.ts';
+export { findOutput, isDone, type Visit } from './visit.ts';

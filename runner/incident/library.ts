@@ -21,6 +21,8 @@ export class SiteLibrary implements Library {
   readonly links: ReadonlyMap<string, string>;
   /** An incident may hold these variables. Secrets are not among them. */
   readonly names: ReadonlySet<string>;
+  /** These are the names of the alerts that lead to a page. */
+  readonly alerts: ReadonlySet<string>;
   readonly #programs = new Map<string, Program>();
   readonly #extended = new Map<Program, Map<string, Program>>();
 
@@ -28,6 +30,7 @@ export class SiteLibrary implements Library {
     this.links = indexLinks(pages);
     const written = { pages: new Map(pages.map((page) => [page.file, page])), links: this.links };
     this.pages = new Map(pages.map((page) => [page.file, withSharedRows(page, written)]));
+    this.alerts = new Set(pages.flatMap(({ runbook }) => runbook?.alerts ?? []));
     this.names = new Set(pages.flatMap(listOpenNames));
   }
 

@@ -61,7 +61,8 @@ function describeEntry(
   if (!('step' in entry)) return events[entry.kind];
   const visit = replay.byEntry.get(entry);
   const place = linkStep(replay, visit?.file ?? entry.file ?? '', entry.step, origin);
-  if (entry.kind === 'jump') return `Went to ${place}`;
+  const override = describeOverride(replay.overrides.get(entry));
+  if (entry.kind === 'jump') return `Went to ${place}${override}`;
   const command =
     entry.command ??
     (visit && offerStep(replay, visit.file, [visit.step], visit.before).command.text);
@@ -70,7 +71,14 @@ function describeEntry(
 
   const isKnown = entry.source === 'reuse' || hasSameCommand(entry, previous);
   const outputBlock = quoteBlock('text', entry.output && maskForms(entry.output));
-  return `${place}: ${describeVisit(entry, visit)}${isKnown ? '' : commandBlock}${outputBlock}`;
+  return `${place}: ${describeVisit(entry, visit)}${override}${isKnown ? '' : commandBlock}${outputBlock}`;
+}
+
+/** Says that the reader has gone on against this check. */
+function describeOverride(check: Visit | undefined): string {
+  if (check?.entry.kind !== 'result') return '';
+  const what = check.entry.outcome === 'fail' ? 'had failed' : 'was questioned';
+  return `. Went on although the output of ${quoteCode(check.step.id)} ${what}`;
 }
 
 /** Returns a link to the step and its id, or only the id if the pages no longer have the step. */
@@ -116,7 +124,7 @@ function hasSameCommand(entry: EntryOf<'result'>, previous: Entry | undefined): 
 }
 
 /** Says how a step has ended and who has judged that, as in “as expected, output pasted”. */
-function describeResult({ source, outcome, row }: EntryOf<'result'>): string {
+function describeResult({ source, outcome, row, doubt }: EntryOf<'result'>): string {
   const how = {
     paste: 'output pasted',
     click: 'marked by the operator',
@@ -127,7 +135,7 @@ function describeResult({ source, outcome, row }: EntryOf<'result'>): string {
     pass: row || source === 'click' ? 'done' : 'as expected',
     fail: 'not as expected',
     skip: 'skipped',
-    unjudged: 'not checked',
+    unjudged: doubt ? 'questioned' : 'not checked',
   }[outcome];
   return `${verdict}, ${how}`;
 }

@@ -34,8 +34,10 @@ export function listNeeds(
   const secrets = secretNames(page, undefined, []);
   const supplied = [...listDeclaredNames(page), ...others];
   const whole = joinCommands(steps);
-  const hasCommands = first.language === 'shell' || first.isByHand;
-  const inCode = hasCommands ? usedNames(whole) : [];
+  const hasCommands = first.language !== 'text' || first.isByHand;
+  const inCode = hasCommands
+    ? [...usedNames(whole), ...listUnspokenNames({ ...first, code: whole.code }, page)]
+    : [];
   const inExpectations = namesNeededBy({ ...first, code: '', each: [] });
   const required = listRequiredNames(whole);
 
@@ -54,7 +56,6 @@ export function listNeeds(
       ...((source === 'assignment' || secrets.includes(name)) && { isSetInShell: true }),
       ...(!isInCode && { isForCheck: true }),
       ...(isInCode && !isCertain && { isOptional: true }),
-      ...(isReadFromEnvironment(name, whole.code) && { isExported: true }),
     };
   });
 }
@@ -92,9 +93,40 @@ function findSource(
   return last.captures.includes(name) && !last.each ? 'capture' : 'possible-capture';
 }
 
-/** Returns whether a program in the code reads the variable, as in `os.environ["NAME"]` or jq's `env.NAME`. */
-function isReadFromEnvironment(name: string, code: string): boolean {
-  return new RegExp(`\\b(?:env|environ|getenv)\\W{1,3}${name}\\b`).test(code);
+/** Matches a command that runs a team's own file, such as `./deploy.sh`, `bash bin/check` or `make`, or that prints its environment. */
+const readsEnvironment =
+  /(?:^|[;&|(])\s*(?:[.~]{1,2}\/\S|(?:(?:ba)?sh|python3?|node|source|\.) +[^\s<-]|(?:make|envsubst|printenv)\b)/m;
+
+/**
+ * Returns the variables that a step may read without naming them. Any program may read a parameter that no step names, such
+ * as `PGHOST`, and a script may read all that a run has by then.
+ */
+function listUnspokenNames(step: Step, page: Runbook): readonly string[] {
+  if (step.isByHand) return [];
+  const parameters = (page.runbook?.parameters ?? []).map(({ name }) => name);
+  if (!readsEnvironment.test(step.code))
+    return parameters.filter((name) => !listSpokenNames(page).has(name));
+  const { loops, earlier } = readSurroundings(step, page);
+  const elements = loops.flatMap(({ element, only }) => (only ? [] : element));
+  return [...parameters, ...earlier.flatMap(listCaptures), ...elements];
+}
+
+const spokenNames = new WeakMap<Runbook, ReadonlySet<string>>();
+
+/** Returns the variables that the steps, their checks, their loops and their tables name. */
+function listSpokenNames(page: Runbook): ReadonlySet<string> {
+  const known = spokenNames.get(page);
+  if (known) return known;
+  const names = new Set(
+    includeUndos(allSteps(page)).flatMap((step) => [
+      ...usedNames(step),
+      ...namesNeededBy(step),
+      ...listCaptures(step),
+      ...(step.each ?? []).map(({ list }) => list),
+    ]),
+  );
+  spokenNames.set(page, names);
+  return names;
 }
 
 /** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */

@@ -54,7 +54,10 @@ export function offerStep(
   const required = needs.map(({ isOptional, ...need }) =>
     isOptional && !(need.name in refusals) ? { ...need, isOptional } : need,
   );
-  const command = composeCommand(whole.code, required, values, findPrelude(whole));
+  const command = composeCommand(whole.code, required, values, {
+    prelude: findPrelude(whole),
+    language: whole.language,
+  });
   const text =
     whole.language === 'text'
       ? fillVariables(whole.code, new Map(Object.entries(values)))

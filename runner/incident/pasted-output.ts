@@ -10,38 +10,62 @@ const nextPrompt =
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a color code begins with the escape character
 const colorCode = /\x1b\[[\d;]*m/g;
 
+/** Some prompts take a line or two of their own. Further down, the output may quote the command. */
+const promptLinesMax = 2;
+
+export interface Paste {
+  /** This is all that was pasted, without colors. */
+  readonly text: string;
+  /** This is the part that the command has printed. */
+  readonly output: string;
+  /** The last line of the output is complete, because a line break follows it. */
+  readonly hasLineEnd: boolean;
+  /** It begins with all lines of the command, and ends with the next prompt. */
+  readonly isWhole: boolean;
+}
+
 /**
- * Returns the output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
+ * Finds the output in a selection from a terminal, which often begins with the command and ends with the next prompt. The
  * command must go: `… && echo restarted` would fit the row for `restarted`.
  */
-export function outputIn(pasted: string, command: readonly string[]): string {
-  let rest = pasted.replaceAll(colorCode, '').replaceAll(/\r\n?/g, '\n');
+export function readPaste(pasted: string, command: readonly string[]): Paste {
+  const text = pasted.replaceAll(colorCode, '').replaceAll(/\r\n?/g, '\n');
+  const written = command.filter((line) => line.trim() !== '');
+  const echoed: string[] = [];
+  let rest = text;
   let prompt: string | undefined;
-  for (const line of command) {
+  for (const line of written) {
     const echo = findEcho(line, rest);
     if (echo === undefined) continue;
+    echoed.push(line);
     prompt ||= echo.prompt;
     rest = rest.slice(echo.length);
   }
   const lines = rest.trimEnd().split('\n');
   const last = lines.at(-1) ?? '';
-  if (last === prompt || nextPrompt.test(last)) lines.pop();
+  const hasPrompt = (last !== '' && last === prompt) || nextPrompt.test(last);
+  if (hasPrompt) lines.pop();
 
   // After a prompt of an unknown form, the command is still there. Only a long line can be told from output then.
-  const long = command.map((line) => line.trim()).filter((line) => line.length > 20);
-  const lastEcho = lines.findLastIndex((line) =>
-    long.some((each) => line.trimEnd().endsWith(each)),
-  );
-  return lines.slice(lastEcho + 1).join('\n');
+  const long = written.filter((line) => !echoed.includes(line) && line.trim().length > 20);
+  const lastEcho = lines
+    .slice(0, command.length + promptLinesMax)
+    .findLastIndex((line) => long.some((each) => line.trimEnd().endsWith(each.trim())));
+  return {
+    text,
+    output: lines.slice(lastEcho + 1).join('\n'),
+    hasLineEnd: hasPrompt || /\n\s*$/.test(rest),
+    isWhole: hasPrompt && echoed.length === written.length,
+  };
 }
 
 /** Finds a line of the command at the start of the text, where the terminal has shown it after a prompt. */
 function findEcho(line: string, text: string): { prompt?: string; length: number } | undefined {
   // A terminal may wrap a line anywhere, so the pattern allows white space between any two characters.
   const characters = Array.from(line.replaceAll(/\s/g, ''), escapeCharacter);
-  if (characters.length === 0) return undefined;
   const prompt = '(?:[^\\n]*[$#%>❯] )?';
-  const pattern = `^\\s*(${prompt})\\s*${characters.join('\\s*')}[ \\t]*(?:\\n|$)`;
+  // An empty line of the command has left only a prompt.
+  const pattern = `^(?:[^\\n]*[$#%>❯] \\n)?\\s*(${prompt})\\s*${characters.join('\\s*')}[ \\t]*(?:\\n|$)`;
   const [echo, before = ''] = new RegExp(pattern, 'u').exec(text) ?? [];
   return echo === undefined ? undefined : { prompt: before.trim(), length: echo.length };
 }
@@ -57,7 +81,8 @@ function escapeCharacter(character: string): string {
 export function isOnlyCommand(pasted: string, command: readonly string[]): boolean {
   const squeeze = (text: string) => text.replaceAll(/\s/g, '');
   const last = squeeze(command.at(-1) ?? '');
-  return last !== '' && squeeze(pasted).endsWith(last) && outputIn(pasted, command).trim() === '';
+  if (last === '' || !squeeze(pasted).endsWith(last)) return false;
+  return readPaste(pasted, command).output.trim() === '';
 }
 
 /** Matches `bash: jq: command not found`, `sh: 1: jq: not found` and `zsh: command not found: jq`. */

@@ -12,6 +12,23 @@ const time = z.iso.datetime({ offset: true });
 const common = { at: time };
 const placed = { ...common, file: line, step: line };
 
+/** A doubt is the reason why the reader was asked about a paste. */
+const doubtSchema = z.discriminatedUnion('kind', [
+  /** Any text would have given this result, so it may not be the output of this command at all. */
+  z.object({ kind: z.literal('unrecognized') }),
+  /** The paste ends in the value `found`, which may be incomplete, or it has the line `found`, which reads like an error. */
+  z.object({ kind: z.enum(['cut', 'error']), found: z.string() }),
+  /** The line that has decided does not name the value that the command has asked about. */
+  z.object({ kind: z.literal('unnamed'), name, expected: z.string() }),
+  /** The paste is about another value. With `other-subject`, later commands would act on that one. */
+  z.object({
+    kind: z.enum(['other-value', 'other-subject']),
+    name,
+    found: z.string(),
+    expected: z.string(),
+  }),
+]);
+
 const entrySchema = z.discriminatedUnion('kind', [
   /** A value was typed into a field of the page `file`. An empty one removes the value. */
   z.object({
@@ -37,6 +54,7 @@ const entrySchema = z.discriminatedUnion('kind', [
     captured: z.optional(values),
     command: z.optional(z.string()),
     output: z.optional(z.string()),
+    doubt: z.optional(doubtSchema),
   }),
   /** `back` withdraws the last result. All that precedes `import` came from someone else. */
   z.object({ ...common, kind: z.enum(['back', 'import', 'close', 'resume']) }),
@@ -55,6 +73,7 @@ const incidentSchema = z.object({
 
 export type SharedIncident = z.infer<typeof incidentSchema>;
 export type Incident = SharedIncident & { readonly file: string };
+export type Doubt = z.infer<typeof doubtSchema>;
 export type Entry = z.infer<typeof entrySchema>;
 export type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;
 
@@ -80,6 +99,11 @@ export function parseIncident(text: string): SharedIncident {
       ? 'It is not an incident in format 1.'
       : `Its field \`${path}\` is not valid.`,
   );
+}
+
+/** Removes what a reader has pasted from an entry. A question about it stays, without its quote. */
+export function omitPaste(entry: EntryOf<'result'>): EntryOf<'result'> {
+  return { ...entry, output: undefined, doubt: entry.doubt && { kind: 'unrecognized' } };
 }
 
 /** Cuts long output, and says in its last line how much is missing. */

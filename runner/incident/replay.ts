@@ -32,6 +32,8 @@ export class Replay {
   readonly byEntry = new Map<Entry, Visit>();
   /** This reader has typed these values, which are kept as `NAME=VALUE`. All other values are checked like labels. */
   readonly typed = new Set<string>();
+  /** With these entries, the reader has gone on although a check had failed, or a question was open. */
+  readonly overrides = new Map<Entry, Visit>();
   /** This is the index of the entry that is being replayed, or the number of entries afterward. */
   #index = 0;
 
@@ -62,6 +64,16 @@ export class Replay {
     const last = visits.at(-1);
     const isLatest = last?.entry === this.incident.entries[this.#index - 1];
     return last?.entry.kind === 'result' && isLatest && isInTurn(last) ? last.before : sought;
+  }
+
+  /** Returns the result at which the walk waits, because its output has failed or was questioned. */
+  findOpenCheck(): Visit | undefined {
+    const last = this.visits.findLast(({ entry }) => entry.kind === 'result');
+    if (last?.entry.kind !== 'result' || !isAt(this.standing, last.file, last.step.id))
+      return undefined;
+    // Output for other values says nothing about the present ones.
+    const isCurrent = JSON.stringify(last.variables) === JSON.stringify(this.standing.variables);
+    return isCurrent && (last.entry.outcome === 'fail' || last.entry.doubt) ? last : undefined;
   }
 
   /** Returns whether the walk is in a loop that repeats this step. */
@@ -106,6 +118,10 @@ export class Replay {
     const isOutOfOrder = !isAt(this.standing, file, entry.step);
     if (step === undefined || (isOutOfOrder && entry.file === undefined)) return;
     const before = this.standAt(file, step);
+    const check = this.findOpenCheck();
+    const goesOn =
+      entry.kind === 'jump' ? isOutOfOrder : entry.kind === 'result' && entry.source === 'click';
+    if (check && goesOn) this.overrides.set(entry, check);
     if (entry.kind === 'jump') {
       this.standing = before;
       return;

@@ -4,7 +4,7 @@ import { holdsSecret, maskForms, secretMarker } from '../mask/secrets.ts';
 import { describeWhen } from '../model/decision.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Values } from '../walk/state.ts';
-import type { Entry, Incident } from './record.ts';
+import { type Entry, type Incident, omitPaste } from './record.ts';
 import type { Replay } from './replay.ts';
 
 /** Returns the incident for a link. Of each paste, it has only the lines by which the step was judged. */
@@ -51,7 +51,7 @@ export function omitSecrets(incident: Incident): Incident {
     if (entry.kind === 'copy') return { ...entry, command };
     const { captured, output } = entry;
     return {
-      ...entry,
+      ...omitPaste(entry),
       command,
       captured: captured && pickOpen(captured),
       output: output && mask(output),

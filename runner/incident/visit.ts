@@ -22,3 +22,16 @@ export interface Visit {
 export function isDone({ entry }: Visit): boolean {
   return entry.kind === 'result' && entry.outcome === 'pass';
 }
+
+/** Returns the paste of a visit. A click has none, but it may answer the paste before it, and so may a reused result. */
+export function findOutput(visits: readonly Visit[], visit: Visit): string | undefined {
+  const { entry, step } = visit;
+  if (entry.kind !== 'result') return undefined;
+  if (entry.source !== 'click' && entry.source !== 'reuse') return entry.output;
+  const previous = visits
+    .slice(0, visits.indexOf(visit))
+    .findLast((each) => each.entry.kind === 'result');
+  if (previous === undefined) return undefined;
+  const isAnswer = entry.source === 'reuse' || (previous.step === step && !isDone(previous));
+  return isAnswer ? findOutput(visits, previous) : undefined;
+}

@@ -12,9 +12,8 @@ export interface Asked {
   readonly mergesStderr?: boolean | undefined;
 }
 
-/** Pasted output has only the streams. */
 export type Seen = Pick<Observation, 'stdout' | 'stderr'> &
-  Partial<Pick<Observation, 'ending' | 'failed' | 'pipeCodes'>>;
+  Partial<Pick<Observation, 'ending' | 'failed' | 'pipeCodes' | 'isPasted'>>;
 
 const complaint =
   /connection (?:refused|timed out|reset|closed|to .* (?:refused|failed))|(?:could ?n[o']t|can(?:no|')t|unable to|failed to) (?:connect|resolve|reach)|no route to host|(?:network|host) is unreachable|name or service not known|name resolution|no such host|(?:i\/o|handshake) timeout|deadline exceeded|timed out|\bE(?:CONNREFUSED|HOSTUNREACH|TIMEDOUT|NOTFOUND)\b|permission denied \(publickey|host key verification failed|sudo: a (?:password|terminal) is required|: command not found$|sh: \d+: \S+: not found$/i;
@@ -44,6 +43,8 @@ export function findNoAnswer({ code, expectedCode }: Asked, seen: Seen): string 
   const codes = listCodes(seen);
   const declared = listExitCodes(expectedCode);
   if (codes.length > 0 && codes.every((each) => declared.includes(each))) return undefined;
+  // A paste does not show its exit code. If the page declares one for silence, its rows say what that means.
+  if (seen.isPasted && declared.some((each) => isSilentCode(each, code))) return undefined;
   const output = readLines(seen.stdout);
   const said = readLines(seen.stderr).find((line) => complaint.test(line));
   const quoted = output.length <= 3 ? output.find((line) => ownComplaint.test(line)) : undefined;
@@ -51,15 +52,19 @@ export function findNoAnswer({ code, expectedCode }: Asked, seen: Seen): string 
   const line = quoted ?? (codes.length > 0 || output.length === 0 ? said : undefined);
   if (line !== undefined) return quoteValue(line, 120);
   if (seen.failed?.some(({ kind }) => kind === 'not-found')) return 'a missing program';
-  const silent = codes.find(
-    (each) => [124, 126, 127, 255].includes(each) || (curlCodes.has(each) && /\bcurl\b/.test(code)),
-  );
+  const silent = codes.find((each) => isSilentCode(each, code));
   return silent === undefined ? undefined : `exit code ${silent}`;
+}
+
+function isSilentCode(exitCode: number, code: string): boolean {
+  return (
+    [124, 126, 127, 255].includes(exitCode) || (curlCodes.has(exitCode) && /\bcurl\b/.test(code))
+  );
 }
 
 /** Returns the sign of any other failure: an exit code that is not declared, with an error or without any output. */
 export function findError(asked: Asked, seen: Seen): string | undefined {
-  if (seen.ending === undefined) return findPastedError(asked, seen);
+  if (seen.isPasted) return findPastedError(asked, seen);
   const codes = listUndeclaredCodes(asked, seen);
   if (codes.length === 0) return undefined;
   const [output, errors] = [readLines(seen.stdout), readLines(seen.stderr)];
@@ -79,10 +84,25 @@ export function findUnexplainedCode(asked: Asked, seen: Seen): string | undefine
   return code === undefined ? undefined : `exit code ${code}`;
 }
 
-/** For pasted output of a step that is only judged by its exit code. */
-export function listComplaints(text: string): readonly string[] {
-  const line = renderLines(text).find((each) => ownComplaint.test(each));
-  return line === undefined ? [] : [`The command gave no answer (${quoteValue(line, 120)})`];
+/** For a paste in place of the exit code, by which alone its step is judged. */
+export function findPastedComplaint({ stdout }: Seen): string | undefined {
+  const line = renderLines(decode(stdout)).find((each) => ownComplaint.test(each));
+  return line === undefined ? undefined : quoteValue(line, 120);
+}
+
+/** Returns a line that reads like an error of this command. It may also be a part of its answer, such as a line of a log. */
+export function findErrorLine(code: string, text: string): string | undefined {
+  const words = code.split(/[\s|;&()'"]+/);
+  const isSigned = (line: string) =>
+    message.test(line) && words.includes(line.split(': ')[0] ?? '') && !warning.test(line);
+  return renderLines(text)
+    .map(cutQuote)
+    .find(
+      (line) =>
+        /^(?:error|fatal|traceback|usage)\b/i.test(line) ||
+        ownComplaint.test(line) ||
+        isSigned(line),
+    );
 }
 
 /** A paste has no exit code, so only an error that one of the step's own programs has signed counts. */

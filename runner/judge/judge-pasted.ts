@@ -1,22 +1,11 @@
-// Judges output that a person has copied from a terminal. It has both streams in one, and no exit code or duration.
-
-import { expectedExitOf } from '../model/exit-code.ts';
+// Hands output that a person has copied from a terminal to the judge of a run.
+import type { Observation } from '../model/observation.ts';
 import type { Step } from '../model/runbook.ts';
-import { collectCaptures } from './captures.ts';
-import { chooseRow } from './choose-row.ts';
-import { listComplaints } from './command-failure.ts';
 import type { JqAnswer, RunJq } from './jq/jq-question.ts';
-import type { Conditions } from './matchers/decision.ts';
+import { judgeObservation } from './judge-observation.ts';
 import { parseJson, toJson } from './matchers/json-value.ts';
-import { matchOutput, type OutputExpectation } from './matchers/output.ts';
 import type { Variables } from './matchers/placeholder.ts';
 import { regexFlags } from './matchers/regex.ts';
-import { findRefusal, namesRefusal } from './refusal.ts';
-
-export type PastedStep = Pick<Step, 'expectations' | 'refusals'> & {
-  readonly code?: string;
-  readonly decision?: Conditions;
-};
 
 export interface PastedVerdict {
   /** Empty if the output is as expected. */
@@ -27,45 +16,33 @@ export interface PastedVerdict {
 }
 
 export async function judgePasted(
-  step: PastedStep,
+  step: Step,
   text: string,
   variables: Variables,
 ): Promise<PastedVerdict> {
-  const stdout = new TextEncoder().encode(text);
-  const expectations = step.expectations.filter((each) => 'stream' in each);
+  const observation: Observation = {
+    isPasted: true,
+    ending: { kind: 'completed', exitCode: 0 },
+    stdout: new TextEncoder().encode(text),
+    stderr: new Uint8Array(),
+    droppedStdoutBytes: 0,
+    droppedStderrBytes: 0,
+    durationMs: 0,
+  };
   const engines = {
-    runJq: await askJqAhead(expectations, text),
+    runJq: await askJqAhead(step, text),
     testRegex: (pattern: string, output: string) => new RegExp(pattern, regexFlags).test(output),
   };
-  const asked = { code: step.code ?? '', expectedCode: expectedExitOf(step) };
-  const decided =
-    step.decision &&
-    chooseRow(step.decision, asked, { stdout, stderr: new Uint8Array() }, variables);
-  const results = [
-    ...expectations.map((expectation) => matchOutput(expectation, stdout, variables, engines)),
-    ...(decided ? [decided] : []),
-  ];
-  const { values, conflicts } = collectCaptures(results.flatMap(({ captured }) => captured ?? []));
-  const problems = results
-    .flatMap(
-      ({ unjudged, mismatches }) => unjudged ?? mismatches?.map(({ message }) => message) ?? [],
-    )
-    .concat(conflicts, decided?.noAnswer ?? [], results.length === 0 ? listComplaints(text) : []);
-  const refusal = findRefusal(step.refusals, text);
-  const row = step.decision?.rows[decided?.row ?? -1];
-  // Pasted text has no exit code, so a refusal counts unless the page has an answer to that very line.
-  if (refusal !== undefined && (problems.length > 0 || !namesRefusal(expectations, row, refusal)))
-    return { problems: [refusal], captured: {} };
-  return problems.length > 0
-    ? { problems, captured: {} }
-    : { problems, captured: values, row: decided?.row };
+  const verdict = judgeObservation(step, observation, variables, engines);
+  // A run hands a refusal or a silence over to a person, and the reader is that person.
+  const problem = verdict.reason ?? verdict.refusal ?? verdict.noAnswer;
+  return problem === undefined
+    ? { problems: [], captured: verdict.captured, row: verdict.row }
+    : { problems: [problem], captured: {} };
 }
 
 /** Matchers cannot wait, and jq is loaded only for a step that needs it. */
-async function askJqAhead(
-  expectations: readonly OutputExpectation[],
-  text: string,
-): Promise<RunJq> {
+async function askJqAhead({ expectations }: Step, text: string): Promise<RunJq> {
   const answers = new Map<string, JqAnswer>();
   for (const { source } of expectations.flatMap((each) =>
     each.kind === 'jq' ? each.filters : [],

@@ -19,25 +19,24 @@ export function findRefusal(
   return message.filter((line) => line !== '').join('; ');
 }
 
-/** Whether an expectation, or the row that has matched, is about the first line of this refusal. */
+/** Whether an expectation, or the row that has matched, is about this refusal: its first line, or a detail below it. */
 export function namesRefusal(
   expectations: readonly Expectation[],
   row: Pick<DecisionRow, 'when'> | undefined,
   refusal: string,
 ): boolean {
-  const [first = ''] = refusal.split('; ');
-  const isAboutIt = (line: TextLine): boolean => {
+  const [message = ''] = refusal.split('; hint: ');
+  const [first = ''] = message.split('; ');
+  const isIn = (text: string, line: TextLine): boolean => {
     const pieces = line.kind === 'pieces' ? line.pieces : [];
     const words = pieces.filter((piece) => typeof piece === 'string').map((text) => text.trim());
-    return (
-      words.join('') !== '' && words.every((text) => first.includes(text.split('; ')[0] ?? ''))
-    );
+    return words.join('') !== '' && words.every((word) => text.includes(word.split('; ')[0] ?? ''));
   };
-  if (row?.when.kind === 'lines' && row.when.lines.some(isAboutIt)) return true;
+  if (row?.when.kind === 'lines' && row.when.lines.some((line) => isIn(message, line))) return true;
   const [word = ''] = /\w+/.exec(first) ?? [];
   return expectations.some((each) =>
     each.kind === 'text'
-      ? each.lines.some(isAboutIt)
+      ? each.lines.some((line) => isIn(first, line))
       : each.kind === 'regex' && each.pattern.includes(word),
   );
 }

@@ -44,6 +44,8 @@ export interface FailedCommand {
 
 /** Result of one attempt, before it is judged. */
 export interface Observation {
+  /** A reader has copied it from a terminal. `stdout` then has both streams, and the exit code and the duration are unknown. */
+  readonly isPasted?: true;
   readonly ending: Ending;
   /** The first one that the step has started with `&`, if any. */
   readonly missing?: MissingProgram | undefined;

@@ -17,12 +17,7 @@ export function startCommand(step: HTMLElement, page: RunbookPage): void {
   button.addEventListener('click', () => step.classList.contains('lacks-value') && demandValue());
   page.watch(() => {
     const { needs, values } = page.source.readStep(step);
-    const { above, below, missing, text } = composeCommand(
-      code,
-      needs,
-      values,
-      step.dataset['prelude'],
-    );
+    const { above, below, missing, text } = composeCommand(code, needs, values, step.dataset);
     button.dataset['code'] = text.replaceAll('\n', lineBreak);
     step.classList.toggle('lacks-value', missing.length > 0);
     for (const old of all(lines, '.value-line')) old.remove();

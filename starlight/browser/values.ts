@@ -59,11 +59,15 @@ export function addAlertName(
   return given.toString();
 }
 
-/** Host names ignore case, so `DB-7` is `db-7` where the parameter takes no capitals. A path keeps its case. */
+/**
+ * Returns the value in the spelling that the parameter takes. Host names ignore case, so `DB-7` is `db-7` where it takes no
+ * capitals, and `a, b` is `a,b` where it takes no spaces. A path keeps its case.
+ */
 export function normalized(value: string, parameter: Parameter): string {
-  const isName = /^[a-z\d .-]{1,253}$/i.test(value) && parameter.type !== 'secret';
-  const lower = value.toLowerCase();
-  return isName && flaw(value, parameter) && !flaw(lower, parameter) ? lower : value;
+  const hasNames = /^[a-z\d ,.-]{1,253}$/i.test(value) && parameter.type !== 'secret';
+  const joined = value.replaceAll(/ *, */g, ',');
+  const spellings = hasNames ? [value, value.toLowerCase(), joined, joined.toLowerCase()] : [];
+  return spellings.find((each) => !flaw(each, parameter)) ?? value;
 }
 
 function flaw(value: string, parameter: Parameter): string | undefined {

@@ -2,7 +2,7 @@
 export const incidentLabels = {
   'answer.paste': 'Paste what you got',
   'answer.output': 'Your output',
-  'answer.private': 'It stays in this browser.',
+  'answer.private': 'From the command to the next prompt. It stays in this browser.',
   'answer.check': 'Check',
   'answer.done': 'Done',
   'answer.doneOf': 'Done: {{id}}',
@@ -13,6 +13,13 @@ export const incidentLabels = {
   'answer.continue': 'Continue',
   'answer.read': 'Just read it',
   'answer.confirm': 'It is the right output. Go on',
+  'answer.failed': 'The output of “{{title}}” was not as expected.',
+  'answer.against': 'If you go on, the log says that you did so against this check.',
+  'answer.anyway': 'Go on anyway',
+  'basis.objects': 'This acts on {{values}}.',
+  'basis.lines': 'Your output of “{{title}}” has led here:',
+  'basis.noLines': 'The page has no output of “{{title}}”, so check that yourself.',
+  'basis.held': 'Do not run this yet. A check has not passed:',
   'result.passed': 'Your output is as expected.',
   'result.done': 'Done at {{time}}.',
   'result.doneFor': '{{values}}: finished.',
@@ -24,7 +31,7 @@ export const incidentLabels = {
   'result.unjudged':
     'Logged, but this output cannot be checked. If the command worked, choose Done.',
   'result.notes':
-    'The rest is as expected. If the first lines are only a banner or a note, choose Done.',
+    'The rest is as expected. If the other lines are only a banner or a note, choose Done.',
   'result.error': 'Your output could not be checked.',
   'result.captured': 'Later commands use `{{value}}`.',
   'result.secret': '{{name}} is a secret: set it in your shell.',
@@ -34,8 +41,6 @@ export const incidentLabels = {
   'result.matches': 'Your output matches the marked row.',
   'result.isCommand':
     'This is the command, not its output. Run it in a terminal, and paste what it prints.',
-  'result.isExample':
-    'This is the same as the example. If it really is your own output, choose Check.',
   'result.unrecognized': 'This page does not recognize your text.',
   'result.ifReal':
     'Check that it is the whole output of this command. If it is, this applies: {{consequence}}',
@@ -44,6 +49,10 @@ export const incidentLabels = {
   'result.otherSubject': 'This output is about `{{found}}`, but your {{name}} is `{{expected}}`.',
   'result.ifOther':
     'The cause can be elsewhere than the symptom. If you go on, the next commands will act on `{{found}}`.',
+  'result.cut': 'Your text ends in `{{found}}`, which may be cut short.',
+  'result.pasteWhole': 'Paste everything from the command to the next prompt.',
+  'result.hasError': 'This reads like an error: `{{found}}`',
+  'result.ifError': 'If the command has failed, fix that and run it again.',
   'result.lacks': 'It does not mention `{{value}}`. Is it the output for another {{name}}?',
   'next.lead': 'Next:',
   'next.undo': 'Undo the change in “{{title}}”',

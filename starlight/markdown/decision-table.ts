@@ -1,5 +1,5 @@
 // Shows a decision in plain words: readable marks for placeholders, and a link in every row.
-import type { Link, Table, TableCell } from 'mdast';
+import type { Link, Strong, Table, TableCell } from 'mdast';
 import { EXIT, visit } from 'unist-util-visit';
 import { allSteps, type DecisionRow, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
@@ -45,12 +45,20 @@ function linkAction(cell: TableCell, row: DecisionRow, step: Step, context: Tabl
   visit(cell, 'text', ({ value }, index = 0, parent) => {
     const found = keywords.exec(value);
     if (found === null) return undefined;
-    const link: Link = {
-      type: 'link',
-      url: findUrl(row, step, context),
-      data: { hProperties: { className: ['row-link'] } },
-      children: [{ type: 'text', value: isBare ? context.t('row.return') : found[0] }],
-    };
+    const children = [
+      { type: 'text', value: isBare ? context.t('row.return') : found[0] } as const,
+    ];
+    const url = findUrl(row, step, context);
+    const hProperties = { className: ['row-link'] };
+    // A row that leads nowhere must still be chosen with a keyboard.
+    const link: Link | Strong =
+      url === undefined
+        ? {
+            type: 'strong',
+            children,
+            data: { hName: 'button', hProperties: { ...hProperties, type: 'button' } },
+          }
+        : { type: 'link', url, children, data: { hProperties } };
     const [before, after] = [
       value.slice(0, found.index),
       value.slice(found.index + found[0].length),
@@ -63,12 +71,12 @@ function linkAction(cell: TableCell, row: DecisionRow, step: Step, context: Tabl
   });
 }
 
-/** Where the row leads without scripts. With them, the incident decides. */
+/** Where the row leads without scripts, if anywhere. With them, the incident decides. */
 function findUrl(
   { action, undoes }: DecisionRow,
   step: Step,
   { page, escalation }: TableContext,
-): string {
+): string | undefined {
   const tab = step.each?.find(({ only }) => only);
   const steps = allSteps(page).filter(
     ({ remedy, each = [] }) =>
@@ -78,8 +86,8 @@ function findUrl(
   const at = steps.indexOf(step);
   const undo = undoes ? steps.slice(0, at + 1).findLast((each) => each.undo)?.undo : undefined;
   const heading = page.headings?.find(({ anchor }) => /escalat(?:e|ion)$/.test(anchor));
-  if (action === 'stop' && !undo)
-    return heading ? `#${heading.anchor}` : (escalation ?? `#step-${step.id}`);
+  if (action === 'stop' && !undo) return heading ? `#${heading.anchor}` : escalation;
   const next = action === 'continue' ? steps[at + 1] : undefined;
-  return `#step-${(undo ?? next ?? findCaller(page, step.remedy) ?? step).id}`;
+  const target = undo ?? next ?? findCaller(page, step.remedy);
+  return target && `#step-${target.id}`;
 }

@@ -53,6 +53,7 @@ export function toGroup(
     dataSteps: ids.join(' '),
     dataNeeds: JSON.stringify(listNeeds(steps, page)),
     dataPrelude: findPrelude({ ...first, code }),
+    dataLanguage: first.language,
     dataInstruction: first.language === 'text',
   };
   return container('runbookStep', properties, [

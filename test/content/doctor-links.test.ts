@@ -15,6 +15,7 @@ import { publishedRunbooks } from '../site/support/project.ts';
 const pages = publishedRunbooks();
 const table = pages.find(({ url }) => url.endsWith('/fix-a-finding/'));
 const [diagnose] = table?.runbook.sections.flatMap(({ steps }) => steps) ?? [];
+if (diagnose === undefined) throw new Error('The page with the table of fixes has no step');
 
 type Given = Partial<Finding> & {
   readonly code: Code;
@@ -57,8 +58,8 @@ test.for<Given>([
   ),
 ])('$code links to the steps of its row, with the values that the row captures', async (given) => {
   const { text, link } = printFinding(given);
-  const verdict = await judgePasted(diagnose ?? { expectations: [] }, text, {});
-  const row = diagnose?.decision?.rows[verdict.row ?? -1];
+  const verdict = await judgePasted(diagnose, text, {});
+  const row = diagnose.decision?.rows[verdict.row ?? -1];
   // A finding without a fix leads to its explanation. Without a known cause, there is only the method.
   const hasNoCause = ['cause-unknown', 'service-crashing'].includes(given.code);
   const wanted =

@@ -11,7 +11,7 @@ const isDiagnosis = ({ id, code }: Step) =>
 const tables = globSync('content/operations/**/*.md').flatMap((path) => {
   const { runbook } = parseRunbook({ path, text: readFileSync(path) });
   const steps = runbook.sections.flatMap((section) => section.steps).filter(isDiagnosis);
-  return steps.flatMap(({ decision }) => (decision ? { path, decision } : []));
+  return steps.flatMap((step) => (step.decision ? { path, step, decision: step.decision } : []));
 });
 
 // Only first screens on hosts are recorded. Scenarios reach the rows for pods, for Prometheus, and for a later look.
@@ -21,10 +21,9 @@ const screens: string[] = [];
 for (const incident of incidents)
   if (incident.recording.doctor) screens.push((await replayIncident(incident)).output);
 
-test.for(tables)('$path: a real screen chooses each row', async ({ decision }) => {
+test.for(tables)('$path: a real screen chooses each row', async ({ step, decision }) => {
   const chosen = new Set<number | undefined>();
-  for (const screen of screens)
-    chosen.add((await judgePasted({ expectations: [], decision }, screen, {})).row);
+  for (const screen of screens) chosen.add((await judgePasted(step, screen, {})).row);
   const unmatched = decision.rows.filter(
     ({ when }, at) => when.kind === 'lines' && !chosen.has(at),
   );
@@ -32,11 +31,11 @@ test.for(tables)('$path: a real screen chooses each row', async ({ decision }) =
   expect(conditions.filter((condition) => !isUnrecorded.test(condition))).toEqual([]);
 });
 
-test.for(tables)('$path: an unknown cause leads to no fix', async ({ decision }) => {
+test.for(tables)('$path: an unknown cause leads to no fix', async ({ step, decision }) => {
   const unknown = screens.filter((screen) => /^cause-unknown {2}/m.test(screen));
   expect(unknown.length).toBeGreaterThan(0);
   for (const screen of unknown) {
-    const { row = -1 } = await judgePasted({ expectations: [], decision }, screen, {});
+    const { row = -1 } = await judgePasted(step, screen, {});
     expect(decision.rows[row], screen).toMatchObject({
       action: expect.not.stringMatching('remedy'),
     });

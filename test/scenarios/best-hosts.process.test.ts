@@ -15,7 +15,7 @@ import { createLiar } from '../content/mutants/liar.ts';
 import { record } from '../content/mutants/record.ts';
 import { hasMachines, needsMachines } from '../ops/support/machines.ts';
 import { needsNamespaces } from '../ops/support/ops.ts';
-import { findDifference, readLibrary } from '../site/support/replay-run.ts';
+import { listDifferences } from '../promises/reader/fresh-runs.ts';
 import { currentEnvironment } from '../support/current-environment.ts';
 import { firstSeed } from '../support/seeds.ts';
 import { testEachScenario } from './chosen.ts';
@@ -23,7 +23,6 @@ import { testEachScenario } from './chosen.ts';
 /** For all scenarios together. */
 const mutantsMin = 300;
 const all = (await listAllScenarios()).filter(({ tags }) => !tags.includes('kubernetes'));
-const library = readLibrary();
 const liar = createLiar();
 let [clusters, proved] = ['', 0];
 
@@ -73,7 +72,7 @@ testEachScenario(
     await recordRuns(report);
     expectGreen(report, hasMachines ? 'machine' : 'namespace');
     expect(await liar.findSurvivors(tried)).toEqual([]);
-    for (const run of report.runbooks) expect(await findDifference(library, run)).toBeUndefined();
+    expect(await listDifferences(report)).toEqual([]);
     // A refused undo ends the run, so it needs a boot of its own.
     if (hasMachines && hasTag(file, 'undo-costs-majority')) await expectRefusedUndo(file);
     proved += 1;

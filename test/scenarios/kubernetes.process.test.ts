@@ -12,7 +12,7 @@ import { runReportSchema } from '../../runner/index.ts';
 import { waitUntil } from '../../scripts/processes/wait-until.ts';
 import { recordRuns } from '../../scripts/verify/record.ts';
 import { listAllScenarios } from '../../scripts/verify/scenarios.ts';
-import { findDifference, readLibrary } from '../site/support/replay-run.ts';
+import { listDifferences } from '../promises/reader/fresh-runs.ts';
 import { needs } from '../support/needs.ts';
 import { firstSeed } from '../support/seeds.ts';
 import { chosen, testEachScenario } from './chosen.ts';
@@ -54,9 +54,7 @@ beforeAll(() => {
     await recordRuns(result);
     for (const path of [labs, report]) rmSync(path, { recursive: true });
     expect(runbooks).toHaveLength(chosen.length);
-    const library = readLibrary();
-    for (const run of runbooks.filter(({ outcome }) => outcome === 'pass'))
-      expect(await findDifference(library, run), run.scenario?.file).toBeUndefined();
+    expect(await listDifferences(result)).toEqual([]);
     // A scenario that failed has said so itself.
     if (/^not ok/m.test(tap)) return;
     expect(exitCode, stderr).toBe(0);

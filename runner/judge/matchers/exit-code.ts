@@ -1,5 +1,4 @@
 // Checks the exit code, and explains its meaning in a shell.
-import { constants } from 'node:os';
 import { listExitCodes } from '../../model/exit-code.ts';
 import type { Expectation } from '../../model/expectation.ts';
 import type { Ending } from '../../model/observation.ts';
@@ -73,10 +72,15 @@ function meaning(code: number | null): string {
 
 /** Shells report death by signal n as 128 + n. */
 function signalOfCode(code: number): string | undefined {
-  return Object.entries(constants.signals).find(([, number]) => number === code - 128)?.[0];
+  return listSignals().find(([, number]) => number === code - 128)?.[0];
 }
 
 function codeOfSignal(signal: string): number | null {
-  const number = Object.entries(constants.signals).find(([name]) => name === signal)?.[1];
+  const number = listSignals().find(([name]) => name === signal)?.[1];
   return number === undefined ? null : 128 + number;
+}
+
+/** It is not imported, because a browser loads the judge too. A paste has no exit code, so a browser never calls this. */
+function listSignals(): readonly (readonly [string, number])[] {
+  return Object.entries(process.getBuiltinModule('node:os').constants.signals);
 }

@@ -9,13 +9,19 @@ import type { Variables } from './placeholder.ts';
 import { matchRegex, type TestRegex } from './regex.ts';
 import { matchText } from './text.ts';
 
+/** A run and a browser each have their own way to execute jq and regular expressions. */
+export interface Engines {
+  readonly runJq: RunJq;
+  readonly testRegex: TestRegex;
+}
+
 export type OutputExpectation = Extract<Expectation, { stream: string }>;
 
 export function matchOutput(
   expectation: OutputExpectation,
   output: Uint8Array,
   variables: Variables,
-  engines: { readonly runJq: RunJq; readonly testRegex: TestRegex },
+  engines: Engines,
 ): MatchResult {
   switch (expectation.kind) {
     case 'text':

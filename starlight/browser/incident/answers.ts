@@ -45,6 +45,8 @@ export function startAnswers(view: StepView): void {
     if (missing.length === 0)
       setTimeout(() => session.append(file, { kind: 'copy', file, step: id, command: text }));
   });
+  // A question is about the output that it has followed.
+  controls.querySelector('.paste')?.addEventListener('input', removeQuestions);
   let wasNext = false;
   view.page.watch(() => {
     if (view.isNext && !wasNext) openFolds(group);
@@ -94,8 +96,33 @@ function removeQuestions(): void {
   for (const old of all(document, ':is(td, .answer) > .question')) old.remove();
 }
 
+/** A click that contradicts the reader's own output counts only after a second one, on another button. */
 function takeClick(view: StepView, place: Element, row: number | undefined): void {
   if (demandList(view)) return;
+  const check = view.replay.findOpenCheck();
+  if (check?.entry.kind !== 'result' || check.entry.outcome !== 'fail') {
+    recordClick(view, place, row);
+    return;
+  }
+  const form = element(
+    'form',
+    { className: 'question not-content print:hidden' },
+    element(
+      'p',
+      {},
+      element('strong', {}, t('answer.failed', { title: check.step.title || check.step.id })),
+      ` ${t('answer.against')}`,
+    ),
+    element('button', {}, t('answer.anyway')),
+  );
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    recordClick(view, place, row);
+  });
+  showQuestion(form, place);
+}
+
+function recordClick(view: StepView, place: Element, row: number | undefined): void {
   const { session, page, file, steps } = view;
   removeQuestions();
   const record = (captured: Values): void => {

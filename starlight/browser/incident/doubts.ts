@@ -1,8 +1,8 @@
 // Asks the reader about pasted output that must not lead on by itself.
 import {
   confirmOutput,
+  type Doubt,
   describeWhen,
-  findDoubt,
   listUnmentioned,
   type Visit,
 } from '../../../runner/incident/index.ts';
@@ -23,11 +23,11 @@ export function findMatchedRow({ entry, step, row }: Visit): number | undefined 
 
 /** Returns nothing if there is no doubt about this output. */
 export function describeDoubt(view: StepView, visit: Visit): readonly Line[] {
-  const { entry, step, file, before } = visit;
+  const { entry, file } = visit;
   if (entry.kind !== 'result') return [];
-  const { captured = {} } = entry;
-  const row = findMatchedRow(visit);
-  const doubt = findDoubt(view.replay, { file, step, row, captured, variables: before.variables });
+  // An incident of release 0.3.0 has no reason for its question, only the row that has matched.
+  const doubt: Doubt | undefined =
+    entry.doubt ?? (entry.row ? { kind: 'unrecognized' } : undefined);
   if (doubt === undefined) return [];
   const confirm = element('button', { type: 'button' }, t('answer.confirm'));
   confirm.addEventListener('click', async ({ detail }) => {
@@ -36,26 +36,46 @@ export function describeDoubt(view: StepView, visit: Visit): readonly Line[] {
     view.session.append(file, ...(await confirmOutput(view.replay, view, entry)));
     view.focusResult();
   });
-  const lead = (text: string) => element('strong', {}, ...withCode(text));
-  if (doubt.kind === 'other-subject') {
-    const values = {
-      name: nameVariable(doubt.name),
-      found: doubt.found.replaceAll('`', "'"),
-      expected: doubt.expected.replaceAll('`', "'"),
-    };
+  const [question = '', ...advice] = wordDoubt(doubt, visit);
+  return [
+    [element('strong', {}, ...withCode(question))],
+    ...describeUnmentioned(view, visit),
+    ...advice.map(withCode),
+    [confirm],
+  ];
+}
+
+/** Returns what is in doubt, and what the reader can do about it. */
+function wordDoubt(doubt: Doubt, visit: Visit): readonly string[] {
+  if (doubt.kind === 'unrecognized') {
+    const { cells = [], title } = visit.step.decision?.rows[findMatchedRow(visit) ?? -1] ?? {};
+    const consequence = `${describeMeaning(cells[1])} ${describeMeaning(title)}`.trim();
     return [
-      [lead(t('result.otherSubject', values))],
-      withCode(t('result.ifOther', values)),
-      [confirm],
+      t('result.unrecognized'),
+      title ? t('result.ifReal', { consequence }) : t('result.notChecked'),
     ];
   }
-  const { cells = [], title } = step.decision?.rows[row ?? -1] ?? {};
-  const consequence = `${describeMeaning(cells[1])} ${describeMeaning(title)}`.trim();
+  if (doubt.kind === 'unnamed')
+    return [
+      t('result.lacks', {
+        name: nameVariable(doubt.name),
+        value: doubt.expected.replaceAll('`', "'"),
+      }),
+      t('result.pasteWhole'),
+    ];
+  const found = doubt.found.replaceAll('`', "'");
+  if (!('name' in doubt))
+    return doubt.kind === 'cut'
+      ? [t('result.cut', { found }), t('result.pasteWhole')]
+      : [t('result.hasError', { found }), t('result.ifError')];
+  const values = {
+    name: nameVariable(doubt.name),
+    found,
+    expected: doubt.expected.replaceAll('`', "'"),
+  };
   return [
-    [lead(t('result.unrecognized'))],
-    ...describeUnmentioned(view, visit),
-    withCode(title ? t('result.ifReal', { consequence }) : t('result.notChecked')),
-    [confirm],
+    t('result.otherSubject', values),
+    doubt.kind === 'other-subject' ? t('result.ifOther', values) : t('result.pasteWhole'),
   ];
 }
 

@@ -2,6 +2,7 @@
 // printed, or because the reader chooses it.
 import {
   decodeIncident,
+  type Entry,
   findHeading,
   type Incident,
   incidentFragment,
@@ -86,13 +87,24 @@ async function importIncident(
       file,
       entries: [...entries, { kind: 'import', at: new Date().toISOString() }],
     };
-    session.notice = describeImport(incident);
-    session.open(incident);
+    const own = listIncidents().find(
+      (each) => isOpen(each.incident) && continues(each.incident, incident),
+    );
+    session.notice = own ? t('incident.joined') : describeImport(incident);
+    session.open(own?.incident ?? incident, own?.id);
     await goToNext(session);
   } catch (error) {
     session.notice = `${t('incident.unreadable')} ${(error as Error).message}`;
     session.refresh();
   }
+}
+
+/** Whether the stored incident has all that the imported one has, as it does when a reader opens a link for the second time. */
+function continues(stored: Incident, imported: Incident): boolean {
+  const name = ({ startedAt, file, labels }: Incident) => JSON.stringify([startedAt, file, labels]);
+  const isKnown = ({ at, kind }: Entry, index: number) =>
+    stored.entries[index]?.at === at && stored.entries[index].kind === kind;
+  return name(stored) === name(imported) && imported.entries.slice(0, -1).every(isKnown);
 }
 
 function describeImport({ entries, startedAt }: Incident): string {

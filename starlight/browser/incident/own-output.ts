@@ -1,11 +1,11 @@
 // Shows the reader's output in the place of the example, with a mark on the lines that have decided.
-import { findJudgedLines, type Visit } from '../../../runner/incident/index.ts';
+import { findJudgedLines, findOutput, type Visit } from '../../../runner/incident/index.ts';
 import { element, setChildren } from '../dom.ts';
 import type { StepView } from './step-view.ts';
 import { t } from './text.ts';
 
 export function showOwnOutput(view: StepView, visit: Visit | undefined, row?: number): void {
-  const output = visit && findOutput(view, visit);
+  const output = visit && findOutput(view.replay.visits, visit);
   if (visit === undefined || !output) {
     setChildren(view.ownOutput);
     return;
@@ -37,17 +37,4 @@ export function showOwnOutput(view: StepView, visit: Visit | undefined, row?: nu
   // Long output scrolls in its box. One that was on the page already keeps the reader's position.
   const mark = text.querySelector('mark');
   if (text.isConnected && mark) text.scrollTop = mark.offsetTop - text.clientHeight / 2;
-}
-
-/** A click has no output of its own, but it may confirm the paste before it. */
-function findOutput({ replay }: StepView, visit: Visit): string | undefined {
-  const previous = replay.visits[replay.visits.indexOf(visit) - 1];
-  const isConfirmed =
-    previous?.step === visit.step &&
-    previous.entry.kind === 'result' &&
-    previous.entry.outcome === 'unjudged';
-  const outputs = [visit, ...(isConfirmed ? [previous] : [])].map(({ entry }) =>
-    entry.kind === 'result' ? entry.output : undefined,
-  );
-  return outputs.find(Boolean);
 }

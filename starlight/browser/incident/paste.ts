@@ -19,18 +19,18 @@ export function createPaste(view: StepView): HTMLElement {
     element('summary', {}, t('answer.paste')),
   );
   let isBusy = false;
-  const judge = async (isConfirmed: boolean): Promise<void> => {
+  const judge = async (): Promise<void> => {
     if (isBusy || demandList(view)) return;
     isBusy = true;
-    fold.open = await takeOutput(view, box, isConfirmed);
+    fold.open = await takeOutput(view, box);
     isBusy = false;
     view.focusResult();
   };
-  button.addEventListener('click', () => judge(view.objection === t('result.isExample')));
+  button.addEventListener('click', judge);
   // Half-typed output would fill in half a name.
   box.addEventListener(
     'input',
-    (event) => (event as InputEvent).inputType === 'insertFromPaste' && judge(false),
+    (event) => (event as InputEvent).inputType === 'insertFromPaste' && judge(),
   );
   // A phone lays out every text field, also that of a distant step.
   const fill = () => box.isConnected || fold.append(box, button);
@@ -53,22 +53,13 @@ export function pasteText({ group }: StepView, text: string): void {
   box.dispatchEvent(new InputEvent('input', { inputType: 'insertFromPaste' }));
 }
 
-/** Returns whether the reader is likely to paste again. `isConfirmed`: they have said that this is not the example. */
-async function takeOutput(
-  view: StepView,
-  box: HTMLTextAreaElement,
-  isConfirmed: boolean,
-): Promise<boolean> {
+/** Returns whether the reader is likely to paste again. */
+async function takeOutput(view: StepView, box: HTMLTextAreaElement): Promise<boolean> {
   const object = (objection: string): true => {
     view.objection = objection;
     view.page.refresh();
     return true;
   };
-  if (!isConfirmed && isExample(view, box.value)) {
-    // The next paste then replaces it.
-    box.select();
-    return object(t('result.isExample'));
-  }
   try {
     const answer = await answerWithOutput(view.replay, view, box.value);
     // The next paste must not be added to this one. The log has the text.
@@ -84,13 +75,6 @@ async function takeOutput(
   } catch (error) {
     return object(`${t('result.error')} ${(error as Error).message}`);
   }
-}
-
-/** One line, such as `All checks passed`, is often the same on every system. */
-function isExample({ group }: StepView, pasted: string): boolean {
-  const example = group.querySelector('.output-example')?.textContent.trim() ?? '';
-  const squeeze = (text: string) => text.replaceAll(/\s/g, '');
-  return example.includes('\n') && squeeze(pasted) === squeeze(example);
 }
 
 /** A step of a loop cannot be answered before its list is known. */

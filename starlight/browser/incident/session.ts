@@ -4,6 +4,7 @@ import {
   type EntryOf,
   type Incident,
   incidentLimits,
+  omitPaste,
   Replay,
   type SiteLibrary,
 } from '../../../runner/incident/index.ts';
@@ -95,7 +96,7 @@ export class Session {
     const entries = this.#incident.entries.map((entry) => {
       if (entry.kind !== 'result') return entry;
       const isOfStep = entry.step === step?.step && (entry.file ?? step.file) === step.file;
-      return step === undefined || isOfStep ? { ...entry, output: undefined } : entry;
+      return step === undefined || isOfStep ? omitPaste(entry) : entry;
     });
     this.open({ ...this.#incident, entries }, this.id);
   }

@@ -8,6 +8,7 @@ import type { RunbookPage, StepValues, ValueSource } from '../page.ts';
 import { withDefaults } from '../values.ts';
 import { startAnswers } from './answers.ts';
 import { startBar } from './bar.ts';
+import { startBasis } from './basis.ts';
 import { startLoop, startRemedyEnd } from './blocks.ts';
 import { startDemo } from './demo.ts';
 import { startFilling } from './fill-text.ts';
@@ -66,6 +67,7 @@ function followPage(session: Session, page: RunbookPage): void {
   for (const [name, value] of Object.entries(page.typed)) page.source.write(name, value, false);
   for (const view of views) {
     startAnswers(view);
+    startBasis(view);
     startFilling(view);
     page.watch(() => showResult(view));
   }

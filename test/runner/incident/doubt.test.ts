@@ -1,6 +1,6 @@
 // Pasted text that must not lead on by itself.
 import { expect, test } from 'vitest';
-import { answerWithOutput } from '../../../runner/incident/index.ts';
+import { answerWithOutput, shareIncident, writeLog } from '../../../runner/incident/index.ts';
 import { createReader } from './reader.ts';
 
 const page = `---
@@ -36,7 +36,7 @@ start "$NODE"
 const begin = () => createReader([page], { values: { NODE: 'db-b' } });
 
 test.each([
-  ['the expected node', 'stopped db-b', 'pass', 'NODE=db-b; start "$NODE"'],
+  ['the expected node', 'stopped db-b', 'pass', 'export NODE=db-b; start "$NODE"'],
   ['another node', 'stopped db-c', 'unjudged', 'doctor'],
   ['any text', 'lunch at 12?', 'unjudged', 'doctor'],
   ['the command', 'doctor', undefined, 'doctor'],
@@ -57,4 +57,50 @@ test('a complaint has the reader’s value in place of its variable', async () =
     'db-a started',
   );
   expect(problems.join()).toContain('db-b started');
+});
+
+const diagnosis = page
+  .replace('rollback: None.', 'rollback: None.\n  alerts: [NodeDown, DiskFull]')
+  .replace('\ndoctor\n', '\ndoctor --alert NodeDown --node "$NODE"\n')
+  .replace('| anything else', '| `No problem found` | Continue |\n| anything else')
+  .replace('risk=mutating', 'risk=destructive');
+const whole = (output: string, node = 'db-b') =>
+  `ops@host:~$ export NODE=${node}\nops@host:~$ doctor --alert NodeDown --node "$NODE"\n${output}\nops@host:~$ `;
+
+test.each([
+  ['its own finding', 'NodeDown is true\nstopped db-b critical', undefined],
+  ['a finding that ends with its line', 'stopped db-b\n', undefined],
+  ['a finding that ends in the name', 'stopped db-b', 'cut'],
+  ['a finding for another alert', 'DiskFull is true\nstopped db-b critical', 'other-value'],
+  ['a cause elsewhere', 'stopped db-c critical', 'other-subject'],
+  ['a cause elsewhere, below its command', whole('stopped db-c'), undefined],
+  ['the command for another node', whole('No problem found on db-b, db-c', 'db-c'), 'other-value'],
+  ['an all-clear for this node', 'No problem found on db-a, db-b', undefined],
+  ['an all-clear for another node', 'db-b serving\nNo problem found on db-c', 'unnamed'],
+  ['unknown output below its command', whole('all is different'), undefined],
+  ['an error below its command', whole('error: no settings'), 'error'],
+])('the doubt about %s', async (_, text, kind) => {
+  const reader = createReader([diagnosis], { values: { NODE: 'db-b' } });
+  const [entry] = await reader.paste('look', text);
+  expect([entry?.doubt?.kind, entry?.outcome]).toEqual([kind, kind ? 'unjudged' : 'pass']);
+});
+
+test('a question quotes the paste, so a link does not carry its text', async () => {
+  const reader = begin();
+  await reader.paste('look', 'error: customer Ada is unknown');
+  expect(JSON.stringify(reader.replay().incident)).toContain('"found":"error: customer Ada');
+  expect(JSON.stringify(shareIncident(reader.replay()))).not.toContain('Ada');
+});
+
+test('the log says that the reader has gone on against a failed check, but not after a good second try', async () => {
+  const finish = async (last: (reader: ReturnType<typeof begin>) => unknown) => {
+    const reader = begin();
+    await reader.paste('look', 'stopped db-b');
+    await reader.paste('start', 'db-b is stuck');
+    await last(reader);
+    return writeLog(reader.replay(), '');
+  };
+  const words = 'Went on although the output of `start` had failed';
+  expect(await finish((reader) => reader.click('start'))).toContain(words);
+  expect(await finish((reader) => reader.paste('start', 'db-b started'))).not.toContain(words);
 });

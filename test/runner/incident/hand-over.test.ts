@@ -33,7 +33,7 @@ test('the link of a diagnosis opens the step at which the runner has stopped', a
   });
   const { entries } = await decodeIncident(new URL(link).hash);
   expect(createReader([removal], { labels, entries }).next()).toBe(
-    'NODE=a; FILE=/tmp/x; ssh "$NODE" "rm $FILE"',
+    'export NODE=a; export FILE=/tmp/x; ssh "$NODE" "rm $FILE"',
   );
 });
 
@@ -89,7 +89,7 @@ test('the log keeps each command with the values that it had, and pasted text as
   reader.type('NODE', 'b');
   const log = writeLog(reader.replay(), 'https://docs.example');
   expect(log).toMatch(
-    /03:12:00 UTC \[Steps\].*`ssh`.*\n {2}```bash\n {2}NODE=a\n[\s\S]*Set `NODE=b`/,
+    /03:12:00 UTC \[Steps\].*`ssh`.*\n {2}```bash\n {2}export NODE=a\n[\s\S]*Set `NODE=b`/,
   );
   expect(
     JSON.stringify(unified().use(remarkParse).parse(log)).match(/"(?:html|image|heading)"/g),

@@ -11,7 +11,7 @@ const bash = (code: string) => block('bash', code);
 test.each([
   [bash('ssh "$NODE" "$KEY" "$HOME"'), [{ name: 'NODE' }, { name: 'KEY', isSetInShell: true }]],
   [bash('DATA=/srv') + bash('du "$DATA"'), [{ name: 'DATA', isSetInShell: true }]],
-  [bash('jq -n env.NODE'), [{ name: 'NODE', isExported: true }]],
+  [bash('jq -n env.NODE'), [{ name: 'NODE' }]],
   [bash(`ssh "\${NODE:-a}"`), [{ name: 'NODE', isOptional: true }]],
   [bash(`ssh "\${NODE:?the node}"`), [{ name: 'NODE' }]],
   [bash('echo "$NODE_BEFORE" NODE'), []],
@@ -21,7 +21,10 @@ test.each([
   [bash('list') + block('text expect', '<$NODE>'), [{ name: 'NODE', isForCheck: true }]],
   [block('bash each=HOST', 'ssh "$HOST"'), [{ name: 'HOST', list: 'HOSTS' }]],
 ])('the last step of %j needs %j', (body, needs) => {
-  const { runbook } = parseRunbook({ path: 'a.md', text: page(body, facts) });
+  const { runbook } = parseRunbook({
+    path: 'a.md',
+    text: page(bash('echo "$NODE" "$KEY"') + body, facts),
+  });
   const last = runbook.sections.at(-1)?.steps.at(-1);
   expect(last && listNeeds([last], runbook)).toEqual(needs);
 });

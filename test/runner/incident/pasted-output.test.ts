@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findMissingProgram, outputIn } from '../../../runner/incident/pasted-output.ts';
+import { findMissingProgram, readPaste } from '../../../runner/incident/pasted-output.ts';
 
 const command = 'ssh "$NODE" restart && echo restarted';
 
@@ -12,11 +12,11 @@ test.each([
   `~/work on main\n➜  ~ ${command}\ndenied`,
   'denied\n[root@desk ~]# ',
 ])('%j has the output `denied`', (pasted) => {
-  expect(outputIn(pasted, ['NODE=db-a', command])).toBe('denied');
+  expect(readPaste(pasted, ['NODE=db-a', command]).output).toBe('denied');
 });
 
 test.each(['  indented\n\n55%', 'restarted', ''])('the output %j stays whole', (pasted) => {
-  expect(outputIn(pasted, [command])).toBe(pasted);
+  expect(readPaste(pasted, [command]).output).toBe(pasted);
 });
 
 test.each([
@@ -28,11 +28,11 @@ test.each([
   'bash-5.2$',
   '(venv) ops@desk:~$',
 ])('the prompt %j after the output is left out', (prompt) =>
-  expect(outputIn(`active\n${prompt} `, ['systemctl is-active db'])).toBe('active'),
+  expect(readPaste(`active\n${prompt} `, ['systemctl is-active db']).output).toBe('active'),
 );
 
 test.each(['97%', '/dev/sda 97 %', 'ops@desk uses 97%'])('%j is no prompt', (line) => {
-  expect(outputIn(line, ['df'])).toBe(line);
+  expect(readPaste(line, ['df']).output).toBe(line);
 });
 
 test.each([

@@ -25,7 +25,7 @@ test('a remedy on another page gets the node of the row, and leads back to the d
   const reader = createReader(diagnosis, { labels: { node: 'a' } });
   await reader.paste('doctor', 'down b');
   await reader.confirm('doctor');
-  expect(reader.next()).toBe('NODE=b; start $NODE');
+  expect(reader.next()).toBe('export NODE=b; start $NODE');
   reader.click('start');
   expect([reader.next(), reader.hasResult('doctor')]).toEqual(['doctor', false]);
 });
@@ -37,7 +37,7 @@ test('a remedy that has not helped twice leads to its undo', async () => {
     reader.click('start');
   }
   await reader.paste('doctor', 'down b');
-  expect(reader.next()).toBe('NODE=b; halt $NODE');
+  expect(reader.next()).toBe('export NODE=b; halt $NODE');
 });
 
 test('a second answer corrects the first, also after a Stop', async () => {
@@ -46,7 +46,7 @@ test('a second answer corrects the first, also after a Stop', async () => {
   await reader.confirm('doctor');
   expect(reader.next()).toBe('Stop: unknown');
   for (const _ of [1, 2, 3]) await reader.paste('doctor', 'down b');
-  expect(reader.next()).toBe('NODE=b; start $NODE');
+  expect(reader.next()).toBe('export NODE=b; start $NODE');
 });
 
 test('an error of ssh is no finding, and no success of a change', async () => {
@@ -78,7 +78,7 @@ test('the same command on the next page is not asked for again', async () => {
   const reader = createReader([first, second]);
   await reader.paste('doctor', 'full sda');
   await reader.confirm('doctor');
-  expect(reader.next()).toBe('DISK=sda; free $DISK');
+  expect(reader.next()).toBe('export DISK=sda; free $DISK');
 });
 
 test('a loop asks for its list, and each element has results of its own', () => {
@@ -90,18 +90,18 @@ test('a loop asks for its list, and each element has results of its own', () => 
   expect(reader.hasResult('drain')).toBe(true);
   reader.click('stop');
   expect([reader.next(), reader.hasResult('drain'), reader.hasResult('stop')]).toEqual([
-    'NODE=b; drain $NODE',
+    'export NODE=b; drain $NODE',
     false,
     false,
   ]);
   reader.add({ kind: 'back' });
-  expect(reader.next()).toBe('NODE=a; stop $NODE');
+  expect(reader.next()).toBe('export NODE=a; stop $NODE');
 });
 
 test('a loop that was entered in its middle begins the next turn at its top', () => {
   const reader = createReader([page(look('plan') + loop() + turn, { NODES: 'default: a b' })]);
   reader.click('stop');
-  expect(reader.next()).toBe('NODE=b; drain $NODE');
+  expect(reader.next()).toBe('export NODE=b; drain $NODE');
 });
 
 test('another value leads back to the first step that used the old one', () => {
@@ -109,7 +109,7 @@ test('another value leads back to the first step that used the old one', () => {
   for (const id of ['plan', 'drain']) reader.click(id);
   reader.type('NODE', 'b');
   expect([reader.next(), reader.hasResult('plan'), reader.hasResult('drain')]).toEqual([
-    'NODE=b; drain $NODE',
+    'export NODE=b; drain $NODE',
     true,
     false,
   ]);
@@ -119,7 +119,7 @@ test('another value leads back to the first step that used the old one', () => {
 test('a change that the reader has undone is to do again', () => {
   const reader = createReader([upgrade], { values: { NODES: 'a b' } });
   for (const id of ['drain', 'undo-drain']) reader.click(id);
-  expect([reader.next(), reader.hasResult('drain')]).toEqual(['NODE=a; drain $NODE', false]);
+  expect([reader.next(), reader.hasResult('drain')]).toEqual(['export NODE=a; drain $NODE', false]);
 });
 
 test('a row undoes a change that was copied and never answered', () => {
@@ -146,9 +146,9 @@ test('a value that is typed on another page ends with that page', () => {
     { labels: { node: 'a' } },
   );
   reader.type('NODE', 'new', 'q.md');
-  expect(reader.next()).toBe('NODE=new; add $NODE');
+  expect(reader.next()).toBe('export NODE=new; add $NODE');
   reader.click('add');
-  expect(reader.next()).toBe('NODE=a; doctor $NODE');
+  expect(reader.next()).toBe('export NODE=a; doctor $NODE');
 });
 
 test('a linked page waits for its parameter, but not for its secret', () => {
@@ -162,7 +162,7 @@ test('a linked page waits for its parameter, but not for its secret', () => {
   reader.click('doctor', 0);
   expect(listAwaited(reader.replay().standing)).toEqual([{ file: 'q.md', name: 'NEW' }]);
   reader.type('NEW', 'd', 'q.md');
-  expect(reader.next()).toBe('NEW=d; add $NEW');
+  expect(reader.next()).toBe('export NEW=d; export KEY; add $NEW');
 });
 
 test('choosing another tab leads to its first step', () => {

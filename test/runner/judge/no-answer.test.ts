@@ -1,7 +1,7 @@
 // A command that could not ask must not be read as an answer.
 import { expect, test } from 'vitest';
 import { chooseRow } from '../../../runner/judge/choose-row.ts';
-import { listComplaints } from '../../../runner/judge/command-failure.ts';
+import { judgePasted } from '../../../runner/judge/judge-pasted.ts';
 import { observe, type Printed, parseStep } from '../../support/judge-page.ts';
 
 const refused = 'ssh: connect to host db-a port 22: Connection refused';
@@ -42,11 +42,13 @@ test.each([
   'ERROR 2003 (HY000)',
   'bash: ask: command not found',
   'ops@db-a: Permission denied (publickey).',
-])('%j on standard output is no answer, unless a log quotes it', (line) => {
+])('%j on standard output is no answer, unless a log quotes it', async (line) => {
   expect(choose(usual, { stdout: `a\nb\n${line}` }).row).toBe(0);
   expect(choose(usual, { stdout: `a\nb\nc\n${line}` }).row).toBe(1);
-  expect(listComplaints(line)).toEqual([expect.stringContaining(line)]);
-  expect(listComplaints(`Jan 1 ${line}`)).toEqual([]);
+  const listProblems = async (text: string) =>
+    (await judgePasted(parseStep(''), text, {})).problems;
+  expect(await listProblems(line)).toEqual([expect.stringContaining(line)]);
+  expect(await listProblems(`Jan 1 ${line}`)).toEqual([]);
 });
 
 test.each([
@@ -112,8 +114,7 @@ test('a failure says how to declare it as an answer', () => {
 });
 
 test('a paste with an error of its own program gives no all-clear', () => {
-  const paste = (stdout) =>
-    choose(slots, { stdout }, { code: 'grep a log' }, { ending: undefined });
+  const paste = (stdout) => choose(slots, { stdout }, { code: 'grep a log' }, { isPasted: true });
   expect(paste('grep: log: No such file or directory').row).toBeUndefined();
   expect(paste('app: error in a request').row).toBe(3);
 });

@@ -144,7 +144,7 @@ test('a page for several alerts speaks only of the one that has fired', async ({
     'EngramAvailabilityMediumBurn',
   ]);
   await expect(page.locator('#step-diagnose .value-line')).toHaveText(
-    'ALERT=EngramAvailabilityMediumBurn',
+    'export ALERT=EngramAvailabilityMediumBurn',
   );
 });
 

@@ -82,6 +82,6 @@ test('on an alert’s page, a value that the text names has its field there', as
   await page.goto('/operations/runbooks/engram-snapshot-stale');
   await page.locator('.facts-page').getByLabel('BACKUPS').first().fill('s3://mine/engram');
   await expect(page.locator('.value-line', { hasText: 'BACKUPS' }).first()).toHaveText(
-    'BACKUPS=s3://mine/engram',
+    'export BACKUPS=s3://mine/engram',
   );
 });

@@ -18,9 +18,11 @@ test('the node of the alert stands in every command that needs it, seen and copi
   await reader.goto('/operations/runbooks/engram-node-down?node=node-2');
   await reader.waitForURL(`${page}?node=node-2`);
   await expect(reader.locator('.facts').getByLabel(/\bNODE\b/)).toHaveValue('node-2');
-  await expect(reader.locator(`${command} .value-line`)).toHaveText('NODE=node-2');
+  await expect(reader.locator(`${command} .value-line`)).toHaveText('export NODE=node-2');
   await reader.locator(`${command} .copy button`).click();
-  expect(await reader.evaluate(() => navigator.clipboard.readText())).toMatch(/^NODE=node-2\n/);
+  expect(await reader.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /^export NODE=node-2\n/,
+  );
 });
 
 test('a value typed by hand is taken if it can be one', async ({ page: reader }) => {
@@ -29,7 +31,7 @@ test('a value typed by hand is taken if it can be one', async ({ page: reader })
     .locator('.facts')
     .getByLabel(/\bNODE\b/)
     .fill('node-3');
-  await expect(reader.locator(`${command} .value-line`)).toHaveText('NODE=node-3');
+  await expect(reader.locator(`${command} .value-line`)).toHaveText('export NODE=node-3');
   await reader
     .locator('.facts')
     .getByLabel(/\bNODE\b/)
@@ -41,7 +43,7 @@ test('a link whose label is refused says why, and shows nothing of the incident 
   page: reader,
 }) => {
   await reader.goto(`${page}?node=node-2`);
-  await expect(await paste(reader, 'diagnose', 'service-stopped node-2')).toContainText(
+  await expect(await paste(reader, 'diagnose', 'service-stopped node-2 critical')).toContainText(
     'Somebody stopped the service. It did not crash.',
   );
   await reader.goto(`${page}?node=db_7`);
@@ -73,12 +75,12 @@ test('pasted output chooses the row and the node, and never leaves the browser',
   await result.getByRole('link', { name: 'Restart the node' }).click();
   await reader.reload();
   await expect(reader.locator('#step-restart-node .value-line')).toHaveText(
-    'NODE=kv7.prod.example',
+    'export NODE=kv7.prod.example',
   );
   expect(sent.join()).not.toContain('kv7');
   await reader.goto('/');
   await reader.goto(`${page}?node=db-a`);
-  await expect(reader.locator('#step-restart-node .value-line')).toHaveText('NODE=db-a');
+  await expect(reader.locator('#step-restart-node .value-line')).toHaveText('export NODE=db-a');
 });
 
 test('text that is not the output is called that, and leads nowhere without a question', async ({
@@ -87,10 +89,9 @@ test('text that is not the output is called that, and leads nowhere without a qu
   const operator = new Operator(reader);
   await operator.open(`${alertLink}db-b`);
   const { command: copied } = await operator.copyNext();
-  const example = await reader.locator('#step-diagnose .output-example').innerText();
   for (const [text, answer] of [
     [copied, 'This is the command, not its output'],
-    [example, 'This is the same as the example'],
+    ['No problem found on db-c', 'It does not mention db-b'],
     ['lunch at 12?', 'This page does not recognize your text'],
   ] as const) {
     await expect(await paste(reader, 'diagnose', text)).toContainText(answer);
@@ -124,8 +125,10 @@ test('a fix is folded until it is chosen or linked, and paper has all of them', 
 
 test('a row that leads to another page hands on its values', async ({ page: reader }) => {
   await reader.goto('/operations/distributed-troubleshooting/fix-a-finding/');
-  await (await paste(reader, 'diagnose', 'service-stopped kv7')).locator('.next a').click();
-  await expect(reader.locator('#step-start-service .value-line')).toHaveText('NODE=kv7');
+  await (await paste(reader, 'diagnose', 'service-stopped kv7 critical'))
+    .locator('.next a')
+    .click();
+  await expect(reader.locator('#step-start-service .value-line')).toHaveText('export NODE=kv7');
   expect(reader.url()).not.toContain('kv7');
 });
 
@@ -158,10 +161,10 @@ test('a clicked row asks for its node, and a second incident has nothing of the 
   await second.page.keyboard.type('db-x\n');
   expect(await second.copyNext()).toEqual({
     id: 'restart-node',
-    command: expect.stringMatching(/^NODE=db-x\n/),
+    command: expect.stringMatching(/^export NODE=db-x\n/),
   });
   expect(await second.readLog()).not.toContain('db-b');
-  expect((await first.copyNext()).command).toMatch(/^NODE=db-b\n/);
+  expect((await first.copyNext()).command).toMatch(/^export NODE=db-b\n/);
 });
 
 test('a link in a new tab continues the incident, and both tabs write one log', async ({
@@ -170,7 +173,7 @@ test('a link in a new tab continues the incident, and both tabs write one log', 
 }) => {
   const [one, other] = [new Operator(reader), new Operator(await context.newPage())];
   await one.open(findings);
-  await paste(reader, 'diagnose', 'service-stopped kv7');
+  await paste(reader, 'diagnose', 'service-stopped kv7 critical');
   await other.open((await one.bar.getByRole('link').getAttribute('href')) ?? '');
   await expect(other.page.locator('.alerts .alert:visible')).toHaveCount(0);
   await expect(other.page.locator('[data-after="start-service"]')).toContainText(
@@ -197,13 +200,13 @@ test('a page that is opened by itself takes no value from an open incident, and 
   expect(await operator.readClipboard()).toMatch(/^echo 'Nothing was run/);
   await expect(reader.locator('.step input:focus')).toHaveAttribute('name', 'NODE');
   await operator.bar.getByRole('button', { name: /Continue EngramNodeDown · db-b/ }).click();
-  await expect(reader.locator('.value-line').first()).toHaveText('NODE=db-b');
+  await expect(reader.locator('.value-line').first()).toHaveText('export NODE=db-b');
 });
 
 test('a link with a node and a remedy begins there', async ({ page: reader }) => {
   const operator = new Operator(reader);
   await operator.open(`${page}?NODE=db-b#restart-the-node`);
-  expect((await operator.copyNext()).command).toMatch(/^NODE=db-b\nengram-ops node restart/);
+  expect((await operator.copyNext()).command).toMatch(/^export NODE=db-b\nengram-ops node restart/);
   await operator.paste('db-b was asked to start\ndb-b restarted');
   expect((await operator.copyNext()).id).toBe('diagnose');
 });
@@ -219,7 +222,7 @@ test('in a repeated section, the next node does not look checked', async ({ page
   await expect(reader.locator('.loop-status').last()).toHaveText(
     'new 2 of 3 db-d done db-e now db-f',
   );
-  await expect(reader.locator('#step-add-node .value-line')).toHaveText('NEW=db-e');
+  await expect(reader.locator('#step-add-node .value-line')).toHaveText('export NEW=db-e');
   await expect(reader.locator('#step-add-node .pasted-result')).toBeEmpty();
   await expectNoViolation(reader);
 });
@@ -277,7 +280,7 @@ test('the first command needs neither the script nor the data of the incident, w
   });
   await reader.goto(`${alertLink}db-b`);
   await expect(reader.getByText('The page cannot track your steps')).toBeVisible();
-  await expect(reader.locator(`${command} .value-line`)).toHaveText('NODE=db-b');
+  await expect(reader.locator(`${command} .value-line`)).toHaveText('export NODE=db-b');
   await expect.poll(() => sizes.length).toBe(2);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(250_000);
 });

@@ -22,7 +22,7 @@ test('after one visit, runbooks, alerts and the search work without a network', 
   await page.goto('/operations/runbooks/engram-node-down?node=node-2');
   await page.waitForURL(`${runbook}?node=node-2`);
   await expect(page.getByText('The site cannot be reached. This saved copy is from')).toBeVisible();
-  await expect(await paste(page, 'diagnose', 'service-stopped node-2')).toContainText(
+  await expect(await paste(page, 'diagnose', 'service-stopped node-2 critical')).toContainText(
     'Next: Start',
   );
   await page.keyboard.press('Control+k');
@@ -42,7 +42,7 @@ test('the file with all runbooks works on its own', async ({ page }) => {
     .locator('.facts')
     .getByLabel(/\bNODE\b/)
     .fill('db-7');
-  await expect(article.locator('.value-line').first()).toHaveText('NODE=db-7');
+  await expect(article.locator('.value-line').first()).toHaveText('export NODE=db-7');
   await article.getByRole('row', { name: 'process-frozen' }).getByRole('link').click();
   await page.keyboard.type('db-8\n');
   await expect(page.locator('[aria-current="step"]')).toContainText('NODE=db-8');

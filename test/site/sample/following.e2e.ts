@@ -27,7 +27,7 @@ test('a value from pasted output is copied with later commands', async ({ page }
   await expect(later.getByText('This step needs a value.')).toBeVisible();
   await expect(await paste(page, 'start-it', '{"pid":9,"state":"running"}')).toContainText('PID=9');
   await later.locator('.copy button').click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^PID=9\ntest/);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^export PID=9\ntest/);
 });
 
 test('jq judges in the browser', async ({ page }) => {

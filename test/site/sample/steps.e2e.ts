@@ -38,7 +38,7 @@ test('steps inside lists, with indented fences, are steps like any other', async
   for (const { id, code } of steps) {
     await page.locator(`#step-${id} .copy button`).click();
     expect(await page.evaluate(() => navigator.clipboard.readText()), id).toBe(
-      code.includes('$PID') ? `PID=9\n${code}` : code,
+      code.includes('$PID') ? `export PID=9\n${code}` : code,
     );
   }
   expect(steps.length).toBe(6);

@@ -49,36 +49,38 @@ export class Operator {
 
   async paste(output: string): Promise<void> {
     const step = await this.#pinStep();
-    const box = step.locator('textarea');
-    if (await box.isHidden()) await step.getByText('Paste what you got').click();
-    const before = await this.countEntries('output pasted');
-    await this.page.evaluate((text) => navigator.clipboard.writeText(text), output);
-    await box.press('Control+v');
+    await this.enter(step, output);
     const result = step.getByRole('status').last();
-    await expect
-      .poll(async () => {
-        // A test with the seed of the record prints the very example.
-        if ((await result.innerText()).includes('same as the example'))
-          await step.getByRole('button', { name: 'Check' }).click();
-        return this.countEntries('output pasted');
-      })
-      .toBeGreaterThan(before);
     const said = await result.innerText();
     expect(said, output).not.toMatch(/Not as expected|Unexpected/);
     if (said.includes('Go on')) await result.getByRole('button', { name: 'Go on' }).click();
     if (said.includes('choose Done')) await this.click();
   }
 
+  /** Pastes the text into the box of a step, which the page empties when it has judged the text. */
+  async enter(step: Locator, text: string): Promise<void> {
+    const box = step.locator('textarea');
+    if (await box.isHidden()) await step.getByText('Paste what you got').click();
+    await this.page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+    await box.press('Control+v');
+    await expect(box).toHaveValue('');
+  }
+
   /** `row`: from 0. `values`: those that the person reads in the output. `via`: the row that stands for a shared one. */
-  async click(row?: number, values: Record<string, string> = {}, via?: number): Promise<void> {
-    const step = await this.#pinStep();
+  async click(
+    row?: number,
+    values: Record<string, string> = {},
+    via?: number,
+    chosen?: Locator,
+  ): Promise<void> {
+    const step = chosen ?? (await this.#pinStep());
     const rows = step.locator('xpath=following::table[1]/tbody/tr[not(@class="is-shared")]');
     const control =
       row === undefined
         ? step.getByRole('button', { name: /^Done/ })
         : rows
             .nth(via ?? row)
-            .getByRole('link')
+            .locator('a, button')
             .last();
     await control.click();
     if (via !== undefined) {

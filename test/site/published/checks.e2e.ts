@@ -1,0 +1,90 @@
+// A check cannot be passed over by accident, and a destructive step says what it acts on.
+import { expect, test } from '@playwright/test';
+import { expectNoViolation } from '../support/axe.ts';
+import { Operator } from '../support/operator.ts';
+import { paste } from '../support/paste.ts';
+
+const restore = '/operations/distributed-backup-restore/point-in-time-recovery/';
+const upgrade = '/operations/rolling-upgrades/rolling-upgrade/';
+const moment = '2026-01-05 09:59 UTC';
+const plan = `Plan: restore the cluster to 2026-01-05T09:59:00.000Z\nYou gave the moment as ${moment}\nNothing has changed yet`;
+
+test('a refused plan holds the restore back, and going on takes a second click that the log keeps', async ({
+  page,
+}) => {
+  const operator = new Operator(page);
+  await operator.open(restore, { TARGET: moment });
+  await paste(page, 'archive-logs', 'All logs are archived');
+  const result = await paste(
+    page,
+    'dry-run',
+    'refused: the archived logs do not reach that moment',
+  );
+  await expect(result).toContainText('Not as expected');
+  const copy = page.locator('#step-restore').getByRole('button', { name: 'Copy to clipboard' });
+  await expect(page.locator('#step-restore')).toContainText('Do not run this yet');
+  await expect(copy).toBeHidden();
+
+  await page.getByRole('button', { name: 'Done: dry-run' }).dblclick();
+  await expect(operator.step).toHaveId('step-dry-run');
+  await expectNoViolation(page);
+  await operator.step.getByRole('button', { name: 'Go on anyway' }).click();
+  await expect(operator.step).toHaveId('step-restore');
+  await expect(operator.step.locator('.step-basis')).toContainText('refused: the archived logs');
+  await expect(copy).toBeVisible();
+  expect(await operator.readLog()).toContain('Went on although the output of `dry-run` had failed');
+});
+
+test('a destructive step shows its values, and the lines that have led there', async ({ page }) => {
+  const operator = new Operator(page);
+  await operator.open(restore, { TARGET: moment, LOST_NODES: 'db10, db11' });
+  await paste(page, 'archive-logs', 'All logs are archived');
+  await expect(await paste(page, 'dry-run', plan)).toContainText('as expected');
+  const basis = page.locator('#step-restore .step-basis');
+  await expect(basis).toContainText(`This acts on TARGET=${moment}, LOST_NODES=db10,db11.`);
+  await expect(basis.locator('pre')).toHaveText(plan);
+  const other = 'The cluster is restored to 2026-01-04T09:59:00.000Z';
+  await expect(await paste(page, 'restore', other)).toContainText(`but your target is ${moment}`);
+});
+
+test('a moment that does not exist, or has no zone, is refused in its field', async ({ page }) => {
+  await new Operator(page).open(restore);
+  const field = page.locator('.facts .value:has([name=TARGET])');
+  for (const value of ['2027-13-45 99:99 UTC', '2026-01-05 09:59']) {
+    await field.locator('input').fill(value);
+    await expect(field).toContainText('a date and a time that exist, with a time zone');
+  }
+});
+
+test('a reader who comes back to finalize verifies the cluster, and is then led to the command', async ({
+  page,
+}) => {
+  const operator = new Operator(page);
+  await operator.open(upgrade);
+  await page.getByRole('link', { name: 'begin with the Verification' }).click();
+  await expect(operator.step).toHaveId('step-verify-alert');
+  await operator.paste('The condition is over');
+  await operator.step.getByLabel('TARGET_VERSION').fill('0.3.0');
+  await operator.paste('ok    versions are equal  0.3.0\nAll checks passed');
+  await operator.step.getByLabel('BACKUPS').fill('none');
+  expect((await operator.copyNext()).id).toBe('finalize');
+  await expect(operator.step).not.toContainText('not the next step');
+});
+
+test('a colleague who opens a link again is where they have got to', async ({ page }) => {
+  const operator = new Operator(page);
+  await operator.open(restore, { TARGET: moment });
+  await paste(page, 'archive-logs', 'All logs are archived');
+  await operator.bar.getByText('Log', { exact: true }).click();
+  await page.getByRole('button', { name: 'Copy a link' }).click();
+  await expect(operator.bar).toContainText('Copied.');
+  const link = await operator.readClipboard();
+  await page.goto('/');
+  await page.evaluate(() => localStorage.clear());
+
+  await operator.open(link);
+  await operator.paste(plan);
+  await page.goto('/');
+  await operator.open(link);
+  await expect(operator.step).toHaveId('step-restore');
+});

@@ -1,0 +1,87 @@
+// A reader follows only Next on the built site, and pastes what a recorded run has printed.
+import { expect, type Locator, test } from '@playwright/test';
+import { classOf } from '../../../runner/incident/index.ts';
+import { playRun, type Turn } from '../../promises/reader/play.ts';
+import {
+  listRecordedRuns,
+  nameRun,
+  readTerminal,
+  selections,
+  type TracedRun,
+} from '../../promises/reader/recorded-runs.ts';
+import { readLibrary } from '../support/library.ts';
+import { Operator } from '../support/operator.ts';
+
+const library = readLibrary();
+
+/** These runs have tabs, loops, a fix on another page, a refusal with a row, a step by hand and a Rollback. */
+const sample = [
+  'upgrades/release-not-unpacked',
+  'planned/restore-undone',
+  'planned/machine-lost',
+  'node-down/address-space',
+];
+
+const runs = listRecordedRuns();
+
+test('the runs of the sample are in the record', () => {
+  expect(runs.map(nameRun)).toEqual(expect.arrayContaining(sample));
+});
+
+for (const run of runs) {
+  const name = nameRun(run);
+  test(`Next leads through ${name}${sample.includes(name) ? '' : ' @full'}`, async ({ page }) => {
+    const { turns, difference } = await playRun(library, run, 'whole');
+    expect(difference).toBeUndefined();
+    test.setTimeout(60_000 + turns.length * 10_000);
+    const operator = new Operator(page);
+    await operator.open(findStart(run));
+    for (const turn of turns.filter(({ answer }) => answer !== 'reused'))
+      await takeTurn(operator, turn);
+  });
+}
+
+function findStart({ file, trace }: TracedRun): string {
+  const given = Object.entries({ ...trace.alert?.labels, ...trace.values });
+  const query = new URLSearchParams(
+    given.flatMap(([name, value]) => (value ? [[name, value]] : [])),
+  );
+  return `${library.getPage(file).url}?${query}`;
+}
+
+async function takeTurn(operator: Operator, turn: Turn): Promise<void> {
+  const { page } = operator;
+  const { visit, block, before, command, answer } = turn;
+  const step = page.locator(`[data-steps~="${visit.id}"]`);
+  const isChosen = before.incident.entries.at(-1)?.kind === 'jump';
+  // The reader begins at the top of the page, or at the section that the scenario has chosen.
+  if (isChosen || before.visits.length === 0)
+    await page.evaluate((id) => location.assign(`#step-${id}`), visit.id);
+  else await operator.bar.locator('a[href*="#step-"]').click();
+  await page.waitForURL((url) => url.pathname === library.getPage(visit.file).url);
+  await expect(step.locator('.answer')).toBeVisible();
+  if (!isChosen && before.visits.length > 0)
+    await expect(step).toHaveAttribute('aria-current', 'step');
+  if (
+    !isChosen &&
+    before.visits.some(({ step }) => !step.isByHand) &&
+    classOf(block.steps[0]) === 'destructive'
+  )
+    await expect(step.locator('.step-basis')).toBeVisible();
+
+  await step.getByRole('button', { name: 'Copy to clipboard' }).click();
+  await expect.poll(() => operator.readClipboard()).toBe(command);
+  if (answer === 'clicked') {
+    const row = visit.row?.index;
+    return operator.click(row, visit.captured, block.steps[0].decision?.rows[row ?? -1]?.via, step);
+  }
+  await operator.enter(step, selections.whole(command, readTerminal(visit) ?? ''));
+  await takeResult(step, answer);
+}
+
+async function takeResult(step: Locator, answer: Turn['answer']): Promise<void> {
+  const result = step.locator('.pasted-result');
+  if (answer === 'refused') await expect(result).toContainText('Not as expected');
+  if (answer === 'questioned') await result.getByRole('button', { name: 'Go on' }).click();
+  if (answer === 'unchecked') await step.getByRole('button', { name: /^Done/ }).click();
+}
