@@ -1,5 +1,5 @@
 # Publishes the site on GitHub Pages. A page that fails is published as failed, and this workflow is red: operators
-# need the other pages all the same. Its verdicts are the ones that pull requests reuse.
+# need the other pages all the same. Pull requests reuse its record.
 name: publish
 on:
   push:
@@ -9,10 +9,35 @@ permissions:
   contents: read
 concurrency: publish
 jobs:
+  # Changes count from the last commit that has passed, because the push before this one may have failed, or never run.
+  base:
+    runs-on: ubuntu-latest
+    permissions:
+      actions: read
+      contents: read
+    outputs:
+      commit: ${{ steps.find.outputs.commit }}
+    steps:
+      - uses: actions/checkout@v6
+        with: { fetch-depth: 0 }
+      - id: find
+        name: Find the last commit that has passed
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          passed=$(gh run list --repo "$GITHUB_REPOSITORY" --workflow publish.yml --branch "$GITHUB_REF_NAME" \
+            --status success --limit 1 --json headSha --jq '.[].headSha')
+          # After a force push, that commit is no longer in the history.
+          if [ -n "$passed" ] && git merge-base --is-ancestor "$passed" HEAD; then
+            echo "commit=$passed" >>"$GITHUB_OUTPUT"
+          else
+            echo "No commit in this history has passed, so every scenario runs."
+          fi
   verify:
+    needs: base
     uses: ./.github/workflows/verify.yml
     with:
-      since: ${{ github.event.before || 'HEAD' }}
+      since: ${{ needs.base.outputs.commit }}
   publish:
     needs: verify
     if: ${{ !cancelled() && needs.verify.outputs.built == 'true' }}

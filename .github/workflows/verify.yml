@@ -4,9 +4,9 @@ on:
   workflow_call:
     inputs:
       since:
-        description: The commit from which changes count.
+        description: The commit from which changes count. Without one, every scenario runs.
         type: string
-        required: true
+        default: ""
     outputs:
       built:
         description: "`true` if the site was built. That includes sites that show a page as failed."
@@ -34,15 +34,14 @@ jobs:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/cache/restore@v5
         with:
-          path: .runbook/verdicts
-          key: verdicts-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: verdicts-
-      - run: mkdir -p parts/verdicts .runbook/verdicts && touch parts/.started
-      - run: npm run verify -- --strict --changed "$SINCE" --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
+          path: .runbook/record
+          key: record-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: record-
+      - name: Run the scenarios
+        run: |
+          if [ -n "$SINCE" ]; then set -- --changed "$SINCE"; else set -- --fresh; fi
+          npm run verify -- --strict "$@" --shard "$SHARD/$SHARDS" --retry 1 --reporter github --report "parts/part-$SHARD.json"
         timeout-minutes: 45
-      - name: Collect the verdicts that this run has used or made
-        if: ${{ !cancelled() }}
-        run: find .runbook/verdicts -name '*.json' -newer parts/.started -exec cp -t parts/verdicts {} +
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with:
@@ -64,11 +63,19 @@ jobs:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/download-artifact@v7
         with: { pattern: part-*, path: .runbook, merge-multiple: true }
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/restore@v5
         with:
-          path: .runbook/verdicts
-          key: verdicts-${{ github.run_id }}-${{ github.run_attempt }}
+          path: .runbook/record
+          key: record-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: record-
+      # It also adds the runs to the record, which the site shows.
       - run: npm run -s runbook -- merge .runbook/part-*.json --report .runbook/report.json --reporter brief --reporter markdown:.runbook/summary.md
+      # Also after a failure, or the next run would take an older pass for the latest result.
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
+        with:
+          path: .runbook/record
+          key: record-${{ github.run_id }}-${{ github.run_attempt }}
       - name: Summarize
         if: ${{ !cancelled() && hashFiles('.runbook/report.json') != '' }}
         run: cat .runbook/summary.md >>"$GITHUB_STEP_SUMMARY"

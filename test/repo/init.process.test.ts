@@ -1,5 +1,5 @@
 // What the options of `runbook init` write is valid. `test/examples/` runs it on machines.
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -19,14 +19,22 @@ test.for([
   [['--kubernetes', '--lab'], 'docs'],
   [['--kubernetes', '--site'], 'src/content/docs'],
   [['--lab', "on call/ops' pages"], "on call/ops' pages"],
-] as const)('`init %s` passes a strict check', async ([args, pages]) => {
-  const cwd = await scratchFolder();
-  await runbook(cwd, 'init', '--ci', 'github', ...args);
-  expect((await runbook(cwd, 'check', '--strict', pages)).all).toMatch(/^no diagnostics/);
-  expect(
-    workflowCommands(readFileSync(join(cwd, '.github/workflows/runbooks.yml'), 'utf8'))[1],
-  ).toContain('runbook check');
-});
+] as const)(
+  '`init %s` passes a strict check, and its workflow proves the undos',
+  async ([args, pages]) => {
+    const cwd = await scratchFolder();
+    await runbook(cwd, 'init', '--ci', 'github', ...args);
+    expect((await runbook(cwd, 'check', '--strict', pages)).all).toMatch(/^no diagnostics/);
+    const workflow = readFileSync(join(cwd, '.github/workflows/runbooks.yml'), 'utf8');
+    const commands = workflowCommands(workflow);
+    expect(commands[1]).toContain('runbook check');
+    const runs = commands.filter((command) => command.includes('runbook run'));
+    expect(runs.length).toBeGreaterThan(0);
+    // The option is an error without a scenario.
+    const hasScenarios = globSync('**/_scenarios', { cwd }).length > 0;
+    for (const command of runs) expect(command.includes('--prove undo')).toBe(hasScenarios);
+  },
+);
 
 test('each alert gets one draft, whose only diagnostic is the link that its rule still lacks', async () => {
   const rule =

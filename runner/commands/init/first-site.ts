@@ -73,7 +73,6 @@ const publishJob = `
     runs-on: ubuntu-24.04
     permissions: { pages: write, id-token: write }
     environment: github-pages
-    concurrency: pages
     timeout-minutes: 15
     steps:
       - uses: actions/deploy-pages@v5
@@ -109,11 +108,11 @@ export interface TestSystems {
 }
 
 /** The sandbox downloads Kubernetes from conda-forge. */
-const testOnKubernetes = (pages: string) => `      - uses: mamba-org/setup-micromamba@v3
+const testOnKubernetes = (runPages: string) => `      - uses: mamba-org/setup-micromamba@v3
       - run: |
           sudo apt-get update && sudo apt-get install -y mmdebstrap debian-archive-keyring
       - run: |
-          sudo env "PATH=$PATH" npx --no runbook-lab kubernetes -- runbook run ${pages} --tag kubernetes --reporter github --report .runbook/report.kubernetes.json
+          sudo env "PATH=$PATH" npx --no runbook-lab kubernetes -- runbook ${runPages} --tag kubernetes
 `;
 
 /** `pages`: quoted for a shell. */
@@ -125,6 +124,9 @@ export function firstWorkflow(
 ): FirstFile {
   const runbook = `${hasLab ? `sudo env "PATH=$PATH" RUNBOOK_LAB_CACHE=${layers} ` : ''}npx --no runbook`;
   const run = (command: string): string => `      - run: |\n          ${command}\n`;
+  // Only a scenario can prove an undo, and the first page of a project without a test system has none.
+  const hasScenarios = hasLab || hasKubernetes;
+  const runPages = `run ${pages}${hasScenarios ? ' --prove undo' : ''} --reporter github`;
   const anyway = `        if: \${{ !cancelled() }}\n`;
   const parts = [
     `name: Runbooks
@@ -133,6 +135,8 @@ on:
   pull_request:
   schedule: [{ cron: '17 3 * * *' }]
 permissions: { contents: read }
+# One run at a time for each branch, so that an older pass is never published over a newer failure.
+concurrency: runbooks-\${{ github.ref }}
 jobs:
   test:
     runs-on: ubuntu-24.04
@@ -160,9 +164,9 @@ jobs:
       ),
     hasLab && restoreImage(packages.lockFile),
     hasLab && run(`sudo mkdir -p ${layers}; [ ! -f ~/lab-layers.tar ] || ${tar} --extract`),
-    (hasLab || !hasKubernetes) &&
-      run(`${runbook} run ${pages} --jobs auto --reporter github --report .runbook/report.json`),
-    hasKubernetes && testOnKubernetes(pages),
+    !hasScenarios && '      # Add `--prove undo` when you have written a scenario.\n',
+    (hasLab || !hasKubernetes) && run(`${runbook} ${runPages} --jobs auto`),
+    hasKubernetes && testOnKubernetes(runPages),
     hasExample && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,
     hasLab && run(`[ -f ~/lab-layers.tar ] || ${tar} --create --exclude ./set-ups .`),
     (hasLab || hasKubernetes) && run('sudo chown -R "$USER" .') + anyway,

@@ -225,14 +225,14 @@ function nextCommands(program: string, layout: Layout, systems: TestSystems, add
     [hasExample, `${program}-lab down`, 'ends them'],
     [
       hasLab || !hasKubernetes,
-      `${program} run ${pages}${hasSite ? ' --report .runbook/report.json' : ''}`,
+      `${program} run ${pages}`,
       hasLab && !hasExample
         ? 'tests the pages on machines, as root'
         : 'runs the page on its fixture',
     ],
     [
       hasKubernetes,
-      `${program}-lab kubernetes -- runbook run ${pages} --tag kubernetes${hasSite ? ' --report .runbook/report.kubernetes.json' : ''}`,
+      `${program}-lab kubernetes -- runbook run ${pages} --tag kubernetes`,
       'tests the pages for Kubernetes in a sandbox, as root',
     ],
     [!hasLab && !hasKubernetes, `${program} watch ${pages}`, 'runs it again whenever you save it'],
