@@ -58,7 +58,7 @@ export function runbooksIntegration(options: Options, site: Site): AstroIntegrat
       },
       'astro:server:setup': ({ server }) => {
         showMistakes(server, site);
-        reloadOnChanges(server, site);
+        reloadOnChanges(server, site, options.record);
       },
       // Starlight puts the integrations of plugins after itself, so its Pagefind has finished.
       'astro:build:done': ({ dir }) => finishSite(fileURLToPath(dir), site, options),

@@ -7,9 +7,10 @@ import { settings } from 'virtual:runbooks/settings';
 import { stylesheet } from 'virtual:runbooks/styles';
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
 import { sourcePath } from './data/addresses.ts';
+import { hasLoaded } from './data/loaded-text.ts';
 import { readLocale } from './data/locale.ts';
 import { isOwnPage } from './data/own-pages.ts';
-import { siteData } from './data/site-data.ts';
+import { readPage, siteData } from './data/site-data.ts';
 import { selectForBrowser } from './labels/catalog.ts';
 import { wordingMeta } from './labels/translate.ts';
 
@@ -45,6 +46,9 @@ export const onRequest = defineRouteMiddleware((context) => {
       throw new Error(
         `The runbook \`${filePath}\` cannot be published: rename it to end in \`.md\``,
       );
+    // The verdicts are those of the file, which may have been saved again while the request was under way.
+    if (import.meta.env.DEV && !hasLoaded(route.entry, readPage(filePath).text))
+      throw new Error(`\`${filePath}\` has just changed: reload the page`);
     const href = sourcePath(route.entry.id);
     route.head.push({
       tag: 'link',

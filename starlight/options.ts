@@ -27,7 +27,7 @@ const optionsSchema = z
     alertDetails: z.string().optional(),
     /** An Astro component to show on the status page, below the table of runbooks. */
     statusDetails: z.string().optional(),
-    /** The file that `runbook record` writes, or a pattern for several. Pages that have not run for this build show its results. */
+    /** The file that `runbook record` writes, or a pattern for several. The site shows its results, and those of this checkout. */
     record: z.string().min(1).optional(),
     /** Gives all pages the look of runbooks: description, keywords, date, styles, and literal punctuation and code. */
     everyPage: z.boolean().default(false),

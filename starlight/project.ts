@@ -15,6 +15,8 @@ import type { Locales } from './locales.ts';
 /** Folders are absolute. */
 export interface Project {
   readonly root: string;
+  /** Astro's `srcDir`. */
+  readonly srcFolder: string;
   /** Of the pages. */
   readonly folder: string;
   /** Patterns of rule files, from `configFolder`. */
@@ -38,9 +40,10 @@ export async function readProject(
 ): Promise<Project> {
   const root = resolve(fileURLToPath(astro.root));
   const { config, folder: configFolder } = await loadConfig(undefined, root);
+  const srcFolder = fileURLToPath(astro.srcDir);
   const folder = config.site
     ? resolve(configFolder, config.site.folder)
-    : join(fileURLToPath(astro.srcDir), 'content/docs');
+    : join(srcFolder, 'content/docs');
   const base = astro.base.replace(/\/$/, '');
   const configured = readLayout(config, configFolder);
   return {
@@ -56,6 +59,7 @@ export async function readProject(
       locales: locales.map((locale) => locale.folder),
     },
     root,
+    srcFolder,
     folder,
     locales,
     alerts: rulePatterns(config.alerts),

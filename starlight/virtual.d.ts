@@ -4,7 +4,7 @@ declare module 'virtual:runbooks/settings' {
 }
 
 declare module 'virtual:runbooks/record' {
-  export const record: readonly import('./data/verdict.ts').ShownRun[];
+  export const results: readonly import('../runner/index.ts').TestResult[];
 }
 
 declare module 'virtual:runbooks/components' {

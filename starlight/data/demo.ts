@@ -1,21 +1,25 @@
 // Reads the recorded incident that visitors can follow on today's page.
+import { readFileSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { settings } from 'virtual:runbooks/settings';
-import { readRecord } from './record.ts';
-import { publishedPage } from './site-data.ts';
+import { digestSteps, parseRecord } from '../../runner/index.ts';
+import { publishedPage, readPage } from './site-data.ts';
 
 export function readDemo() {
-  const [run, ...others] = readRecord(settings.demo, settings.root, settings.configFolder);
+  const { root, configFolder, demo = '' } = settings;
+  const [run, ...others] = parseRecord(demo, readFileSync(resolve(root, demo), 'utf8'));
   const alert = run?.scenario?.alert;
   // The record does not keep the order between the steps of different pages.
-  if (!run || !alert || others.length > 0 || run.steps.some(({ file }) => file !== run.file))
+  const [visited, ...further] = Object.values(run?.pages ?? {}).filter(({ steps }) => steps.length);
+  if (!run || !alert || !visited || others.length > 0 || further.length > 0)
     throw new Error(
       `Unexpected demo \`${settings.demo}\`, expected the record of one scenario that has an alert and stays on its page`,
     );
   if (run.end !== 'fixed')
     throw new Error(`Unexpected demo \`${settings.demo}\`, expected a scenario that ends as fixed`);
-  const page = publishedPage(run.file);
-  const steps = run.steps.map(({ id, example }) => {
-    if (!page.stepIds.has(id) || example === undefined)
+  const page = publishedPage(relative(root, resolve(configFolder, run.file)));
+  const steps = visited.steps.map(({ id, example }) => {
+    if (!page.steps.some((step) => step.id === id) || example === undefined)
       throw new Error(
         `Unexpected step \`${id}\` in \`${settings.demo}\`, expected one that the page has, with its output. Record the scenario again.`,
       );
@@ -27,9 +31,11 @@ export function readDemo() {
     return value === undefined ? [] : [[name, value]];
   });
   return {
-    ...{ run, alert, page },
+    run,
+    alert,
+    page,
     steps: steps.map(({ id, output }) => ({ id, output })),
     query: `?${new URLSearchParams(values)}`,
-    isOutdated: run.sha256 !== page.digest,
+    isOutdated: visited.digest !== digestSteps(readPage(page.file).runbook),
   };
 }

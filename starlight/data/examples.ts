@@ -1,47 +1,34 @@
 // Chooses, for each step of a page, one output that it really had.
-
-import { normalize } from 'node:path/posix';
-import { describeChanges } from '../../runner/index.ts';
+import { type CarriedRun, describeChanges, isRecordedPass } from '../../runner/index.ts';
 import type { Example } from '../output/example.ts';
-import type { Results } from './verdict.ts';
+import type { PageSummary } from './page-summary.ts';
 
 /**
- * Only runs that passed with this very text count. The page's own runs come first, and each gives all the examples that
- * it has, so that neighbouring steps show the same system.
+ * Only runs that passed count. The page's own runs come first, and each gives all the examples that it has, so that
+ * neighbouring steps show the same system.
  */
-export function stepExamples(
-  report: Results | undefined,
-  { file, sha256 }: { readonly file: string; readonly sha256: string },
-): ReadonlyMap<string, Example> {
-  const passed = (report?.runbooks ?? []).filter(
-    ({ outcome }) => outcome === 'pass' || outcome === 'skip',
-  );
-  const own = passed.filter((run) => normalize(run.file) === file && run.sha256 === sha256);
+export function stepExamples({ steps, file }: PageSummary): ReadonlyMap<string, Example> {
+  const isVisitor = (run: CarriedRun): number => Number(run.file !== file);
+  const ownSteps = (run: CarriedRun) => run.pages[file]?.steps ?? [];
   // Tables list the most frequent cause first.
-  const firstRow = ({ steps }: (typeof own)[number]): number =>
-    steps.find(({ row }) => row)?.row?.index ?? 0;
+  const firstRow = (run: CarriedRun): number =>
+    ownSteps(run).find(({ row }) => row !== undefined)?.row ?? 0;
   // Tests also use awkward names on purpose, which would distract from an example.
-  const longestValue = ({ steps }: (typeof own)[number]): number =>
-    Math.max(
-      0,
-      ...Object.values(steps.find(({ example }) => example)?.example?.values ?? {}).map(
-        ({ length }) => length,
-      ),
+  const longestValue = (run: CarriedRun): number => {
+    const values = ownSteps(run).find(({ example }) => example)?.example?.values ?? {};
+    return Math.max(0, ...Object.values(values).map(({ length }) => length));
+  };
+  const sorted = steps
+    .filter(({ run, example }) => example && isRecordedPass(run))
+    .toSorted(
+      ({ run: a }, { run: b }) =>
+        isVisitor(a) - isVisitor(b) ||
+        firstRow(a) - firstRow(b) ||
+        longestValue(a) - longestValue(b),
     );
-  const runs = [
-    ...own.sort((a, b) => firstRow(a) - firstRow(b) || longestValue(a) - longestValue(b)),
-    ...passed.filter(({ linked }) => linked?.[file] === sha256),
-  ].sort((a, b) => Number(a.isRecorded ?? false) - Number(b.isRecorded ?? false));
-  const steps = runs.flatMap((run) => run.steps);
   const examples = new Map<string, Example>();
-  for (const { id, example, each, row, ...step } of steps) {
-    if (example === undefined || normalize(step.file) !== file || examples.has(id)) continue;
-    examples.set(id, {
-      ...example,
-      values: { ...example.values, ...each },
-      row: row?.index,
-      changes: step.changed && describeChanges(step.changed),
-    });
-  }
+  for (const { id, example, row, changed } of sorted)
+    if (example && !examples.has(id))
+      examples.set(id, { ...example, row, changes: changed && describeChanges(changed) });
   return examples;
 }

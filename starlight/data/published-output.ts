@@ -1,22 +1,72 @@
 // Decides how much of what the steps have printed gets onto the site. The reason of a failure quotes output too.
-import { createMasker, type DrillResult, maskRunbookReport } from '../../runner/index.ts';
-import type { ShownRun } from './verdict.ts';
+import {
+  type CarriedRun,
+  createMasker,
+  type DrillResult,
+  type RecordedStep,
+  type TestResult,
+} from '../../runner/index.ts';
 
-/** Returns the runs as they may be published. `hasExamples` is `site.examples` of the config. */
-export function publishRuns(runs: readonly ShownRun[], hasExamples: boolean): readonly ShownRun[] {
-  if (!hasExamples) return runs.map(removeOutput);
-  // A release that masked less may have written the report or the record.
-  const masker = createMasker();
-  return runs.map((run) => ({ ...run, ...maskRunbookReport(run, masker) }));
+type Masker = ReturnType<typeof createMasker>;
+
+/** Returns the results as they may be published. `hasExamples` is `site.examples` of the config. */
+export function publishResults(
+  results: readonly TestResult[],
+  hasExamples: boolean,
+): readonly TestResult[] {
+  // A release that masked less may have written the record.
+  const masker = hasExamples ? createMasker() : undefined;
+  return results.map((test) => ({
+    ...test,
+    runs: test.runs.map((run) => publishRun(run, masker)),
+  }));
 }
 
-function removeOutput({ reason: _, ...run }: ShownRun): ShownRun {
-  const steps = run.steps.map(({ example: _example, changed: _changed, reason, ...step }) => ({
+/** Without a masker, all output is left out. Of a trace, the site only needs to know which steps it has visited. */
+function publishRun(run: CarriedRun, masker: Masker | undefined): CarriedRun {
+  const { failure, trace } = run;
+  const pages = Object.entries(run.pages).map(([file, page]) => [
+    file,
+    { ...page, steps: page.steps.map((step) => publishStep(step, masker)) },
+  ]);
+  return {
+    ...run,
+    pages: Object.fromEntries(pages),
+    failure: failure && { ...failure, reason: failure.reason && masker?.mask(failure.reason) },
+    trace: trace && {
+      frame: trace.frame,
+      values: {},
+      visits: trace.visits.map(({ file, id, command, checks, ms }) => ({
+        file,
+        id,
+        command,
+        checks,
+        ms,
+      })),
+      undos: trace.undos,
+    },
+  };
+}
+
+function publishStep(
+  { example, changed, ...step }: RecordedStep,
+  masker: Masker | undefined,
+): RecordedStep {
+  if (masker === undefined || example === undefined) return step;
+  const values = Object.entries(example.values).map(([name, value]) => [
+    name,
+    masker.maskValue(name, value),
+  ]);
+  return {
     ...step,
-    // The page or the runner has worded the reason why a step was skipped.
-    ...(step.outcome === 'skip' && !step.unchecked && reason !== undefined && { reason }),
-  }));
-  return { ...run, steps };
+    example: { output: masker.mask(example.output), values: Object.fromEntries(values) },
+    changed: changed?.map((change) => ({
+      ...change,
+      host: masker.mask(change.host),
+      object: masker.mask(change.object),
+      diff: change.diff.map((line) => masker.mask(line)),
+    })),
+  };
 }
 
 /** The problem of a drill may end with the reason of a failed step, behind a colon. */

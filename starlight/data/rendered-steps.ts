@@ -8,8 +8,8 @@ import { fillOutputSlots } from '../output/step-output.ts';
 import { fillVerdictSlots } from '../text/verdict-badge.ts';
 import { stepExamples } from './examples.ts';
 import { publishLibrary } from './library.ts';
-import { findTests } from './site-data.ts';
-import { stepVerdicts } from './verdict.ts';
+import { findTests, publishedPage } from './site-data.ts';
+import { judgeSteps } from './step-results.ts';
 
 /** The pages do not change during a build, but they do under the dev server. */
 let built: SiteLibrary | undefined;
@@ -21,14 +21,10 @@ export async function completeSteps(
   wording: Wording,
   examples?: ReadonlyMap<string, Example>,
 ): Promise<string> {
-  const { page, current } = findTests(file);
-  const judged = fillVerdictSlots(html, stepVerdicts(current, page), wording);
-  const filled = fillOutputSlots(
-    judged,
-    page.steps,
-    examples ?? stepExamples(current, page),
-    wording,
-  );
+  const { tested, summary } = findTests(file);
+  const page = publishedPage(tested);
+  const judged = fillVerdictSlots(html, judgeSteps(summary.steps, summary.file), wording);
+  const filled = fillOutputSlots(judged, page.steps, examples ?? stepExamples(summary), wording);
   const rows = page.steps.flatMap(({ decision }) => decision?.rows ?? []);
   if (!rows.some(({ when }) => when.kind === 'shared')) return filled;
 

@@ -59,27 +59,16 @@ export const siteLabels = {
   'alerts.fires': 'fires when {{expression}} is true',
   'alerts.firesAfter': 'fires when {{expression}} is true for {{duration}}',
   'status.title': 'Status of the runbooks',
-  'status.description':
-    'Which runbooks worked when they last ran, how long they took, and what changed since.',
-  'status.none': 'No test has run for this build of the site.',
-  'status.lastRun': 'Last run for this build: {{time}}.',
-  'status.recorded_one': 'One result is from the record, and was not repeated for this build.',
-  'status.recorded_other':
-    '{{count}} results are from the record, and were not repeated for this build.',
+  'status.description': 'Which runbooks can be relied on, and which need work.',
+  'status.outdated':
+    'A result is outdated if something that its tests depend on has changed since, or may have. That does not mean that the page is wrong.',
   'status.howToRun':
-    'To test all pages, run `runbook run` on their folder with `--report .runbook/report.json`, then build the site again.',
+    'To bring the results up to date, run `runbook run` on the folder of the pages, and build the site again.',
   'status.json':
     'This is the status of the pages, not of your system. The runs are available as JSON at',
   'status.runbook': 'Runbook',
+  'status.verdict': 'Verdict',
   'status.result': 'Last run',
-  'status.tests': 'Tests',
-  'status.took': 'Together they took',
-  'status.runs': 'Runs',
-  'status.reused.all': 'reused from {{day}}',
-  'status.reused.some': 'partly reused from {{day}}',
-  'status.incomplete': 'not all steps were run',
-  'status.past': '{{verdict}} on {{time}}',
-  'status.flaky': 'flaky:',
   'status.badges': 'Badges',
   'status.badgesHelp':
     'Show the result of a runbook on another page: `{{folder}}`, the path of the runbook, and `.svg`, such as `{{example}}`.',

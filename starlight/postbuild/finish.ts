@@ -1,9 +1,9 @@
 // What the built site gets after Astro: its search, one file with all runbooks, a strict content policy, and the program
 // that keeps it readable without a network.
 
-import { copyFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createOutputFolder, findRoute, splitLocale } from '../../runner/index.ts';
+import { splitLocale } from '../../runner/index.ts';
 import type { Options } from '../options.ts';
 import type { Project } from '../project.ts';
 import { writeContentPolicy } from './content-policy.ts';
@@ -15,7 +15,7 @@ import { shareStyles } from './shared-styles.ts';
 /** `site` is the folder of the built site. */
 export async function finishSite(
   site: string,
-  { root, base, layout, locales }: Project,
+  { base, layout, locales }: Project,
   options: Options,
 ): Promise<void> {
   const { search, oneFile, offline, contentPolicy } = options;
@@ -30,7 +30,4 @@ export async function finishSite(
     await writeFile(join(site, path), await render(site));
   if (contentPolicy) await writeContentPolicy(site);
   if (offline) await writeServiceWorker(site, base, offline);
-  // The next build adds its report to the runs that this one knows.
-  createOutputFolder(join(root, '.runbook'));
-  await copyFile(join(site, findRoute(layout, '/runs.json')), join(root, '.runbook/runs.json'));
 }

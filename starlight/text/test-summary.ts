@@ -1,10 +1,12 @@
 // What a page, and the whole site, say about their tests. Pure functions that return text.
-import { causesOf, countEnds, listAlertCauses } from '../data/causes.ts';
-import type { PageTests } from '../data/page-tests.ts';
-import { describeHosts, type Results } from '../data/verdict.ts';
+import type { CarriedRun } from '../../runner/index.ts';
+import { countEnds, listAlertCauses, listCauses } from '../data/causes.ts';
+import type { PageSummary } from '../data/page-summary.ts';
 import { testLabels } from '../labels/tests.ts';
 import { useLabels, type Wording } from '../labels/translate.ts';
 import { dayInWords } from './date.ts';
+import { durationFromMs } from './duration.ts';
+import { inList } from './list.ts';
 
 interface Setting {
   readonly wording: Wording;
@@ -16,86 +18,112 @@ const sentences = {
   passed: 'tests.ran.passed',
   failed: 'tests.ran.failed',
   'could not judge': 'tests.ran.error',
-  skipped: 'tests.ran.skipped',
+  outdated: 'tests.ran.outdated',
+  'partly tested': 'tests.ran.partly',
 } as const;
 
-export function describePageTests(
-  { verdict, current }: PageTests,
-  file: string,
-  { wording, system }: Setting,
-): string {
+export function describePageTests(summary: PageSummary, { wording, system }: Setting): string {
   const t = useLabels(testLabels, wording);
-  if (verdict.kind === 'never-run') return t('tests.never');
-  if (verdict.kind === 'changed')
-    return t('tests.changed', { day: dayInWords(verdict.startedAt, wording) });
-  const hosts = describeHosts(current, wording);
-  const result = t(sentences[verdict.word], {
-    when: describeDays(current, verdict.startedAt, wording),
+  const { verdict, failures } = summary;
+  if (verdict === 'never run') return t('tests.never');
+  const runs = failures.length > 0 ? failures.map(({ run }) => run) : summary.runs;
+  const hosts = describeHosts(runs, wording);
+  const result = t(sentences[verdict], {
+    when: describeDays(runs, wording),
     where: t(hosts ? 'tests.whereHosts' : 'tests.where', {
       system: system ?? t('tests.system'),
       hosts,
     }),
   });
+  const causes = listAlertCauses(summary);
   return [
     result,
-    ...(current.runbooks.some(({ editedPages }) => editedPages?.includes(file))
-      ? [t('tests.edited')]
-      : []),
-    ...(verdict.skipped ? [t('tests.skipped', { count: verdict.skipped })] : []),
-    ...describeScenarios(current, file, wording),
-    ...describeDoubts(current, wording),
-  ].join(' ');
+    ...describeGaps(summary, wording),
+    t('tests.total', { figures: describeFigures(summary, wording) }),
+    causes.length > 0 &&
+      t('tests.causes', { count: causes.length, ends: countEnds(causes, wording) }),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
-function describeScenarios(current: Results, file: string, wording: Wording): readonly string[] {
-  const t = useLabels(testLabels, wording);
-  const causes = listAlertCauses(current, file);
-  if (causes.length > 0)
-    return [t('tests.causes', { count: causes.length, ends: countEnds(causes, wording) })];
-  const { length: count } = causesOf(current, file);
-  return count === 0 ? [] : [t('tests.runs', { count })];
+/** Such as `11 of 12 tests passed in 18 min`. */
+export function describeFigures(summary: PageSummary, wording: Wording): string {
+  return useLabels(testLabels, wording)('tests.figures', {
+    count: summary.tests.length,
+    passed: summary.passed,
+    duration: durationFromMs(summary.durationMs),
+  });
 }
 
-/** What a reader should know about runs that have passed. */
-function describeDoubts({ runbooks }: Results, wording: Wording): readonly string[] {
+/** Returns one sentence for each thing that has changed since the runs, or that they have not tested. */
+export function describeGaps(summary: PageSummary, wording: Wording): readonly string[] {
   const t = useLabels(testLabels, wording);
-  const retried = runbooks.filter((run) => run.wasRetried ?? run.flaky).length;
-  const unchecked = runbooks.filter(
-    (run) => run.isUnchecked ?? run.steps.some((step) => step.unchecked),
-  ).length;
+  const { file, runs, changes } = summary;
+  const known = changes.flatMap((kind) => (kind === 'unknown' ? [] : t(`tests.change.${kind}`)));
+  const counts = [
+    ['tests.neverRun', summary.neverRun],
+    ['tests.unreached', summary.untested],
+    ['tests.skipped', summary.skipped],
+    ['tests.retried', runs.filter(({ retries }) => retries).length],
+    ['tests.unchecked', runs.filter(({ unchecked }) => unchecked).length],
+  ] as const;
   return [
-    ...(retried > 0 ? [t('tests.retried', { count: retried })] : []),
-    ...(unchecked > 0 ? [t('tests.unchecked', { count: unchecked })] : []),
-  ];
+    known.length > 0 && t('tests.changes', { list: inList(known, wording) }),
+    known.length === 0 && changes.includes('unknown') && t('tests.unknown'),
+    runs.some(({ editedPages }) => editedPages?.includes(file)) && t('tests.edited'),
+    ...counts.map(([label, count]) => count > 0 && t(label, { count })),
+  ].filter((sentence) => sentence !== false);
 }
 
-function describeDays({ runbooks }: Results, startedAt: string, wording: Wording): string {
+const hostKinds = ['machine', 'kubernetes', 'namespace', 'loopback'] as const;
+
+/** The kinds of host that the fixtures have captured, which show how realistic the tests were. */
+function describeHosts(runs: readonly CarriedRun[], wording: Wording): string {
   const t = useLabels(testLabels, wording);
-  const times = runbooks.map((run) => run.startedAt).toSorted();
-  const first = dayInWords(times[0] ?? startedAt, wording);
-  const last = dayInWords(times.at(-1) ?? startedAt, wording);
+  const kinds = hostKinds.filter((kind) => runs.some(({ hosts }) => hosts === kind));
+  return inList(
+    kinds.map((kind) => t(`tests.hosts.${kind}`)),
+    wording,
+  );
+}
+
+/** `runs` are newest first. */
+function describeDays(runs: readonly CarriedRun[], wording: Wording): string {
+  const t = useLabels(testLabels, wording);
+  const days = runs.map(({ startedAt }) => dayInWords(startedAt, wording));
+  const [last = '', first = ''] = [days[0], days.at(-1)];
   return first === last ? t('tests.day', { day: first }) : t('tests.days', { first, last });
 }
 
 /** `pages` has one entry for each runbook. */
 export function describeSiteTests(
-  pages: readonly { readonly hasPassed: boolean }[],
-  counted: Results,
+  pages: readonly PageSummary[],
   { wording, system }: Setting,
 ): string {
   const t = useLabels(testLabels, wording);
-  const result = t('figures.pages', {
-    count: pages.length,
-    passed: pages.filter(({ hasPassed }) => hasPassed).length,
-    system: system ?? t('tests.system'),
-  });
-  const causes = causesOf(counted);
-  if (causes.length === 0) return result;
-  const hosts = describeHosts(counted, wording);
-  const scenarios = t('figures.scenarios', {
-    count: causes.length,
-    hosts: hosts && ` ${hosts}`,
-    ends: countEnds(causes, wording),
-  });
-  return `${result} ${scenarios}`;
+  const passed = pages.filter((page) => page.passed > 0 && page.passed === page.tests.length);
+  const outdated = passed.filter(({ verdict }) => verdict !== 'passed').length;
+  const tests = [...new Set(pages.flatMap((page) => page.tests))];
+  const causes = listCauses(tests);
+  const hosts = describeHosts(
+    tests.flatMap(({ runs }) => runs),
+    wording,
+  );
+  return [
+    t('figures.pages', {
+      count: pages.length,
+      passed: passed.length,
+      system: system ?? t('tests.system'),
+    }),
+    outdated > 0 && t('figures.outdated', { count: outdated, holding: passed.length - outdated }),
+    causes.length > 0 &&
+      t('figures.scenarios', {
+        count: causes.length,
+        hosts: hosts && ` ${hosts}`,
+        ends: countEnds(causes, wording),
+      }),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -1,6 +1,6 @@
 // The result of a step's last test. It has no tick, which readers would take for their own.
 
-import type { StepVerdict, VerdictWord } from '../data/verdict.ts';
+import type { StepVerdict } from '../data/step-results.ts';
 import { useHtmlLabels } from '../labels/html.ts';
 import { testLabels } from '../labels/tests.ts';
 import { english, type Wording } from '../labels/translate.ts';
@@ -34,8 +34,7 @@ export function fillVerdictSlots(
       const doubtful = ids.split(' ').find((id) => verdicts.get(id)?.word !== 'passed');
       if (doubtful === undefined || verdicts.size === 0) return '';
       const verdict = verdicts.get(doubtful);
-      if (verdict !== undefined && verdict.word !== 'skipped')
-        return verdictBadge(verdict, wording);
+      if (verdict !== undefined) return verdictBadge(verdict, wording);
       const text = useHtmlLabels(testLabels, wording)('tests.untested');
       return `<span class="badge" data-pagefind-ignore>${text}</span>`;
     });
@@ -43,20 +42,16 @@ export function fillVerdictSlots(
 
 function verdictBadge(verdict: StepVerdict, wording: Wording): string {
   const t = useHtmlLabels(testLabels, wording);
-  const { word, reason, durationMs, attempts } = verdict;
+  const { word, reason, durationMs } = verdict;
   const time = ` <span class="badge-time">${durationFromMs(durationMs)}</span>`;
-  const tries =
-    attempts > 1
-      ? ` <span class="badge-time">${t('tests.attempts', { count: attempts })}</span>`
-      : '';
   const name = t('tests.step', {
     verdict: escapeHtml(nameVerdict(word, wording)),
   });
-  const badge = `<span class="badge" data-verdict="${word}" data-pagefind-ignore>${name}${time}${tries}</span>`;
+  const badge = `<span class="badge" data-verdict="${word}" data-pagefind-ignore>${name}${time}</span>`;
   return badge + (reason === undefined ? '' : verdictReason(word, reason));
 }
 
 /** As text instead of a tooltip, which does not work on phones and on paper. */
-function verdictReason(word: VerdictWord, reason: string): string {
+function verdictReason(word: StepVerdict['word'], reason: string): string {
   return `<span class="step-reason" data-verdict="${word}" data-pagefind-ignore>${inlineCode(reason)}</span>`;
 }

@@ -1,5 +1,5 @@
 // Verdicts in the reader's language. Their English names stay in attributes, for styles.
-import type { shortVerdict } from '../data/verdict.ts';
+import type { Verdict } from '../data/page-summary.ts';
 import { testLabels } from '../labels/tests.ts';
 import { useLabels, type Wording } from '../labels/translate.ts';
 
@@ -7,11 +7,11 @@ const keys = {
   passed: 'passed',
   failed: 'failed',
   'could not judge': 'error',
-  skipped: 'skipped',
   'never run': 'never',
-  'changed since': 'changed',
+  outdated: 'outdated',
+  'partly tested': 'partly',
 } as const;
 
-export function nameVerdict(word: ReturnType<typeof shortVerdict>, wording: Wording): string {
+export function nameVerdict(word: Verdict, wording: Wording): string {
   return useLabels(testLabels, wording)(`verdict.${keys[word]}`);
 }

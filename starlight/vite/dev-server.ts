@@ -2,6 +2,7 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import type { HookParameters } from 'astro';
 import {
   allSteps,
@@ -9,31 +10,34 @@ import {
   createOutputFolder,
   findOriginal,
   formatDiagnostic,
+  localRecordFolder,
   pagePath,
   parseRunbook,
   SiteLinks,
   toDiagnostics,
 } from '../../runner/index.ts';
 import { drillsPath } from '../data/drills.ts';
-import { reportPath, reportPattern } from '../data/last-report.ts';
+import { hasLoaded, type LoadedPage } from '../data/loaded-text.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
+import { type CollectionSchema, checkFrontMatter } from './front-matter.ts';
 import { recordModule, settingsModule } from './virtual-modules.ts';
 
 type Server = HookParameters<'astro:server:setup'>['server'];
 
+/** How long a request waits for Astro to load the page that was just saved. */
+const loadingMs = 30_000;
+
 /** Astro only logs a page that it cannot read, and serves its last good version: https://github.com/withastro/astro/issues/18054 */
 export function showMistakes(server: Server, project: Project): void {
-  const { folder, base } = project;
-  server.middlewares.use((request, response, next) => {
+  server.middlewares.use(async (request, response, next) => {
     if (!request.headers.accept?.includes('text/html')) return next();
-    const path = (request.originalUrl ?? '').replace(/\/?(?:\?.*)?$/, '/');
-    const file = globSync('**/*.md', { cwd: folder })
-      .map((name) => join(folder, name))
-      .find(
-        (each) => encodeURI(base + pagePath(folder, each, readFileSync(each, 'utf8'))) === path,
-      );
-    const mistakes = file === undefined ? '' : mistakesIn(file, project);
+    let mistakes: string;
+    try {
+      mistakes = await preparePage(request.originalUrl ?? '', server, project);
+    } catch (error) {
+      return next(error);
+    }
     if (mistakes === '') return next();
     response.writeHead(500, { 'content-type': 'text/html; charset=utf-8' });
     response.end(`<!doctype html><html lang="en"><meta name="color-scheme" content="light dark"><title>This page has a mistake</title>
@@ -41,6 +45,46 @@ export function showMistakes(server: Server, project: Project): void {
 <body style="font-family: system-ui; margin: 2rem"><h1>This page has a mistake</h1>
 <pre style="font-size: 1rem; white-space: pre-wrap">${escapeHtml(mistakes)}</pre><p>The page reloads when you save the file.</p>`);
   });
+}
+
+/** Returns the mistakes of the page at `url`. If it has none, waits until Astro has loaded its present text. */
+async function preparePage(url: string, server: Server, project: Project): Promise<string> {
+  const { root, folder, base } = project;
+  const path = url.replace(/\/?(?:\?.*)?$/, '/');
+  const file = globSync('**/*.{md,mdx}', { cwd: folder })
+    .map((name) => join(folder, name))
+    .find((each) => encodeURI(base + pagePath(folder, each, readFileSync(each, 'utf8'))) === path);
+  if (file === undefined) return '';
+  const name = relative(root, file);
+  const schema = await loadSchema(server, project);
+  const deadline = Date.now() + loadingMs;
+  for (;;) {
+    const text = readFileSync(file, 'utf8');
+    const mistakes = [
+      ...(await checkFrontMatter(name, text, schema)),
+      file.endsWith('.md') ? mistakesIn(file, project) : '',
+    ].filter(Boolean);
+    if (mistakes.length > 0) return mistakes.join('\n\n');
+    const page = (await loadPages(server)).find(({ filePath }) => filePath === name);
+    if (!page?.data.runbook || hasLoaded(page, text)) return '';
+    if (Date.now() > deadline)
+      return `${name} error Astro has not loaded this version of the page. Its terminal says why.`;
+    await setTimeout(100);
+  }
+}
+
+async function loadSchema(server: Server, { srcFolder }: Project): Promise<CollectionSchema> {
+  const [config] = globSync(['content.config.*', 'content/config.*'], { cwd: srcFolder });
+  if (config === undefined) return undefined;
+  const { collections } = await server.ssrLoadModule(join(srcFolder, config));
+  return collections.docs?.schema;
+}
+
+async function loadPages(
+  server: Server,
+): Promise<readonly (LoadedPage & { readonly data: { readonly runbook?: object } })[]> {
+  const { getCollection } = await server.ssrLoadModule('astro:content');
+  return getCollection('docs');
 }
 
 export function mistakesIn(
@@ -65,34 +109,38 @@ export function mistakesIn(
     .join('\n\n');
 }
 
+/** `record` is the plugin's option. */
 export function reloadOnChanges(
   server: Server,
   { root, folder, alerts, configFolder }: Project,
+  record: string | undefined,
 ): void {
-  const results = [process.env['RUNBOOK_REPORT'] ?? reportPath, drillsPath].map((path) =>
-    resolve(root, path),
-  );
+  const localRecord = resolve(configFolder, localRecordFolder);
+  const drills = resolve(root, drillsPath);
+  const watched = [localRecord, dirname(drills)];
   // The watcher would miss the first file of a new folder.
-  for (const file of results) createOutputFolder(dirname(file));
-  server.watcher.add(results.map((file) => dirname(file)));
+  for (const each of watched) createOutputFolder(each);
+  server.watcher.add(watched);
+  const shown = [
+    join(localRecord, '*.json'),
+    drills,
+    join(folder, '**/*.md'),
+    ...(record === undefined ? [] : [resolve(root, record)]),
+    ...alerts.map((pattern) => resolve(configFolder, pattern)),
+  ];
   server.watcher.on('all', (_, file) => {
-    const isData =
-      results.includes(file) ||
-      matchesGlob(file, resolve(root, reportPattern)) ||
-      alerts.some((pattern) => matchesGlob(file, resolve(configFolder, pattern)));
-    if (isData) reloadData(server);
-    else if (file.startsWith(folder) && file.endsWith('.md'))
-      server.ws.send({ type: 'full-reload' });
+    const isShown = shown.some((pattern) => matchesGlob(file, pattern));
+    // Any other file of the project may be an input of a test, except for what tools write into hidden folders.
+    if (isShown || !/^\.[^./]/.test(relative(root, file))) forgetData(server);
+    if (isShown) server.ws.send({ type: 'full-reload' });
   });
 }
 
 /** The module that reads the data imports the settings and the record, so it is evaluated again. */
-function reloadData(server: Server): void {
-  for (const { moduleGraph, hot } of Object.values(server.environments)) {
+function forgetData(server: Server): void {
+  for (const { moduleGraph } of Object.values(server.environments))
     for (const id of [settingsModule, recordModule]) {
       const module = moduleGraph.getModuleById(id);
       if (module !== undefined) moduleGraph.invalidateModule(module);
     }
-    hot.send({ type: 'full-reload' });
-  }
 }

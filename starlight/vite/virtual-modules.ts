@@ -1,8 +1,8 @@
 // Passes the plugin's options to routes and components. virtual.d.ts has the types of these modules.
 
 import { resolve } from 'node:path';
-import { removeBase } from '../../runner/index.ts';
-import { readJudgedRecord } from '../data/record.ts';
+import { readResults, removeBase } from '../../runner/index.ts';
+import { publishResults } from '../data/published-output.ts';
 import type { Options } from '../options.ts';
 import { ownFile } from '../own-file.ts';
 import type { Project } from '../project.ts';
@@ -75,8 +75,10 @@ export function virtualModules(options: Options, site: Site) {
     async load(id: string) {
       if (id !== recordModule) return modules.get(id);
       // Judging happens here, because code that Vite has bundled cannot find the worker that runs jq.
-      const record = JSON.stringify(await readJudgedRecord(options.record, site));
-      return `export const record = JSON.parse(${JSON.stringify(record)});`;
+      const place = { cwd: site.root, env: process.env };
+      const results = await readResults(site.folder, place, options.record);
+      const json = JSON.stringify(publishResults(results, site.hasExamples));
+      return `export const results = JSON.parse(${JSON.stringify(json)});`;
     },
   };
 }

@@ -108,11 +108,19 @@ export interface TestSystems {
 }
 
 /** The sandbox downloads Kubernetes from conda-forge. */
-const testOnKubernetes = (runPages: string) => `      - uses: mamba-org/setup-micromamba@v3
+const testOnKubernetes = (pages: string) => `      - uses: mamba-org/setup-micromamba@v3
       - run: |
           sudo apt-get update && sudo apt-get install -y mmdebstrap debian-archive-keyring
       - run: |
-          sudo env "PATH=$PATH" npx --no runbook-lab kubernetes -- runbook ${runPages} --tag kubernetes
+          sudo env "PATH=$PATH" npx --no runbook-lab kubernetes -- runbook run ${pages} --tag kubernetes --prove undo --reporter github
+`;
+
+/** Only a scenario can prove an undo, and the first page of a project without a test system has none. */
+const testWithoutScenarios = (
+  pages: string,
+) => `      # Add \`--prove undo\` when you have written a scenario.
+      - run: |
+          npx --no runbook run ${pages} --jobs auto --reporter github
 `;
 
 /** `pages`: quoted for a shell. */
@@ -122,11 +130,8 @@ export function firstWorkflow(
   hasSite: boolean,
   packages: PackageCommands,
 ): FirstFile {
-  const runbook = `${hasLab ? `sudo env "PATH=$PATH" RUNBOOK_LAB_CACHE=${layers} ` : ''}npx --no runbook`;
+  const runbook = `sudo env "PATH=$PATH" RUNBOOK_LAB_CACHE=${layers} npx --no runbook`;
   const run = (command: string): string => `      - run: |\n          ${command}\n`;
-  // Only a scenario can prove an undo, and the first page of a project without a test system has none.
-  const hasScenarios = hasLab || hasKubernetes;
-  const runPages = `run ${pages}${hasScenarios ? ' --prove undo' : ''} --reporter github`;
   const anyway = `        if: \${{ !cancelled() }}\n`;
   const parts = [
     `name: Runbooks
@@ -164,9 +169,9 @@ jobs:
       ),
     hasLab && restoreImage(packages.lockFile),
     hasLab && run(`sudo mkdir -p ${layers}; [ ! -f ~/lab-layers.tar ] || ${tar} --extract`),
-    !hasScenarios && '      # Add `--prove undo` when you have written a scenario.\n',
-    (hasLab || !hasKubernetes) && run(`${runbook} ${runPages} --jobs auto`),
-    hasKubernetes && testOnKubernetes(runPages),
+    hasLab && run(`${runbook} run ${pages} --jobs auto --prove undo --reporter github`),
+    !(hasLab || hasKubernetes) && testWithoutScenarios(pages),
+    hasKubernetes && testOnKubernetes(pages),
     hasExample && `${run(`${runbook} drill`)}        if: github.event_name == 'schedule'\n`,
     hasLab && run(`[ -f ~/lab-layers.tar ] || ${tar} --create --exclude ./set-ups .`),
     (hasLab || hasKubernetes) && run('sudo chown -R "$USER" .') + anyway,

@@ -2,7 +2,6 @@
 import type { APIContext } from 'astro';
 import { type RunbookPage, runbookPages } from '../../data/runbook-pages.ts';
 import { findTests } from '../../data/site-data.ts';
-import { shortVerdict } from '../../data/verdict.ts';
 import { badgeSvg } from '../../text/badge-svg.ts';
 import { dayInWords } from '../../text/date.ts';
 
@@ -13,10 +12,9 @@ export async function getStaticPaths() {
 
 export function GET({ props }: APIContext<{ page: RunbookPage }>): Response {
   const { file } = props.page;
-  const { verdict } = findTests(file);
-  const word = shortVerdict(verdict);
-  const day = verdict.kind === 'never-run' ? '' : ` ${dayInWords(verdict.startedAt)}`;
-  return new Response(badgeSvg('runbook', `${word}${day}`, word), {
+  const { verdict, runs } = findTests(file).summary;
+  const day = runs[0] ? ` ${dayInWords(runs[0].startedAt)}` : '';
+  return new Response(badgeSvg('runbook', `${verdict}${day}`, verdict), {
     headers: { 'content-type': 'image/svg+xml' },
   });
 }
