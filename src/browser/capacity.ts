@@ -3,25 +3,29 @@ import { type CapacityAnswer, capacityAnswer } from '../text/capacity-answer.ts'
 
 export function startCapacityPlanner(): void {
   const form = document.querySelector<HTMLFormElement>('.capacity');
-  form?.addEventListener('input', () => {
-    const value = (name: string) =>
-      form.querySelector<HTMLInputElement>(`[name="${name}"]`)?.valueAsNumber ?? Number.NaN;
-    const wrong = form.querySelector<HTMLInputElement>('input:invalid');
-    document.querySelector('[data-capacity="answer"]')?.toggleAttribute('hidden', wrong !== null);
-    if (wrong !== null)
-      return setText(
-        'headline',
-        `${wrong.labels?.[0]?.textContent?.trim()}: ${wrong.validationMessage}`,
-      );
-    show(
-      capacityAnswer({
-        nodes: value('nodes'),
-        usage: { processor: value('processor'), memory: value('memory'), disk: value('disk') },
-        growth: value('growth'),
-        copies: value('copies'),
-      }),
-    );
-  });
+  if (form === null) return;
+  form.addEventListener('input', () => answer(form));
+  // After Back, the browser puts the reader's values into the fields without an `input` event.
+  addEventListener('pageshow', () => setTimeout(() => answer(form)));
+}
+
+function answer(form: HTMLFormElement): void {
+  const value = (name: string) =>
+    form.querySelector<HTMLInputElement>(`[name="${name}"]`)?.valueAsNumber ?? Number.NaN;
+  const wrong = form.querySelector<HTMLInputElement>('input:invalid');
+  document.querySelector('[data-capacity="answer"]')?.toggleAttribute('hidden', wrong !== null);
+  if (wrong !== null) {
+    setText('headline', `${wrong.labels?.[0]?.textContent?.trim()}: ${wrong.validationMessage}`);
+    return;
+  }
+  show(
+    capacityAnswer({
+      nodes: value('nodes'),
+      usage: { processor: value('processor'), memory: value('memory'), disk: value('disk') },
+      growth: value('growth'),
+      copies: value('copies'),
+    }),
+  );
 }
 
 function show({ headline, rows, cautions, command }: CapacityAnswer): void {

@@ -19,9 +19,10 @@ export function capacityAnswer(input: PlanInput): CapacityAnswer {
   const plan = planFor(input);
   const then = project(input, plan.nodesNeeded);
   const { processor, memory, disk } = usage;
+  const needed = plan.nodesNeeded === 1 ? '1 node' : `${plan.nodesNeeded} nodes`;
   return {
     nodesNeeded: plan.nodesNeeded,
-    headline: `${plan.nodesNeeded} nodes needed for ${growth} times the load, decided by ${inProse(plan.decidedBy)}. No resource is then above ${utilisationTarget} %.`,
+    headline: `${needed} needed for ${growth} times the load, decided by ${inProse(plan.decidedBy)}. No resource is then above ${utilisationTarget} %.${describeFraction(usage)}`,
     rows: resources.map((resource) => [
       inProse(resource),
       percent(usage[resource]),
@@ -32,6 +33,15 @@ export function capacityAnswer(input: PlanInput): CapacityAnswer {
     cautions: cautions(then).map(inProse),
     command: `engram-ops capacity plan --nodes ${nodes} --cpu ${processor} --memory ${memory} --disk ${disk} --growth ${growth} --replicas ${copies}`,
   };
+}
+
+/** Prometheus gives usage as a fraction, and 0.6 in place of 60 would plan far too few nodes. */
+function describeFraction(usage: PlanInput['usage']): string {
+  const resource = resources.find((each) => usage[each] > 0 && usage[each] < 1);
+  if (resource === undefined) return '';
+  const value = usage[resource];
+  const meant = Number((value * 100).toFixed(1));
+  return ` This takes ${inProse(resource)} as ${value} %. If you mean ${meant} %, enter ${meant}.`;
 }
 
 function percent(value: number): string {

@@ -6,11 +6,16 @@ import { registerRoute } from 'workbox-routing';
 /** Written by the build: every file that an incident needs. */
 declare const MANIFEST: { readonly url: string; readonly revision: string }[];
 
+/** A global of service workers. */
+declare const clients: { claim(): Promise<void> };
+
 /** Milliseconds after which a network that does not answer counts as down. */
 const patienceMs = 3_000;
 
 precache(MANIFEST);
 cleanupOutdatedCaches();
+// The tab of the first visit needs the copy too, for the files that its search loads later.
+addEventListener('activate', () => clients.claim());
 
 registerRoute(
   ({ url }) => url.origin === location.origin,

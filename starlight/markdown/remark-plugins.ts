@@ -10,6 +10,7 @@ import type { Project } from '../project.ts';
 import { drawings } from './drawings.ts';
 import { markWording } from './file-wording.ts';
 import { folds } from './folds.ts';
+import { convertCallouts } from './github-callouts.ts';
 import { isRunbookFile } from './is-runbook.ts';
 import { remarkSteps } from './remark-steps.ts';
 import { siteLinks } from './site-links.ts';
@@ -54,6 +55,7 @@ export async function addRemarkPlugins(
     [markWording, project],
     [siteLinks, { ...project.layout, everyPage }],
     everyPage ? [remarkSteps, steps] : limitToRunbooks(remarkSteps(steps)),
+    everyPage ? () => convertCallouts : limitToRunbooks(convertCallouts),
     [drawings, drawingsFolder],
     tabs,
     folds,

@@ -1,9 +1,11 @@
-// Writes /service-worker.js, with a list of all that an incident needs: runbooks, alerts, the search, and their files.
+// Writes /service-worker.js, with a list of all that an incident needs: runbooks, the pages that they link to, alerts, and the search.
 
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { selectAll } from 'hast-util-select';
 import type { Options } from '../options.ts';
+import { parseHtml } from './html.ts';
 import { scriptText } from './script.ts';
 import { filesOf } from './site-files.ts';
 
@@ -21,7 +23,9 @@ export async function writeServiceWorker(
   base: string,
   { pages, exclude }: NonNullable<Options['offline']>,
 ): Promise<void> {
-  const files = await filesOf(site, [...needed, ...pages], exclude);
+  const chosen = await filesOf(site, [...needed, ...pages], exclude);
+  const linked = await filesOf(site, await listLinkedPages(site, base, chosen), exclude);
+  const files = [...new Set([...chosen, ...linked])];
   const manifest = await Promise.all(
     files.map(async (path) => ({
       url: `${base}/${path.replace(/(^|\/)index\.html$/, '$1')}`,
@@ -35,4 +39,23 @@ export async function writeServiceWorker(
     join(site, 'service-worker.js'),
     await scriptText('browser/service-worker.ts', { MANIFEST: manifest }),
   );
+}
+
+/** Returns the files of the pages that the runbooks among `files` link to. */
+async function listLinkedPages(
+  site: string,
+  base: string,
+  files: readonly string[],
+): Promise<readonly string[]> {
+  const linked = new Set<string>();
+  for (const file of files.filter((each) => each.endsWith('index.html'))) {
+    const html = await readFile(join(site, file), 'utf8');
+    if (!html.includes('class="page-tests')) continue;
+    for (const { properties } of selectAll('main a[href^="/"]', parseHtml(html))) {
+      const path = String(properties['href']).replace(/[?#].*/, '');
+      if (path.startsWith(`${base}/`))
+        linked.add(join('.', decodeURI(path.slice(base.length)), 'index.html'));
+    }
+  }
+  return [...linked];
 }

@@ -16,7 +16,7 @@ export function wordsOf(text: string): readonly string[] {
   return split(text).flatMap((word) => [word, ...partsOf(word)]);
 }
 
-/** What to look for: a word that no page holds may have two letters swapped, or consist of known parts. */
+/** What to look for: a word that no page holds may have a typo, or consist of known parts. */
 export function wordsOfQuery(
   query: string,
   siteFillers: readonly string[],
@@ -28,7 +28,7 @@ export function wordsOfQuery(
   );
   return (telling.length === 0 ? words : telling).flatMap((word) => {
     if (isKnown(word)) return word;
-    const meant = withSwappedLetters(word).find(isKnown);
+    const meant = [...withSwappedLetters(word), ...withOneMoreLetter(word)].find(isKnown);
     if (meant !== undefined) return meant;
     const parts = partsOf(word);
     return parts.length === 0 ? [word] : parts;
@@ -48,6 +48,18 @@ function withSwappedLetters(word: string): readonly string[] {
   return Array.from(
     word.slice(1),
     (next, at) => word.slice(0, at) + next + word.charAt(at) + word.slice(at + 2),
+  );
+}
+
+/** The index forgives typos only in a word's stem, and one in its ending, as in `replicaton`, hides the stem. */
+function withOneMoreLetter(word: string): readonly string[] {
+  if (!/^[A-Za-z][a-z]{7,19}$/.test(word)) return [];
+  const ending = [4, 3, 2, 1].map((length) => word.length - length);
+  return ending.flatMap((at) =>
+    Array.from(
+      'abcdefghijklmnopqrstuvwxyz',
+      (letter) => word.slice(0, at) + letter + word.slice(at),
+    ),
   );
 }
 

@@ -13,7 +13,19 @@ import { runbooks } from '${packageName}/starlight';
 export default defineConfig({
   site: ${JSON.stringify(origin)},
   base: ${JSON.stringify(pathname)},
-  integrations: [starlight({ title: 'Runbooks', disable404Route: true, plugins: [runbooks()] })],
+  integrations: [
+    starlight({
+      title: 'Runbooks',
+      disable404Route: true,
+      plugins: [runbooks()],
+      sidebar: [
+        { label: 'Alerts', link: '/alerts/' },
+        { label: 'All runbooks', link: '/operations/' },
+        { label: 'Status', link: '/status/' },
+        { label: 'Pages', items: [{ autogenerate: { directory: '' } }] },
+      ],
+    }),
+  ],
 });
 `;
 

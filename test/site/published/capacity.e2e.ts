@@ -20,7 +20,7 @@ test('the form and the command compute the same', async ({ page }) => {
     const { stdout } = await execa(join(project, 'ops/bin/engram-ops'), [...words, '--json']);
     const { nodes_needed: nodes, decided_by: decider } = JSON.parse(stdout);
     await expect(page.locator('[data-capacity="headline"]')).toContainText(
-      `${nodes} nodes needed for ${situation.growth} times the load, decided by ${decider === 'processor' ? 'CPU' : decider}`,
+      `${nodes} ${nodes === 1 ? 'node' : 'nodes'} needed for ${situation.growth} times the load, decided by ${decider === 'processor' ? 'CPU' : decider}`,
     );
   }
 });
@@ -30,4 +30,17 @@ test('an invalid figure takes the old answer away', async ({ page }) => {
   await page.getByLabel('Disk, %').fill('140');
   await expect(page.locator('[data-capacity="headline"]')).toContainText(/^Disk, %: .*100/);
   await expect(page.locator('[data-capacity="rows"]')).toBeHidden();
+});
+
+test('after Back, the answer is for the values in the fields, and a fraction gets a hint', async ({
+  page,
+}) => {
+  const headline = page.locator('[data-capacity="headline"]');
+  await page.goto('/operations/capacity-planning/calculator/');
+  await page.getByLabel('CPU, %').fill('0.6');
+  await expect(headline).toContainText('If you mean 60 %, enter 60.');
+  await page.goto('/operations/');
+  await page.goBack();
+  await expect(page.getByLabel('CPU, %')).toHaveValue('0.6');
+  await expect(headline).toContainText('If you mean 60 %, enter 60.');
 });

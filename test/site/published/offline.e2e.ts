@@ -67,3 +67,29 @@ for (const trouble of ['answers 502', 'resets', 'hangs'] as const) {
     }
   });
 }
+
+test('the search works without a network in the tab of the first visit', async ({
+  page,
+  context,
+}) => {
+  await page.goto('/');
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await context.setOffline(true);
+  await page.keyboard.press('Control+k');
+  await page.locator('.pagefind-ui__search-input').fill('no space left on device');
+  await expect(page.locator('.pagefind-ui__result-title').first()).toHaveText(
+    'Free up a full disk',
+  );
+});
+
+test('the saved copy has the pages that a runbook links to', async ({ page, context }) => {
+  await page.goto(runbook);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await context.setOffline(true);
+  const missing = await page.locator('.facts-page a[href^="/"]').evaluateAll(async (links) => {
+    const paths = links.map((link) => (link as HTMLAnchorElement).pathname);
+    const answers = await Promise.allSettled(paths.map((path) => fetch(path)));
+    return paths.filter((_, index) => answers[index]?.status === 'rejected');
+  });
+  expect(missing).toEqual([]);
+});

@@ -88,3 +88,12 @@ test('a query of filler words alone is looked for as it is', () => {
 test('words that no page holds find nothing', () => {
   expect(idsFor('ЩЮЩЮ')).toEqual([]);
 });
+
+test.each(['replicaton', 'availabilty'])(
+  '%s, which lacks a letter of its ending, is found',
+  (query) => {
+    const title = 'Replication and availability';
+    const one = readIndex(JSON.stringify(buildIndex([{ ...page, id: 'a', url: '/a/', title }])));
+    expect(rankPages(one, query, siteOptions.search).map(({ id }) => id)).toEqual(['a']);
+  },
+);
