@@ -1,5 +1,5 @@
 // Browser tests of the site, in two parts: `published` over dist/, the site as it goes out, and `sample` over pages
-// and a report made for the tests. Both are served by `astro preview` on a free port of the loopback interface.
+// that are made and run for the tests. Both are served by `astro preview` on a free port of the loopback interface.
 import { defineConfig, devices } from '@playwright/test';
 import { lightChromiumPath } from './scripts/processes/chromium-path.ts';
 import { freePort } from './scripts/processes/free-port.ts';

@@ -66,7 +66,6 @@ export { loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
 export { addToRecord } from './project/results/committed-record.ts';
 export { type DrillResult, drillsPath, readDrills } from './project/results/drill-results.ts';
-export { locateEarlierRuns, overlayRuns } from './project/results/earlier-runs.ts';
 export { localRecordFolder } from './project/results/local-record.ts';
 export { readRecordedEnds } from './project/results/recorded-ends.ts';
 export { readResults, type TestResult } from './project/results/test-results.ts';
@@ -77,7 +76,7 @@ export {
 } from './project/runs/prepare-runs.ts';
 export { limitToStep } from './project/runs/step-limit.ts';
 export type { CarriedRun } from './record/carry-over.ts';
-export { digestSteps } from './record/digests.ts';
+export { digestChecks, digestCommand, digestSteps } from './record/digests.ts';
 export { isRecordedPass, type RecordedRun, type RecordedStep } from './record/format.ts';
 export { formatRecord, parseRecord } from './record/record-file.ts';
 export type { StaleReason } from './record/stale-reason.ts';

@@ -31,7 +31,7 @@ export const testLabels = {
   'tests.ran.partly': 'This page was tested in part {{when}}, {{where}}, without a failure.',
   'tests.figures_one': '{{passed}} of 1 test passed, in {{duration}}',
   'tests.figures_other': '{{passed}} of {{count}} tests passed, in {{duration}}',
-  'tests.total': 'When they last ran, {{figures}}.',
+  'tests.total': 'In the last runs, {{figures}}.',
   'tests.changes': 'Since then, there have been changes to {{list}}.',
   'tests.change.steps': 'its steps',
   'tests.change.page': 'a page that its tests use',
@@ -81,9 +81,9 @@ export const testLabels = {
     'Of {{count}} runbook, {{passed}} passed its last tests, which ran against {{system}}.',
   'figures.pages_other':
     'Of {{count}} runbooks, {{passed}} passed their last tests, which ran against {{system}}.',
-  'figures.outdated_one': 'One of these results is outdated, which leaves {{holding}} up to date.',
-  'figures.outdated_other':
-    '{{count}} of these results are outdated, which leaves {{holding}} up to date.',
+  'figures.outdated':
+    'Later changes may have outdated {{outdated}} of these results, which leaves {{holding}} up to date.',
+  'figures.allOutdated': 'Later changes may have outdated all of these results.',
   'figures.scenarios_one': 'One scenario has run{{hosts}}: {{ends}}.',
   'figures.scenarios_other': 'In all, {{count}} scenarios have run{{hosts}}: {{ends}}.',
 } as const;

@@ -61,6 +61,8 @@ export function describeGaps(summary: PageSummary, wording: Wording): readonly s
   const t = useLabels(testLabels, wording);
   const { file, runs, changes } = summary;
   const known = changes.flatMap((kind) => (kind === 'unknown' ? [] : t(`tests.change.${kind}`)));
+  const isEditUpheld =
+    !changes.includes('steps') && runs.some(({ editedPages }) => editedPages?.includes(file));
   const counts = [
     ['tests.neverRun', summary.neverRun],
     ['tests.unreached', summary.untested],
@@ -71,7 +73,7 @@ export function describeGaps(summary: PageSummary, wording: Wording): readonly s
   return [
     known.length > 0 && t('tests.changes', { list: inList(known, wording) }),
     known.length === 0 && changes.includes('unknown') && t('tests.unknown'),
-    runs.some(({ editedPages }) => editedPages?.includes(file)) && t('tests.edited'),
+    isEditUpheld && t('tests.edited'),
     ...counts.map(([label, count]) => count > 0 && t(label, { count })),
   ].filter((sentence) => sentence !== false);
 }
@@ -103,7 +105,8 @@ export function describeSiteTests(
 ): string {
   const t = useLabels(testLabels, wording);
   const passed = pages.filter((page) => page.passed > 0 && page.passed === page.tests.length);
-  const outdated = passed.filter(({ verdict }) => verdict !== 'passed').length;
+  const holding = pages.filter(({ verdict }) => verdict === 'passed').length;
+  const outdated = passed.length - holding;
   const tests = [...new Set(pages.flatMap((page) => page.tests))];
   const causes = listCauses(tests);
   const hosts = describeHosts(
@@ -116,7 +119,8 @@ export function describeSiteTests(
       passed: passed.length,
       system: system ?? t('tests.system'),
     }),
-    outdated > 0 && t('figures.outdated', { count: outdated, holding: passed.length - outdated }),
+    outdated > 0 &&
+      t(holding > 0 ? 'figures.outdated' : 'figures.allOutdated', { outdated, holding }),
     causes.length > 0 &&
       t('figures.scenarios', {
         count: causes.length,

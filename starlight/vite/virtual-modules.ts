@@ -1,6 +1,6 @@
 // Passes the plugin's options to routes and components. virtual.d.ts has the types of these modules.
 
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { readResults, removeBase } from '../../runner/index.ts';
 import { publishResults } from '../data/published-output.ts';
 import type { Options } from '../options.ts';
@@ -21,6 +21,15 @@ export type Settings = Site &
 
 export const settingsModule = '\0virtual:runbooks/settings';
 export const recordModule = '\0virtual:runbooks/record';
+
+/** The runner takes its paths from the config's folder, and the plugin's options from the project. */
+function readSiteResults({ root, folder, configFolder }: Site, record: string | undefined) {
+  return readResults(
+    relative(configFolder, folder) || '.',
+    { cwd: configFolder, env: process.env },
+    record && relative(configFolder, resolve(root, record)),
+  );
+}
 
 /** A plugin for Vite. */
 export function virtualModules(options: Options, site: Site) {
@@ -75,8 +84,7 @@ export function virtualModules(options: Options, site: Site) {
     async load(id: string) {
       if (id !== recordModule) return modules.get(id);
       // Judging happens here, because code that Vite has bundled cannot find the worker that runs jq.
-      const place = { cwd: site.root, env: process.env };
-      const results = await readResults(site.folder, place, options.record);
+      const results = await readSiteResults(site, options.record);
       const json = JSON.stringify(publishResults(results, site.hasExamples));
       return `export const results = JSON.parse(${JSON.stringify(json)});`;
     },

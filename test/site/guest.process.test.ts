@@ -61,12 +61,10 @@ beforeAll(async () => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);
   }
-  for (const line of [
-    `run ${docs} --report all.json`,
-    'record all.json',
-    `run ${docs}/ops/disk.md --report .runbook/report.json`,
-  ])
+  for (const line of [`run ${docs}`, 'record'])
     expect(await runCli(root, line.split(' '))).toMatchObject({ exitCode: 0 });
+  // Only the committed record reaches another checkout.
+  rmSync(join(root, '.runbook'), { recursive: true });
   writeFileSync(join(root, docs, 'ops/volume.md'), volume.replace('> 0', '> 10'));
   for (const [folder, env] of Object.entries({ with: {}, without: { WITHOUT: 'yes' } })) {
     // Vitest sets the last three for itself.
@@ -124,9 +122,12 @@ test('a translation has the verdict and the examples of its original, unless its
   expect(read('de/ops/volume')).not.toContain('bestanden');
 });
 
-test('a page reports its tests once, and the status page says what is from the record', () => {
+test('a page reports its tests once, and the status page has the same figures', () => {
   expect(read('ops/disk').match(/This page passed its tests on \d+ \w+ \d{4}/g)).toHaveLength(1);
-  expect(read('runbook-status')).toMatch(/2 results are from the record,/);
+  const [figures] = /1 of 1 test passed, in [^.<]*(?:\.\d+)? m?s/.exec(read('ops/disk')) ?? [];
+  expect(read('runbook-status')).toContain(figures);
+  const { runs } = JSON.parse(readFileSync(join(root, 'with/handbook/data/runs.json'), 'utf8'));
+  expect(runs).toMatchObject([{ pages: { [`${docs}/ops/disk.md`]: { outcome: 'pass' } } }]);
 });
 
 test('the build judges a jq filter that was edited after the record', () => {

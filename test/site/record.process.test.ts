@@ -1,12 +1,10 @@
 // From runs of a small project to the verdicts that its site shows.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { digestSteps, parseRunbook } from '../../runner/index.ts';
+import { parseRecord, parseRunbook, readResults } from '../../runner/index.ts';
 import { stepExamples } from '../../starlight/data/examples.ts';
-import { readLocalRuns } from '../../starlight/data/last-report.ts';
-import { combineTests } from '../../starlight/data/page-tests.ts';
-import { readJudgedRecord, readRecord } from '../../starlight/data/record.ts';
+import { summarizePage } from '../../starlight/data/page-summary.ts';
 import { english } from '../../starlight/labels/translate.ts';
 import { describePageTests } from '../../starlight/text/test-summary.ts';
 import { runCli } from '../runner/cli/run-cli.ts';
@@ -29,56 +27,77 @@ async function runAll(files: Readonly<Record<string, string>> = {}): Promise<str
   return root;
 }
 
-function showRecord(root: string, text: string) {
-  const { runbook } = parseRunbook({ path: queueFile, text });
-  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['see']) };
-  const { verdict, current } = combineTests(undefined, readRecord(record, root), page);
-  return { verdict, example: stepExamples(current, page).get('see')?.output };
+/** Returns what the site says about a page. With `text`, the page is edited first. */
+async function showPage(root: string, file: string, text?: string) {
+  if (text !== undefined) writeFileSync(join(root, file), text);
+  const { runbook } = parseRunbook({ path: file, text: readFileSync(join(root, file)) });
+  const results = await readResults(docs, { cwd: root, env: process.env }, record);
+  const summary = summarizePage(results, runbook);
+  return {
+    verdict: summary.verdict,
+    words: describePageTests(summary, { wording: english, system: undefined }),
+    examples: Object.fromEntries(
+      [...stepExamples(summary)].map(([id, { output }]) => [id, output]),
+    ),
+    failures: summary.failures,
+  };
 }
 
-test('a record, also of reused verdicts, outlives new prose and headings but not a new command', async () => {
+/** Leaves the results of a fresh clone: the committed record, and none of its own. */
+async function commitRecord(root: string): Promise<void> {
+  expect(await runCli(root, ['record'])).toMatchObject({ exitCode: 0 });
+  rmSync(join(root, '.runbook'), { recursive: true });
+}
+
+test('a record outlives new prose and headings, and a new command takes only its own example', async () => {
   const root = await runAll();
-  await runCli(root, ['run', docs, '--reuse', '--report', report]);
-  expect((await runCli(root, ['record', report])).stdout).toContain('2 runs (2 passed)');
-  expect(readFileSync(join(root, record), 'utf8')).toContain('"end":"fixed"');
-  expect(
-    showRecord(
-      root,
-      queue.replace('Never', 'New text.\n\nNever').replaceAll(/rain([ -])it/g, 'rain$1all'),
-    ),
-  ).toMatchObject({
-    verdict: { kind: 'ran', word: 'passed', isRecorded: true },
-    example: 'drained',
+  await commitRecord(root);
+  const prose = queue
+    .replace('Never', 'New text.\n\nNever')
+    .replaceAll(/rain([ -])it/g, 'rain$1all');
+  expect(await showPage(root, queueFile, prose)).toMatchObject({
+    verdict: 'passed',
+    examples: { see: 'drained' },
   });
-  expect(showRecord(root, queue.replace('rm long', 'rm -f long'))).toMatchObject({
-    verdict: { kind: 'changed' },
-    example: undefined,
-  });
+  const edited = await showPage(root, queueFile, queue.replace('test ! -e', 'test ! -f'));
+  expect(edited.verdict).toBe('outdated');
+  expect(edited.words).toContain('changes to its steps. One step is not tested.');
+  expect(edited.examples).toEqual({ look: 'long', drain: '' });
 });
 
-test('a run of one page replaces only its verdict, also in the record', async () => {
+test('a failure without a report outranks the committed pass, and names its step', async () => {
+  const text = disk.replace(
+    'echo 40 free',
+    'if [ -e broken ]; then echo none; else echo 40 free; fi',
+  );
+  const root = await runAll({ [diskFile]: text });
+  await commitRecord(root);
+  writeFileSync(join(root, 'broken'), '');
+  expect(await runCli(root, ['run', diskFile])).toMatchObject({ exitCode: 1 });
+  expect(await showPage(root, diskFile)).toMatchObject({
+    verdict: 'failed',
+    failures: [{ file: diskFile, step: 'free' }],
+  });
+  expect(await showPage(root, queueFile)).toMatchObject({ verdict: 'passed' });
+});
+
+test('an edit of the fixture makes a page outdated, and keeps its examples', async () => {
   const root = await runAll();
-  await runCli(root, ['record', report]);
-  writeFileSync(join(root, diskFile), disk.replace('echo 40', 'echo none'));
-  expect((await runCli(root, ['record', report])).stderr).toContain('has changed since the run');
-  await runCli(root, ['run', 'missing.md', '--report', report]);
-  await runCli(root, ['run', diskFile, '--report', report]);
-  expect(readLocalRuns(root).map(({ file, outcome }) => [file, outcome])).toEqual([
-    [queueFile, 'pass'],
-    [diskFile, 'fail'],
-  ]);
-  expect((await runCli(root, ['record', report])).stdout).toContain('beside 1 earlier run');
-  expect(readRecord(record, root).map(({ file, outcome }) => [file, outcome])).toEqual([
-    [diskFile, 'fail'],
-    [queueFile, 'pass'],
-  ]);
+  const fixture = 'src/content/_fixtures/none.md';
+  writeFileSync(join(root, fixture), `${guestProject[fixture]}`.replace('true', 'echo new'));
+  expect(await showPage(root, diskFile)).toMatchObject({
+    verdict: 'outdated',
+    words: expect.stringContaining('changes to the setup of the test system'),
+    examples: { free: '40 free' },
+  });
 });
 
 test('one scenario can be recorded by itself, for the demo', async () => {
   const root = await runAll();
   const scenario = Object.keys(guestProject).find((file) => file.includes('_scenarios/')) ?? '';
   await runCli(root, ['record', report, '--scenario', scenario, '--out', 'demo.json']);
-  expect(readRecord('demo.json', root).map((run) => run.scenario?.file)).toEqual([scenario]);
+  const runs = parseRecord('demo.json', readFileSync(join(root, 'demo.json'), 'utf8'));
+  expect(runs.map((run) => run.scenario?.file)).toEqual([scenario]);
 });
 
 test('a run of one step cannot be recorded, even in a project of one page', async () => {
@@ -111,36 +130,25 @@ test.for([
   expect([text.includes(root), text.includes('hunter22')]).toEqual([false, false]);
 });
 
-async function showEdited(root: string, text: string) {
-  writeFileSync(join(root, queueFile), text);
-  const { runbook } = parseRunbook({ path: queueFile, text });
-  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['see']) };
-  const recorded = await readJudgedRecord(record, { root, folder: docs, configFolder: root });
-  const local = { runbooks: readLocalRuns(root) };
-  const tests = combineTests(local, recorded, page);
-  return {
-    words: describePageTests(tests, queueFile, { wording: english, system: undefined }),
-    example: stepExamples(tests.current, page).get('see')?.output,
-  };
-}
-
 test('a right edit of an expectation keeps the verdict and the example, and is not shown as run', async () => {
   const root = await runAll();
-  await runCli(root, ['record', report]);
-  expect(await showEdited(root, queue.replace('\ndrained\n', '\n<word>\n'))).toEqual({
-    words: expect.stringMatching(
-      /^This page passed .* It has been edited since.* has not been run/,
-    ),
-    example: 'drained',
-  });
-  expect(await showEdited(root, queue.replace('\ndrained\n', '\nemptied\n'))).toEqual({
-    words: expect.stringContaining('Its steps have changed'),
-    example: undefined,
-  });
+  await commitRecord(root);
+  expect(await showPage(root, queueFile, queue.replace('\ndrained\n', '\n<word>\n'))).toMatchObject(
+    {
+      words: expect.stringMatching(
+        /^This page passed .* It has been edited since.* has not been run/,
+      ),
+      examples: { see: 'drained' },
+    },
+  );
+  const wrong = await showPage(root, queueFile, queue.replace('\ndrained\n', '\nemptied\n'));
+  expect(wrong.verdict).toBe('outdated');
+  expect(wrong.examples).not.toHaveProperty('see');
 });
 
-test('a corrected word keeps the verdict of a run that was never recorded', async () => {
-  const { words } = await showEdited(await runAll(), queue.replace('Never use', 'Do not use'));
+test('a corrected word keeps the verdict of a run that was never committed', async () => {
+  const root = await runAll();
+  const { words } = await showPage(root, queueFile, queue.replace('Never use', 'Do not use'));
   expect(words).toMatch(/^This page passed its tests/);
   expect(words).not.toContain('edited');
 });
@@ -148,10 +156,7 @@ test('a corrected word keeps the verdict of a run that was never recorded', asyn
 test('a page with a skipped step has passed, and says that the step was not tested', async () => {
   const text = `${disk}\n\`\`\`bash name=offline risk=read-only skip="needs a disk"\nls /data\n\`\`\`\n`;
   const root = await runAll({ [diskFile]: text });
-  const { runbook } = parseRunbook({ path: diskFile, text });
-  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['free', 'offline']) };
-  const tests = combineTests({ runbooks: readLocalRuns(root) }, [], page);
-  expect(describePageTests(tests, diskFile, { wording: english, system: undefined })).toMatch(
+  expect((await showPage(root, diskFile)).words).toMatch(
     /^This page passed .* One step is marked to be skipped/,
   );
 });
@@ -159,12 +164,7 @@ test('a page with a skipped step has passed, and says that the step was not test
 test('a pass after a retry shows in the record, and on the page', async () => {
   const text = disk.replace('echo 40 free', '[ -e tried ] && echo 40 free; touch tried');
   const root = await scratchFolder({ ...guestProject, [diskFile]: text });
-  await runCli(root, ['run', diskFile, '--retry', '1', '--report', report]);
-  await runCli(root, ['record', report]);
-  const { runbook } = parseRunbook({ path: diskFile, text });
-  const page = { ...runbook, digest: digestSteps(runbook), stepIds: new Set(['free']) };
-  const tests = combineTests(undefined, readRecord(record, root), page);
-  expect(describePageTests(tests, diskFile, { wording: english, system: undefined })).toContain(
-    'One run passed only after a retry.',
-  );
+  await runCli(root, ['run', diskFile, '--retry', '1']);
+  await commitRecord(root);
+  expect((await showPage(root, diskFile)).words).toContain('One run passed only after a retry.');
 });

@@ -3,7 +3,6 @@
 import { lstatSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { HostTrouble } from '../../errors.ts';
-import { keepEarlierRuns } from './earlier-runs.ts';
 import type { ReporterChoice } from './reporter-option.ts';
 
 export interface OldReport {
@@ -64,7 +63,6 @@ function isInput(path: string, reporter: string, command: string | undefined): b
 /** A link stays a link, so its file is emptied instead, like one in a folder that cannot be written. */
 function remove(path: string): void {
   try {
-    keepEarlierRuns(path);
     if (lstatSync(path).isSymbolicLink()) truncateSync(path);
     else rmSync(path);
   } catch {

@@ -6,7 +6,6 @@ import { digestSteps, parseRecord, parseRunbook } from '../../../runner/index.ts
 import { readReport } from '../../../runner/project/results/read-report.ts';
 import { runbookName } from '../../../runner/report/name.ts';
 import { findJournal } from '../../../runner/session/find-journal.ts';
-import { parseReport } from '../../../starlight/data/last-report.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');
@@ -18,7 +17,6 @@ test('a report keeps the failure of a branch apart from the run of its page', as
     ['Refill the stock', 'pass'],
     ['Refill the stock › branch sold-out', 'fail'],
   ]);
-  expect(parseReport('report.json', text)).toEqual(report);
 });
 
 test('a record keeps the run of a page with a Drill section, but not that of its branch', () => {

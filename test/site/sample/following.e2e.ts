@@ -10,12 +10,14 @@ test('a step shows the output of its last run, unless the page has changed since
 }) => {
   await page.goto('/operations/node-care/all-pass/');
   const step = page.locator('#step-start-it');
-  await expect(step.locator('samp')).toHaveText('{"pid": 4711, "state": "running", "note": "<b>"}');
+  await expect(step.locator('samp')).toHaveText(
+    /^{"pid": \d+, "state": "running", "note": "--force"}$/,
+  );
   await expect(step.locator('.is-expectation')).toBeHidden();
   await step.getByText('Details').click();
   await expect(step.locator('.is-expectation')).toBeVisible();
   await page.goto('/operations/disk-care/changed-since/');
-  await expect(page.locator('.step')).not.toContainText('outdated');
+  await expect(page.locator('.step')).not.toContainText('from before');
 });
 
 test('a value from pasted output is copied with later commands', async ({ page }) => {

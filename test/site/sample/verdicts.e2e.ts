@@ -1,27 +1,27 @@
-// Verdicts of pages and steps are those of the report that the site was built with, and nothing else.
+// Verdicts of pages and steps are those of the record that the site was built with, and nothing else.
 
 import { expect } from '@playwright/test';
 import { test } from '../support/reader.ts';
 
 const allPass = '/operations/node-care/all-pass/';
 
-const when = 'on 23 Nov 2026, against a stand-in for Engram.';
+const when = 'on \\d+ \\w+ \\d{4}, against a stand-in for Engram';
 const pages = [
   [allPass, `This page passed its tests ${when}`],
   ['/operations/node-care/one-fails/', `This page failed a test ${when}`],
   ['/operations/disk-care/cannot-judge/', `A test of this page could not be judged ${when}`],
-  ['/operations/disk-care/changed-since/', 'have changed since its last test on 23 Nov 2026'],
+  ['/operations/disk-care/changed-since/', `was last tested ${when}.* changes to its steps`],
   ['/operations/disk-care/never-ran/', 'This page has not been tested.'],
 ] as const;
 
 for (const [path, text] of pages) {
   test(`${path} says “${text}”`, async ({ page }) => {
     await page.goto(path);
-    await expect(page.locator('.verdict')).toContainText(text);
+    await expect(page.locator('.verdict')).toContainText(new RegExp(text));
   });
 }
 
-test('each step has its verdict in its details, and only a missing test is in sight; a step of the fixture with the same id does not count', async ({
+test('each step has its verdict in its details, and only a missing test is in sight', async ({
   page,
 }) => {
   await page.goto(allPass);
@@ -30,27 +30,47 @@ test('each step has its verdict in its details, and only a missing test is in si
     .evaluateAll((steps) =>
       steps.map((step) => [step.id, step.querySelector('.badge')?.textContent]),
     );
+  const passed = expect.stringMatching(/^test: passed [\d.]+ m?s$/);
   expect(badges).toEqual([
-    ['step-step-1', 'test: passed 42 ms'],
-    ['step-start-it', 'test: passed 1.2 s'],
-    ['step-wait-for-answer', 'test: passed 3.1 s in 3 attempts'],
-    ['step-step-4', 'test: passed 20 ms'],
-    ['step-forget', 'test: passed 8.0 ms'],
+    ['step-step-1', passed],
+    ['step-start-it', passed],
+    ['step-wait-for-answer', passed],
+    ['step-step-4', passed],
+    ['step-forget', passed],
     ['step-elsewhere', 'not tested'],
   ]);
   await expect(page.locator('.step .badge:visible')).toHaveText(['not tested']);
 });
 
-test('the status page says that a verdict is reused', async ({ page }) => {
+test('the status page begins with the pages that need work, and says what is wrong with each', async ({
+  page,
+}) => {
   await page.goto('/status/');
-  await expect(page.getByRole('row', { name: /reused/ })).toContainText(
-    /Bring a stopped service back.*reused from 23 Nov 2026/s,
-  );
+  const rows = page.locator('.status-pages tbody tr');
+  await expect(rows.locator('.badge')).toHaveText([
+    'failed',
+    'could not judge',
+    'outdated',
+    ...Array(4).fill('never run'),
+    'passed',
+  ]);
+  await expect(rows.nth(2)).toContainText(/changes to its steps.*\d+ \w+ \d{4}/s);
+  await rows.first().locator('.test-failure a').click();
+  await expect(page.locator('#step-second')).toBeInViewport();
+});
+
+test('on a phone, the status page shows each verdict without scrolling sideways', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('/status/');
+  const table = page.locator('.status-pages');
+  expect(await table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
 });
 
 test('a failed step says why', async ({ page }) => {
   await page.goto('/operations/node-care/one-fails/');
-  await expect(page.locator('#step-second .badge')).toHaveText('test: failed 15 ms');
+  await expect(page.locator('#step-second .badge')).toHaveText(/^test: failed [\d.]+ m?s$/);
   await expect(page.locator('#step-second .step-reason')).toHaveText(
     'Unexpected line two, expected three',
   );
@@ -77,7 +97,7 @@ test('the list of runbooks shows the same verdicts', async ({ page }) => {
     );
   expect(listed).toEqual([
     ['Could not be judged', 'could not judge'],
-    ['Edited after its run', 'changed since'],
+    ['Edited after its run', 'outdated'],
     ['Not run yet', 'never run'],
     ['A step that fails', 'failed'],
     ['Bring a stopped service back', 'passed'],

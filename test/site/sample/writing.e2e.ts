@@ -3,8 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { freePort } from '../../../scripts/processes/free-port.ts';
-import { sampleReport } from '../support/sample-report.ts';
-import { astro, layOutSite } from '../support/scratch-site.ts';
+import { astro, layOutSite, runPage } from '../support/scratch-site.ts';
 
 test('a mistake appears at its line, and a new verdict on its page', { tag: '@full' }, async ({
   page,
@@ -21,15 +20,32 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
     const url = `http://127.0.0.1:${port}/operations/node-care/all-pass/`;
     await soon.poll(() => request.get(url).then((answer) => answer.status(), String)).toBe(200);
     await Promise.all([isListening(), page.goto(url)]);
-    await soon(page.locator('body')).toContainText('check/unverified-change');
     const save = (file: string, text: string) =>
       Promise.all([isListening(), writeFileSync(join(root, file), text)]);
     const file = 'content/operations/node-care/all-pass.md';
-    const text = readFileSync(join(root, file), 'utf8').replace(/```bash name=forget.*?```/s, '');
-    await save(file, text);
+    const text = readFileSync(join(root, file), 'utf8');
     await soon(page.locator('.verdict')).toContainText('has not been tested');
-    await save('.runbook/report.json', JSON.stringify(sampleReport(root)));
+    await Promise.all([isListening(), runPage(root, file)]);
     await soon(page.locator('#step-start-it')).toContainText('test: passed');
+    // A request that follows a save at once gets the new text, and the verdict of that text.
+    for (let round = 0; round < 10; round++) {
+      const [word, verdict] =
+        round % 2 ? ['echo answering', 'passed'] : ['echo edited', 'outdated'];
+      writeFileSync(join(root, file), text.replace('echo answering', word));
+      const answer = await request.get(url, { headers: { accept: 'text/html' }, timeout: 120_000 });
+      const html = await answer.text();
+      expect([html.includes(word), /class="verdict" data-verdict="(.*?)"/.exec(html)?.[1]]).toEqual(
+        [true, verdict],
+      );
+    }
+    await Promise.all([isListening(), page.goto(url)]);
+    await save(file, text.replace('runbook:', 'sidebar: { order: first }\nrunbook:'));
+    await soon(page.locator('body')).toContainText('In `sidebar.order` of the front matter');
+    await save(
+      file,
+      text.replace('## Look', '## Look\n\n```bash risk=read-only\nrm -rf /srv\n```'),
+    );
+    await soon(page.locator('body')).toContainText(/all-pass\.md:\d+:.* check\//);
     await save(file, text.replace('risk: medium', 'risk: lo'));
     await soon(page.locator('body')).toContainText(`${file}:5:`);
     await save(file, text.replace('within=', 'witin='));

@@ -1,4 +1,4 @@
-// A copy of the site's own sources with other pages, in a folder of its own: what the site does with a report or with
+// A copy of the site's own sources with other pages, in a folder of its own: what the site does with a record or with
 // a mistake can then be tested without depending on what is published or on what has run.
 import {
   cpSync,
@@ -20,7 +20,6 @@ const sources = [
   'public',
   'deployments',
   'astro.config.mjs',
-  'runbook.config.ts',
   'cluster',
   'host',
   'lab',
@@ -28,6 +27,15 @@ const sources = [
   'tsconfig.json',
   'package.json',
 ];
+
+/** The sample pages run in the test's own shell, and need not have the form of Engram's. */
+const config = {
+  local: true,
+  template: [],
+  rules: { 'check/unverified-change': 'off' },
+  alerts: ['deployments/prometheus/*-alerts.yml'],
+  site: { folder: 'content', examples: true, routes: ['/*'] },
+};
 
 /**
  * Lays out `.cache/<name>`, inside the project so that packages are found by looking upwards. Returns the folder.
@@ -45,6 +53,10 @@ export function layOutSite(name: string, files: Readonly<Record<string, string>>
     const path = join(root, 'content', file);
     if (file.endsWith('.md.txt')) renameSync(path, path.replace(/\.txt$/, ''));
   }
+  writeFileSync(
+    join(root, 'runbook.config.mjs'),
+    `export const config = ${JSON.stringify(config)};`,
+  );
   for (const page of ['index.md', '404.md'])
     cpSync(join(project, 'content', page), join(root, 'content', page));
   // The pages that the real messages and phrases lead to are not here.
@@ -58,6 +70,15 @@ export function layOutSite(name: string, files: Readonly<Record<string, string>>
     writeFileSync(join(root, path), text);
   }
   return root;
+}
+
+/** Runs `runbook run` on a page in that folder; never rejects. */
+export function runPage(root: string, file: string) {
+  return execa(join(project, 'runner/bin/runbook'), ['run', file], {
+    cwd: root,
+    reject: false,
+    all: true,
+  });
 }
 
 /** Runs `astro …` in that folder; never rejects. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { doubtSlot, fillVerdictSlots } from '../../../starlight/text/verdict-badge.ts';
 
-const passed = { word: 'passed' as const, durationMs: 5, attempts: 1 };
-const failed = { word: 'failed' as const, reason: '<b> & "c"', durationMs: 15, attempts: 2 };
+const passed = { word: 'passed' as const, durationMs: 5 };
+const failed = { word: 'failed' as const, reason: '<b> & "c"', durationMs: 15 };
 const showHeader = (verdicts: object) =>
   fillVerdictSlots(doubtSlot(['a', 'b']), new Map(Object.entries(verdicts))).replaceAll(
     /<[^>]+>/g,
@@ -16,7 +16,7 @@ test.each([
   [
     'why it has failed, as text',
     { a: passed, b: failed },
-    'test: failed 15 ms in 2 attempts&lt;b&gt; &amp; &quot;c&quot;',
+    'test: failed 15 ms&lt;b&gt; &amp; &quot;c&quot;',
   ],
 ])('the header of a step says %s', (_, verdicts, text) => {
   expect(showHeader(verdicts)).toBe(text);
