@@ -34,7 +34,6 @@ function publishRun(run: CarriedRun, masker: Masker | undefined): CarriedRun {
     pages: Object.fromEntries(pages),
     failure: failure && { ...failure, reason: failure.reason && masker?.mask(failure.reason) },
     trace: trace && {
-      frame: trace.frame,
       values: {},
       visits: trace.visits.map(({ file, id, command, checks, ms }) => ({
         file,
