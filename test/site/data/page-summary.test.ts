@@ -106,7 +106,7 @@ test('the row, the page and the site count the same tests and the time of all th
   expect(describeFigures(summary, english)).toBe('2 of 2 tests passed, in 3 min');
   expect(describePageTests(summary, setting)).toBe(
     'This page was last tested between 23 Nov 2026 and 24 Nov 2026, against a test system on Debian machines, without a failure. ' +
-      'Since then, there have been changes to programs or files that its tests use. ' +
+      'Since a test last ran, there have been changes to programs or files that its tests use. ' +
       'In the last runs, 2 of 2 tests passed, in 3 min. Of these, 2 are causes of its alert: 2 fixed.',
   );
   expect(describeSiteTests([summary, summarizePage([result([pass])], page)], setting)).toBe(
