@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { settings } from 'virtual:runbooks/settings';
 import { stylesheet } from 'virtual:runbooks/styles';
-import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
+import { defineRouteMiddleware, type StarlightRouteData } from '@astrojs/starlight/route-data';
 import { sourcePath } from './data/addresses.ts';
 import { hasLoaded } from './data/loaded-text.ts';
 import { readLocale } from './data/locale.ts';
@@ -46,9 +46,8 @@ export const onRequest = defineRouteMiddleware((context) => {
       throw new Error(
         `The runbook \`${filePath}\` cannot be published: rename it to end in \`.md\``,
       );
-    // The verdicts are those of the file, which may have been saved again while the request was under way.
     if (import.meta.env.DEV && !hasLoaded(route.entry, readPage(filePath).text))
-      throw new Error(`\`${filePath}\` has just changed: reload the page`);
+      return showAsLoading(route);
     const href = sourcePath(route.entry.id);
     route.head.push({
       tag: 'link',
@@ -57,3 +56,10 @@ export const onRequest = defineRouteMiddleware((context) => {
     });
   }
 });
+
+/** The verdicts are those of the file on disk. So its earlier text is shown as a plain page, until Astro has the new one. */
+function showAsLoading(route: StarlightRouteData): void {
+  const content = 'Astro is loading your edit. If this message stays, its terminal says why.';
+  route.entry.data = { ...route.entry.data, runbook: undefined, banner: { content } };
+  route.head.push({ tag: 'meta', attrs: { 'http-equiv': 'refresh', content: '1' } });
+}

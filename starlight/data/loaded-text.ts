@@ -3,8 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { parseFrontmatter } from 'astro/markdown';
 
 /** The part of an entry of a collection that has the page's text. */
-export interface LoadedPage {
-  readonly filePath?: string | undefined;
+interface LoadedPage {
   readonly body?: string | undefined;
   readonly rendered?: { readonly metadata?: Record<string, unknown> | undefined } | undefined;
 }

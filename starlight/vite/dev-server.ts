@@ -2,7 +2,6 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import type { HookParameters } from 'astro';
 import {
   allSteps,
@@ -17,7 +16,6 @@ import {
   toDiagnostics,
 } from '../../runner/index.ts';
 import { drillsPath } from '../data/drills.ts';
-import { hasLoaded, type LoadedPage } from '../data/loaded-text.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
 import { type CollectionSchema, checkFrontMatter } from './front-matter.ts';
@@ -25,16 +23,13 @@ import { recordModule, settingsModule } from './virtual-modules.ts';
 
 type Server = HookParameters<'astro:server:setup'>['server'];
 
-/** How long a request waits for Astro to load the page that was just saved. */
-const loadingMs = 30_000;
-
 /** Astro only logs a page that it cannot read, and serves its last good version: https://github.com/withastro/astro/issues/18054 */
 export function showMistakes(server: Server, project: Project): void {
   server.middlewares.use(async (request, response, next) => {
     if (!request.headers.accept?.includes('text/html')) return next();
     let mistakes: string;
     try {
-      mistakes = await preparePage(request.originalUrl ?? '', server, project);
+      mistakes = await findMistakes(request.originalUrl ?? '', server, project);
     } catch (error) {
       return next(error);
     }
@@ -47,30 +42,21 @@ export function showMistakes(server: Server, project: Project): void {
   });
 }
 
-/** Returns the mistakes of the page at `url`. If it has none, waits until Astro has loaded its present text. */
-async function preparePage(url: string, server: Server, project: Project): Promise<string> {
+/** Returns the mistakes of the page at `url`, as text. */
+async function findMistakes(url: string, server: Server, project: Project): Promise<string> {
   const { root, folder, base } = project;
   const path = url.replace(/\/?(?:\?.*)?$/, '/');
   const file = globSync('**/*.{md,mdx}', { cwd: folder })
     .map((name) => join(folder, name))
     .find((each) => encodeURI(base + pagePath(folder, each, readFileSync(each, 'utf8'))) === path);
   if (file === undefined) return '';
-  const name = relative(root, file);
   const schema = await loadSchema(server, project);
-  const deadline = Date.now() + loadingMs;
-  for (;;) {
-    const text = readFileSync(file, 'utf8');
-    const mistakes = [
-      ...(await checkFrontMatter(name, text, schema)),
-      file.endsWith('.md') ? mistakesIn(file, project) : '',
-    ].filter(Boolean);
-    if (mistakes.length > 0) return mistakes.join('\n\n');
-    const page = (await loadPages(server)).find(({ filePath }) => filePath === name);
-    if (!page?.data.runbook || hasLoaded(page, text)) return '';
-    if (Date.now() > deadline)
-      return `${name} error Astro has not loaded this version of the page. Its terminal says why.`;
-    await setTimeout(100);
-  }
+  return [
+    ...(await checkFrontMatter(relative(root, file), readFileSync(file, 'utf8'), schema)),
+    file.endsWith('.md') ? mistakesIn(file, project) : '',
+  ]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 async function loadSchema(server: Server, { srcFolder }: Project): Promise<CollectionSchema> {
@@ -78,13 +64,6 @@ async function loadSchema(server: Server, { srcFolder }: Project): Promise<Colle
   if (config === undefined) return undefined;
   const { collections } = await server.ssrLoadModule(join(srcFolder, config));
   return collections.docs?.schema;
-}
-
-async function loadPages(
-  server: Server,
-): Promise<readonly (LoadedPage & { readonly data: { readonly runbook?: object } })[]> {
-  const { getCollection } = await server.ssrLoadModule('astro:content');
-  return getCollection('docs');
 }
 
 export function mistakesIn(

@@ -27,16 +27,23 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
     await soon(page.locator('.verdict')).toContainText('has not been tested');
     await Promise.all([isListening(), runPage(root, file)]);
     await soon(page.locator('#step-start-it')).toContainText('test: passed');
-    // A request that follows a save at once gets the new text, and the verdict of that text.
+    // Each answer after a save has the verdict of the text that it shows, or it has none and loads itself again.
+    const readAnswer = async () => {
+      const html = await (await request.get(url, { timeout: 120_000 })).text();
+      const verdict = /class="verdict" data-verdict="(.*?)"/.exec(html)?.[1];
+      if (verdict === undefined) expect(html).toContain('http-equiv="refresh"');
+      else expect(verdict).toBe(html.includes('echo edited') ? 'outdated' : 'passed');
+      return verdict;
+    };
     for (let round = 0; round < 10; round++) {
-      const [word, verdict] =
-        round % 2 ? ['echo answering', 'passed'] : ['echo edited', 'outdated'];
-      writeFileSync(join(root, file), text.replace('echo answering', word));
-      const answer = await request.get(url, { headers: { accept: 'text/html' }, timeout: 120_000 });
-      const html = await answer.text();
-      expect([html.includes(word), /class="verdict" data-verdict="(.*?)"/.exec(html)?.[1]]).toEqual(
-        [true, verdict],
+      const isEdited = round % 2 === 0;
+      writeFileSync(
+        join(root, file),
+        isEdited ? text.replace('echo answering', 'echo edited') : text,
       );
+      const deadline = Date.now() + 120_000;
+      while ((await readAnswer()) !== (isEdited ? 'outdated' : 'passed'))
+        expect(Date.now()).toBeLessThan(deadline);
     }
     await Promise.all([isListening(), page.goto(url)]);
     await save(file, text.replace('runbook:', 'sidebar: { order: first }\nrunbook:'));
