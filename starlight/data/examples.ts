@@ -4,11 +4,13 @@ import type { Example } from '../output/example.ts';
 import type { PageSummary } from './page-summary.ts';
 
 /**
- * Only runs that passed count. The page's own runs come first, and each gives all the examples that it has, so that
- * neighbouring steps show the same system.
+ * Only runs that passed count. Each run gives all the examples that it has, so that neighbouring steps show the same
+ * system.
  */
 export function stepExamples({ steps, file }: PageSummary): ReadonlyMap<string, Example> {
   const isVisitor = (run: CarriedRun): number => Number(run.file !== file);
+  // Otherwise the example of a check would be the output that stops the page.
+  const hasStopped = (run: CarriedRun): number => Number(run.end === 'handed-over');
   const ownSteps = (run: CarriedRun) => run.pages[file]?.steps ?? [];
   // Tables list the most frequent cause first.
   const firstRow = (run: CarriedRun): number =>
@@ -22,6 +24,7 @@ export function stepExamples({ steps, file }: PageSummary): ReadonlyMap<string, 
     .filter(({ run, example }) => example && isRecordedPass(run))
     .toSorted(
       ({ run: a }, { run: b }) =>
+        hasStopped(a) - hasStopped(b) ||
         isVisitor(a) - isVisitor(b) ||
         firstRow(a) - firstRow(b) ||
         longestValue(a) - longestValue(b),

@@ -125,6 +125,7 @@ test.for([
     'long',
     '',
     'drained',
+    'short',
   ]);
   const text = readFileSync(join(root, record), 'utf8');
   expect([text.includes(root), text.includes('hunter22')]).toEqual([false, false]);
