@@ -23,6 +23,12 @@ import { recordModule, settingsModule } from './virtual-modules.ts';
 
 type Server = HookParameters<'astro:server:setup'>['server'];
 
+interface RunnableEnvironment {
+  readonly runner: {
+    import(file: string): Promise<{ collections: { docs?: { schema?: CollectionSchema } } }>;
+  };
+}
+
 /** Astro only logs a page that it cannot read, and serves its last good version: https://github.com/withastro/astro/issues/18054 */
 export function showMistakes(server: Server, project: Project): void {
   server.middlewares.use(async (request, response, next) => {
@@ -62,7 +68,9 @@ async function findMistakes(url: string, server: Server, project: Project): Prom
 async function loadSchema(server: Server, { srcFolder }: Project): Promise<CollectionSchema> {
   const [config] = globSync(['content.config.*', 'content/config.*'], { cwd: srcFolder });
   if (config === undefined) return undefined;
-  const { collections } = await server.ssrLoadModule(join(srcFolder, config));
+  // Astro reads the config here too. `ssrLoadModule` would make the pages' own runner miss later changes of the content.
+  const { runner } = server.environments['astro'] as unknown as RunnableEnvironment;
+  const { collections } = await runner.import(join(srcFolder, config));
   return collections.docs?.schema;
 }
 

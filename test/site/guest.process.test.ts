@@ -101,10 +101,12 @@ test('a runbook keeps its punctuation and its first comment', () => {
   expect(read('ops/queue')).toContain('># /etc/queue.conf<');
 });
 
-test('a draft is not published as Markdown', () => {
+test('only a runbook is published as Markdown, and no draft', () => {
   expect(
-    ['plans.md', 'status.md'].map((file) => existsSync(join(root, 'with/handbook', file))),
-  ).toEqual([false, true]);
+    ['plans.md', 'status.md', 'ops/disk.md'].map((file) =>
+      existsSync(join(root, 'with/handbook', file)),
+    ),
+  ).toEqual([false, false, true]);
 });
 
 test('lists, alerts and links stay in the language of the reader', () => {

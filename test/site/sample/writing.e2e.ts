@@ -50,7 +50,7 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
     await soon(page.locator('body')).toContainText('In `sidebar.order` of the front matter');
     await save(
       file,
-      text.replace('## Look', '## Look\n\n```bash risk=read-only\nrm -rf /srv\n```'),
+      text.replace('## Look', '## Look\n\n```bash risk=read-only\nmkfs.ext4 /dev/sdb\n```'),
     );
     await soon(page.locator('body')).toContainText(/all-pass\.md:\d+:.* check\//);
     await save(file, text.replace('risk: medium', 'risk: lo'));
