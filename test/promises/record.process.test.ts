@@ -1,0 +1,151 @@
+// Whenever a full run fails, no shortcut exits with 0, and the site does not say "passed". `SEED=7` repeats one round of
+// edits, and `SCHEDULES=1000` makes that many.
+import { appendFileSync, chmodSync, cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { createSeededRandom, randomInteger } from '../../cluster/io/random.ts';
+import { cli } from '../../runner/cli/cli.ts';
+import { isRecordedPass, readResults } from '../../runner/index.ts';
+import { cliEnvironment } from '../runner/cli/run-cli.ts';
+import { scratchFolder } from '../support/scratch.ts';
+import { scheduleSeeds } from '../support/seeds.ts';
+import { describeProject, edits } from './record/project.ts';
+
+/** The commands run in this process, because a thousand rounds would spend most of their time starting Node. */
+async function runbook({ folder, env }, words) {
+  process.chdir(folder);
+  const texts = [];
+  const output = {
+    write: async (text) => void texts.push(text),
+    isTerminal: false,
+    columns: 100,
+  };
+  const exitCode = await cli(words.split(' '), {
+    ...{ stdin: { isTerminal: false }, stdout: output, stderr: output },
+    ...{ cwd: folder, env: { ...cliEnvironment, ...env }, signal: new AbortController().signal },
+  });
+  process.chdir(import.meta.dirname);
+  const printed = texts.join('');
+  expect(exitCode, printed).not.toBe(70);
+  return { exitCode, printed };
+}
+
+const git = ({ folder }, ...words) =>
+  execa('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...words], {
+    cwd: folder,
+  });
+
+async function commit(project) {
+  await git(project, 'add', '--all');
+  await git(project, 'commit', '--quiet', '--allow-empty', '--message', 'A change');
+}
+
+/** Node keeps a config that it has loaded, so each state of the project needs a folder of its own. */
+async function copy({ folder, env }) {
+  const other = await scratchFolder();
+  cpSync(folder, other, { recursive: true });
+  return { folder: other, env: { ...env } };
+}
+
+async function recordProject(recordOutput) {
+  const project = { folder: await scratchFolder(describeProject({ recordOutput })), env: {} };
+  chmodSync(join(project.folder, 'bin/tool'), 0o755);
+  await git(project, 'init', '--quiet', '--template=');
+  for (const words of ['run docs --reuse --report .runbook/all.json', 'record .runbook/all.json']) {
+    const { exitCode, printed } = await runbook(project, words);
+    expect(exitCode, printed).toBe(0);
+  }
+  await commit(project);
+  return project;
+}
+
+/** What people do between an edit and the next question. */
+const habits = {
+  nothing: async () => undefined,
+  commit,
+  'clone anew': async ({ folder }) =>
+    rmSync(join(folder, '.runbook'), { recursive: true, force: true }),
+  'run one scenario': (project) => runbook(project, 'run docs/_scenarios/a.md'),
+  'run with another value': (project) => runbook(project, 'run docs/down.md --param MODE=quick'),
+  async 'record a sample'(project) {
+    await runbook(project, 'run docs --changed HEAD --budget 1ms --report .runbook/some.json');
+    await runbook(project, 'record .runbook/some.json');
+  },
+};
+
+const shortcuts = ['judge docs', 'run docs --changed HEAD', 'run docs --reuse'];
+
+async function listPassedPages({ folder, env }) {
+  const results = await readResults('docs', { cwd: folder, env });
+  return [...Map.groupBy(results, ({ file }) => file)]
+    .filter(([, own]) =>
+      own.every(({ runs, stale }) => stale.length === 0 && runs.every(isRecordedPass)),
+    )
+    .map(([file]) => file);
+}
+
+async function makeEdits(start, random) {
+  const pickEntry = (table) =>
+    Object.entries(table)[randomInteger(random, Object.keys(table).length)];
+  const story = [];
+  let project = start;
+  for (let left = 1 + randomInteger(random, 2); left > 0; left -= 1) {
+    project = await copy(project);
+    const [[kind, edit], [name, habit]] = [pickEntry(edits), pickEntry(habits)];
+    story.push(`${kind} (${edit(random, project)}), then ${name}`);
+    await habit(project);
+  }
+  return { project, story: story.join('\n') };
+}
+
+/** Returns the pages that a full run does not pass, or undefined if it passes. */
+async function runFully(project) {
+  const { exitCode, printed } = await runbook(await copy(project), 'run docs --json');
+  if (exitCode === 0) return undefined;
+  const [report = '{"runbooks":[]}'] = /^\{$.*^\}$/ms.exec(printed) ?? [];
+  const { runbooks } = JSON.parse(report);
+  return runbooks.filter(({ outcome }) => outcome !== 'pass').map(({ file }) => file);
+}
+
+const seeds = scheduleSeeds(12, 200);
+
+test('no shortcut passes what a full run fails', { timeout: seeds.length * 30_000 }, async () => {
+  const starts = [await recordProject(true), await recordProject(false)];
+  let failing = 0;
+  for (const seed of seeds) {
+    const random = createSeededRandom(seed);
+    const { project, story } = await makeEdits(starts[seed % 2], random);
+    const failed = await runFully(project);
+    if (failed === undefined) continue;
+    failing += 1;
+    const repeat = `SEED=${seed}\n${story}\n`;
+    const passed = await listPassedPages(project);
+    expect
+      .soft(
+        passed.filter((page) => failed.includes(page)),
+        `the site, ${repeat}`,
+      )
+      .toEqual([]);
+    for (const words of shortcuts) {
+      const { exitCode } = await runbook(await copy(project), words);
+      expect.soft(exitCode, `${words}, ${repeat}`).not.toBe(0);
+    }
+  }
+  process.stdout.write(`From SEED=${seeds[0]}, ${failing} of ${seeds.length} rounds broke a run\n`);
+  if (seeds.length > 1) expect(failing).toBeGreaterThan(seeds.length / 4);
+});
+
+test('in another folder and after an edit of prose, every shortcut passes without a run', async () => {
+  const project = await copy(await recordProject(true));
+  appendFileSync(join(project.folder, 'docs/down.md'), 'More prose.\n');
+  expect(await listPassedPages(project)).toEqual(
+    expect.arrayContaining(['docs/down.md', 'docs/greet.md']),
+  );
+  expect((await runbook(project, 'judge docs')).exitCode).toBe(0);
+  for (const words of shortcuts.slice(1)) {
+    const { exitCode, printed } = await runbook(project, `${words} --json`);
+    const executed = JSON.parse(printed).runbooks.filter(({ reused }) => !reused);
+    expect([exitCode, executed]).toEqual([0, []]);
+  }
+});
