@@ -15,8 +15,6 @@ interface Check {
   readonly isIndependent?: true;
   /** The exit code with which it says that it has neither passed nor failed. Its output is then shown. */
   readonly undecidedCode?: number;
-  /** Matches output that says the same although the exit code is 0. */
-  readonly undecidedOutput?: RegExp;
   /** A program that npm does not install. */
   readonly needs?: string;
 }
@@ -98,10 +96,9 @@ export const checks: readonly Check[] = [
   {
     name: 'recorded runs',
     command: ['runner/bin/runbook', 'judge', 'content'],
-    fix: 'in this repository, `npm run verify -- --changed HEAD` runs and records it',
+    fix: 'in this repository, `npm run verify -- --changed HEAD --budget 5m` runs and records it',
     // An edit that only machines can judge is no mistake. `.ci/run` and the workflows go on to run it.
     undecidedCode: 3,
-    undecidedOutput: /rows? could not be judged/,
   },
 ];
 
@@ -131,7 +128,7 @@ export async function runChecks(
 }
 
 async function runCheck(check: Check, log: string): Promise<Count> {
-  const { name, command, needs, fix, undecidedCode, undecidedOutput } = check;
+  const { name, command, needs, fix, undecidedCode } = check;
   const none = { passed: 0, failed: 0, failures: [] };
   if (needs !== undefined && findProgram(needs) === undefined)
     return { ...none, leftOut: [{ file: 'checks', test: name, lacks: needs }] };
@@ -146,6 +143,5 @@ async function runCheck(check: Check, log: string): Promise<Count> {
   if (failed && undecidedCode !== undefined && exitCode === undecidedCode)
     return { ...none, undecided: [summary(name, `${all}\n${fix}`)] };
   if (failed) return countFailure(name, `${all}\n${fix}`);
-  if (undecidedOutput?.test(all)) return { ...none, undecided: [summary(name, all)] };
   return { ...none, passed: 1 };
 }

@@ -21,7 +21,7 @@ Runs on machines and on Kubernetes are added to the record in src/assets/record/
 Other options, such as --changed, --budget, --accept-ends, --fresh, --failed, --keep, --prove, --seed and --json, go to the runner: npm run -s runbook -- run --help
 
 Examples:
-  npm run verify -- --changed HEAD
+  npm run verify -- --changed HEAD --budget 5m
   npm run verify -- content/operations/cluster-management/end-a-drain.md
   npm run verify -- --container --tag drill
 `;

@@ -108,7 +108,7 @@ export interface InputsConfig {
   readonly files?: readonly string[];
   /** Names of environment variables. Default: none. */
   readonly env?: readonly string[];
-  /** The files and folders that only certain commands depend on, such as `{ 'tool backup': ['src/backup'] }`, or a module that exports such a table as `commands`. For `run --changed`, all other files concern every step. Default: none. */
+  /** The files and folders that only certain commands depend on, such as `{ 'tool backup': ['src/backup'] }`, or a module that exports such a table as `commands`. All other files concern every run. Default: none. */
   readonly commands?: CommandTable | string;
 }
 

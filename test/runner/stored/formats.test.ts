@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { digestSteps, parseRecord, parseRunbook } from '../../../runner/index.ts';
+import { digestSteps, formatRecord, parseRecord, parseRunbook } from '../../../runner/index.ts';
 import { readReport } from '../../../runner/project/results/read-report.ts';
 import { runbookName } from '../../../runner/report/name.ts';
 import { findJournal } from '../../../runner/session/find-journal.ts';
@@ -55,3 +55,12 @@ test.for([
     expect(findJournal(runbook, wanted, folder).progress.variables).toEqual({ HOST: 'a' });
   },
 );
+
+test('a record keeps all that it has when it is written in the new format', () => {
+  const text = readSample('record-with-trace.json');
+  const [{ trace, ...run }] = JSON.parse(text).runs;
+  const { scenario, frame, ...rest } = trace;
+  const inputs = { project: { scenario, frame }, commands: {}, given: {} };
+  const rewritten = formatRecord(parseRecord('record.json', text));
+  expect(parseRecord('record.json', rewritten)).toEqual([{ ...run, inputs, trace: rest }]);
+});

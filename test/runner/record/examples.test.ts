@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatRecord, parseRecord, type RecordedRun } from '../../runner/index.ts';
+import { formatRecord, parseRecord, type RecordedRun } from '../../../runner/index.ts';
 
 function createRun(end: 'fixed' | 'handed-over', row: number): RecordedRun {
   const step = { id: 'check', ms: 1, row, example: { output: end, values: {} } };
