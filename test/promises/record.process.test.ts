@@ -1,12 +1,13 @@
 // Whenever a full run fails, no shortcut exits with 0, and the site does not say "passed". `SEED=7` repeats one round of
 // edits, and `SCHEDULES=1000` makes that many.
-import { appendFileSync, chmodSync, cpSync, rmSync } from 'node:fs';
+import { appendFileSync, chmodSync, cpSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { createSeededRandom, randomInteger } from '../../cluster/io/random.ts';
 import { cli } from '../../runner/cli/cli.ts';
-import { isRecordedPass, readResults } from '../../runner/index.ts';
+import { parseRunbook, readResults } from '../../runner/index.ts';
+import { summarizePage } from '../../starlight/data/page-summary.ts';
 import { cliEnvironment } from '../runner/cli/run-cli.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { scheduleSeeds } from '../support/seeds.ts';
@@ -78,11 +79,10 @@ const shortcuts = ['judge docs', 'run docs --changed HEAD', 'run docs --reuse'];
 
 async function listPassedPages({ folder, env }) {
   const results = await readResults('docs', { cwd: folder, env });
-  return [...Map.groupBy(results, ({ file }) => file)]
-    .filter(([, own]) =>
-      own.every(({ runs, stale }) => stale.length === 0 && runs.every(isRecordedPass)),
-    )
-    .map(([file]) => file);
+  return globSync('docs/*.md', { cwd: folder }).filter((path) => {
+    const { runbook: page } = parseRunbook({ path, text: readFileSync(join(folder, path)) });
+    return summarizePage(results, page).verdict === 'passed';
+  });
 }
 
 async function makeEdits(start, random) {
