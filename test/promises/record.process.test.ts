@@ -75,6 +75,20 @@ const habits = {
   },
 };
 
+/** Each of these executes `docs/greet.md` as a test. `reuse-ends.process.test.ts` tries `watch`. */
+const testRuns = [
+  'run docs/greet.md',
+  'run docs/greet.md --step greet',
+  'run docs/greet.md --retry 1 --reporter tap',
+  'update docs/greet.md --check',
+  'vacuity docs/greet.md',
+];
+
+const otherCommands = [
+  ...['watch', 'drill', 'merge', 'record', 'init', 'explain', 'list', 'check', 'import', 'plan'],
+  ...['completion', 'guide', 'mcp', 'train', 'receive', 'journal', 'lsp', 'approve'],
+];
+
 const shortcuts = ['judge docs', 'run docs --changed HEAD', 'run docs --reuse'];
 
 async function listPassedPages({ folder, env }) {
@@ -149,3 +163,21 @@ test('in another folder and after an edit of prose, every shortcut passes withou
     expect([exitCode, executed]).toEqual([0, []]);
   }
 });
+
+test('every command is known here', async () => {
+  const { printed } = await runbook({ folder: '/', env: {} }, '--help');
+  const known = [...shortcuts, ...testRuns, ...otherCommands].map((words) => words.split(' ')[0]);
+  expect(new Set(printed.match(/(?<=^ {2})[a-z][a-z-]*/gm))).toEqual(new Set(known));
+});
+
+test.for(testRuns)(
+  'a failure in `%s` outranks the committed pass, whatever its cause',
+  async (words) => {
+    const project = await recordProject(true);
+    expect((await runbook({ ...project, env: { UNDECLARED: ' too' } }, words)).exitCode).not.toBe(
+      0,
+    );
+    expect(await listPassedPages(project)).not.toContain('docs/greet.md');
+    expect((await runbook(project, 'judge docs')).exitCode).toBe(3);
+  },
+);

@@ -1,13 +1,13 @@
 // `runbook merge`: combines the reports of all shards into one, with a common verdict and exit code.
 
-import { UserError } from '../../errors.ts';
+import { HostTrouble, UserError } from '../../errors.ts';
 import { maskRunbookReport } from '../../mask/mask-report.ts';
 import { createMasker } from '../../mask/plan-masker.ts';
 import { hasFinished, type RunReport } from '../../model/report.ts';
 import { loadConfig } from '../../project/config/config.ts';
 import { recordsOutput } from '../../project/config/runbook-config.ts';
 import { hasFiles } from '../../project/results/committed-record.ts';
-import { addToLocalRecord } from '../../project/results/local-record.ts';
+import { addToLocalRecord, localRecordFolder } from '../../project/results/local-record.ts';
 import { readReportFile } from '../../project/results/read-report.ts';
 import { replay } from '../../project/results/replay.ts';
 import {
@@ -67,7 +67,10 @@ async function recordReport(report: RunReport, { cwd, env }: Io): Promise<void> 
   const place = { root, cwd, env, keepsOutput: recordsOutput(config) };
   const runbooks = report.runbooks.filter(hasFinished);
   const runs = summarizeRuns({ ...report, runbooks }, place);
-  for (const run of runs.filter((each) => hasFiles(each, root))) await addToLocalRecord(root, run);
+  for (const run of runs.filter((each) => hasFiles(each, root)))
+    await addToLocalRecord(root, run).catch((error: unknown) => {
+      throw new HostTrouble(`Cannot write \`${localRecordFolder}\``, error);
+    });
 }
 
 async function readPart(file: string, io: Io): Promise<Part> {

@@ -1,4 +1,5 @@
 // `runbook record`: adds the runs of this checkout, or those of a report, to the committed record.
+import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { UserError } from '../../errors.ts';
 import { type LoadedConfig, loadConfig } from '../../project/config/config.ts';
@@ -44,6 +45,11 @@ export async function recordCommand(
       ? readOwnRuns(settings)
       : await readReportRuns(report, options, settings, io);
   if (typeof added === 'number') return added;
+  if (added.length === 0 && !existsSync(path))
+    throw new UserError(
+      'No test has run in this checkout',
+      'run the pages first, or name a report',
+    );
   const runs = isDemo ? writeDemo(path, added) : await addToRecord(path, added, settings.folder);
   const file = out ?? relative(io.cwd, path);
   const passed = added.filter(isRecordedPass).length;

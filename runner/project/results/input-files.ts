@@ -6,8 +6,14 @@ import { globSync } from 'glob';
 import { UserError } from '../../errors.ts';
 import { stateFolder } from '../../system/state-folder.ts';
 
-/** Not entered below a declared folder. */
-const skippedFolders: ReadonlySet<string> = new Set(['.git', 'node_modules', stateFolder]);
+/** What tools leave below a declared folder, and what differs from one computer to the next. */
+const skippedNames: ReadonlySet<string> = new Set([
+  '.git',
+  'node_modules',
+  '__pycache__',
+  '.DS_Store',
+  stateFolder,
+]);
 
 /** Returns the files that a path or pattern means, which is relative to `root`. */
 export function listFiles(pattern: string, root: string): readonly string[] {
@@ -56,7 +62,7 @@ function listBelow(path: string, above: readonly string[]): readonly string[] {
   const real = realpathSync(path);
   if (above.includes(real)) return [];
   return readdirSync(path)
-    .filter((name) => !skippedFolders.has(name))
+    .filter((name) => !skippedNames.has(name))
     .flatMap((name) => listBelow(join(path, name), [...above, real]));
 }
 

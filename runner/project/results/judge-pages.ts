@@ -38,10 +38,11 @@ export function estimateCost({ plan, runs }: JudgedTest): number {
 
 /** Whether or not this system could execute them. */
 export function planAll({ pages, settings }: OpenedPages): readonly Plan[] {
+  const { local = false, secrets = [] } = settings.config;
   return pages
     .filter(({ runbook }) => runbook.runbook !== undefined)
     .flatMap((page) => {
-      const { plans, scenarios } = planPage(page, { local: settings.config.local === true });
+      const { plans, scenarios } = planPage(page, { local, secrets });
       return checkUntested(plans) ? scenarios : [...plans, ...scenarios];
     });
 }

@@ -35,7 +35,8 @@ export async function addToLocalRecord(root: string, run: LocalRun): Promise<voi
   const path = join(folder, nameFile(nameTest(run)));
   createOutputFolder(folder);
   await withFileLock(path, () => {
-    const runs = mergeRuns(readRuns(path), [run]);
+    // Of two copies of one run, that in the file may have the report for `--reuse`.
+    const runs = mergeRuns([run], readRuns(path));
     writeState(path, `${JSON.stringify({ schema: 2, runs })}\n`);
   });
 }

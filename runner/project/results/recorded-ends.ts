@@ -12,7 +12,10 @@ export function readRecordedEnds(
   pattern: string,
   { root, cwd }: Pick<RecordPlace, 'root' | 'cwd'>,
 ): (plan: Plan) => readonly RecordedEnd[] {
-  const runs = readRecords(pattern, root).flatMap((record) => record.runs);
+  // The first end for a kind of hosts is the measure.
+  const runs = readRecords(pattern, root)
+    .flatMap((record) => record.runs)
+    .toSorted((one, other) => other.startedAt.localeCompare(one.startedAt));
   return ({ scenario, seed }) => {
     if (scenario === undefined) return [];
     const file = relative(root, resolve(cwd, scenario.file));

@@ -85,7 +85,7 @@ case $1 in
   start) . "$root/src/start.sh" ;;
   prune) echo healthy > state; cat pruned ;;
   status) echo token: test-a81f3c9d27; cat "$root/built/status" ;;
-  greet) echo "$(cat "$root/src/greeting.md") from the $(cat place) in $SPEED mode$SUFFIX" ;;
+  greet) echo "$(cat "$root/src/greeting.md") from the $(cat place) in $SPEED mode$SUFFIX$UNDECLARED" ;;
 esac
 `;
 
@@ -96,6 +96,7 @@ export function describeProject({ recordOutput }) {
     pages: ['docs'],
     path: ['bin'],
     env: { SPEED: 'quick' },
+    passEnv: ['UNDECLARED'],
     record: 'runbook-record.json',
     recordOutput,
     inputs: {
