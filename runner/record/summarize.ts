@@ -20,7 +20,8 @@ export interface RecordPlace {
   readonly root: string;
   /** From which the report's paths start. */
   readonly cwd: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Its secrets are masked, because a release that masked less may have written the report. Absent: it is masked already. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
   /** Whether the config asks for the output of the steps. */
   readonly keepsOutput: boolean;
 }
@@ -30,7 +31,7 @@ export function summarizeRuns(
   { runbooks, environment }: Pick<RunReport, 'runbooks' | 'environment'>,
   { root, cwd, env, keepsOutput }: RecordPlace,
 ): readonly RecordedRun[] {
-  const masker = createMasker(env);
+  const masker = env && createMasker(env);
   const places = createPlaceMasker(root);
   const isPrivate = (text: string): boolean => places.mask(text) !== text;
   const locate = (file: string): string => relative(root, resolve(cwd, file));
@@ -46,8 +47,9 @@ export function summarizeRuns(
       .map((step) => summarizeStep(step, mayShow(step)));
     return [locate(file), { digest, steps }] as const;
   };
-  // A release that masked less may have written the report.
-  const masked = runbooks.map((run) => maskRunbookReport(removeProofs(run), masker));
+  const masked = runbooks
+    .map(removeProofs)
+    .map((run) => (masker ? maskRunbookReport(run, masker) : run));
   const summarized = masked.map((run): RecordedRun => {
     const { scenario, outcome, end, startedAt } = run;
     const pages = Object.entries({ [run.file]: run.sha256, ...run.linked });

@@ -61,10 +61,10 @@ export async function mergeCommand(
 }
 
 /** The shards have run elsewhere, and a site that is built here reads only this checkout's record. */
-async function recordReport(report: RunReport, { cwd, env }: Io): Promise<void> {
+async function recordReport(report: RunReport, { cwd }: Io): Promise<void> {
   if (report.target !== undefined) return;
   const { config, folder: root } = await loadConfig(undefined, cwd);
-  const place = { root, cwd, env, keepsOutput: recordsOutput(config) };
+  const place = { root, cwd, keepsOutput: recordsOutput(config) };
   const runbooks = report.runbooks.filter(hasFinished);
   const runs = summarizeRuns({ ...report, runbooks }, place);
   for (const run of runs.filter((each) => hasFiles(each, root)))

@@ -124,7 +124,7 @@ async function choosePlans(
 
 async function acceptEndsOf(report: RunReport, { opened }: PreparedRuns, io: Io): Promise<void> {
   const { config, folder: root } = opened.settings;
-  const place = { root, cwd: io.cwd, env: io.env, keepsOutput: recordsOutput(config) };
+  const place = { root, cwd: io.cwd, keepsOutput: recordsOutput(config) };
   const accepted = await acceptWorseEnds(config.record ?? '', report, place);
   const lines = accepted.length > 0 ? accepted : ['No end is worse than the recorded one.'];
   await io.stderr.write(`${lines.join('\n')}\n`);

@@ -61,9 +61,12 @@ function listBelow(path: string, above: readonly string[]): readonly string[] {
   if (!found?.isDirectory()) return [];
   const real = realpathSync(path);
   if (above.includes(real)) return [];
-  return readdirSync(path)
-    .filter((name) => !skippedNames.has(name))
-    .flatMap((name) => listBelow(join(path, name), [...above, real]));
+  return readdirSync(path, { withFileTypes: true })
+    .filter(({ name }) => !skippedNames.has(name))
+    .flatMap((entry) => {
+      const below = `${path}/${entry.name}`;
+      return entry.isFile() ? below : listBelow(below, [...above, real]);
+    });
 }
 
 /** Reads a file again only after it has been written. */

@@ -93,8 +93,8 @@ export class OpenedRecord {
     if (!hasFinished(given) || (this.#use.isPartial && hasPassed(given))) return given;
     const report = { ...given, inputs: this.#describeRun(plan, given) };
     const { config, folder: root } = this.#settings;
-    const { cwd, env } = this.#io;
-    const place = { root, cwd, env, keepsOutput: recordsOutput(config) };
+    const { cwd } = this.#io;
+    const place = { root, cwd, keepsOutput: recordsOutput(config) };
     const reusable = isReusable(report) ? { system: this.#describeSystem(), report } : undefined;
     try {
       for (const run of summarizeRuns(
