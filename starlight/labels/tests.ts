@@ -85,5 +85,7 @@ export const testLabels = {
     'Later changes may have outdated {{outdated}} of these results, which leaves {{holding}} up to date.',
   'figures.allOutdated': 'Later changes may have outdated all of these results.',
   'figures.scenarios_one': 'One scenario has run{{hosts}}: {{ends}}.',
-  'figures.scenarios_other': 'In all, {{count}} scenarios have run{{hosts}}: {{ends}}.',
+  'figures.scenarios_other': 'So far, {{count}} scenarios have run{{hosts}}: {{ends}}.',
+  'figures.further_one': 'One more has run{{hosts}}: {{ends}}.',
+  'figures.further_other': 'Another {{count}} have run{{hosts}}: {{ends}}.',
 } as const;

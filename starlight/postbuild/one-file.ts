@@ -13,8 +13,8 @@ import { elementsOf, parseHtml, toHtml } from './html.ts';
 import { scriptText } from './script.ts';
 import { filesOf } from './site-files.ts';
 
-/** What needs other files. */
-const leftOut = 'script, .offline, details.alert-pictures';
+/** What needs other files, and the lists of scenarios, which are long. */
+const leftOut = 'script, .offline, details.alert-pictures, .page-tests details';
 
 interface OneFileOptions extends NonNullable<Options['oneFile']> {
   readonly search: SearchSettings;
@@ -88,7 +88,8 @@ function ownPart(html: string, url: string, inside: ReadonlySet<string>, base: s
       if (properties[name] !== undefined) properties[name] = `${nameOf(url)}--${properties[name]}`;
     }
     if (typeof properties['href'] !== 'string') continue;
-    const [path, anchor] = properties['href'].split('#');
+    // A query cannot reach a page within the file.
+    const [path, anchor] = properties['href'].replace(/\?[^#]*/, '').split('#');
     const target = path?.startsWith('.') ? join(url, path) : path?.slice(base.length) || url;
     if (inside.has(target))
       properties['href'] = `#${nameOf(target)}${anchor === undefined ? '' : `--${anchor}`}`;

@@ -1,5 +1,5 @@
 // What a page, and the whole site, say about their tests. Pure functions that return text.
-import type { CarriedRun } from '../../runner/index.ts';
+import type { CarriedRun, TestResult } from '../../runner/index.ts';
 import { countEnds, listAlertCauses, listCauses } from '../data/causes.ts';
 import type { PageSummary } from '../data/page-summary.ts';
 import { testLabels } from '../labels/tests.ts';
@@ -108,11 +108,6 @@ export function describeSiteTests(
   const holding = pages.filter(({ verdict }) => verdict === 'passed').length;
   const outdated = passed.length - holding;
   const tests = [...new Set(pages.flatMap((page) => page.tests))];
-  const causes = listCauses(tests);
-  const hosts = describeHosts(
-    tests.flatMap(({ runs }) => runs),
-    wording,
-  );
   return [
     t('figures.pages', {
       count: pages.length,
@@ -121,13 +116,25 @@ export function describeSiteTests(
     }),
     outdated > 0 &&
       t(holding > 0 ? 'figures.outdated' : 'figures.allOutdated', { outdated, holding }),
-    causes.length > 0 &&
-      t('figures.scenarios', {
+    ...describeScenarios(tests, wording),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Each kind of host has its own sentence, the most frequent first, because the others often repeat its faults. */
+function describeScenarios(tests: readonly TestResult[], wording: Wording): readonly string[] {
+  const t = useLabels(testLabels, wording);
+  const byHosts = Map.groupBy(tests, ({ runs }) => describeHosts(runs.slice(0, 1), wording));
+  return [...byHosts]
+    .map(([hosts, own]) => ({ hosts, causes: listCauses(own) }))
+    .filter(({ causes }) => causes.length > 0)
+    .toSorted((a, b) => b.causes.length - a.causes.length)
+    .map(({ hosts, causes }, index) =>
+      t(index === 0 ? 'figures.scenarios' : 'figures.further', {
         count: causes.length,
         hosts: hosts && ` ${hosts}`,
         ends: countEnds(causes, wording),
       }),
-  ]
-    .filter(Boolean)
-    .join(' ');
+    );
 }

@@ -112,7 +112,7 @@ test('the row, the page and the site count the same tests and the time of all th
   expect(describeSiteTests([summary, summarizePage([result([pass])], page)], setting)).toBe(
     'Of 2 runbooks, 2 passed their last tests, which ran against a test system. ' +
       'Later changes may have outdated 1 of these results, which leaves 1 up to date. ' +
-      'In all, 3 scenarios have run on Debian machines: 3 fixed.',
+      'So far, 2 scenarios have run: 2 fixed. One more has run on Debian machines: 1 fixed.',
   );
 });
 

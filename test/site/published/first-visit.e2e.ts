@@ -1,10 +1,9 @@
 // What a visitor finds who has no alert and no cluster.
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { parseRecord } from '../../../runner/index.ts';
+import { parseRecord, readResults } from '../../../runner/index.ts';
 import { expectNoViolation } from '../support/axe.ts';
 
-const hostsRecord = 'src/assets/record/hosts.json';
 const demoRecord = 'src/assets/demo.json';
 
 test('the home page has the figures of the status page, and names the stand-in', async ({
@@ -20,7 +19,10 @@ test('the home page has the figures of the status page, and names the stand-in',
 test('both pages count the record’s scenarios on machines, and have one figure for unseen causes', async ({
   page,
 }) => {
-  const runs = parseRecord(hostsRecord, readFileSync(hostsRecord, 'utf8'));
+  const results = await readResults('content', { cwd: process.cwd(), env: process.env });
+  const runs = results.flatMap(({ scenario, runs: [last] }) =>
+    scenario && last?.hosts === 'machine' ? last : [],
+  );
   const count = (end: string) => runs.filter((run) => run.end === end).length;
   const unseen = new Set<string>();
   for (const path of ['/', '/status/']) {
