@@ -97,35 +97,41 @@ function findSource(
 const readsEnvironment =
   /(?:^|[;&|(])\s*(?:[.~]{1,2}\/\S|(?:(?:ba)?sh|python3?|node|source|\.) +[^\s<-]|(?:make|envsubst|printenv)\b)/m;
 
+/** Matches the variables by which well-known clients find their server, such as `PGHOST` or `KUBECONFIG`. */
+const clientSetting = /^(?:PG|KUBE|(?:AWS|DOCKER|ETCDCTL|MYSQL|REDISCLI|VAULT)_)/;
+
 /**
- * Returns the variables that a step may read without naming them. Any program may read a parameter that no step names, such
- * as `PGHOST`, and a script may read all that a run has by then.
+ * Returns the variables that a step may read without naming them. A script may read all that a run has by then. A parameter
+ * that no step names is there for some program, unless the page hands it on to another.
  */
 function listUnspokenNames(step: Step, page: Runbook): readonly string[] {
   if (step.isByHand) return [];
   const parameters = (page.runbook?.parameters ?? []).map(({ name }) => name);
   if (!readsEnvironment.test(step.code))
-    return parameters.filter((name) => !listSpokenNames(page).has(name));
+    return parameters.filter(
+      (name) => clientSetting.test(name) || listUnusedNames(page).includes(name),
+    );
   const { loops, earlier } = readSurroundings(step, page);
   const elements = loops.flatMap(({ element, only }) => (only ? [] : element));
   return [...parameters, ...earlier.flatMap(listCaptures), ...elements];
 }
 
-const spokenNames = new WeakMap<Runbook, ReadonlySet<string>>();
+const unusedNames = new WeakMap<Runbook, readonly string[]>();
 
-/** Returns the variables that the steps, their checks, their loops and their tables name. */
-function listSpokenNames(page: Runbook): ReadonlySet<string> {
-  const known = spokenNames.get(page);
+/** Returns the parameters that no step, check, loop or table names, on a page that leads to no other. */
+function listUnusedNames(page: Runbook): readonly string[] {
+  const known = unusedNames.get(page);
   if (known) return known;
-  const names = new Set(
-    includeUndos(allSteps(page)).flatMap((step) => [
-      ...usedNames(step),
-      ...namesNeededBy(step),
-      ...listCaptures(step),
-      ...(step.each ?? []).map(({ list }) => list),
-    ]),
-  );
-  spokenNames.set(page, names);
+  const steps = includeUndos(allSteps(page));
+  const used = steps.flatMap((step) => [
+    ...usedNames(step),
+    ...namesNeededBy(step),
+    ...listCaptures(step),
+  ]);
+  const leadsOn = steps.some(({ decision }) => decision?.rows.some(({ link }) => link?.page));
+  const parameters = leadsOn ? [] : (page.runbook?.parameters ?? []);
+  const names = parameters.map(({ name }) => name).filter((name) => !used.includes(name));
+  unusedNames.set(page, names);
   return names;
 }
 

@@ -76,6 +76,8 @@ export const incidentLabels = {
   'demo.left': 'The recording has no output for this step. Start again',
   'incident.name': 'Incident',
   'incident.log': 'Log',
+  'incident.copyFirst': 'Copy its command',
+  'incident.firstCopied': 'Copied',
   'incident.copyLog': 'Copy as Markdown',
   'incident.copyLink': 'Copy a link for a colleague',
   'incident.save': 'Save as a file',

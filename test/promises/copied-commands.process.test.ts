@@ -103,3 +103,10 @@ test('a program gets a parameter that no step names', async () => {
   reader.type('VALUE', 'db-a');
   expect(await paste(reader.offer('it').command.text)).toBe('<db-a>');
 });
+
+test('a client gets its setting, although only another step names it', async () => {
+  const body = block('bash', 'echo "$PGHOST"') + block('bash name=it', 'env | grep ^PG');
+  const reader = createReader([createPage(parameter.replace('VALUE', 'PGHOST'), body)]);
+  reader.type('PGHOST', 'db-a');
+  expect(await paste(reader.offer('it').command.text)).toBe('PGHOST=db-a');
+});

@@ -8,6 +8,7 @@ import {
   writeLog,
 } from '../../../runner/incident/index.ts';
 import { element, setChildren } from '../dom.ts';
+import { createFirstCommand } from './first-command.ts';
 import { drawLog } from './log-view.ts';
 import { describeNext } from './next.ts';
 import { createResumeButton, nameIncident } from './open.ts';
@@ -27,7 +28,7 @@ export function startBar(session: Session): void {
     notice,
     other,
     name,
-    next,
+    element('span', {}, next, ' ', createFirstCommand(session)),
     log,
   );
   document.querySelector('main')?.append(bar);

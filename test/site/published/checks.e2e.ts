@@ -88,3 +88,13 @@ test('a colleague who opens a link again is where they have got to', async ({ pa
   await operator.open(link);
   await expect(operator.step).toHaveId('step-restore');
 });
+
+test('on a phone, the first screen of an alert offers the first command', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const operator = new Operator(page);
+  await operator.open('/operations/runbooks/engram-node-down?node=db-b');
+  await operator.bar.getByRole('button', { name: 'Copy its command' }).click();
+  await expect.poll(() => operator.readClipboard()).toMatch(/^export NODE=db-b\nengram-ops doctor/);
+  await operator.paste('service-stopped db-b critical');
+  await expect(operator.bar.locator('.incident-first')).toBeHidden();
+});
