@@ -16,7 +16,7 @@ export const incidentLabels = {
   'answer.failed': 'The output of “{{title}}” was not as expected.',
   'answer.against': 'If you go on, the log says that you did so against this check.',
   'answer.anyway': 'Go on anyway',
-  'basis.objects': 'This acts on {{values}}.',
+  'basis.objects': 'This will run with {{values}}.',
   'basis.lines': 'Your output of “{{title}}” has led here:',
   'basis.noLines': 'The page has no output of “{{title}}”, so check that yourself.',
   'basis.held': 'Do not run this yet. A check has not passed:',

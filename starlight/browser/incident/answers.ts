@@ -113,13 +113,15 @@ function takeClick(view: StepView, place: Element, row: number | undefined): voi
       element('strong', {}, t('answer.failed', { title: check.step.title || check.step.id })),
       ` ${t('answer.against')}`,
     ),
-    element('button', {}, t('answer.anyway')),
+    // The second click of a double click on Done may land here.
+    element('button', { onclick: ({ detail }) => detail < 2 }, t('answer.anyway')),
   );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     recordClick(view, place, row);
   });
   showQuestion(form, place);
+  form.scrollIntoView({ block: 'nearest' });
 }
 
 function recordClick(view: StepView, place: Element, row: number | undefined): void {

@@ -82,6 +82,9 @@ function wordDoubt(doubt: Doubt, visit: Visit): readonly string[] {
 /** In a loop, the terminal still has the output for the node before. */
 export function describeUnmentioned({ offer }: StepView, { entry, step }: Visit): readonly Line[] {
   const output = (entry.kind === 'result' && entry.output) || '';
+  // A refusal says what is wrong, and need not name the value.
+  if (output.split('\n').some((line) => step.refusals?.some((start) => line.startsWith(start))))
+    return [];
   return Object.entries(listUnmentioned(step, output, offer.values)).map(([name, value]) =>
     withCode(t('result.lacks', { name: nameVariable(name), value })),
   );

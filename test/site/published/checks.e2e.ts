@@ -41,7 +41,7 @@ test('a destructive step shows its values, and the lines that have led there', a
   await paste(page, 'archive-logs', 'All logs are archived');
   await expect(await paste(page, 'dry-run', plan)).toContainText('as expected');
   const basis = page.locator('#step-restore .step-basis');
-  await expect(basis).toContainText(`This acts on TARGET=${moment}, LOST_NODES=db10,db11.`);
+  await expect(basis).toContainText(`This will run with TARGET=${moment}, LOST_NODES=db10,db11.`);
   await expect(basis.locator('pre')).toHaveText(plan);
   const other = 'The cluster is restored to 2026-01-04T09:59:00.000Z';
   await expect(await paste(page, 'restore', other)).toContainText(`but your target is ${moment}`);
