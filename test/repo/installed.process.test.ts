@@ -274,5 +274,5 @@ test('the guide to the plugin gives a new Starlight project a site that judges p
   );
   await run('npx', ['--no', 'astro', 'build']);
   await reader.goto(`${host.url}/runbooks.html`);
-  await expectOnPage(reader.locator('.value-line')).toHaveText('HOST=a');
+  await expectOnPage(reader.locator('.value-line')).toHaveText('export HOST=a');
 }, 900_000);

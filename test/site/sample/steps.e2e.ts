@@ -102,11 +102,13 @@ test('a block on a page that is no runbook is an ordinary example', async ({ pag
   await expect(page.locator('.expressive-code')).toHaveCount(1);
 });
 
-test('of a transcript the commands are copied, and nothing else', async ({ page }) => {
+test('of a transcript the commands are copied, and none of its output', async ({ page }) => {
   await page.goto('/operations/node-care/every-kind/');
   await page.locator('#step-talk-1 .copy button').click();
+  // No step names the parameters of this page, so they are there for its programs.
+  const values = 'unset NODE\nexport CODE=007\nexport TOKEN';
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    `printf '%s\\n' "one" \\\n  two\ncat no-such-file\ntrue`,
+    `${values}\nprintf '%s\\n' "one" \\\n  two\ncat no-such-file\ntrue`,
   );
   await expect(page.locator('#step-talk-1 .step-link')).toHaveText(['talk-1', 'talk-2', 'talk-3']);
 });
