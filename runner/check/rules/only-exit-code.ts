@@ -5,13 +5,13 @@ import { type CheckedPage, pathsOf, saysWhatComesOut, stepSpan, type Violation }
 /**
  * A read-only step should have an expectation about its output. Steps that change something are exempt: their own
  * output says little, and `unverified-change` requires a check after them. So are commands such as `ls` and
- * `kubectl describe`, whose output is there for a person to read.
+ * `kubectl describe`, whose output is there for a person to read, and steps by hand, which print nothing.
  */
 export function* onlyExitCode({ runbook, lines }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   for (const step of pathsOf(runbook.sections).flatMap(({ steps }) => steps)) {
     if (statesChange(step) || step.skipReason !== undefined || saysWhatComesOut(step)) continue;
-    if (step.language === 'shell' && onlyShows(step.code)) continue;
+    if (step.isByHand || (step.language === 'shell' && onlyShows(step.code))) continue;
     yield {
       code: 'check/only-exit-code',
       span: stepSpan(lines, step),
