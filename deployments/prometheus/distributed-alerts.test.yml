@@ -233,9 +233,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical }
             exp_annotations:
-              summary: 2 spaces have lost the majority of their copies
+              summary: Some spaces have lost the majority of their copies
               description: >-
-                A space with too few live copies has no primary and refuses writes, although the rest
+                2 spaces have too few live copies for a primary. Writes there are refused, although the rest
                 of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: node-2:7432
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
@@ -329,7 +329,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: 3 spaces have too few copies
+              summary: Some spaces have too few copies
               description: >-
                 3 spaces have fewer copies than configured. Losing another node can stop their writes.
               runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
@@ -366,7 +366,7 @@ tests:
               description: >-
                 P99 replication lag in the node's worst space is 1.5s; the objective is 1s.
                 Acknowledged writes are safe on a majority; only the spare copy is behind.
-              runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
+              runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high?node=node-2
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
       - eval_time: 30m
         alertname: EngramReplicationLagHigh
@@ -399,7 +399,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: 4 copies differ from the newest copy of their space
+              summary: Some copies differ from the newest copy of their space
               description: >-
                 4 copies have differed at every comparison for two minutes. Gossip and replication should have
                 synchronized them within a minute.

@@ -80,9 +80,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
+          summary: Some spaces have lost the majority of their copies
           description: >-
-            A space with too few live copies has no primary and refuses writes, although the rest
+            {{ if eq $value 1.0 }}One space has{{ else }}{{ $value }} spaces have{{ end }} too few live copies for a primary. Writes there are refused, although the rest
             of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach:
             {{ range $i, $node := query (printf "up{job='engram', cluster='%s'} == 0" $labels.cluster) | sortByLabel "instance" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf "min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0" $labels.cluster) }}. Nodes that no other node can reach:
             {{ range $i, $node := sortByLabel "member" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}
@@ -123,7 +123,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} spaces have too few copies"
+          summary: Some spaces have too few copies
           description: >-
             {{ $value }} spaces have fewer copies than configured. Losing another node can stop their writes.
           runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
@@ -150,7 +150,7 @@ groups:
           description: >-
             P99 replication lag in the node's worst space is {{ $value | humanizeDuration }}; the objective is 1s.
             Acknowledged writes are safe on a majority; only the spare copy is behind.
-          runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
+          runbook_url: 'https://docs.engram.example/operations/runbooks/engram-replication-lag-high?node={{ $labels.replica | urlquery }}'
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}"
 
       - alert: EngramGossipNotConverged
@@ -161,7 +161,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} copies differ from the newest copy of their space"
+          summary: Some copies differ from the newest copy of their space
           description: >-
             {{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have
             synchronized them within a minute.

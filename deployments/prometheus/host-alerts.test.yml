@@ -158,7 +158,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, cluster: a }
             exp_annotations:
-              summary: Engram nodes are running 2 versions
+              summary: Engram nodes are running different versions
               description: >-
                 For two hours, the nodes of one cluster have run 2 different versions. New features stay off until the
                 upgrade is complete.
@@ -198,7 +198,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: 3 patterns have conflicting versions
+              summary: Some patterns have conflicting versions
               description: >-
                 3 patterns diverged during a network partition, and nobody has decided which
                 version to keep. Both versions are kept until then.

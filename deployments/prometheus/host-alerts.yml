@@ -95,7 +95,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Engram nodes are running {{ $value }} versions
+          summary: Engram nodes are running different versions
           description: >-
             For two hours, the nodes of one cluster have run {{ $value }} different versions. New features stay off until the
             upgrade is complete.
@@ -121,7 +121,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} patterns have conflicting versions"
+          summary: Some patterns have conflicting versions
           description: >-
             {{ $value }} patterns diverged during a network partition, and nobody has decided which
             version to keep. Both versions are kept until then.

@@ -498,9 +498,9 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, cluster: eu }
             exp_annotations:
-              summary: One space has lost the majority of its copies
+              summary: Some spaces have lost the majority of their copies
               description: >-
-                A space with too few live copies has no primary and refuses writes, although the rest
+                One space has too few live copies for a primary. Writes there are refused, although the rest
                 of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: none.
                 Nodes that no other node can reach: db-b, db-c
               runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum

@@ -101,7 +101,7 @@ tests:
               description: >-
                 Prometheus cannot reach any target in job engram-probe. Job `engram-probe` is the blackbox exporter; job `node` is the
                 exporters on the hosts.
-              runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
+              runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down?job=engram-probe
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-cluster=a
 
   - name: the pager refuses notifications, the channel still works

@@ -31,7 +31,7 @@ tests:
               description: >-
                 P99 latency of store was 75ms in the last hour and is still too high. The
                 objective is 100 ms for recall, 50 ms for store and delete.
-              runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+              runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach?operation=store
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
       # Fast again since 15m: the short window ends the alert, although the long one still remembers.
       - eval_time: 22m
@@ -63,7 +63,7 @@ tests:
               description: >-
                 P99 latency of recall was 175ms in the last hour and is still too high. The
                 objective is 100 ms for recall, 50 ms for store and delete.
-              runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+              runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach?operation=recall
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now
 
   # `time()` begins at 0 here. Node 1 runs every 5 minutes, node 2 ran once, node 3 has only just started (0).
@@ -91,7 +91,7 @@ tests:
               description: >-
                 The last successful consolidation on node-2:7432 was 8m 45s ago;
                 one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
-              runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
+              runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale?node=node-2
               dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now&var-node=node-2
       - eval_time: 16m
         alertname: EngramConsolidationStale

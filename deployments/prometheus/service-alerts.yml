@@ -41,7 +41,7 @@ groups:
           description: >-
             P99 latency of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The
             objective is 100 ms for recall, 50 ms for store and delete.
-          runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+          runbook_url: 'https://docs.engram.example/operations/runbooks/engram-latency-slo-breach?operation={{ $labels.operation | urlquery }}'
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
   - name: engram_consolidation
@@ -65,7 +65,7 @@ groups:
           description: >-
             The last successful consolidation on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago;
             one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
-          runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
+          runbook_url: 'https://docs.engram.example/operations/runbooks/engram-consolidation-stale?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
           dashboard_url: 'https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}'
 
   - name: engram_probes

@@ -7,6 +7,7 @@ import { execa } from 'execa';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { docsUrl } from '../../ops/cli/docs.ts';
 import { alertSlug, runbookUrlPath } from '../../runner/index.ts';
+import { canFillSummary } from '../../starlight/text/annotation.ts';
 import { requirePrograms } from '../support/needs.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { project, publishedRunbooks, shippedRules } from './support/project.ts';
@@ -158,6 +159,13 @@ describe('alerts and runbooks', () => {
       expect(description).toMatch(/\w/);
     },
   );
+
+  test.each(rules)('the link of $name has all that the top of its page says', (rule) => {
+    const page = publishedRunbooks().find(({ runbook }) =>
+      runbook.runbook?.alerts.includes(rule.name),
+    );
+    expect(canFillSummary(rule, page?.runbook.runbook?.parameters ?? [])).toBe(true);
+  });
 
   test('every alert has a runbook, and every runbook names alerts that exist', () => {
     expect(named.sort()).toEqual(rules.map(({ name }) => name).sort());

@@ -97,8 +97,8 @@ spec:
             severity: critical
             namespace: engram
           annotations:
-            summary: "{{ if eq $value 1.0 }}One space has lost the majority of its{{ else }}{{ $value }} spaces have lost the majority of their{{ end }} copies"
-            description: "A space with too few live copies has no primary and refuses writes, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf \"min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0\" $labels.cluster) }}. Nodes that no other node can reach: {{ range $i, $node := sortByLabel \"member\" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}"
+            summary: Some spaces have lost the majority of their copies
+            description: "{{ if eq $value 1.0 }}One space has{{ else }}{{ $value }} spaces have{{ end }} too few live copies for a primary. Writes there are refused, although the rest of the cluster works. Bring back a node that holds a copy. Nodes that Prometheus cannot reach: {{ range $i, $node := query (printf \"up{job='engram', cluster='%s'} == 0\" $labels.cluster) | sortByLabel \"instance\" }}{{ if $i }}, {{ end }}{{ $node.Labels.instance }}{{ else }}none{{ end }}{{ with query (printf \"min by (member) (engram_cluster_member_state{job='engram', cluster='%s'}) > 0\" $labels.cluster) }}. Nodes that no other node can reach: {{ range $i, $node := sortByLabel \"member\" . }}{{ if $i }}, {{ end }}{{ $node.Labels.member }}{{ end }}{{ end }}"
             runbook_url: https://docs.engram.example/operations/runbooks/engram-space-without-quorum
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramClusterPartitioned
@@ -126,7 +126,7 @@ spec:
             severity: warning
             namespace: engram
           annotations:
-            summary: "{{ $value }} spaces have too few copies"
+            summary: Some spaces have too few copies
             description: "{{ $value }} spaces have fewer copies than configured. Losing another node can stop their writes."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-under-replicated
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
@@ -148,7 +148,7 @@ spec:
           annotations:
             summary: The copies on {{ $labels.replica }} are lagging
             description: P99 replication lag in the node's worst space is {{ $value | humanizeDuration }}; the objective is 1s. Acknowledged writes are safe on a majority; only the spare copy is behind.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-replication-lag-high?node={{ $labels.replica | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}
         - alert: EngramGossipNotConverged
           expr: max by (cluster) (engram_cluster_divergence_count{job="engram"}) > 0
@@ -157,7 +157,7 @@ spec:
             severity: warning
             namespace: engram
           annotations:
-            summary: "{{ $value }} copies differ from the newest copy of their space"
+            summary: Some copies differ from the newest copy of their space
             description: "{{ $value }} copies have differed at every comparison for two minutes. Gossip and replication should have synchronized them within a minute."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-gossip-not-converged
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
@@ -241,7 +241,7 @@ spec:
             severity: warning
             namespace: engram
           annotations:
-            summary: Engram nodes are running {{ $value }} versions
+            summary: Engram nodes are running different versions
             description: For two hours, the nodes of one cluster have run {{ $value }} different versions. New features stay off until the upgrade is complete.
             runbook_url: https://docs.engram.example/operations/runbooks/engram-version-mismatch
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
@@ -263,7 +263,7 @@ spec:
             severity: warning
             namespace: engram
           annotations:
-            summary: "{{ $value }} patterns have conflicting versions"
+            summary: Some patterns have conflicting versions
             description: "{{ $value }} patterns diverged during a network partition, and nobody has decided which version to keep. Both versions are kept until then."
             runbook_url: https://docs.engram.example/operations/runbooks/engram-conflicts-unresolved
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-6h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
@@ -301,7 +301,7 @@ spec:
           annotations:
             summary: No exporter in job {{ $labels.job }} is responding
             description: Prometheus cannot reach any target in job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter; job `node` is the exporters on the hosts.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-exporter-down?job={{ $labels.job | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
         - alert: EngramAlertsUndelivered
           expr: |
@@ -364,7 +364,7 @@ spec:
           annotations:
             summary: Engram latency is high for {{ $labels.operation }}
             description: P99 latency of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The objective is 100 ms for recall, 50 ms for store and delete.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-latency-slo-breach?operation={{ $labels.operation | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}
     - name: engram_consolidation
       interval: 10s
@@ -384,7 +384,7 @@ spec:
           annotations:
             summary: Consolidation on {{ $labels.instance }} is stale
             description: The last successful consolidation on {{ $labels.instance }} was {{ $value | humanizeDuration }} ago; one is due every 5 minutes. Stores and recalls still work, but patterns are going stale.
-            runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale
+            runbook_url: https://docs.engram.example/operations/runbooks/engram-consolidation-stale?node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
             dashboard_url: https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ reReplaceAll ":[0-9]+$" "" $labels.instance | urlquery }}
     - name: engram_probes
       interval: 10s
