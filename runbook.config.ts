@@ -16,6 +16,7 @@ export const config: RunbookConfig = {
     'check/hidden-state': 'error',
     'check/unset-variable': 'error',
     'check/row-wording': 'error',
+    'check/come-back': 'error',
     'check/shellcheck': 'warning',
   },
   alerts: {

@@ -62,6 +62,7 @@ export { planRun } from './plan/plan-run.ts';
 export { resolveFixture } from './plan/resolve-fixture.ts';
 export { findLinked, pagePath } from './plan/site-paths.ts';
 export { readAlertRules, rulePatterns } from './project/alerts/alert-rules.ts';
+export { findDeadLinks } from './project/alerts/dead-links.ts';
 export { loadConfig } from './project/config/config.ts';
 export type { RunbookConfig } from './project/config/runbook-config.ts';
 export { addToRecord } from './project/results/committed-record.ts';

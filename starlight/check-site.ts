@@ -1,7 +1,7 @@
 // Stops the build before it starts if the plugin does not fit into the site.
 import { relative } from 'node:path';
 import { AstroError } from 'astro/errors';
-import { SiteMap } from '../runner/index.ts';
+import { findDeadLinks, loadConfig, SiteMap } from '../runner/index.ts';
 import type { Project } from './project.ts';
 
 export function checkSite(
@@ -24,6 +24,26 @@ export function checkSite(
   for (const clash of site.listFileClashes()) warn(describe(clash));
   const clashes = site.listPageClashes();
   if (clashes.length === 0) return;
+  failBuild(clashes.map(describe));
+}
+
+/** A site must not be published if an alert would send its reader to a missing page. */
+export async function checkAlertLinks(
+  { root, layout }: Project,
+  warn: (message: string) => void,
+): Promise<void> {
+  const settings = await loadConfig(undefined, root);
+  const found = findDeadLinks(settings, layout, layout.base).flatMap((file) => file.diagnostics);
+  const errors: string[] = [];
+  for (const { file, span, message, hint, severity } of found) {
+    const text = `${relative(root, file)}:${span.line}: ${message}${hint ? `: ${hint}` : ''}`;
+    if (severity === 'error') errors.push(text);
+    else warn(text);
+  }
+  if (errors.length > 0) failBuild(errors);
+}
+
+function failBuild(mistakes: readonly string[]): never {
   // The mistake is in the site, so the plugin's stack would only distract.
-  throw Object.assign(new AstroError(clashes.map(describe).join('\n')), { stack: '' });
+  throw Object.assign(new AstroError(mistakes.join('\n')), { stack: '' });
 }

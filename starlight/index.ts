@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import type { StarlightPlugin } from '@astrojs/starlight/types';
-import { checkSite } from './check-site.ts';
+import { checkAlertLinks, checkSite } from './check-site.ts';
 import { checkVersions } from './check-versions.ts';
 import { isShallowClone } from './data/git-history.ts';
 import { runbooksIntegration } from './integration.ts';
@@ -48,6 +48,7 @@ export function runbooks(userOptions: RunbooksOptions = {}): StarlightPlugin {
           );
         const project = await readProject(astroConfig, locales);
         checkSite(project, warn);
+        if (setup.command === 'build') await checkAlertLinks(project, warn);
         if (setup.command === 'build' && isShallowClone(project.root))
           logger.warn(
             'This clone is shallow, so pages lose their dates, and renamed pages their old addresses. Run `git fetch --unshallow`, or check out with `fetch-depth: 0`.',

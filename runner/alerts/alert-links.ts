@@ -128,7 +128,7 @@ export class AlertLinks {
         given.includes(label) && ![label, name].some((key) => keys.includes(key)),
     );
     if (lacking)
-      return `does not fill in \`${lacking.name}\`: add \`${lacking.label}={{ $labels.${lacking.label} }}\` to its query`;
+      return `does not fill in \`${lacking.name}\`: add \`${passLabel(lacking.label ?? lacking.name)}\` to its query`;
     const labels = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
       each.label ? [each.label, each.name] : [],
     );
@@ -171,17 +171,18 @@ export class AlertLinks {
     // The route of an alert survives when its page is renamed.
     const path = paths.find((each) => each === runbookUrlPath(alertSlug(name))) ?? paths[0];
     const query = (runbook.runbook?.parameters ?? [])
-      .flatMap(({ label }) => (label ? `${label}={{ $labels.${label} }}` : []))
+      .flatMap(({ label }) => (label ? passLabel(label) : []))
       .join('&');
     return `${this.#base}${encodeURI(`${path}`)}${query && `?${query}`}${anchor && `#${encodeURI(anchor)}`}`;
   }
 }
 
 function* checkAnchorAndQuery(
-  { rule: { name }, urlSpan: span, urlKey }: LocatedRule,
+  { rule, urlSpan: span, urlKey }: LocatedRule,
   { page, anchor, keys }: Exclude<Followed, string>,
   maySuggest: () => boolean,
 ): Iterable<Violation> {
+  const { name } = rule;
   if (anchor !== '' && !page.hasAnchor(anchor)) {
     const closest =
       maySuggest() &&
@@ -199,13 +200,22 @@ function* checkAnchorAndQuery(
   const known = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
     [each.label ?? [], each.name].flat(),
   );
-  for (const key of keys.filter((each) => !known.includes(each)))
+  const shown = listShownKeys(rule);
+  for (const key of keys.filter((each) => !known.includes(each) && !shown.includes(each)))
     yield {
       code: 'check/alert-query',
       span,
       message: `The query key \`${key}\` of \`${name}\` fills no parameter of ${quoted(page)}`,
       hint: known.length > 0 ? `the page takes ${oneOf(known)}` : 'the page has no parameters',
     };
+}
+
+/** Returns the keys of the query that carry a label of the summary, which the top of the page shows. */
+function listShownKeys({ runbookUrl = '', summary = '' }: LocatedRule['rule']): readonly string[] {
+  // Such as `&node={{ $labels.instance`.
+  const passed = runbookUrl.matchAll(/[?&]([\w-]+)=\{\{[^}]*?\$labels\.(\w+)/g);
+  const named = [...summary.matchAll(/\$labels\.(\w+)/g)].map(([, label]) => label);
+  return [...passed].flatMap(([, key = '', label]) => (named.includes(label) ? key : []));
 }
 
 /** A parameter with a default works without its label, and the alert's own address gives its name. */
@@ -219,13 +229,18 @@ function* checkLabels(
     return [label, parameter.name].some((key) => keys.includes(key)) ? [] : label;
   });
   if (lacking.length === 0) return;
-  const query = [...new Set(lacking)].map((label) => `${label}={{ $labels.${label} | urlquery }}`);
+  const query = [...new Set(lacking)].map(passLabel);
   yield {
     code: 'check/alert-without-labels',
     span,
     message: `The \`${urlKey}\` of \`${name}\` leaves fields of ${quoted(page)} empty`,
     hint: `add \`${keys.length > 0 ? '&' : '?'}${query.join('&')}\`, or have your notifications add the labels`,
   };
+}
+
+/** Returns the part of a query that carries a label. Without `urlquery`, the value `r&d` would arrive as `r`. */
+function passLabel(label: string): string {
+  return `${label}={{ $labels.${label} | urlquery }}`;
 }
 
 function quoted({ runbook }: SitePage): string {

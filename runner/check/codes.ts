@@ -208,7 +208,7 @@ export const checkCodes = {
   'check/alert-without-page': {
     severity: 'error',
     meaning: 'No page names an alert, and its link leads to none. This never stops a run.',
-    fix: 'Write the page, or list the alert under `alerts.without` in the config.',
+    fix: 'Write the page, or list the alert under `alerts.without` in the config. A comment above the link also accepts it: `# runbook ignore check/alert-without-page: the reason`.',
   },
   'check/alert-link': {
     severity: 'error',
@@ -281,6 +281,18 @@ export const checkCodes = {
     meaning:
       'A page calls one of your own programs with a command, an option or an argument that it does not have. `usage` in the config describes the programs. Only `check` reports this, so it never stops a run.',
     fix: 'Correct the call. If the program has changed, correct every page that `check` lists.',
+  },
+  'check/plain-command': {
+    severity: 'warning',
+    meaning:
+      'A runbook has a command in a plain code block. No test executes it, and *Next* on the site passes over it. Only `check` reports this, so it never stops a run.',
+    fix: 'Make the block a `bash` step, in an aside if not every reader needs it. If it must not run, add `skip="the reason"`. If the block shows output or a file, ignore the finding with a comment.',
+  },
+  'check/come-back': {
+    severity: 'warning',
+    meaning:
+      'A paragraph sends the reader to another page, and asks them to come back. A run does not follow that link, and *Next* on the other page does not lead back. Only `check` reports this, so it never stops a run.',
+    fix: 'Put the link into a row of a decision. The linked page then runs, and the deciding step follows again.',
   },
   'check/unmatchable-row': {
     severity: 'error',

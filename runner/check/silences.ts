@@ -19,6 +19,9 @@ const comment =
   /^\s*(?:>\s*)*<!--\s*runbook\s+(ignore|ignore-page)\s+([\w/-]+)\s*(?::\s*(.*?))?\s*-->\s*$/;
 const fence = /^[\s>]*(?:[-+*]\s+|\d+[.)]\s+)?(`{3,}|~{3,})/;
 
+/** Only `runbook check` looks for these, and it then applies their comments. */
+const laterCodes = ['check/usage', 'check/plain-command', 'check/come-back'];
+
 /** Leaves out what is silenced, and reports comments without a reason or without an effect. */
 export function applySilences(
   findings: readonly Violation[],
@@ -26,7 +29,7 @@ export function applySilences(
   isKnown: (code: string) => boolean,
 ): readonly Violation[] {
   const silences = readSilences(lines).filter(
-    ({ code }) => !Object.hasOwn(optionalCodes, code) && code !== 'check/usage',
+    ({ code }) => !Object.hasOwn(optionalCodes, code) && !laterCodes.includes(code),
   );
   return removeSilenced(findings, silences, isKnown);
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
 import { checkAlerts } from '../../runner/commands/check/alerts.ts';
+import { checkLooseEnds } from '../../runner/commands/check/loose-ends.ts';
 import { checkUsage } from '../../runner/commands/check/usage.ts';
 import { diagnosticCodes, readLayout } from '../../runner/index.ts';
 import { readAlertNames } from '../../runner/project/alerts/alert-rules.ts';
@@ -56,6 +57,7 @@ async function report(sample: string): Promise<string> {
     ...across,
     ...links.diagnostics,
     ...calls,
+    ...checkLooseEnds({ ...loaded, settings: { config, folder: cwd } }),
   ];
   if (diagnostics.length === 0) return 'no diagnostics\n';
   return diagnostics

@@ -136,6 +136,26 @@ test('the build judges a jq filter that was edited after the record', () => {
   expect(read('ops/volume')).toMatch(/This page passed.*It has been edited since/s);
 });
 
+test('a dead link of an alert stops the build, also if the config only lists the rule files', async () => {
+  const config = {
+    alerts: ['dead.yml'],
+    site: { folder: docs, locales: ['root', 'de'], move: { '/status/': '/runbook-status/' } },
+  };
+  writeFileSync(
+    join(root, 'runbook.config.mjs'),
+    `export const config = ${JSON.stringify(config)};`,
+  );
+  writeFileSync(
+    join(root, 'dead.yml'),
+    'groups: [{ rules: [{ alert: QueueLong, annotations: { runbook_url: "https://sre.example/handbook/ops/queues/" } }] }]',
+  );
+  const { exitCode, all } = await astro(root, ['build']);
+  expect(exitCode).toBe(1);
+  expect(all).toMatch(
+    /dead\.yml:1: .*QueueLong.* its page is at https:\/\/sre\.example\/handbook\//,
+  );
+});
+
 test('a clash stops the build with advice, and without a stack', async () => {
   writeFileSync(join(root, 'runbook.config.mjs'), writeConfig({ move: {} }));
   const { exitCode, all } = await astro(root, ['build']);

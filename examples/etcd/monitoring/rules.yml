@@ -7,7 +7,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The etcd member on {{ $labels.host }} does not serve.
-          runbook_url: https://sre.example/etcd/operations/runbooks/etcd-member-down?host={{ $labels.host }}
+          runbook_url: https://sre.example/etcd/operations/runbooks/etcd-member-down?host={{ $labels.host | urlquery }}
       - alert: EtcdNoLeader
         expr: absent(etcd_server_is_leader == 1)
         for: 15s

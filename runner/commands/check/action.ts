@@ -22,6 +22,7 @@ import { version } from '../../system/version.ts';
 import { checkAcrossFiles, fixSharedSections } from './across-files.ts';
 import { checkAlerts } from './alerts.ts';
 import { identify, omitKnown, readBaseline } from './baseline.ts';
+import { checkLooseEnds } from './loose-ends.ts';
 import { checkUsage } from './usage.ts';
 
 export interface CheckCommandOptions extends PageOptions {
@@ -58,6 +59,7 @@ export async function checkCommand(
     ...chosen.diagnostics.filter(({ code }) => code !== 'check/shared-section'),
     ...checkAcrossFiles(chosen, io.cwd),
     ...alerts.diagnostics,
+    ...checkLooseEnds(chosen),
     ...(await checkUsage(chosen)),
     ...(await runOptionalChecks(chosen, settings.config, io.env, (text) =>
       io.stderr.write(`note: ${text}\n`),

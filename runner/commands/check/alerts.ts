@@ -8,7 +8,8 @@ import { toDiagnostics } from '../../check/to-diagnostics.ts';
 import { UserError } from '../../errors.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import { spanInLine } from '../../parse/source-text.ts';
-import { listAlertNames, readRuleFiles } from '../../project/alerts/alert-rules.ts';
+import { isSilenced, listAlertNames, readRuleFiles } from '../../project/alerts/alert-rules.ts';
+import { findDeadLinks } from '../../project/alerts/dead-links.ts';
 import type { LoadedConfig } from '../../project/config/config.ts';
 import { publishedPages } from '../../project/pages/published-pages.ts';
 import { readLayout } from '../../site/layout.ts';
@@ -17,7 +18,8 @@ export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string)
   const { alerts, rules: severities = {} } = config;
   const diagnostics: Diagnostic[] = [];
   const sources = new Map<string, string>();
-  if (alerts === undefined || !('rules' in alerts)) return { diagnostics, sources };
+  if (alerts === undefined || !('rules' in alerts))
+    return checkSiteLinks({ config, folder: root }, cwd);
   const report = (path: string, text: string, findings: readonly Violation[]): void => {
     sources.set(relative(cwd, path), text);
     diagnostics.push(...toDiagnostics(findings, relative(cwd, path), severities));
@@ -74,7 +76,14 @@ export function checkAlerts({ config, folder: root }: LoadedConfig, cwd: string)
   return { diagnostics, sources };
 }
 
-/** By a comment with a reason, on the line above. */
-function isSilenced({ code, span }: Violation, lines: readonly string[]): boolean {
-  return /^\s*# runbook ignore (\S+): *\S/.exec(lines[span.line - 2] ?? '')?.[1] === code;
+/** A config that only lists its rule files has their links checked against its `site`. */
+function checkSiteLinks(settings: Pick<LoadedConfig, 'config' | 'folder'>, cwd: string) {
+  const layout = readLayout(settings.config, settings.folder);
+  const files = layout ? findDeadLinks(settings, layout) : [];
+  return {
+    diagnostics: files
+      .flatMap(({ diagnostics }) => diagnostics)
+      .map((found) => ({ ...found, file: relative(cwd, found.file) })),
+    sources: new Map(files.map(({ path, text }) => [relative(cwd, path), text])),
+  };
 }

@@ -157,7 +157,7 @@ const rules = (link: string) => `groups:
         labels: { severity: warning }
         annotations:
           summary: The service on {{ $labels.host }} does not answer.
-          runbook_url: ${link}?host={{ $labels.host }}
+          runbook_url: ${link}?host={{ $labels.host | urlquery }}
 `;
 
 const prometheus = `global: { scrape_interval: 5s, evaluation_interval: 5s }

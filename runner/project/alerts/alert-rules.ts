@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { globSync } from 'glob';
 import { type AlertRule, parseRuleFile, type RuleFile } from '../../alerts/rule-file.ts';
+import type { Violation } from '../../check/rule.ts';
 import { UserError } from '../../errors.ts';
 import { decodeUtf8 } from '../../system/utf-8.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
@@ -62,4 +63,9 @@ export function readRuleFiles(
       );
     }
   });
+}
+
+/** Whether a comment with a reason stands on the line above the finding in its rule file. */
+export function isSilenced({ code, span }: Violation, lines: readonly string[]): boolean {
+  return /^\s*# runbook ignore (\S+): *\S/.exec(lines[span.line - 2] ?? '')?.[1] === code;
 }

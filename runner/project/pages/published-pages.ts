@@ -10,7 +10,7 @@ import { readPageBytes } from '../../site/page-bytes.ts';
 import type { AlertsConfig } from '../config/runbook-config.ts';
 
 export function publishedPages(
-  { folder, generator }: AlertsConfig,
+  { folder, generator }: Pick<AlertsConfig, 'folder' | 'generator'>,
   root: string,
   site?: SiteLayout,
 ): readonly SitePage[] {

@@ -137,7 +137,7 @@ test.for<[string, number, Partial<typeof usual>]>([
   ['its link leads to another page', 1, { link: 'other.md?host=b' }],
   ['its link has the dead anchor', 1, { link: 'full.md?host=b#gone' }],
   ['the link has host=c, and the scenario host=b', 1, { link: 'full.md?host=c' }],
-  ['does not fill in `HOST`: add `host={{ $labels.host }}`', 1, { link: 'full.md' }],
+  ['does not fill in `HOST`: add `host={{ $labels.host | urlquery }}`', 1, { link: 'full.md' }],
   ['only chat', 1, { check: "({ problems: ['only ' + first.receiver] })" }],
   ['`check.mjs` did not return', 1, { check: 'true' }],
   ['There is no drill for `Ful`, only for Full', 2, { args: ['Ful'] }],

@@ -208,3 +208,12 @@ test.each([
   await reader.confirm('doctor');
   expect(reader.next()).toBe(next);
 });
+
+test('a step that the runner skips is offered to the reader in its turn', () => {
+  const skipped = block('bash name=switch skip="needs a second site" risk=mutating', 'switch');
+  const reader = createReader([`${change('drain')}${skipped}\n${change('stop')}`]);
+  reader.click('drain');
+  expect(reader.next()).toBe('switch');
+  reader.click('switch');
+  expect(reader.next()).toBe('stop');
+});

@@ -1,0 +1,22 @@
+// Checks what runbooks ask of their readers outside their steps.
+import { findDetours, findPlainCommands } from '../../check/loose-ends.ts';
+import { splitLines } from '../../check/rule.ts';
+import { applyOwnSilences } from '../../check/silences.ts';
+import { toDiagnostics } from '../../check/to-diagnostics.ts';
+import type { Diagnostic } from '../../model/diagnostic.ts';
+import { readPlainText } from '../../parse/plain-text.ts';
+import type { OpenedPages } from '../../project/pages/open-pages.ts';
+
+export function checkLooseEnds({ pages, sources, settings }: OpenedPages): readonly Diagnostic[] {
+  return pages.flatMap(({ runbook: page }) => {
+    const text = sources.get(page.file);
+    if (page.runbook === undefined || page.isRefused || text === undefined) return [];
+    const lines = splitLines(text);
+    const { blocks, paragraphs } = readPlainText(text);
+    const findings = [
+      ...applyOwnSilences([...findPlainCommands(page, blocks)], lines, 'check/plain-command'),
+      ...applyOwnSilences([...findDetours(paragraphs)], lines, 'check/come-back'),
+    ];
+    return toDiagnostics(findings, page.file, settings.config.rules ?? {});
+  });
+}
