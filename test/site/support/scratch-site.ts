@@ -32,7 +32,12 @@ const sources = [
 const config = {
   local: true,
   template: [],
-  rules: { 'check/unverified-change': 'off' },
+  // Most of the alerts have no page among the samples.
+  rules: {
+    'check/unverified-change': 'off',
+    'check/alert-link': 'off',
+    'check/alert-without-page': 'off',
+  },
   alerts: ['deployments/prometheus/*-alerts.yml'],
   site: { folder: 'content', examples: true, routes: ['/*'] },
 };
@@ -65,10 +70,6 @@ export function layOutSite(name: string, files: Readonly<Record<string, string>>
   // Nor is the page of the recorded incident.
   const options = join(root, 'src/site-options.ts');
   writeFileSync(options, readFileSync(options, 'utf8').replace(/^ {2}demo: .*\n/m, ''));
-  // Nor are the pages of most alerts.
-  const config = join(root, 'runbook.config.ts');
-  const unchecked = "rules: { 'check/alert-link': 'off', 'check/alert-without-page': 'off',";
-  writeFileSync(config, readFileSync(config, 'utf8').replace('rules: {', unchecked));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);
