@@ -129,8 +129,9 @@ export class AlertLinks {
     );
     if (lacking)
       return `does not fill in \`${lacking.name}\`: add \`${passLabel(lacking.label ?? lacking.name)}\` to its query`;
+    // The address of an alert gives its name, so no query has to.
     const labels = (page.runbook.runbook?.parameters ?? []).flatMap((each) =>
-      each.label ? [each.label, each.name] : [],
+      each.label && each.label !== 'alertname' ? [each.label, each.name] : [],
     );
     const isIdle =
       keys.length > 0 && labels.length > 0 && !keys.some((key) => labels.includes(key));

@@ -9,13 +9,15 @@ import type { Expected } from './expected.ts';
 export type Observed = Omit<FinishedDrill, 'first' | 'folder'> & {
   /** Where the monitoring last saw the alert held up. */
   readonly chain?: ChainBreak | undefined;
+  /** These keys of a link's query fill a parameter of the page. Absent: any may. */
+  readonly takenKeys?: readonly string[] | undefined;
 };
 
 type Labels = Readonly<Record<string, string>>;
 
 /** Its first notification, and the one that says that it is over. `labels`: of the scenario. */
 export function spanOf(
-  { alert, notifications, times }: Omit<Observed, 'report'>,
+  { alert, notifications, times, takenKeys }: Omit<Observed, 'report'>,
   { isHeartbeat }: Expected,
   labels: Labels = {},
 ) {
@@ -23,7 +25,8 @@ export function spanOf(
   if (isHeartbeat) return gapOf(own, times);
   const firing = own.filter(({ status, at }) => status === 'firing' && at >= times.causeAt);
   const together = firing.filter(({ at }) => at === firing[0]?.at);
-  const first = together.find((one) => labelProblems(one, labels).length === 0) ?? together[0];
+  const first =
+    together.find((one) => labelProblems(one, labels, takenKeys).length === 0) ?? together[0];
   const endOf = (begun: DrillNotification) =>
     own.find(
       (one) =>
@@ -66,7 +69,9 @@ export function judgeDrill(drill: Observed, expected: Expected): DrillResult {
   const chain = first ? undefined : drill.chain;
   const broken = chain ? [`the chain broke at the ${chain.part}: ${chain.reason}`] : [];
   const problems = [
-    ...(first ? labelProblems(first, labels) : ['no notification arrived', ...broken]),
+    ...(first
+      ? labelProblems(first, labels, drill.takenKeys)
+      : ['no notification arrived', ...broken]),
     ...(first && mustEnd && !over ? ['its end was not reported'] : []),
     ...(report.outcome === 'pass'
       ? []
@@ -93,10 +98,16 @@ export function judgeDrill(drill: Observed, expected: Expected): DrillResult {
 }
 
 /** The page must have been given what the notification gives a person, and no more. */
-function labelProblems({ link = '', labels }: DrillNotification, given: Labels): readonly string[] {
+function labelProblems(
+  { link = '', labels }: DrillNotification,
+  given: Labels,
+  takenKeys: readonly string[] | undefined,
+): readonly string[] {
   const query = URL.canParse(link) ? Object.fromEntries(new URL(link).searchParams) : {};
   const arrived = { ...labels, ...query };
-  return Object.keys({ ...query, ...given })
+  // A label that only the top of the page shows changes no step.
+  const taken = Object.keys(query).filter((key) => takenKeys?.includes(key) ?? true);
+  return [...new Set([...taken, ...Object.keys(given)])]
     .filter((name) => arrived[name] !== given[name])
     .map((name) => {
       const source = labels && !Object.hasOwn(query, name) ? 'alert' : 'link';

@@ -39,11 +39,16 @@ export async function runDrill(
   const chain = new ChainWatch(folder, alert, io);
   const { times, aroundPhase } = followAlert(drill, expected, { ...context, chain }, io);
   const facts = { ...scenario.facts, with: { ...scenario.facts.with, [drillVariable]: folder } };
+  const takenKeys = (plan.runbook.runbook?.parameters ?? []).flatMap(({ name, label }) => [
+    name,
+    label ?? name,
+  ]);
   let isOnlyAlert = false;
   const deferTeardown: TeardownHook | undefined =
     keeper &&
     (async (at) => {
-      const hasFailed = at.hasFailed || hasAlertFailed(at, { alert, times }, expected, folder);
+      const hasFailed =
+        at.hasFailed || hasAlertFailed(at, { alert, times, takenKeys }, expected, folder);
       const reason = await keeper.deferTeardown({ ...at, hasFailed });
       isOnlyAlert = reason !== undefined && !at.hasFailed;
       return reason;
@@ -70,7 +75,7 @@ export async function runDrill(
   if (report.outcome !== 'pass' && !io.signal.aborted) await io.stderr.write(printed.join(''));
   const read = readNotifications(folder);
   if (typeof read !== 'string')
-    return { alert, report, times, notifications: read, chain: chain.last };
+    return { alert, report, times, notifications: read, chain: chain.last, takenKeys };
   const unjudged =
     report.outcome === 'error' ? report : { ...report, outcome: 'error' as const, reason: read };
   return { alert, report: unjudged, times, notifications: [] };
@@ -79,7 +84,7 @@ export async function runDrill(
 /** Judges the notifications of a run whose steps have passed, while its system is still up. */
 function hasAlertFailed(
   { run, labels }: Parameters<TeardownHook>[0],
-  seen: Pick<Observed, 'alert' | 'times'>,
+  seen: Pick<Observed, 'alert' | 'times' | 'takenKeys'>,
   expected: Expected,
   folder: string,
 ): boolean {

@@ -136,6 +136,7 @@ test.for<[string, number, Partial<typeof usual>]>([
   ['the page did not pass', 1, { outcome: 'echo lost' }],
   ['its link leads to another page', 1, { link: 'other.md?host=b' }],
   ['its link has the dead anchor', 1, { link: 'full.md?host=b#gone' }],
+  ['passed', 0, { link: 'full.md?host=b&mount=data' }],
   ['the link has host=c, and the scenario host=b', 1, { link: 'full.md?host=c' }],
   ['does not fill in `HOST`: add `host={{ $labels.host | urlquery }}`', 1, { link: 'full.md' }],
   ['only chat', 1, { check: "({ problems: ['only ' + first.receiver] })" }],
