@@ -44,23 +44,36 @@ export function listGaps({ members, shortSpaces }: Cluster): readonly string[] {
   ];
 }
 
+/** Who is there, which is all that decides whether a node's disk can be spared. */
+export type Presence = {
+  readonly hasMajority: boolean;
+  readonly members: readonly { readonly id: string; readonly state: string }[];
+};
+
 /** Whether a majority answers, and sees all nodes alive but this one. */
-export function areOthersAlive({ hasMajority, members }: Cluster, node: string): boolean {
-  return hasMajority && members.every(({ id, state }) => id === node || state === 'alive');
+export function areOthersAlive(cluster: Presence, node: string): boolean {
+  return explainAbsences(cluster, node) === undefined;
+}
+
+/** Says why this node's disk must stay as it is. Undefined if all others are alive. */
+export function explainAbsences(
+  { hasMajority, members }: Presence,
+  node: string,
+): string | undefined {
+  const away = members.filter(({ id, state }) => id !== node && state !== 'alive');
+  if (hasMajority && away.length === 0) return undefined;
+  const problem = hasMajority
+    ? `${joinNames(away.map(({ id }) => id))} ${away.length === 1 ? 'is' : 'are'} missing too`
+    : 'no majority of the nodes answers';
+  return `${problem}, so the disk of ${node} may hold the last copy of some writes`;
 }
 
 export function requireOthersAlive(cluster: Cluster, node: string): void {
-  if (areOthersAlive(cluster, node)) return;
-  const away = cluster.members.filter(({ id, state }) => id !== node && state !== 'alive');
-  const problem = cluster.hasMajority
-    ? `${joinNames(away.map(({ id }) => id))} ${away.length === 1 ? 'is' : 'are'} missing too`
-    : 'no majority of the nodes answers';
-  throw new Refusal(
-    `refused: ${problem}, so the disk of ${node} may hold the last copy of some writes`,
-    {
-      hint: 'change nothing on that disk; bring the other nodes back first, with `engram-ops doctor --first`',
-    },
-  );
+  const absences = explainAbsences(cluster, node);
+  if (absences === undefined) return;
+  throw new Refusal(`refused: ${absences}`, {
+    hint: 'change nothing on that disk; bring the other nodes back first, with `engram-ops doctor --first`',
+  });
 }
 
 /** `problems` are the failed checks of `engram-ops health`. */

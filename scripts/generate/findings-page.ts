@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { GeneratedFile } from './generated-file.ts';
-import { listRemedies } from './remedies-file.ts';
+import { joinAnchor, listRemedies } from './remedies-file.ts';
 
 /** Matches a paragraph such as `**Fix:** [Set the clock](…)`. */
 const fixParagraph = /\n\*\*Fix:\*\* .*\n/g;
@@ -18,7 +18,7 @@ export async function findingsPage(): Promise<GeneratedFile> {
     .replace(codeSection, (section, code: string) => {
       const remedy = remedies.get(code);
       if (remedy === undefined) return section;
-      return `${section}\n**Fix:** [${remedy.title}](${remedy.page}#${remedy.anchor})\n`;
+      return `${section}\n**Fix:** [${remedy.title}](${joinAnchor(remedy.page, remedy.anchor)})\n`;
     });
   return { path, text };
 }

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type createFinding, formatFinding } from '../../host/index.ts';
 import { type Code, codes, findingCodes } from '../../ops/commands/doctor/codes.ts';
+import { methodPage } from '../../ops/commands/doctor/remedies.ts';
 import { judgePasted, parseRunbook, type Runbook, runbookUrlPath } from '../../runner/index.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
@@ -39,7 +40,7 @@ export interface Remedy {
 export async function remediesFile(): Promise<GeneratedFile> {
   const links = [...(await listRemedies())].map(([name, { page, anchor }]) => [
     name,
-    `${choosePath(page)}#${anchor}`,
+    joinAnchor(choosePath(page), anchor),
   ]);
   return {
     path: join(root, 'ops/commands/doctor/remedies.json'),
@@ -56,14 +57,21 @@ export async function listRemedies(): Promise<ReadonlyMap<string, Remedy>> {
   for (const [name, sample] of [...plainCases, ...Object.entries(specialCases)]) {
     const verdict = await judgePasted(table, printSample(sample), {});
     const row = table.decision.rows[verdict.row ?? -1];
-    if (row?.action === 'remedy' && row.link)
+    // A row that goes on at another page is a fix too, unless that page only teaches a method.
+    const isFix =
+      row?.action === 'remedy' || (row?.action === 'continue' && row.link?.page !== methodPage);
+    if (isFix && row.link)
       remedies.set(name, {
         page: row.link.page || tablePage,
         anchor: row.link.anchor,
-        title: row.title,
+        title: row.title.replace(/^Continue with /, ''),
       });
   }
   return remedies;
+}
+
+export function joinAnchor(page: string, anchor: string | undefined): string {
+  return anchor === undefined ? page : `${page}#${anchor}`;
 }
 
 function printSample(sample: Sample): string {

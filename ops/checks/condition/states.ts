@@ -7,7 +7,7 @@ import type { Symptom } from './symptom.ts';
 const memberState = 'engram_cluster_member_state';
 const drainedAndStopped = 4;
 
-function hasMajority({ metrics }: Reading): boolean {
+export function hasMajority({ metrics }: Reading): boolean {
   const voters = sumMetric(metrics, 'engram_cluster_partition_total');
   return 2 * sumMetric(metrics, 'engram_cluster_partition_reachable') > voters;
 }

@@ -24,6 +24,7 @@ type Meaning = HostMeaning & {
 /** In the order in which they are printed: causes before their effects. The codes of any service inherit their meaning. */
 const table = {
   'cluster-unexpected': {},
+  'split-brain': {},
   'cluster-ids-differ': {},
   'histories-differ': {},
   'disks-damaged': {},
@@ -95,6 +96,8 @@ const table = {
   'disk-slow': {},
   'traffic-shaped': {},
   'mtu-differs': {},
+  // After the causes on other nodes, whose return may make the rebuild safe.
+  'rebuild-unsafe': {},
   // After the causes on other nodes, and before the effects of the work.
   'under-maintenance': {},
   'majority-lost': { passesAfter: 'outage' },

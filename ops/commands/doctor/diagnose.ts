@@ -24,16 +24,22 @@ import { dropStrangersViews, findStrangers, findUnclearIdentity } from './findin
 import { foldMarked } from './findings/maintenance.ts';
 import { monitoringFindings } from './findings/monitoring.ts';
 import { podFindings } from './findings/pods.ts';
+import { withholdRebuilds } from './findings/rebuild.ts';
 import { releaseFindings } from './findings/releases.ts';
 import { compareSettings } from './findings/settings.ts';
 import { isInMaintenance, isRemoved, isStarting } from './findings/situation.ts';
+import { findSplitBrain } from './findings/split-brain.ts';
 import { trafficFindings } from './findings/traffic.ts';
 import { warnOfUnexpected } from './findings/unexpected.ts';
 import { viewNode } from './findings/view.ts';
 
 export function diagnose(facts: Facts): readonly Finding[] {
-  const unclear = findUnclearIdentity(facts);
-  return unclear ? [unclear] : diagnoseCluster(dropStrangersViews(facts));
+  // Beside one of these, any other finding could lead to a change of the wrong side.
+  const [only] = sortFindings(
+    [findUnclearIdentity(facts) ?? [], findSplitBrain(facts) ?? []].flat(),
+    codes,
+  );
+  return only ? [only] : diagnoseCluster(dropStrangersViews(facts));
 }
 
 function diagnoseCluster(all: Facts): readonly Finding[] {
@@ -83,7 +89,7 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
     ...removed.map(removal),
   ];
   const folded = foldMarked(addLastErrors(found, views, meanings, facts.at), facts);
-  return warnOfUnexpected(sortFindings(folded, codes), facts);
+  return warnOfUnexpected(sortFindings(withholdRebuilds(folded, facts), codes), facts);
 }
 
 function isPlannedStop({ code, node: id }: Finding, facts: Facts): boolean {

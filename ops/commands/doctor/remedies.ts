@@ -9,7 +9,7 @@ import generated from './remedies.json' with { type: 'json' };
 const remedies: Readonly<Record<string, string>> = generated;
 
 /** The page for unknown causes teaches a method, and is no fix. */
-const methodPage = '/operations/distributed-troubleshooting/unknown-cause/';
+export const methodPage = '/operations/distributed-troubleshooting/unknown-cause/';
 const codesWithoutCause: readonly Code[] = ['cause-unknown', 'service-crashing'];
 
 function findRemedy(found: Finding): string | undefined {

@@ -1,9 +1,11 @@
-// `partition …`: network partitions as all nodes see them, and checks of the writes afterwards.
-import { OpsCommand, type SetExitCode } from '../../cli/options.ts';
+// `partition …`: network partitions as all nodes see them, the freeze of one side, and checks of the writes afterwards.
+import { during, OpsCommand, plan, type SetExitCode } from '../../cli/options.ts';
 
 export function partitionCommands(exit: SetExitCode): OpsCommand {
   const group = new OpsCommand('partition')
-    .description('Show a network partition as all nodes see it, and check the recovery from it.')
+    .description(
+      'Show a network partition as all nodes see it, freeze one side, and check the recovery.',
+    )
     .examples('partition status', 'partition check-recovery --history writes.jsonl');
   group
     .command('status')
@@ -13,6 +15,27 @@ export function partitionCommands(exit: SetExitCode): OpsCommand {
     .clusterOptions()
     .examples('partition status', 'partition status --nodes node-1,node-2,node-3 --json')
     .action(async (options) => exit(await (await import('./status.ts')).partitionStatus(options)));
+  const procedure = (name: string, description: string): OpsCommand =>
+    group
+      .command(name)
+      .description(description)
+      .argument('<side>', 'its nodes, separated by commas')
+      .addOption(plan())
+      .addOption(during())
+      .clusterOptions();
+  procedure(
+    'freeze',
+    'Make one side read-only, save its records in ~/engram-frozen, and copy its files on each host. Refused for the side that serves your cluster.',
+  )
+    .examples('partition freeze node-3 --dry-run', 'partition freeze node-4,node-5')
+    .action(async (side, options) =>
+      (await import('./freeze/action.ts')).freezeSide(side, options),
+    );
+  procedure('unfreeze', 'End a freeze. Refused if two sides would then accept writes.')
+    .examples('partition unfreeze node-3 --dry-run', 'partition unfreeze node-4,node-5')
+    .action(async (side, options) =>
+      (await import('./freeze/action.ts')).unfreezeSide(side, options),
+    );
   group
     .command('check-recovery')
     .description(

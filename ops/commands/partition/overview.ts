@@ -1,5 +1,11 @@
 // Combines the nodes' views of a network partition. Pure functions.
 import type { ResponseOf } from '../../../cluster/contract.ts';
+import {
+  acceptsWrites,
+  groupSides,
+  haveTwoWriters,
+  type Standpoint,
+} from '../../procedures/partition/sides.ts';
 
 type Status = ResponseOf<'getPartitionStatus'>;
 
@@ -7,6 +13,8 @@ type Status = ResponseOf<'getPartitionStatus'>;
 export type NodeView = {
   readonly node: string;
   readonly status: Status | string;
+  /** Its list of the members, which also names its cluster. */
+  readonly roster?: ResponseOf<'getMembers'>;
   /** The HTTP status of a response that was an error. */
   readonly refusal?: number | null;
 };
@@ -32,24 +40,26 @@ export type Overview = {
 };
 
 export function overview(views: readonly NodeView[]): Overview {
-  const answers = views.flatMap(({ node, status }) =>
-    typeof status === 'string' ? [] : [{ node, status }],
+  const answers = views.flatMap(({ status, ...view }) =>
+    typeof status === 'string' ? [] : [{ ...view, status }],
   );
-  const sides = sidesOf(answers);
+  const groups = groupSides(answers.map((one) => ({ ...toStandpoint(one), name: one.node })));
+  const sides = groups.map((side) => ({
+    nodes: side.map(({ name }) => name),
+    writable: acceptsWrites(side),
+  }));
   const silent = views.flatMap(({ node, status }) => (typeof status === 'string' ? [node] : []));
   const forced = answers.filter(({ status }) => status.forced).map(({ node }) => node);
   const missed = new Set(answers.flatMap(({ status }) => missedBy(status)));
   const missing = [...missed].filter((id) => !answers.some((answer) => idOf(answer) === id)).sort();
   const several = sides.length > 1;
-  const brains = sides.filter(({ writable }) => writable).length;
-  const verdict =
-    several && brains > 1
-      ? 'split_brain'
-      : several
-        ? 'split'
-        : silent.length > 0 || missed.size > 0
-          ? 'node_missing'
-          : 'connected';
+  const verdict = haveTwoWriters(groups)
+    ? 'split_brain'
+    : several
+      ? 'split'
+      : silent.length > 0 || missed.size > 0
+        ? 'node_missing'
+        : 'connected';
   return { verdict, sides, silent, missing, forced };
 }
 
@@ -59,32 +69,18 @@ export function missedBy({ missing, unreachable, members }: Status): readonly st
   return missing ?? [...unreachable, ...left].sort();
 }
 
-type Answer = { readonly node: string; readonly status: Status };
+type Answer = NodeView & { readonly status: Status };
 
-/** Groups of nodes connected by mutual visibility: A sees B as alive and B sees A. */
-function sidesOf(answers: readonly Answer[]): Overview['sides'] {
-  const open = new Set(answers);
-  const sides: { nodes: string[]; writable: boolean }[] = [];
-  for (const first of answers) {
-    if (!open.delete(first)) continue;
-    const side = [first];
-    for (const member of side) {
-      for (const other of open) {
-        if (!(counts(member, other) && counts(other, member))) continue;
-        open.delete(other);
-        side.push(other);
-      }
-    }
-    sides.push({
-      nodes: side.map(({ node }) => node),
-      writable: side.some(({ status }) => status.mode === 'read_write'),
-    });
-  }
-  return sides.sort((left, right) => right.nodes.length - left.nodes.length);
-}
-
-function counts({ status }: Answer, other: Answer): boolean {
-  return status.members.some(({ id, state }) => id === idOf(other) && state === 'alive');
+export function toStandpoint({ node, status, roster }: Answer): Standpoint {
+  const findStart = (id: string) =>
+    Date.parse(roster?.members.find((member) => member.id === id)?.started_at ?? '') || null;
+  return {
+    id: idOf({ node, status }),
+    clusterId: roster?.cluster_id ?? null,
+    hasMajority: status.mode === 'read_write' || (status.forced && status.is_majority),
+    isFrozen: status.forced,
+    voters: status.members.map((voter) => ({ ...voter, startedAt: findStart(voter.id) })),
+  };
 }
 
 /** The operator may have named the node by an address. */

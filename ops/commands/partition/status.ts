@@ -1,24 +1,12 @@
 // `partition status`: the network as every node sees it. Exit code 0 if no node is missing a member, else 1.
-import { describeReason } from '../../cli/failure.ts';
 import { green, print, printJson, red, table } from '../../cli/output.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
-import { get } from '../../client/node-api.ts';
-import { findStatus } from '../../client/request-failure.ts';
 import { connect } from '../../connect/connect.ts';
+import { askNodes } from './ask.ts';
 import { missedBy, type NodeView, type Overview, overview } from './overview.ts';
 
 export async function partitionStatus(options: ConnectOptions): Promise<number> {
-  const connection = await connect(options);
-  const targets = await connection.targets();
-  const views = await Promise.all(
-    targets.map(async ({ node, url }): Promise<NodeView> => {
-      try {
-        return { node, status: await get(url, '/api/v1/cluster/partition/status') };
-      } catch (error) {
-        return { node, status: describeReason(error), refusal: findStatus(error) };
-      }
-    }),
-  );
+  const views = await askNodes(await connect({ ...options, seesOtherClusters: true }));
   const found = overview(views);
   if (options.json) {
     const nodes = views.map(({ node, status }) =>

@@ -2,9 +2,11 @@
 import { Refusal } from '../../cli/failure.ts';
 import {
   type Cluster,
+  explainAbsences,
   findMember,
   listGaps,
   listIds,
+  type Presence,
   refuseUnknownNode,
   requireOthersAlive,
 } from '../cluster.ts';
@@ -101,11 +103,31 @@ export function needsFreshStart({ cluster, disk }: RebuildOutcome, node: string)
   return member.state !== 'alive' || disk.kind === 'damaged' || disk.kind === 'empty';
 }
 
+/** Says why the cluster cannot do without the node's disk. `doctor` asks this too, before it links to a rebuild. */
+export function explainNeed(
+  {
+    cluster,
+    orphans,
+  }: {
+    readonly cluster: Presence & Pick<Cluster, 'shortSpaces'>;
+    readonly orphans: readonly string[];
+  },
+  node: string,
+): string | undefined {
+  const absences = explainAbsences(cluster, node);
+  if (absences !== undefined) return absences;
+  const isAlive = cluster.members.some(({ id, state }) => id === node && state === 'alive');
+  const [needed] = isAlive ? cluster.shortSpaces : orphans;
+  if (needed === undefined) return undefined;
+  return isAlive
+    ? `${needed} lacks a copy already, so ${node} cannot be spared`
+    : `${needed} has no primary, so the disk of ${node} may hold the last copy of some writes`;
+}
+
 function planRebuild(state: RebuildState, request: RebuildRequest): Plan<RebuildTask> {
   const { cluster, disk, host } = state;
   const { node } = request;
-  const member = findMember(cluster, node);
-  if (member === undefined) throw refuseUnknownNode(node);
+  if (findMember(cluster, node) === undefined) throw refuseUnknownNode(node);
   requireOthersAlive(cluster, node);
   const title = `rebuild ${node}`;
   const wait: RebuildTask = {
@@ -121,15 +143,11 @@ function planRebuild(state: RebuildState, request: RebuildRequest): Plan<Rebuild
     if (cluster.shortSpaces.length > 0) return { title, tasks: [wait], notes: [] };
     return planNothing(title, `${node} serves, and could start again from its disk`);
   }
-  const isAlive = member.state === 'alive';
-  const [needed] = isAlive ? cluster.shortSpaces : state.orphans;
-  if (needed !== undefined)
-    throw new Refusal(
-      isAlive
-        ? `refused: ${needed} lacks a copy already, so ${node} cannot be spared`
-        : `refused: ${needed} has no primary, so the disk of ${node} may hold the last copy of some writes`,
-      { hint: 'leave that node as it is, and run `engram-ops doctor --first`' },
-    );
+  const need = explainNeed(state, node);
+  if (need !== undefined)
+    throw new Refusal(`refused: ${need}`, {
+      hint: 'leave that node as it is, and run `engram-ops doctor --first`',
+    });
   requireOwnHost(host, node);
   const start: RebuildTask = {
     kind: 'start-empty',

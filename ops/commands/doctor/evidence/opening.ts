@@ -5,7 +5,7 @@ import { findGauges } from '../../../checks/condition/gauges.ts';
 import type { Look } from '../../../checks/condition/look.ts';
 import { listKinds } from '../../../checks/condition/measure.ts';
 import { sumMetric, sumUp } from '../../../checks/condition/metrics.ts';
-import { findStates, listMajority, listUnasked } from '../../../checks/condition/states.ts';
+import { findStates, hasMajority, listMajority, listUnasked } from '../../../checks/condition/states.ts';
 import { dropRepeats, type Symptom } from '../../../checks/condition/symptom.ts';
 import type { Facts } from '../facts.ts';
 import { isRemoved } from '../findings/situation.ts';
@@ -142,7 +142,10 @@ function describeService(look: Look): string {
     ...majority.map(({ metrics }) => sumMetric(metrics, 'engram_cluster_spaces_without_quorum')),
   );
   const serving = majority.filter(({ isWritable }) => isWritable).map(({ node }) => node);
-  const refusing = look.readings.map(({ node }) => node).filter((node) => !serving.includes(node));
+  // A node that is a cluster of its own is not in the majority, and accepts writes all the same.
+  const refusing = look.readings
+    .filter((one) => !(one.isWritable && hasMajority(one)))
+    .map(({ node }) => node);
   const voters = sumMetric(first.metrics, 'engram_cluster_partition_total');
   const sentences = [
     stuck > 0 ? `${stuck === 1 ? 'One space refuses' : `${stuck} spaces refuse`} writes.` : '',

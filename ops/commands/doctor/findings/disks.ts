@@ -13,6 +13,7 @@ import {
 import type { Facts, NodeFacts } from '../facts.ts';
 import { findLogDamage } from './data.ts';
 import { type Finding, finding, list, on } from './finding.ts';
+import { findRebuildObstacle } from './rebuild.ts';
 import { findMark } from './situation.ts';
 
 const halfRestoreUrl = `${docsUrl}/operations/distributed-backup-restore/point-in-time-recovery/#if-a-restore-is-half-done`;
@@ -85,7 +86,8 @@ function describeHistory(group: readonly NodeFacts[], now: number): readonly str
 }
 
 /** Rebuilding helps one node. Damage on several hosts has a common cause, which a person must stop first. */
-function checkDamage({ nodes }: Facts): readonly Finding[] {
+function checkDamage(facts: Facts): readonly Finding[] {
+  const { nodes } = facts;
   const running = nodes.flatMap((node) =>
     node.api.health !== null && node.disk?.kind === 'damaged'
       ? { node, reason: node.disk.reason }
@@ -105,6 +107,7 @@ function checkDamage({ nodes }: Facts): readonly Finding[] {
     return [finding('log-damaged', 'warning', node, { evidence, command, affects })];
   }
   const names = list(running.map((one) => one.node.id));
+  const obstacle = findRebuildObstacle((down[0] ?? node).id, facts);
   return [
     finding('disks-damaged', 'critical', null, {
       evidence: [
@@ -113,7 +116,9 @@ function checkDamage({ nodes }: Facts): readonly Finding[] {
           : `Down, with data that does not read back: ${list(down.map(({ id }) => id))}`,
         `Still running, but could not start again from the disk: ${names}. Restart no node`,
         `${node.id}: ${reason}`,
-        'Stop what has damaged the data. Then run `engram-ops node rebuild` for one node at a time, a node that is down first',
+        obstacle === undefined
+          ? 'Stop what has damaged the data. Then run `engram-ops node rebuild` for one node at a time, a node that is down first'
+          : `Stop what has damaged the data, and rebuild no node: ${obstacle}`,
       ],
       command,
     }),
