@@ -18,7 +18,7 @@ const pages = publishedRunbooks()
 /** Their purpose is to remove, restore or overwrite something. */
 const needParameters = [
   ...['remove-a-node', 'forget-a-node', 'replace-a-failed-node', 'declare-a-cluster-ready'],
-  ...['point-in-time-recovery', 'restore-drill', 'roll-back-before-finalize', 'split-brain'],
+  ...['point-in-time-recovery', 'restore-drill', 'roll-back-before-finalize'],
   ...['add-a-node', 'scale-to-n-nodes', 'replace-an-api-key', 'rebuild-a-node', 'restore-pods'],
   ...[
     'fresh-three-node-cluster',

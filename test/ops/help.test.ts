@@ -126,6 +126,8 @@ test('the documented commands exist', () => {
     'engram-ops config unset',
     'engram-ops config pin',
     'engram-ops partition status',
+    'engram-ops partition freeze',
+    'engram-ops partition unfreeze',
     'engram-ops partition check-recovery',
     'engram-ops diagnostics',
     'engram-ops traffic',

@@ -68,6 +68,8 @@ export const inCluster: readonly Call[] = [
     'engram-ops partition status; engram-ops partition check-recovery --history h.jsonl',
     'Nothing was lost',
   ],
+  ['engram-ops partition freeze node-1 2>&1 || true', 'serves the clients'],
+  ['engram-ops partition unfreeze node-1', 'No longer frozen'],
   ['engram-ops swim ping node-1', 'node-1'],
   [
     'engram-ops gossip sync; engram-ops gossip health; engram-ops convergence wait; engram-ops convergence status',

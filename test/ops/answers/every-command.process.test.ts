@@ -51,6 +51,8 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'secret copy': 'node-1',
   'secret rotate': '--secrets .',
   'backup prune': '--keep-last 7',
+  'partition freeze': 'node-1',
+  'partition unfreeze': 'node-1',
   'partition check-recovery': '--history old.jsonl',
   'spaces create': 'notes',
   'spaces check-promotion': '--node node-1',
@@ -132,7 +134,15 @@ const login: Behavior = () => [200, htmlPage('Sign in')];
 const otherJson: Behavior = () => [200, { status: 'ok', members: 3, spaces: [{}] }];
 const entrance = ['getMembers', 'getPartitionStatus'];
 /** They need nothing but the operations of the entrance. */
-const satisfied = ['backup archive', 'node list', 'partition status', 'secret status', 'swim ping'];
+const satisfied = [
+  'backup archive',
+  'node list',
+  'partition freeze',
+  'partition status',
+  'partition unfreeze',
+  'secret status',
+  'swim ping',
+];
 /** After the entrance, it stops at the refused login, and so never reads the other JSON. */
 const logsInFirst = 'secret copy';
 

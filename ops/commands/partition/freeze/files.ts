@@ -24,12 +24,14 @@ echo $(($(df -k --output=avail "$(dirname "$data")" | tail -n 1) + begun - $(du 
  */
 export const copyScript = `data=$1 partial=$1.frozen-partial
 list() { (cd "$1" && find . -type f -printf '%p %s %T@\\n' | sort); }
+stamp() { stat -c '%s %y' "$1" 2> /dev/null; }
+mkdir -p -m 700 "$partial"
 for round in 1 2 3 4 5 6 7 8; do
+  find "$partial" -type f -printf '%P\\n' | while IFS= read -r name; do
+    [ "$(stamp "$data/$name")" = "$(stamp "$partial/$name")" ] || rm "$partial/$name"
+  done
   # A file may vanish while it is copied, and the comparison below decides.
   cp -auT "$data" "$partial" || echo "Round $round was incomplete" >&2
-  find "$partial" -type f -printf '%P\\n' | while IFS= read -r name; do
-    [ -e "$data/$name" ] || rm "$partial/$name"
-  done
   copied=$(list "$partial") present=$(list "$data")
   if [ "$copied" = "$present" ]; then sync -f "$partial"; mv -T "$partial" "$2"; exit; fi
 done

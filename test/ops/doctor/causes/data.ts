@@ -13,14 +13,18 @@ const [segment, renamed] = [1, 9].map((record) => `${data}/wal/wal-0000000000000
 const hideLog = `mv ${segment} ${renamed}`;
 const returnLog = `mv ${renamed} ${segment}`;
 
+const foundOwnCluster = `${keep}; rm -r ${data}; edit 's/^enabled = true/enabled = false/'; restart
+until grep -qs '"cluster_id":"' ${data}/node.json; do :; done; restore`;
+
 const earlierCluster = onHost(
-  'the data of a cluster that the host had before',
-  'data-of-another-cluster',
+  'the data of a cluster that the stopped host had before',
+  ['data-of-another-cluster', 'service-stopped'],
   /belongs to cluster \w{8}, that of node-1, node-3 to/,
-  `${keep}; rm -r ${data}; edit 's/^enabled = true/enabled = false/'; restart
-until grep -qs '"cluster_id":"' ${data}/node.json; do :; done; restore`,
+  `${foundOwnCluster}; systemctl stop engram`,
   putBack,
 );
+
+const damageLog = `${keep}; echo damage | dd of="$(ls ${data}/wal/* | head -n 1)" bs=1 seek=100 conv=notrunc status=none; restart`;
 
 export const dataCauses: readonly Cause[] = [
   onHost(
@@ -88,6 +92,16 @@ rm ${data}/trace.log; restart`,
 ssh node-1 sudo tar -C ${data} -c node.json | ssh node-2 sudo tar -C ${data} -x
 on node-2 <<<restart`,
   },
+  {
+    ...onHost(
+      'a node runs as a cluster of its own',
+      [],
+      /node-2: accepts writes, in another cluster/,
+      foundOwnCluster,
+      putBack,
+    ),
+    reports: ['split-brain cluster'],
+  },
   earlierCluster,
   {
     name: 'two clusters, of which none is pinned',
@@ -100,9 +114,16 @@ on node-2 <<<restart`,
     'bytes of the log were overwritten',
     'log-damaged',
     /Unexpected damage in/,
-    `${keep}; echo damage | dd of="$(ls ${data}/wal/* | head -n 1)" bs=1 seek=100 conv=notrunc status=none; restart`,
+    damageLog,
     putBack,
   ),
+  {
+    name: 'a log is damaged while another node is stopped',
+    reports: ['service-stopped node-3', 'rebuild-unsafe node-2', 'majority-lost cluster'],
+    shows: /may hold the last copy/,
+    make: `on node-3 <<<'systemctl stop engram'; on node-2 <<'END'\n${damageLog}\nEND`,
+    end: `on node-3 <<<restart; on node-2 <<<'${putBack}; restore'`,
+  },
   {
     name: 'the log of a running node was renamed',
     reports: ['log-damaged node-2'],
