@@ -56,8 +56,6 @@ const exceptions = [
   'node operator-host#check-accounts',
   // All pods have one template, so the finding for another pod leads to the same change.
   'node fix-a-pod#see-pod-changes',
-  // The status names the members that the node sees, and not the node itself.
-  'node split-brain#verify-still-frozen',
 ];
 
 /** Returns the pastes that lead to a destructive step. `isWanted` chooses the turns whose paste is damaged. */
