@@ -37,7 +37,8 @@ test.each([
 test('the finding stays while the losing side is frozen', () => {
   const nodes = incidents.twoClusters.map((node) => ({ ...node, isFrozen: node.id === 'c' }));
   const [{ code, evidence }] = findingsOf(factsOf(nodes, 'ours'));
-  expect([code, evidence.at(-1)]).toEqual(['split-brain', 'c: frozen, in another cluster new']);
+  expect(code).toBe('split-brain');
+  expect(evidence.join('\n')).toMatch(/c: frozen, in another cluster new\nc can be rebuilt/);
 });
 
 test.each(['cutOff', 'unnoticed', 'twoRemain'])('%s is no split brain', (name) => {

@@ -21,7 +21,7 @@ export function findSplitBrain(facts: Facts): Finding | undefined {
         ? 'More than one side accepts writes. Do not repair the network or rebuild a node yet'
         : 'More than one side has accepted writes, and somebody has begun to stop that',
       ...rivals.map((side) => describeSide(side, facts.expectedCluster ?? null)),
-      describeObstacle(rivals, facts),
+      describeRebuild(rivals, facts),
     ],
     command: 'engram-ops partition status',
     affects: facts.nodes.map(({ id }) => id),
@@ -38,13 +38,19 @@ function readStandpoint({ id, api }: NodeFacts): readonly Standpoint[] {
   return [{ id, clusterId: api.clusterId ?? null, hasMajority, isFrozen, voters }];
 }
 
-/** Two clusters never merge, so the nodes of one have to be rebuilt in the end. This says what stands in the way. */
-function describeObstacle(rivals: readonly Side[], facts: Facts): string | undefined {
+/**
+ * Two clusters never merge, so the nodes of one have to be rebuilt in the end. This says whether that can be done now.
+ * A page needs a line for the yes, because output that is cut short also lacks the no.
+ */
+function describeRebuild(rivals: readonly Side[], facts: Facts): string | undefined {
   const nodes = rivals.flat();
   if (new Set(nodes.map(({ clusterId }) => clusterId)).size < 2) return undefined;
   if (facts.expectedCluster === undefined)
     return 'ENGRAM_CLUSTER_ID is not set, so nothing says which cluster is yours';
   const stranger = nodes.find(({ clusterId }) => clusterId !== facts.expectedCluster);
-  const obstacle = stranger && findRebuildObstacle(stranger.id, facts);
-  return obstacle && `A rebuild would be refused: ${obstacle}`;
+  if (stranger === undefined) return undefined;
+  const obstacle = findRebuildObstacle(stranger.id, facts);
+  if (obstacle !== undefined) return `A rebuild would be refused: ${obstacle}`;
+  if (!stranger.isFrozen) return undefined;
+  return `${stranger.id} can be rebuilt once its data is saved and the network works`;
 }
