@@ -16,8 +16,8 @@ export const config: RunbookConfig = {
     'check/hidden-state': 'error',
     'check/unset-variable': 'error',
     'check/row-wording': 'error',
-    // The pages for a partition and a split brain still have one such block each.
-    'check/plain-command': 'off',
+    'check/come-back': 'error',
+    'check/plain-command': 'error',
     'check/shellcheck': 'warning',
   },
   alerts: {

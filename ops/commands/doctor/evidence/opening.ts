@@ -5,7 +5,12 @@ import { findGauges } from '../../../checks/condition/gauges.ts';
 import type { Look } from '../../../checks/condition/look.ts';
 import { listKinds } from '../../../checks/condition/measure.ts';
 import { sumMetric, sumUp } from '../../../checks/condition/metrics.ts';
-import { findStates, hasMajority, listMajority, listUnasked } from '../../../checks/condition/states.ts';
+import {
+  findStates,
+  hasMajority,
+  listMajority,
+  listUnasked,
+} from '../../../checks/condition/states.ts';
 import { dropRepeats, type Symptom } from '../../../checks/condition/symptom.ts';
 import type { Facts } from '../facts.ts';
 import { isRemoved } from '../findings/situation.ts';
