@@ -32,8 +32,10 @@ export function parseRecord(path: string, text: string): readonly RecordedRun[] 
     const lines = z.array(z.string()).parse(text.match(/^\{"file":.*\}/gm));
     return mergeRuns([], upgradeRuns(lines.map((line) => JSON.parse(line))));
   } catch (cause) {
+    const [issue] = cause instanceof z.ZodError ? cause.issues : [];
+    const reason = issue ? `${issue.path.join('.')}: ${issue.message}` : (cause as Error).message;
     throw new Error(
-      `Unexpected content of \`${path}\`, expected a record of schema 1 or 2. Restore it from git, or delete it and run \`runbook record\`.`,
+      `Unexpected content of \`${path}\`, expected a record of schema 1 or 2 (${reason}). Restore it from git, or delete it and run \`runbook record\`.`,
       { cause },
     );
   }
