@@ -7,7 +7,7 @@ import { settings } from 'virtual:runbooks/settings';
 import { stylesheet } from 'virtual:runbooks/styles';
 import { defineRouteMiddleware, type StarlightRouteData } from '@astrojs/starlight/route-data';
 import { sourcePath } from './data/addresses.ts';
-import { hasLoaded } from './data/loaded-text.ts';
+import { behindEvent, hasLoaded } from './data/loaded-text.ts';
 import { readLocale } from './data/locale.ts';
 import { isOwnPage } from './data/own-pages.ts';
 import { readPage, siteData } from './data/site-data.ts';
@@ -62,4 +62,5 @@ function showAsLoading(route: StarlightRouteData): void {
   const content = 'Astro is loading your edit. If this message stays, its terminal says why.';
   route.entry.data = { ...route.entry.data, runbook: undefined, banner: { content } };
   route.head.push({ tag: 'meta', attrs: { 'http-equiv': 'refresh', content: '1' } });
+  import.meta.hot?.send(behindEvent);
 }

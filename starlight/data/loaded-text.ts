@@ -2,6 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { parseFrontmatter } from 'astro/markdown';
 
+/** Tells the dev server that a page was rendered from an earlier text. */
+export const behindEvent = 'runbooks:behind';
+
 /** The part of an entry of a collection that has the page's text. */
 interface LoadedPage {
   readonly body?: string | undefined;

@@ -16,6 +16,7 @@ import {
   toDiagnostics,
 } from '../../runner/index.ts';
 import { drillsPath } from '../data/drills.ts';
+import { behindEvent } from '../data/loaded-text.ts';
 import type { Project } from '../project.ts';
 import { escapeHtml } from '../text/html.ts';
 import { type CollectionSchema, checkFrontMatter } from './front-matter.ts';
@@ -115,12 +116,16 @@ export function reloadOnChanges(
     ...(record === undefined ? [] : [resolve(root, record)]),
     ...alerts.map((pattern) => resolve(configFolder, pattern)),
   ];
+  const environments = Object.values(server.environments);
   server.watcher.on('all', (_, file) => {
     const isShown = shown.some((pattern) => matchesGlob(file, pattern));
     // Any other file of the project may be an input of a test, except for what tools write into hidden folders.
     if (isShown || !/^\.[^./]/.test(relative(root, file))) forgetData(server);
-    if (isShown) server.ws.send({ type: 'full-reload' });
+    if (isShown) for (const { hot } of environments) hot.send({ type: 'full-reload' });
   });
+  // Vite can keep a module although it was invalidated, if a request was under way. A reload drops all of them.
+  for (const { hot, name } of environments)
+    if (name !== 'client') hot.on(behindEvent, () => hot.send({ type: 'full-reload' }));
 }
 
 /** The module that reads the data imports the settings and the record, so it is evaluated again. */

@@ -10,6 +10,7 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
   request,
 }) => {
   test.setTimeout(600_000);
+  page.setDefaultTimeout(120_000);
   const soon = expect.configure({ timeout: 120_000 });
   const root = layOutSite('site-dev');
   const port = await freePort();
@@ -35,6 +36,8 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
       else expect(verdict).toBe(html.includes('echo edited') ? 'outdated' : 'passed');
       return verdict;
     };
+    // The browser's own reloads would cut across the visit that follows these saves.
+    await page.goto('about:blank');
     for (let round = 0; round < 10; round++) {
       const isEdited = round % 2 === 0;
       writeFileSync(
@@ -43,7 +46,7 @@ test('a mistake appears at its line, and a new verdict on its page', { tag: '@fu
       );
       const deadline = Date.now() + 120_000;
       while ((await readAnswer()) !== (isEdited ? 'outdated' : 'passed'))
-        expect(Date.now()).toBeLessThan(deadline);
+        expect(Date.now(), `Save ${round} was never shown`).toBeLessThan(deadline);
     }
     await Promise.all([isListening(), page.goto(url)]);
     await save(file, text.replace('runbook:', 'sidebar: { order: first }\nrunbook:'));
