@@ -35,7 +35,7 @@ export function listDamages(turn: Turn): readonly Damage[] {
   const refusal = 'refused: a colleague is working on this node\nhint: ask them';
   const texts: Record<Damage['kind'], readonly string[]> = {
     cut: listCuts(output, Object.values(turn.visit.captured ?? {})),
-    node: given(/^(?:NODE|HOST)$/).map((node) => swapNode(output, node)),
+    node: given(/^(?:NODE|HOST|LOSERS)$/).map((node) => swapNode(output, node)),
     release: release === undefined ? [] : [replaceWord(output, release, '0.9.7')],
     moment: given(/^TARGET$/).map((moment) => moveMoment(output, moment)),
     alert: [replaceAlert(output, turn.command)],

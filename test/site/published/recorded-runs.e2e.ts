@@ -14,12 +14,13 @@ import { Operator } from '../support/operator.ts';
 
 const library = readLibrary();
 
-/** These runs have tabs, loops, a fix on another page, a refusal with a row, a step by hand and a Rollback. */
+/** These runs have tabs, loops, a fix on another page, a refusal with a row, a step by hand, a Rollback and a split brain. */
 const sample = [
   'upgrades/release-not-unpacked',
   'planned/restore-undone',
   'planned/machine-lost',
   'node-down/address-space',
+  'partition/initialized-twice',
 ];
 
 const runs = listRecordedRuns();
