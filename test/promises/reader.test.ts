@@ -56,9 +56,6 @@ const exceptions = [
   'node operator-host#check-accounts',
   // All pods have one template, so the finding for another pod leads to the same change.
   'node fix-a-pod#see-pod-changes',
-  // The command spells the losing side as `a and b`, so no sample can compare it with the reader's `a,b`.
-  'node split-brain#plan-freeze',
-  'node split-brain#freeze',
 ];
 
 /** Returns the pastes that lead to a destructive step. `isWanted` chooses the turns whose paste is damaged. */

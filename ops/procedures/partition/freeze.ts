@@ -69,7 +69,7 @@ export function freezeRules(
         ...listObstacles(before),
       ];
       return judge(faults, {
-        text: `Frozen and saved: ${named.join(', ')}`,
+        text: `Frozen and saved: ${named.join(',')}`,
         json: { frozen: named, copies: saves.map(nameCopy) },
       });
     },
@@ -104,7 +104,7 @@ export function unfreezeRules(named: readonly string[]): Rules<Partition, Unfree
           .map((node) => `${node} does not answer`),
       ];
       return judge(faults, {
-        text: `No longer frozen: ${named.join(', ')}`,
+        text: `No longer frozen: ${named.join(',')}`,
         json: { unfrozen: named },
       });
     },
@@ -145,7 +145,8 @@ function planFreeze(state: FreezeState, named: readonly string[]): Plan<FreezeTa
     requireWholeSide(side, named, state);
   }
   return {
-    title: `freeze ${joinNames(named)}, and save ${named.length === 1 ? 'its' : 'their'} data`,
+    // The side is spelled as it was typed, so that a page can compare the two.
+    title: `freeze ${named.join(',')}, and save ${named.length === 1 ? 'its' : 'their'} data`,
     tasks: [{ kind: 'freeze', what: `Make ${joinNames(named)} read-only` }, ...listSaves(state)],
     notes: [
       ...losers.map((side) => `Reason: ${explainChoice(side, state)}`),
