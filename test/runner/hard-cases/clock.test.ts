@@ -20,6 +20,9 @@ test('no duration is measured by the clock on the wall', () => {
     // They only format time stamps.
     'incident/from-report.ts',
     'incident/log.ts',
+    // It checks that a typed date exists.
+    'incident/moment.ts',
+    // The age of a lock is that of its file.
     'system/file-lock.ts',
   ]);
   const sources = files.filter((file) => file.endsWith('.ts') && !others.has(file));

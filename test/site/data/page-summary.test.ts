@@ -70,7 +70,7 @@ test.for([
   ['partly tested', 'one test has never run', [result([pass]), result([], 'never-run')]],
   ['never run', 'no test has run', [result([], 'never-run')]],
   ['never run', 'it has no test', []],
-] as const)('a page has the verdict “%s” if %s', ([verdict, _, results]) => {
+])('a page has the verdict “%s” if %s', ([verdict, _, results]) => {
   expect(summarizePage(results, page).verdict).toBe(verdict);
 });
 
