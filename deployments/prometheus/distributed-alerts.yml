@@ -150,7 +150,7 @@ groups:
           description: >-
             P99 replication lag in the node's worst space is {{ $value | humanizeDuration }}; the objective is 1s.
             Acknowledged writes are safe on a majority; only the spare copy is behind.
-          runbook_url: 'https://docs.engram.example/operations/runbooks/engram-replication-lag-high?node={{ $labels.replica | urlquery }}'
+          runbook_url: "https://docs.engram.example/operations/runbooks/engram-replication-lag-high?node={{ $labels.replica | urlquery }}"
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}&var-node={{ $labels.replica | urlquery }}"
 
       - alert: EngramGossipNotConverged

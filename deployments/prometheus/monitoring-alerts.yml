@@ -40,7 +40,7 @@ groups:
           description: >-
             Prometheus cannot reach any target in job {{ $labels.job }}. Job `engram-probe` is the blackbox exporter; job `node` is the
             exporters on the hosts.
-          runbook_url: 'https://docs.engram.example/operations/runbooks/engram-exporter-down?job={{ $labels.job | urlquery }}'
+          runbook_url: "https://docs.engram.example/operations/runbooks/engram-exporter-down?job={{ $labels.job | urlquery }}"
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
       - alert: EngramAlertsUndelivered

@@ -41,7 +41,7 @@ groups:
           description: >-
             P99 latency of {{ $labels.operation }} was {{ $value | humanizeDuration }} in the last hour and is still too high. The
             objective is 100 ms for recall, 50 ms for store and delete.
-          runbook_url: 'https://docs.engram.example/operations/runbooks/engram-latency-slo-breach?operation={{ $labels.operation | urlquery }}'
+          runbook_url: "https://docs.engram.example/operations/runbooks/engram-latency-slo-breach?operation={{ $labels.operation | urlquery }}"
           dashboard_url: "https://grafana.engram.example/d/engram-cluster-overview?from=now-1h&to=now{{ with $labels.cluster }}&var-cluster={{ . | urlquery }}{{ end }}"
 
   - name: engram_consolidation
