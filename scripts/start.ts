@@ -7,7 +7,6 @@ import { docsPath } from '../ops/cli/docs.ts';
 import { firstScenarios } from './first-scenarios.ts';
 import { runPages } from './run-pages.ts';
 
-/** The site keeps showing the earlier verdicts of all other scenarios. */
 const report = '.runbook/report.json';
 
 const usage = `Usage: npm start [-- --fresh]

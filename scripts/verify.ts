@@ -44,7 +44,7 @@ async function verify(request: Request): Promise<number> {
     say(
       `\nTo see these verdicts on the site: npm run dev, then open /status/. They are in ${options.report}.`,
     );
-  // The runner has said which of the affected steps it has left out. The other scenarios were not meant to run.
+  // The runner has said which of the affected tests it has left out. The other scenarios were not meant to run.
   if (report?.changed) return code;
   // After `--bail`, or when the cluster for all of them did not come up.
   const count =

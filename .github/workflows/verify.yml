@@ -1,4 +1,4 @@
-# Executes every step that a change can affect, in shards, and builds the site as the artifact `site`.
+# Executes every scenario that no longer holds, in shards, and builds the site as the artifact `site`.
 name: verify
 on:
   workflow_call:

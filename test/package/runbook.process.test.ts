@@ -59,8 +59,8 @@ const calls: readonly Call[] = [
     'The record',
   ],
   [
-    'git init -q; git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a; runbook run docs --config own.mjs --changed HEAD --budget 1m',
-    '2 of 2 affected steps passed',
+    'git init -q; git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a; touch new.yml; runbook run docs --config own.mjs --changed HEAD --budget 1m',
+    '1 of 1 affected tests and edits passed',
   ],
   ['runbook drill', /Full .*passed/],
   ['runbook train', '✓ Passed: fixed'],
