@@ -20,10 +20,10 @@ if (needsHosts) await prepareHosts();
 
 const counts: Count[] = [];
 for (const choice of choices) {
-  // The build uses the core that the first parts leave idle. Only Astro's check cannot run beside it. The full run
-  // builds later, because the site shows the verdicts of its scenarios.
-  if (!isFull && needsSiteBuild(allIds) && !choice.ids.includes('types of the site'))
-    void buildSite();
+  // The build uses the core that other parts leave idle. Astro's check cannot run beside it, and the site shows the
+  // record that runbooks write. For that reason, the full run builds last.
+  const isInTheWay = choice.ids.includes('types of the site') || choice.part.name === 'runbooks';
+  if (!isFull && needsSiteBuild(allIds) && !isInTheWay) void buildSite();
   counts.push(await runPart(choice, options));
 }
 

@@ -61,11 +61,6 @@ export interface Loop {
   readonly only?: string;
 }
 
-/** Elements are separated by white space or commas. */
-export function elementsOf(list: string): readonly string[] {
-  return list.split(/[\s,]+/).filter((element) => element !== '');
-}
-
 export function isExternal({ page }: RowLink): boolean {
   return /^[a-z][a-z0-9+.-]*:|^\/\//i.test(page);
 }

@@ -1,6 +1,7 @@
 // Validates the value of a parameter.
-import { elementsOf } from './decision.ts';
+
 import type { ValueType } from './expectation.ts';
+import { elementsOf } from './list-value.ts';
 import type { Parameter } from './parameter.ts';
 import { isOfType } from './value-type.ts';
 

@@ -1,5 +1,6 @@
 // Enters, repeats and leaves loops. A tab is a loop without items, whose steps run only if its variable has one value.
-import { elementsOf, type Loop } from '../model/decision.ts';
+import type { Loop } from '../model/decision.ts';
+import { elementsOf } from '../model/list-value.ts';
 import type { Step } from '../model/runbook.ts';
 import type { Draft } from './draft.ts';
 import { bind, claim, endScope, isFree } from './scopes.ts';

@@ -96,7 +96,9 @@ test.for(['127.0.0.1', '127.0.1.254'])(
 test('a scenario for machines is refused on loopback before its Cause', async () => {
   const output = await runOn(
     'ENGRAM_TEST_HOSTS=loopback',
-    'runner/bin/runbook run content/_scenarios/node-down/masked.md || echo "exit $?"',
+    // With a config of its own, the refusal stays out of this checkout's record.
+    'runner/bin/runbook run content/_scenarios/node-down/masked.md --config "$WORK/own.mjs" || echo "exit $?"',
+    { 'own.mjs': "export const config = { template: [], passEnv: ['ENGRAM_*'] };" },
   );
   expect(output).toMatch(/This run needs machines.*exit 3/s);
   expect(output).not.toMatch(/[✓✗] (cause|fixture setup: Setup › start)/);

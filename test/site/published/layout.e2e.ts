@@ -59,8 +59,10 @@ test('code is printed in black from the dark theme', async ({ page }) => {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
   await page.goto('/operations/cluster-management/unplanned-node-failure/?node=db-b');
   await expect(page.locator('.value-line').first()).toBeVisible();
-  const colors = await page
-    .locator('.is-command pre *')
-    .evaluateAll((all) => all.map((part) => getComputedStyle(part).color));
-  expect([...new Set(colors)]).toEqual(['rgb(0, 0, 0)']);
+  // The lines with values are drawn again once the incident has loaded.
+  const readColors = () =>
+    page
+      .locator('.is-command pre *')
+      .evaluateAll((all) => [...new Set(all.map((part) => getComputedStyle(part).color))]);
+  await expect.poll(readColors).toEqual(['rgb(0, 0, 0)']);
 });
