@@ -10,7 +10,7 @@ import { findOutput, isDone, type Visit } from './visit.ts';
 export interface Basis {
   /** These are the values of the command, without the settings that have their defaults. */
   readonly objects: Values;
-  /** These are the steps that have captured one of them, and the last one. */
+  /** These are the steps that have captured one of them, and the last command. */
   readonly reasons: readonly Reason[];
 }
 
@@ -37,7 +37,7 @@ export function findBasis(
   const sources = needs.map(({ name, list = name }) =>
     done.findLast(({ entry }) => entry.kind === 'result' && entry.captured?.[list] !== undefined),
   );
-  const last = visits.findLast(({ entry }) => entry.kind === 'result');
+  const last = visits.findLast(({ entry, step }) => entry.kind === 'result' && !step.isByHand);
   const reasons = visits
     .filter((visit) => (sources.includes(visit) || visit === last) && !visit.step.isByHand)
     .map((visit) => {
