@@ -1,5 +1,5 @@
 // Whatever is typed into a page: an answer, in time, that points into the file.
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -9,8 +9,8 @@ import { parseRunbook } from '../../../runner/parse/parse-runbook.ts';
 import { isFull } from '../../support/scope.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const pages = readdirSync(root, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /^(content|test\/runner\/samples)\/.*\.md$/.test(path))
+const pages = globSync('{content,test/runner/samples}/**/*.md', { cwd: root })
+  .toSorted()
   .map((path) => readFileSync(join(root, path), 'utf8'));
 
 const header =
