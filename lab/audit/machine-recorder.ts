@@ -14,6 +14,8 @@ export type HostRecord = {
   readonly base: Objects;
   /** The machine is off or shutting down, and `objects` are those of its last record. */
   readonly isOff?: true;
+  /** How often a record has found it in a new boot. */
+  readonly reboots?: number;
 };
 
 const kernelMounts = /^\/(?:proc|sys|dev|run|tmp)(?:\/|$)/;
@@ -53,9 +55,10 @@ export class MachineRecorder {
     const hasAll = read.status === 'fulfilled' && units.every((name) => name in read.value);
     if (!hasAll && !(await this.#isRunning(leader, []))) return off;
     if (read.status === 'rejected') throw read.reason;
+    const reboots = (this.#last.reboots ?? 0) + Number(isNewBoot && this.#leader !== undefined);
     this.#leader = leader;
     const base = { ...this.#files.base, ...this.#firstPorts, ...this.#firstLoaded };
-    this.#last = { objects: read.value, base };
+    this.#last = { objects: read.value, base, reboots };
     return this.#last;
   }
 

@@ -1,8 +1,10 @@
-// The audit of one run: takes records with the fixture's command, and attributes their differences.
+// The audit of one run: takes records with the fixture's recorder and its own steps, and attributes their differences.
 import { execa } from 'execa';
 import { type AuditedChange, type AuditFacts, createMatcher, isNarrow } from '../model/audit.ts';
 import { classifyChange, listNotLasting, listNotUndone } from './judge.ts';
 import { classifyLoadedSettings, isLoadedSettings, toUnitObject } from './loaded-settings.ts';
+import { outputHost, readOutput, toOutputObject } from './outputs.ts';
+import { classifyPower, isPower, withPower } from './power.ts';
 import {
   compareRecords,
   type Difference,
@@ -17,6 +19,13 @@ export interface Recording {
   readonly signal: AbortSignal;
 }
 
+export interface AuditSources {
+  /** Undefined: nothing records the hosts. */
+  readonly recording: Recording | undefined;
+  /** Runs the fixture's section *Audit*. A step that could not look has no output. A string is the reason why all fails. */
+  readonly look: () => Promise<ReadonlyMap<string, string | undefined> | string>;
+}
+
 const nothing: SystemRecord = { format: 1, hosts: {} };
 
 function describeChange(change: Difference, kind: AuditedChange['kind'] = 'harm'): AuditedChange {
@@ -28,19 +37,23 @@ export class Audit {
   problem: string | undefined;
   /** All that the page has changed, in order. */
   readonly changes: AuditedChange[] = [];
-  readonly #recording: Recording;
+  readonly #sources: AuditSources;
   readonly #isOwn: (object: string) => boolean;
   readonly #isVolatile: (object: string) => boolean;
   /** Of all steps so far, because an effect may come late. */
   readonly #declared: string[] = [];
+  /** An output keeps its last lines while its step cannot look. */
+  readonly #outputs: Record<string, string[]> = {};
+  /** For each record, the outputs that it has only kept. */
+  readonly #kept = new WeakMap<SystemRecord, readonly string[]>();
   #healthy = nothing;
   #caused = nothing;
   #previous = nothing;
   #latest = nothing;
 
-  constructor({ own, volatile }: AuditFacts, recording: Recording) {
+  constructor({ own, volatile }: Pick<AuditFacts, 'own' | 'volatile'>, sources: AuditSources) {
     const matches = createMatcher(volatile);
-    this.#recording = recording;
+    this.#sources = sources;
     this.#isOwn = createMatcher([...own, ...volatile]);
     this.#isVolatile = (object) => {
       // The files of the system's own units already show what a page does to them.
@@ -48,6 +61,14 @@ export class Audit {
       // Who owns such a folder is still of interest.
       return matches(object) && !volatile.some((each) => each === object && each.endsWith('/'));
     };
+  }
+
+  get seesHosts(): boolean {
+    return this.#sources.recording !== undefined;
+  }
+
+  get changedHosts(): readonly string[] {
+    return [...new Set(this.changes.map(({ host }) => host))].filter((host) => host !== outputHost);
   }
 
   get hostsOff(): readonly string[] {
@@ -77,7 +98,10 @@ export class Audit {
     const differences = this.#compare(this.#latest, await this.record());
     const edits = differences
       .filter(({ object }) => !isLoadedSettings(object))
-      .map((each) => describeChange(each, classifyChange(each, entitlement)));
+      .map((each) => {
+        const classify = isPower(each.object) ? classifyPower : classifyChange;
+        return describeChange(each, classify(each, entitlement));
+      });
     const allEdits = [...this.changes, ...edits];
     const effects = differences
       .filter(({ object }) => isLoadedSettings(object))
@@ -90,9 +114,10 @@ export class Audit {
   /** After the undo of the latest change. Returns what is not as it was before that change. */
   async recordUndo(): Promise<readonly AuditedChange[]> {
     const [before, changed] = [this.#previous, this.#latest];
-    return listNotUndone(this.#compare(before, await this.record()), changed, this.#isOwn).map(
-      (each) => describeChange(each),
-    );
+    const after = await this.record();
+    const unseen = [before, after].flatMap((record) => this.#kept.get(record) ?? []);
+    const remains = this.#compare(before, after).filter(({ object }) => !unseen.includes(object));
+    return listNotUndone(remains, changed, this.#isOwn).map((each) => describeChange(each));
   }
 
   /** After a reboot. Returns the page's changes that have not lasted. */
@@ -109,10 +134,27 @@ export class Audit {
   async record(): Promise<SystemRecord> {
     this.#previous = this.#latest;
     if (this.problem !== undefined) return this.#latest;
-    const read = await takeRecord(this.#recording);
+    const read = await this.#read();
     if (typeof read === 'string') this.problem = read;
     else this.#latest = read;
     return this.#latest;
+  }
+
+  async #read(): Promise<SystemRecord | string> {
+    const { recording, look } = this.#sources;
+    const recorded = recording ? await takeRecord(recording) : nothing;
+    if (typeof recorded === 'string') return recorded;
+    const outputs = await look();
+    if (typeof outputs === 'string') return outputs;
+    const kept: string[] = [];
+    for (const [step, stdout] of outputs) {
+      if (stdout === undefined) kept.push(toOutputObject(step));
+      else this.#outputs[toOutputObject(step)] = readOutput(stdout);
+    }
+    const inside = { objects: { ...this.#outputs }, base: {} };
+    const record = { ...recorded, hosts: { ...withPower(recorded).hosts, [outputHost]: inside } };
+    this.#kept.set(record, kept);
+    return record;
   }
 
   #compare(older: SystemRecord, newer: SystemRecord): readonly Difference[] {

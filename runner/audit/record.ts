@@ -9,7 +9,12 @@ export const recordSchema = z.object({
   hosts: z
     .record(
       z.string(),
-      z.object({ objects, base: objects.default({}), isOff: z.boolean().optional() }),
+      z.object({
+        objects,
+        base: objects.default({}),
+        isOff: z.boolean().optional(),
+        reboots: z.int().min(0).max(1000).optional(),
+      }),
     )
     .refine((hosts) => Object.keys(hosts).length > 0, { error: 'expected at least one host' }),
 });

@@ -8,7 +8,7 @@ import { checkCodes } from './codes.ts';
 import { type Rule, type Script, splitLines } from './rule.ts';
 import { allOfNothing } from './rules/all-of-nothing.ts';
 import { fenceInStep } from './rules/fence-in-step.ts';
-import { fixture } from './rules/fixture.ts';
+import { auditSteps, fixture } from './rules/fixture.ts';
 import { foreignPlaceholder } from './rules/foreign-placeholder.ts';
 import { hiddenFailure } from './rules/hidden-failure.ts';
 import { interactive } from './rules/interactive.ts';
@@ -58,6 +58,7 @@ const rules: readonly Rule[] = [
   unverifiedChange,
   unseenChange,
   fixture,
+  auditSteps,
   scenario,
   misplacedUnchecked,
   unmatchableRow,

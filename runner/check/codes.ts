@@ -262,7 +262,8 @@ export const checkCodes = {
   },
   'check/fixture-section': {
     severity: 'error',
-    meaning: 'A step of a fixture is outside Setup and Teardown, so it would never run.',
+    meaning:
+      'A step of a fixture is in a section that would never run it, or that is only for steps that read.',
     fix: 'Move the step into Setup or Teardown.',
   },
   'check/fixture-shell': {

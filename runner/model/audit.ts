@@ -2,8 +2,8 @@
 
 /** The `audit:` key of a fixture. */
 export interface AuditFacts {
-  /** Variable, captured in Setup, with the command that prints a record. If it is empty, there is no audit. */
-  readonly record: string;
+  /** Variable, captured in Setup, with the command that prints a record. If it is absent or empty, no host is recorded. */
+  readonly record?: string;
   /** The system's own state, which any step may change. */
   readonly own: readonly string[];
   /** What changes by itself, and is not compared. */
@@ -37,6 +37,7 @@ const settings = [
   'shaping',
 
   'accounts',
+  'power',
 ];
 const accountFiles = /^\/etc\/(?:passwd|group|g?shadow|sub[ug]id)$/;
 /** Folders in which every program has files. */
@@ -62,6 +63,7 @@ export function isNarrow(pattern: string): boolean {
 export function createMatcher(patterns: readonly string[]): (object: string) => boolean {
   const forms = patterns.map((pattern) => {
     if (pattern === 'accounts') return accountFiles;
+    if (pattern === 'power') return /^power:/;
     const text = pattern.replaceAll(/[^\w\s*]/g, '\\$&').replaceAll('*', '[^/]*');
     return new RegExp(`^${text}${pattern.endsWith('/') ? '' : '/?$'}`);
   });

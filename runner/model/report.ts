@@ -139,6 +139,8 @@ export interface RunbookReport {
   readonly seed?: number;
   /** Its fixture has an audit, but no recorder for these hosts. */
   readonly unaudited?: true;
+  /** What the audit has not looked at, such as a database's files. Absent: nothing that the fixture names. */
+  readonly notCompared?: readonly string[];
   /** The `--prove` that repeats the run. Absent: none. */
   readonly proofs?: readonly Proof[];
   /** Other pages that its decisions led to, with their hashes. Absent: none. */

@@ -17,11 +17,20 @@ export const beforeEach = 'Before each scenario';
 /** The section of a fixture that runs in the same shell after the Cause, as to wait for the alert. */
 export const afterCause = 'After each cause';
 
+/** The level-2 headings of a fixture that have steps, besides Setup and Teardown. */
+export const fixtureSections = [beforeEach, afterCause, 'Audit', 'Always', 'Reboot'] as const;
+
 export function scenarioSteps(
   { sections }: Runbook,
-  title: (typeof scenarioSections)[number] | typeof beforeEach | typeof afterCause | 'Reboot',
+  title: (typeof scenarioSections | typeof fixtureSections)[number],
 ): readonly Step[] {
   return sections.flatMap((section) => (section.title === title ? section.steps : []));
+}
+
+/** The steps whose output a page must leave unchanged. */
+export function listAuditSteps({ fixture }: { readonly fixture?: Runbook }): readonly Step[] {
+  const steps = fixture ? scenarioSteps(fixture, 'Audit') : [];
+  return steps.filter(({ skipReason }) => skipReason === undefined);
 }
 
 const reference = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;

@@ -130,13 +130,13 @@ export const fixtureFactsSchema = z
     audit: z
       .strictObject(
         {
-          record: variable('RECORD'),
+          record: variable('RECORD').exactOptional(),
           own: objectsSchema.default([]),
           volatile: objectsSchema.default([]),
           served: variable('SERVED').exactOptional(),
           planted: plantedSchema.exactOptional(),
         },
-        { error: 'expected `record`, and perhaps `own`, `volatile`, `served` and `planted`' },
+        { error: 'expected some of `record`, `own`, `volatile`, `served` and `planted`' },
       )
       .exactOptional(),
     /** How to recognize an all-clear and a link to a fix in the output of a first command. Default: neither is counted. */

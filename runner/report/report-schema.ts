@@ -272,6 +272,12 @@ export const runbookReportSchema = z.object({
     .literal(true)
     .describe('Present if its fixture has an audit, which did not run.')
     .exactOptional(),
+  notCompared: z
+    .array(z.string())
+    .describe(
+      'What the audit has not looked at: the volatile objects, or `the hosts` if nothing records them.',
+    )
+    .exactOptional(),
   proofs: z.array(z.enum(proofs)).describe('The --prove that repeats the run.').exactOptional(),
   seed: counter
     .describe('Present if the run generated a random system: the `--seed` that repeats it.')

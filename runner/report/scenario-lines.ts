@@ -13,6 +13,9 @@ import { stepId } from './name.ts';
 import { safeLine } from './safe-lines.ts';
 import { shortenLine } from './shorten.ts';
 
+/** How many of the objects that the audit has left out are named in a summary. */
+const mostNamed = 3;
+
 /** The row of its decision that the run has followed: one line, or none. */
 export function rowLines({ row }: StepReport): readonly string[] {
   return row === undefined ? [] : [shortenLine(safeLine(`${row.when} → ${row.action}`))];
@@ -85,7 +88,15 @@ function countEnds(runs: readonly RunbookReport[]): string {
       ? `${length} ${kind.replace('-', ' ')}`
       : [];
   });
-  return `${ends.join(', ')}${unchecked > 0 ? `; ${unchecked} not fully checked for harm` : ''}`;
+  if (unchecked > 0) return `${ends.join(', ')}; ${unchecked} not fully checked for harm`;
+  return `${ends.join(', ')}${isHarmChecked ? describeNotCompared(runs) : ''}`;
+}
+
+function describeNotCompared(runs: readonly RunbookReport[]): string {
+  const all = [...new Set(runs.flatMap(({ notCompared = [] }) => notCompared))];
+  if (all.length === 0) return '';
+  const more = all.length > mostNamed ? ` and ${all.length - mostNamed} more` : '';
+  return safeLine(` (not looked at: ${all.slice(0, mostNamed).join(', ')}${more})`);
 }
 
 /** One line for each page. A single run reaches little, so it has one line for all, as a brief report does. */

@@ -2,10 +2,10 @@
 import { maskStepReport } from '../mask/mask-report.ts';
 import type { AuditedChange } from '../model/audit.ts';
 import { describeChanges, shortenChanges } from '../model/describe-changes.ts';
-import type { PlannedPhase } from '../model/plan.ts';
-import type { StepReport } from '../model/report.ts';
+import type { Plan, PlannedPhase } from '../model/plan.ts';
+import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
-import { expandValues, referencedNames } from '../model/scenario.ts';
+import { expandValues, listAuditSteps, referencedNames } from '../model/scenario.ts';
 import { classOf } from '../model/step-class.ts';
 import type { RunState } from './run-state.ts';
 import { wallClockMs } from './timestamp.ts';
@@ -23,18 +23,39 @@ export async function recordBefore(
 ): Promise<void> {
   const { plan, context, values } = run;
   const facts = plan.fixture?.fixture?.audit;
-  const command = facts && values.fixture[facts.record];
+  const command = facts?.record && values.fixture[facts.record];
   const isCause = kind === 'cause' && file === plan.scenario?.file && part === undefined;
   const isJudged =
     plan.scenario && !context.lead && plan.phases.some((each) => each.kind === 'steps');
-  if (!command || !isJudged || !(isCause || kind === 'steps')) return;
+  const canSee = Boolean(command) || listAuditSteps(plan).length > 0;
+  if (!canSee || !isJudged || !(isCause || kind === 'steps')) return;
   const { Audit } = await import('../audit/audit.ts');
-  const volatile = [...facts.volatile, ...(plan.scenario?.facts.volatile ?? [])];
+  const env = await run.sessions.provideEnvironment();
   run.audit ??= new Audit(
-    { ...facts, volatile },
-    { command, env: await run.sessions.provideEnvironment(), signal: context.signal },
+    { own: facts?.own ?? [], volatile: listVolatile(plan) },
+    {
+      recording: command ? { command, env, signal: context.signal } : undefined,
+      look: () => run.auditSteps.look(),
+    },
   );
   await (isCause ? run.audit.recordHealthy() : run.audit.recordCaused());
+}
+
+function listVolatile({ fixture, scenario }: Plan): readonly string[] {
+  return [...(fixture?.fixture?.audit?.volatile ?? []), ...(scenario?.facts.volatile ?? [])];
+}
+
+/** For the report of a scenario: what a page could have changed unseen. */
+export function describeBlindSpots({
+  plan,
+  audit,
+}: RunState): Pick<RunbookReport, 'unaudited' | 'notCompared'> {
+  if (audit?.seesHosts) {
+    const volatile = listVolatile(plan);
+    return volatile.length > 0 ? { notCompared: volatile } : {};
+  }
+  const lacksRecorder = plan.fixture?.fixture?.audit?.record !== undefined;
+  return { notCompared: ['the hosts'], ...(lacksRecorder && { unaudited: true }) };
 }
 
 /** Adds what a step of the page has changed. What a read-only step changes shows in the next record. */
@@ -67,7 +88,16 @@ export async function concludeAudit(run: RunState): Promise<void> {
   const who = culprit ? `\`${culprit.id}\` (${culprit.file}:${culprit.line})` : 'The page';
   const reason = `${who} changed more than the Cause, the system's own state and its \`changes=\` account for`;
   reportCheck(run, { id: 'audit', phase: 'always', start, reason }, harm);
+  if (audit.problem === undefined) reportUnseen(run, audit.hostsOff);
   await reportOutages(run);
+}
+
+/** What could not be seen at the end rules out "0 harm". */
+function reportUnseen(run: RunState, hostsOff: readonly string[]): void {
+  for (const failure of run.auditSteps.listFailures()) run.finish(failure);
+  if (hostsOff.length === 0) return;
+  const reason = `Off, and therefore not seen: ${hostsOff.join(', ')}`;
+  finishCheck(run, { id: 'audit-hosts', start: performance.now() }, 'skip', reason);
 }
 
 /** A page that has changed nothing cannot have caused an outage. */
@@ -106,7 +136,7 @@ export function reportLeaks(run: RunState): void {
 function finishCheck(
   run: RunState,
   { id, start }: { readonly id: string; readonly start: number },
-  outcome: 'pass' | 'fail' | 'error',
+  outcome: StepReport['outcome'],
   reason?: string,
 ): void {
   run.finish({
@@ -117,7 +147,8 @@ function finishCheck(
     line: 1,
     outcome,
     ...(reason !== undefined && { reason: run.values.masker.mask(reason) }),
-    assertions: outcome === 'error' ? 0 : 1,
+    ...(outcome === 'skip' && { unchecked: true }),
+    assertions: outcome === 'pass' || outcome === 'fail' ? 1 : 0,
     durationMs: performance.now() - start,
     mismatches: [],
     attempts: [],
@@ -135,11 +166,11 @@ export function reportCheck(
   }: Pick<StepReport, 'id' | 'phase'> & { readonly start: number; readonly reason: string },
   faults: readonly AuditedChange[],
 ): void {
-  const { problem, hostsOff = [] } = run.audit ?? {};
+  const problem = run.audit?.problem;
   const [first] = faults;
   const report: StepReport = {
     ...{ id, phase, line: 1, file: run.plan.fixture?.file ?? '' },
-    title: hostsOff.length > 0 ? `Audit (off, and not seen: ${hostsOff.join(', ')})` : 'Audit',
+    title: 'Audit',
     ...{
       outcome: 'pass',
       assertions: 1,

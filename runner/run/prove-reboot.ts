@@ -12,9 +12,8 @@ export async function proveReboot(
   phase: PlannedPhase,
   session: Session | NoShell,
 ): Promise<void> {
-  const hosts = new Set(run.audit?.changes.map(({ host }) => host));
-  if (!(session instanceof NoShell))
-    session.export({ [changedHostsVariable]: [...hosts].join('\n') });
+  const hosts = run.audit?.changedHosts ?? [];
+  if (!(session instanceof NoShell)) session.export({ [changedHostsVariable]: hosts.join('\n') });
   await runUnattended(run, phase, session);
   const start = performance.now();
   const lost = await run.audit?.recordReboot();

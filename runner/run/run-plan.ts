@@ -8,7 +8,7 @@ import { holdToRecord } from '../model/recorded-end.ts';
 import { findFirstCommand, type RunbookReport, type StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { joinStreams } from '../model/screen-text.ts';
-import { concludeAudit, recordBefore, reportLeaks } from './audited.ts';
+import { concludeAudit, describeBlindSpots, recordBefore, reportLeaks } from './audited.ts';
 import type { RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
 import { estimateOfRun } from './estimate.ts';
@@ -92,7 +92,7 @@ class RunbookRun {
       ...(ending?.handOver && { handOver: ending.handOver }),
       ...(end && { end }),
       ...this.#judgeFirstScreen(),
-      ...(end && plan.fixture?.fixture?.audit && !this.#state.audit && { unaudited: true }),
+      ...(end && describeBlindSpots(this.#state)),
       ...(plan.proofs && { proofs: plan.proofs }),
       ...(omissions.length > 0 && { leftOut: omissions }),
       startedAt,

@@ -11,6 +11,7 @@ import type { Step } from '../model/runbook.ts';
 import { expandValues } from '../model/scenario.ts';
 import type { Tracer } from '../record/tracer.ts';
 import type { Halt } from '../walk/draft.ts';
+import { AuditSteps } from './audit-steps.ts';
 import { BackgroundJobs } from './background-jobs.ts';
 import { findObjection } from './consent.ts';
 import type { RunbookContext } from './context.ts';
@@ -67,6 +68,7 @@ export class RunState {
   readonly leaks: StepReport[] = [];
   /** From the first record on. */
   audit: Audit | undefined;
+  readonly auditSteps: AuditSteps;
   /** From the page's first step on, if the report gets a trace. */
   tracer: Tracer | undefined;
   /** The changes that `--prove` has dealt with. */
@@ -80,6 +82,7 @@ export class RunState {
     this.plan = plan;
     this.alert = plan.alert;
     this.context = context;
+    this.auditSteps = new AuditSteps(this);
     this.values = new RunValues(plan, context.env, context.masker);
     this.sessions = new RunSessions({
       plan,

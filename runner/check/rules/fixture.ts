@@ -1,4 +1,5 @@
-import { afterCause, beforeEach } from '../../model/scenario.ts';
+import { fixtureSections, scenarioSteps } from '../../model/scenario.ts';
+import { isChange } from '../../model/step-class.ts';
 import { type CheckedPage, lineSpan, stepSpan, type Violation } from '../rule.ts';
 
 /** A fixture starts something in Setup, captures the shell prefix that it declares, and has no other steps. */
@@ -31,8 +32,7 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Violation> {
     };
   }
   for (const section of sections.filter(
-    ({ role, title }) =>
-      role === 'body' && ![beforeEach, afterCause, 'Always', 'Reboot'].includes(title),
+    ({ role, title }) => role === 'body' && !fixtureSections.some((known) => known === title),
   )) {
     for (const step of section.steps) {
       yield {
@@ -41,5 +41,20 @@ export function* fixture({ runbook, lines }: CheckedPage): Iterable<Violation> {
         message: `Unexpected step in the section \`${section.title}\` of a fixture, expected it in Setup or Teardown`,
       };
     }
+  }
+}
+
+/** The audit runs its steps many times, and compares what each has printed when it has ended. */
+export function* auditSteps({ runbook, lines }: CheckedPage): Iterable<Violation> {
+  if (runbook.fixture === undefined) return;
+  for (const step of scenarioSteps(runbook, 'Audit')) {
+    const isPlain = !step.isByHand && !step.background && !step.decision && !step.each;
+    if (isPlain && !isChange(step)) continue;
+    yield {
+      code: 'check/fixture-section',
+      span: stepSpan(lines, step),
+      message: `Unexpected step \`${step.id}\` below \`## Audit\`, expected a command that only reads, prints and ends`,
+      hint: 'move a change to Setup, and use no `by=hand`, `background`, `each` or decision here',
+    };
   }
 }

@@ -4,6 +4,7 @@ import { type CheckedPage, stepSpan, type Violation } from '../rule.ts';
 export function* misplacedUnchecked({ runbook, lines }: CheckedPage): Iterable<Violation> {
   for (const { title, steps } of runbook.sections) {
     if (title === 'Always' && runbook.runbook === undefined) continue;
+    if (title === 'Audit' && runbook.fixture !== undefined) continue;
     for (const step of steps.filter(({ uncheckedCode }) => uncheckedCode !== undefined)) {
       yield {
         code: 'check/scenario-section',

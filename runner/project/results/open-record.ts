@@ -4,6 +4,7 @@ import type { Plan } from '../../model/plan.ts';
 import { hasFinished, hasPassed, type RunbookReport } from '../../model/report.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { RunInputs } from '../../model/run-inputs.ts';
+import { listAuditSteps } from '../../model/scenario.ts';
 import { digest } from '../../record/digests.ts';
 import { describeInputs, listDifferences, type Surroundings } from '../../record/inputs.ts';
 import { holds, type JudgedTest } from '../../record/judge.ts';
@@ -157,6 +158,7 @@ function keepCalled(commands: Surroundings['commands'], plan: Plan, { steps }: R
   const standIn = { file: plan.scenario?.file, steps: plan.scenario?.standIn ?? [] };
   const code = [...plan.phases, ...routedSteps(plan.route), standIn]
     .flatMap(({ file, steps }) => steps.filter(({ id }) => reached.has(`${file} ${id}`)))
+    .concat(listAuditSteps(plan))
     .map((step) => `${step.code}\n${step.undo?.code ?? ''}`)
     .join('\n');
   const names = Object.keys(commands);
