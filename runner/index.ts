@@ -9,10 +9,11 @@ export { checkRunbook } from './check/check-runbook.ts';
 export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
 export { toDiagnostics } from './check/to-diagnostics.ts';
 export { NothingToDo, UserError } from './errors.ts';
-export { findPrelude, listNeeds } from './incident/needs.ts';
+export { describeDialect, listNeeds } from './incident/needs.ts';
 export { publishPage } from './incident/publish.ts';
 export { judgePasted } from './judge/judge-pasted.ts';
 export { findJudgedLines } from './judge/judged-lines.ts';
+export { type Clients, withClients } from './model/clients.ts';
 export type { Decision, DecisionRow, Loop } from './model/decision.ts';
 export type { Diagnostic, DiagnosticKind, Severity } from './model/diagnostic.ts';
 export type {

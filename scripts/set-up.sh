@@ -77,6 +77,8 @@ if [ "$1" = test ]; then
   need script bsdutils
   need python3 python3
   need zsh zsh
+  # The tests of SQL steps start a server of their own.
+  ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || need initdb postgresql
   need tmux tmux
   need shellcheck shellcheck
   need git git

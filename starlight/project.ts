@@ -23,6 +23,7 @@ export interface Project {
   readonly alerts: readonly string[];
   readonly configFolder: string;
   readonly rules: NonNullable<RunbookConfig['rules']>;
+  readonly clients: RunbookConfig['clients'];
   /** Whether the config asks to publish what the steps print. */
   readonly hasExamples: boolean;
   /** Astro's `base` without the last slash: empty at the root of a host. */
@@ -65,6 +66,7 @@ export async function readProject(
     alerts: rulePatterns(config.alerts),
     configFolder,
     rules: config.rules ?? {},
+    clients: config.clients,
     hasExamples: config.site?.examples === true,
     base,
   };

@@ -1,4 +1,5 @@
 // Lints a parsed page. The rules are in `rules/`.
+import { type Clients, withClients } from '../model/clients.ts';
 import type { Diagnostic, Severity } from '../model/diagnostic.ts';
 import { isImported } from '../model/imported.ts';
 import { includeUndos } from '../model/outline.ts';
@@ -11,6 +12,7 @@ import { fenceInStep } from './rules/fence-in-step.ts';
 import { auditSteps, fixture } from './rules/fixture.ts';
 import { foreignPlaceholder } from './rules/foreign-placeholder.ts';
 import { hiddenFailure } from './rules/hidden-failure.ts';
+import { hiddenSqlError } from './rules/hidden-sql-error.ts';
 import { interactive } from './rules/interactive.ts';
 import { invisibleCharacter } from './rules/invisible-character.ts';
 import { kubectlUsage } from './rules/kubectl-usage.ts';
@@ -25,6 +27,7 @@ import { scenario } from './rules/scenario.ts';
 import { secondShell } from './rules/second-shell.ts';
 import { sections } from './rules/sections.ts';
 import { shellSyntax } from './rules/shell-syntax.ts';
+import { sql } from './rules/sql.ts';
 import { typedSecret } from './rules/typed-secret.ts';
 import { unchainedChange } from './rules/unchained-change.ts';
 import { unclassedChange } from './rules/unclassed-change.ts';
@@ -32,6 +35,7 @@ import { understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
 import { unknownAlert } from './rules/unknown-alert.ts';
+import { unknownClient } from './rules/unknown-client.ts';
 import { unmatchableRow } from './rules/unmatchable-row.ts';
 import { unreachableCommand } from './rules/unreachable-command.ts';
 import { unsafeRemoval } from './rules/unsafe-removal.ts';
@@ -67,6 +71,9 @@ const rules: readonly Rule[] = [
   undetectedFailure,
   lostFailure,
   hiddenFailure,
+  hiddenSqlError,
+  sql,
+  unknownClient,
   unchainedChange,
   unreachableCommand,
   allOfNothing,
@@ -84,25 +91,31 @@ const rules: readonly Rule[] = [
 ];
 
 /** An imported page that ran with `risk=unknown` must still run when its steps state their true risks. */
-const importedSeverities = { 'check/unverified-change': 'warning' } as const;
+const importedSeverities = {
+  'check/unverified-change': 'warning',
+  'check/hidden-sql-error': 'warning',
+} as const;
 
 export interface CheckOptions {
   /** Default: the six sections of `defaultTemplate`, or three for a page with a decision. */
   readonly template?: Template;
+  /** Those of the config. Default: only the built-in ones. */
+  readonly clients?: Clients | undefined;
   /** Valid alert names for `alerts:`. Default: any. */
   readonly alerts?: ReadonlySet<string>;
   /** Severity of single checks, by code. Default: that of the check. */
   readonly rules?: Readonly<Record<string, Severity | 'off'>>;
 }
 
-/** `source` is the text that `runbook` was parsed from. Returns the diagnostics in page order. */
+/** `source` is the text that `parsed` was read from. Returns the diagnostics in page order. */
 export function checkRunbook(
-  runbook: Runbook,
+  parsed: Runbook,
   source: string,
-  { template = templateFor(runbook), alerts, rules: chosen = {} }: CheckOptions = {},
+  { template = templateFor(parsed), alerts, clients, rules: chosen = {} }: CheckOptions = {},
 ): readonly Diagnostic[] {
   // The rules would only miss the steps that the parser has not read.
-  if (runbook.isRefused) return [];
+  if (parsed.isRefused) return [];
+  const runbook = withClients(parsed, clients);
   const lines = splitLines(source);
   const scripts = scriptsOf(runbook);
   const traces = tracePage(runbook).filter(({ step }) => step.skipReason === undefined);

@@ -113,6 +113,29 @@ export const checkCodes = {
       '`|| break` ends a loop with exit code 0. Without a sample of the output, the step passes even if a command in it failed.',
     fix: 'Put the loop in parentheses and write `|| exit` instead: the step then ends with the exit code of the command that failed.',
   },
+  'check/hidden-sql-error': {
+    severity: 'error',
+    meaning:
+      'psql reads a script, or several `-c` options, without `ON_ERROR_STOP`. It would go on after an SQL error and exit with 0, so a check for "no rows" would pass.',
+    fix: 'Write the statements as an `sql` step, or add `-v ON_ERROR_STOP=1`.',
+  },
+  'check/sql-value': {
+    severity: 'error',
+    meaning:
+      'An SQL step names a parameter or a capture in a form that does not reach the server as a value.',
+    fix: `Write \`:'NAME'\` for a value, and \`:"NAME"\` for the name of a table or a column, without other quotes around it.`,
+  },
+  'check/sql-session': {
+    severity: 'error',
+    meaning:
+      'An SQL step leaves the session or the read-only transaction that the runner has begun for it, or keeps a failure from ending it.',
+    fix: 'Remove the statement. For another server, write another step with `client=`.',
+  },
+  'check/unknown-client': {
+    severity: 'error',
+    meaning: 'A step has a language or a `client=` for which the config names no command.',
+    fix: 'Correct the name, or add it to `clients` in the config.',
+  },
   'check/hidden-failure': {
     severity: 'error',
     meaning:
@@ -286,8 +309,8 @@ export const checkCodes = {
   'check/plain-command': {
     severity: 'warning',
     meaning:
-      'A runbook has a command in a plain code block. No test executes it, and *Next* on the site passes over it. Only `check` reports this, so it never stops a run.',
-    fix: 'Make the block a `bash` step, in an aside if not every reader needs it. If it must not run, add `skip="the reason"`. If the block shows output or a file, ignore the finding with a comment.',
+      'A runbook has a command in a plain code block, or an `sql` block without any attribute. No test executes it, and *Next* on the site passes over it. Only `check` reports this, so it never stops a run.',
+    fix: 'Make the block a `bash` step, or give an `sql` block its `risk=`. Put it in an aside if not every reader needs it. If it must not run, add `skip="the reason"`. If the block shows output or a file, ignore the finding with a comment.',
   },
   'check/come-back': {
     severity: 'warning',

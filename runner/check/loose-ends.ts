@@ -1,7 +1,7 @@
 // Finds what a page asks of its reader outside its steps. No test executes that, and *Next* passes over it.
 import { allSteps } from '../model/outline.ts';
 import type { Runbook } from '../model/runbook.ts';
-import type { Snippet } from '../model/source.ts';
+import type { Snippet, SourceSpan } from '../model/source.ts';
 import { verbTools } from './changes/verb-table.ts';
 import type { Violation } from './rule.ts';
 import { readCommands } from './shell/commands.ts';
@@ -11,13 +11,21 @@ const commonProgram = new RegExp(
   `^(?:sudo|ssh|scp|rsync|curl|wget|cd|ls|cat|grep|tail|df|du|ps|ss|dig|rm|mv|cp|chmod|chown|mkdir|tar|openssl|journalctl|psql|mysql|${verbTools.map(({ names }) => names).join('|')})$`,
 );
 
-/** `blocks` are the page's code blocks that have no language, or that of plain text. */
+/** `blocks` are the page's code blocks that have no language, or that of plain text. `queries` are its `sql` blocks without attributes. */
 export function* findPlainCommands(
   runbook: Runbook,
   blocks: readonly Snippet[],
+  queries: readonly SourceSpan[] = [],
 ): Iterable<Violation> {
   // Such a page says that it has commands which are not steps yet.
   if (runbook.runbook?.run === 'marked') return;
+  for (const span of queries)
+    yield {
+      code: 'check/plain-command',
+      span,
+      message: 'Unexpected `sql` block without `risk=`, expected a step: no test runs it',
+      hint: 'write `sql risk=read-only` or another risk; if it must not run, give the reason: `sql skip="…"`',
+    };
   const called = allSteps(runbook)
     .filter(({ language }) => language === 'shell')
     .flatMap(({ code }) => readCommands(code).flatMap(({ words }) => words[0]?.text ?? []));

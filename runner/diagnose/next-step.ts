@@ -2,7 +2,9 @@
 
 import * as shlex from 'shlex';
 import { readArray } from '../execute/bindings.ts';
-import { findPrelude } from '../incident/needs.ts';
+import { composeCommand } from '../incident/command.ts';
+import { describeDialect, findPrelude } from '../incident/needs.ts';
+import { chooseClient } from '../model/clients.ts';
 import type { Step } from '../model/runbook.ts';
 import { describeClass } from '../model/step-class.ts';
 import { fillIn } from '../present/briefing.ts';
@@ -84,16 +86,24 @@ function writeBlocks(
   if (step.isByHand) return [{ language: 'text', code: fillIn(text, values) }];
 
   const assignments = listAssignments(values);
-  if (step.language !== 'shell') {
-    const own = { language: step.language, code: text };
-    if (assignments.length === 0) return [own];
-    return [{ language: 'bash', code: `export ${assignments.join(' ')}` }, own];
-  }
-
+  const isShell = step.language === 'shell';
+  const own = isShell ? text : callClient({ ...step, code: text }, values, diagnosis);
   const guards = listGuards(inheritance, diagnosis);
-  const command = guards.length > 0 ? `${guards.join(' && ')} && {\n${text}\n}` : text;
-  const lines = [findPrelude(step) ?? [], enclose(assignments, environment, command)].flat();
+  const command = guards.length > 0 ? `${guards.join(' && ')} && {\n${own}\n}` : own;
+  // A client gets its values from the environment.
+  const exported = isShell
+    ? environment
+    : { ...environment, names: [...environment.names, ...Object.keys(values)] };
+  const lines = [findPrelude(step) ?? [], enclose(assignments, exported, command)].flat();
   return [{ language: 'bash', code: lines.join('\n') }];
+}
+
+function callClient(step: Step, values: Values, { plan }: Diagnosis): string {
+  const needs = Object.keys(values).map((name) => ({ name }));
+  const dialect = describeDialect(chooseClient(step, plan.target?.clients));
+  const { above, below } = composeCommand(step.code, needs, values, dialect);
+  // The first lines assign the values, which the caller does itself.
+  return [...above.slice(needs.length), step.code, ...below].join('\n');
 }
 
 function listAssignments(values: Values): readonly string[] {

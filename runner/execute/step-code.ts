@@ -1,22 +1,36 @@
 // Converts a step to code for the page's shell.
+import { findCommand, nameClient } from '../model/clients.ts';
 import { expectedExitOf } from '../model/exit-code.ts';
 import type { Step } from '../model/runbook.ts';
+import { listSqlValues } from '../model/sql-text.ts';
 import { untilFailure } from './failed-commands.ts';
 import { quoteForBash } from './quote.ts';
+import { printSqlScript } from './sql-script.ts';
 import { makeStrict } from './strict-code.ts';
 
 /** Bash code that executes the step in a shell that has `failureTraps`. */
 export function shellTextOf(step: Step): string {
-  switch (step.language) {
-    case 'text':
-      throw new Error('Cannot execute a step by hand');
-    case 'shell':
-      return strictTextOf(step);
-    case 'python':
-      return `python3 -c ${quoteForBash(atItsLine(step))}`;
-    case 'node':
-      return `node --input-type=module -e ${quoteForBash(atItsLine(step))}`;
+  if (step.language === 'text') throw new Error('Cannot execute a step by hand');
+  return step.language === 'shell' ? strictTextOf(step) : clientTextOf(step);
+}
+
+/**
+ * The client does not start while a variable of its own or of the query is not set: `psql -h ''` would go to the local
+ * server. A here-document would need room on the disk, so the step comes through a pipe.
+ */
+function clientTextOf(step: Step): string {
+  const command = findCommand(step);
+  if (command === undefined) {
+    const problem = `\`clients\` of the config has no \`${nameClient(step)}\``;
+    return `(builtin echo ${quoteForBash(problem)} >&2; builtin exit 127)`;
   }
+  const isSql = step.language === 'sql';
+  const text = atItsLine(step);
+  const print = isSql ? printSqlScript(step, text) : `builtin printf '%s\\n' ${quoteForBash(text)}`;
+  const values = isSql ? listSqlValues(step.code).map((name) => `"$${name}"`) : [];
+  // Without a terminal, psql would take the first line of the step for a password.
+  const client = `\\builtin eval ${quoteForBash(isSql ? `${command} --no-password` : command)}`;
+  return `(set -u; : ${values.join(' ')}; { ${print}; } | ${client})`;
 }
 
 function strictTextOf(step: Step): string {
@@ -28,7 +42,7 @@ function strictTextOf(step: Step): string {
   return untilFailure(code, { beginsEarly, mergesStderr: step.mergesStderr === true });
 }
 
-/** Leading line breaks, so that tracebacks have the right line number. */
+/** Leading line breaks, so that the client's errors have the right line number. */
 function atItsLine({ code, codeLine }: Step): string {
   return '\n'.repeat(codeLine - 1) + withPlainLineEnds(code);
 }

@@ -16,13 +16,15 @@ export interface Need {
 type Values = Readonly<Record<string, string>>;
 
 /** This says what a shell needs in order to run a step's code as the test did. */
-interface Dialect {
+export interface Dialect {
   readonly prelude?: string | undefined;
-  readonly language?: string | undefined;
+  /** This command reads the code from standard input. Shell code has none. */
+  readonly client?: string | undefined;
+  /** For SQL, these are the variables of the query, with a blank between them. */
+  readonly sqlValues?: string | undefined;
+  /** The client reads this line before the code. */
+  readonly opening?: string | undefined;
 }
-
-/** These commands read a program from standard input. */
-const interpreters: Values = { python: 'python3 -', node: 'node --input-type=module -' };
 
 export interface Command {
   /** These lines stand above and below the step's own code. */
@@ -39,7 +41,7 @@ export function composeCommand(
   code: string,
   needs: readonly Need[],
   values: Values,
-  { prelude, language }: Dialect = {},
+  { prelude, client, sqlValues, opening }: Dialect = {},
 ): Command {
   const used = needs.filter(({ isForCheck }) => !isForCheck);
   const lacking = used.filter(({ name, isOptional }) => values[name] === undefined && !isOptional);
@@ -54,9 +56,15 @@ export function composeCommand(
     above.push(`{ : ${guards.join(' ')}`);
     below.push('}');
   }
-  const interpreter = interpreters[language ?? ''];
-  if (interpreter !== undefined) {
-    above.push(`${interpreter} <<'END_OF_STEP'`);
+  if (client) {
+    const known = (name: string) =>
+      used.some((need) => need.name === name && !need.isSetInShell) ? values[name] : undefined;
+    const variables = sqlValues ? sqlValues.split(' ') : [];
+    above.push(
+      `${client} <<'END_OF_STEP'`,
+      ...variables.map((name) => setInPsql(name, known(name))),
+    );
+    if (opening) above.push(opening);
     below.unshift('END_OF_STEP');
   }
   if (prelude) above.unshift(prelude);
@@ -76,6 +84,18 @@ function assignValue(need: Need, value: string | undefined): readonly string[] {
   if (value === undefined) return isOptional ? [`unset ${name}`] : [];
   const word = isSetInShell ? `\${${name}:-${quoteWord(value)}}` : quoteWord(value);
   return [`export ${name}=${word}`];
+}
+
+/** Returns the line that gives a variable of psql its value. Without one, psql takes it from the reader's shell. */
+function setInPsql(name: string, value: string | undefined): string {
+  if (value === undefined) return `\\getenv ${name} ${name}`;
+  const escaped = value
+    .replaceAll(/['\\]/g, '$&$&')
+    .replaceAll(
+      /[^ -~\x80-\uffff]/g,
+      (each) => `\\${each.charCodeAt(0).toString(8).padStart(3, '0')}`,
+    );
+  return `\\set ${name} '${escaped}'`;
 }
 
 /** Quotes a value so that it is one word for the shell, whatever is in it. */

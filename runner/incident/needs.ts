@@ -1,12 +1,14 @@
 // Works out which values a step needs from its page or its reader.
+import { findCommand } from '../model/clients.ts';
 import { allSteps, includeUndos } from '../model/outline.ts';
 import type { Parameter } from '../model/parameter.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
+import { listSqlValues } from '../model/sql-text.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { listRequiredNames, usedNames } from '../model/used-names.ts';
 import { secretNames } from '../plan/secrets.ts';
 import { listCaptures } from '../walk/program.ts';
-import type { Need } from './command.ts';
+import type { Dialect, Need } from './command.ts';
 
 /** Returns the variables that a page can supply: parameters, captures, and the elements and lists of loops. */
 export function listDeclaredNames(page: Runbook): readonly string[] {
@@ -135,6 +137,15 @@ function listUnusedNames(page: Runbook): readonly string[] {
   return names;
 }
 
+/** Returns what a reader's shell needs besides the values, so that the step does there what it has done in its test. */
+export function describeDialect(step: Step): Dialect {
+  const dialect = { prelude: findPrelude(step), client: findCommand(step) };
+  if (step.language !== 'sql') return dialect;
+  const mode = step.risk === 'read-only' ? 'SET TRANSACTION READ ONLY; ' : '';
+  const sqlValues = listSqlValues(step.code).join(' ');
+  return { ...dialect, sqlValues, opening: `${mode}\\unset QUIET` };
+}
+
 /** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */
 export function findPrelude({
   code,
@@ -152,7 +163,8 @@ export function findPrelude({
 }
 
 /** Returns whether a command of the step assigns the variable. `env NAME=…` does not, nor does `NAME=$NAME` in a here-document. */
-function assigns({ code }: Step, name: string): boolean {
+function assigns({ code, language }: Step, name: string): boolean {
+  if (language === 'sql') return false;
   const start = String.raw`(?:^|[;&|{]|\b(?:then|else|do|export))\s*`;
   return (
     code.includes(`${name}=`) && new RegExp(`${start}${name}=(?!"?\\$${name}"?$)`, 'm').test(code)

@@ -9,7 +9,7 @@ import type { Values } from '../walk/state.ts';
 import { refuseCapture } from './captures.ts';
 import { type Command, composeCommand, type Need } from './command.ts';
 import { findFlaw } from './flaw.ts';
-import { findParameter, findPrelude, listNeeds } from './needs.ts';
+import { describeDialect, findParameter, listNeeds } from './needs.ts';
 import type { Replay } from './replay.ts';
 import { haveSameElements, isAt, type Standing } from './standing.ts';
 import { isDone, type Visit } from './visit.ts';
@@ -54,10 +54,7 @@ export function offerStep(
   const required = needs.map(({ isOptional, ...need }) =>
     isOptional && !(need.name in refusals) ? { ...need, isOptional } : need,
   );
-  const command = composeCommand(whole.code, required, values, {
-    prelude: findPrelude(whole),
-    language: whole.language,
-  });
+  const command = composeCommand(whole.code, required, values, describeDialect(whole));
   const text =
     whole.language === 'text'
       ? fillVariables(whole.code, new Map(Object.entries(values)))

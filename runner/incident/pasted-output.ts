@@ -1,11 +1,11 @@
 // Finds the output of a command in what a reader has copied from a terminal.
 
 /**
- * Matches the prompts of bash, zsh and their common themes, such as `ops@db-a:~$`, `bash-5.2#`, `laptop%` or `~/src ❯`.
- * A line that ends in `97%` is output.
+ * Matches the prompts of bash, zsh and their common themes, such as `ops@db-a:~$`, `bash-5.2#`, `laptop%` or `~/src ❯`,
+ * and those of psql, such as `shop=#`. A line that ends in `97%` is output.
  */
 const nextPrompt =
-  /^(?:(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+(?:[: ].*)?(?:[$#]|(?<!\d ?)%)|(?:ba)?sh-[\d.]+[$#]|[a-z][\w.-]*[a-z]%|(?:~\S* ?)?[$%]|.*❯|➜ .*)$/;
+  /^(?:(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+(?:[: ].*)?(?:[$#]|(?<!\d ?)%)|(?:ba)?sh-[\d.]+[$#]|[a-z][\w.-]*[a-z]%|(?:~\S* ?)?[$%]|.*❯|➜ .*|[\w-]+=[*!]?[#>])$/;
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a color code begins with the escape character
 const colorCode = /\x1b\[[\d;]*m/g;

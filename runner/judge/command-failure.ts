@@ -8,6 +8,7 @@ import { decode, quoteValue } from './printable.ts';
 export interface Asked {
   /** The step's commands. */
   readonly code: string;
+  readonly language?: string;
   readonly expectedCode: ExpectedExit;
   readonly mergesStderr?: boolean | undefined;
 }
@@ -64,7 +65,7 @@ function isSilentCode(exitCode: number, code: string): boolean {
 
 /** Returns the sign of any other failure: an exit code that is not declared, with an error or without any output. */
 export function findError(asked: Asked, seen: Seen): string | undefined {
-  if (seen.isPasted) return findPastedError(asked, seen);
+  if (seen.isPasted) return findPastedSqlError(asked, seen) ?? findPastedError(asked, seen);
   const codes = listUndeclaredCodes(asked, seen);
   if (codes.length === 0) return undefined;
   const [output, errors] = [readLines(seen.stdout), readLines(seen.stderr)];
@@ -82,6 +83,22 @@ export function findUnexplainedCode(asked: Asked, seen: Seen): string | undefine
   const answers = [...usual, ...listAnsweringCodes(asked.code)];
   const code = listUndeclaredCodes(asked, seen).find((each) => !answers.includes(each));
   return code === undefined ? undefined : `exit code ${code}`;
+}
+
+/** Matches `ERROR:  column …` of a server, `psql:<stdin>:12: ERROR:  …`, and psql's own `psql: error: …`. */
+const sqlError = /^(?:psql:\S* )?(?:(?:ERROR|FATAL|PANIC): |error: )/;
+
+/** A paste has no exit code, and the rows of an earlier statement may well match the page. */
+export function findPastedSqlError(asked: Asked, seen: Seen): string | undefined {
+  const isSql = asked.language === 'sql' || /\bpsql\b/.test(asked.code);
+  if (!isSql || !seen.isPasted || expectsFailure(asked)) return undefined;
+  const line = readLines(seen.stdout).find((each) => sqlError.test(each));
+  return line === undefined ? undefined : quoteValue(line, 120);
+}
+
+function expectsFailure({ expectedCode, code, language }: Asked): boolean {
+  const isHandled = language !== 'sql' && code.includes('||');
+  return isHandled || expectedCode === 'failure' || listExitCodes(expectedCode).some(Boolean);
 }
 
 /** For a paste in place of the exit code, by which alone its step is judged. */
@@ -106,10 +123,9 @@ export function findErrorLine(code: string, text: string): string | undefined {
 }
 
 /** A paste has no exit code, so only an error that one of the step's own programs has signed counts. */
-function findPastedError({ code, expectedCode }: Asked, { stdout }: Seen): string | undefined {
-  if (expectedCode === 'failure' || listExitCodes(expectedCode).some(Boolean)) return undefined;
-  if (code.includes('||')) return undefined;
-  const words = code.split(/[\s|;&()'"]+/);
+function findPastedError(asked: Asked, { stdout }: Seen): string | undefined {
+  if (expectsFailure(asked)) return undefined;
+  const words = asked.code.split(/[\s|;&()'"]+/);
   const line = readLines(stdout).find(
     (each) => words.includes(each.split(': ')[0] ?? '') && errorWords.test(each) && isError(each),
   );

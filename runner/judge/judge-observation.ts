@@ -9,7 +9,7 @@ import type { Step } from '../model/runbook.ts';
 import type { Mismatch, Outcome, Verdict } from '../model/verdict.ts';
 import { collectCaptures } from './captures.ts';
 import { chooseRow } from './choose-row.ts';
-import { findNoAnswer, findPastedComplaint } from './command-failure.ts';
+import { findNoAnswer, findPastedComplaint, findPastedSqlError } from './command-failure.ts';
 import {
   describeFailedLine,
   describeHiddenFailure,
@@ -95,6 +95,9 @@ function compare(
     .sort((a, b) => rank(a) - rank(b));
   const complaint = ordered.length === 0 && !step.decision && findPastedComplaint(observation);
   if (complaint) return withoutComparison('fail', `The command gave no answer (${complaint})`);
+  const asked = { ...step, expectedCode: expectedExitOf(step) };
+  const sqlError = !step.decision && findPastedSqlError(asked, observation);
+  if (sqlError) return withoutComparison('fail', `The command failed (${sqlError})`);
   const decided = step.decision && decide(step, step.decision, observation, variables);
   const row = step.decision?.rows[decided?.row ?? -1];
   // A list names the exit codes that are answers. Any other code is a failure, which may take a row that stops.

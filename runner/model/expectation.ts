@@ -66,6 +66,8 @@ export type TextLine =
       /** Line of the Markdown file. */
       readonly line: number;
       readonly source: string;
+      /** In a table, what separates its columns. Their padding then does not count. Absent: it is in no table. */
+      readonly columns?: 'borders' | 'blanks';
     };
 
 /** An expected JSON value. Objects are subsets; arrays match in order and length unless they contain a `rest`. */

@@ -1,4 +1,5 @@
 import type { Proof } from './audit.ts';
+import type { Clients } from './clients.ts';
 import { policyOf, type StatedPolicy } from './policy.ts';
 import type { Route } from './route.ts';
 import type { Runbook, ScenarioFacts, Step } from './runbook.ts';
@@ -116,6 +117,8 @@ export interface PlannedTarget {
   readonly prefix: readonly string[];
   /** Environment variables of the shell. */
   readonly env: Readonly<Record<string, string>>;
+  /** These take the place of the config's own. Absent: none. */
+  readonly clients?: Clients;
   /** Absent: every step that is not marked read-only needs a confirmation. */
   readonly policy?: StatedPolicy;
   /** Whether it is the system of a running test, as when a drill is diagnosed. Absent: no. */

@@ -15,16 +15,18 @@ export interface RecognisedChange {
   readonly command: string;
 }
 
-/** Interpreter of the code: the page's shell itself, or a child process of it. `text` is for a person. */
-export type StepLanguage = 'shell' | 'python' | 'node' | 'text';
-
 /** One executable code block. */
 export interface Step {
   /** Unique in the file: the `name=` attribute, or `step-N` in document order, from 1. */
   readonly id: string;
   /** Text of the nearest heading above that is not a tab's, for display. */
   readonly title: string;
-  readonly language: StepLanguage;
+  /** `shell` is for the page's shell itself, and `text` for a person. Any other, such as `sql`, is for a client. */
+  readonly language: string;
+  /** The name of its client in the config. Absent: that of its language. */
+  readonly client?: string;
+  /** The client's command, if the config names one. Added when the page is loaded, not by the parser. */
+  readonly command?: string;
   /** The exact commands, as a reader would copy them, without a final newline. */
   readonly code: string;
   /** Line of the first command in the Markdown file, used in the shell's error messages. */

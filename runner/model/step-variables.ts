@@ -1,5 +1,7 @@
 // The shell variables that a step sets and uses, as far as its text shows.
+
 import type { Step } from './runbook.ts';
+import { listSqlValues } from './sql-text.ts';
 
 const assignment = /(?:^|[\s;&|({])([A-Za-z_]\w*)\+?=/g;
 const use = /\$(?:\{[#!]?([A-Za-z_]\w*)(:?[-+=])?|([A-Za-z_]\w*))/g;
@@ -51,10 +53,14 @@ export interface VariableUse {
   readonly hasFallback: boolean;
 }
 
-export function variablesUsedBy({ code, each = [] }: Step): readonly VariableUse[] {
+export function variablesUsedBy(step: Step): readonly VariableUse[] {
+  const { code, command = '', language, each = [] } = step;
+  const isSql = language === 'sql';
+  const names = [...each.map(({ list }) => list), ...(isSql ? listSqlValues(code) : [])];
+  const forShell = isSql ? command : `${code}\n${command}`;
   return [
-    ...each.map(({ list }) => ({ name: list, hasFallback: false })),
-    ...[...code.matchAll(use)].map(([, braced, fallback, bare]) => ({
+    ...names.map((name) => ({ name, hasFallback: false })),
+    ...[...forShell.matchAll(use)].map(([, braced, fallback, bare]) => ({
       name: braced ?? bare ?? '',
       hasFallback: fallback !== undefined,
     })),

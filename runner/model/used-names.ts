@@ -4,14 +4,18 @@ import { classOf } from './step-class.ts';
 import { variablesUsedBy } from './step-variables.ts';
 
 const inArithmetic = /\(\(([^()]*)/g;
-const inProgram = /\b(?:environ(?:\.get)?|getenv|env)\s*[.[(]\s*["']?([A-Za-z_]\w*)/g;
+const inProgram = /\b(?:environ(?:\.get)?|getenv|env|ENV)\s*[.[({]\s*["']?([A-Za-z_]\w*)/g;
 
 /** In the order of their first use, without those that the step sets before it uses them. */
 export function usedNames(step: Step): readonly string[] {
   const { code, language } = step;
   const found = (pattern: RegExp): string[] => [...code.matchAll(pattern)].map(([, at = '']) => at);
-  if (step.isByHand) return [...new Set(found(/\$\{?([A-Za-z_]\w*)/g))];
-  if (language !== 'shell') return [...new Set(found(inProgram))];
+  if (step.isByHand && language !== 'sql') return [...new Set(found(/\$\{?([A-Za-z_]\w*)/g))];
+  if (language !== 'shell') {
+    const isSql = language === 'sql';
+    const given = variablesUsedBy({ ...step, code: isSql ? code : '', each: [] });
+    return [...new Set([...(isSql ? [] : found(inProgram)), ...given.map(({ name }) => name)])];
+  }
   const counted = found(inArithmetic).flatMap((text) => text.match(/\b[A-Za-z_]\w*/g) ?? []);
   const names = new Set([
     ...variablesUsedBy(step).map(({ name }) => name),
@@ -36,7 +40,7 @@ export function listUnguardedNames(step: Step): readonly string[] {
       !own.includes(name) &&
       !new RegExp(
         `\\$\\{${name}:?[-+=]|\\s-[nz] "?\\$\\{?${name}\\b(?="?\\}?"? *(?:\\]|&&|\\|\\|))|(?:^|[\\s;&|({])${name}=(?!"?\\$\\{?${name}\\b)|--arg ${name} `,
-      ).test(code),
+      ).test(step.language === 'sql' ? (step.command ?? '') : `${code}\n${step.command ?? ''}`),
   );
 }
 

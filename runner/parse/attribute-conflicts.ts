@@ -28,6 +28,13 @@ export function reportConflicts(step: Words, report: Report): void {
     report('parse/undo', undo.nameSpan, 'A change that cannot be undone needs `risk=destructive`');
   if (step.words.has('background')) reportBackground(step, report);
   if (step.words.has('by')) reportByHand(step, report);
+  const client = step.words.get('client');
+  if (client !== undefined && step.kind !== 'code')
+    report(
+      'parse/attribute-conflict',
+      client.nameSpan,
+      'Unexpected `client` on a step for the shell, expected it on one such as `sql`',
+    );
   const later = step.words.get('later');
   if (later !== undefined && !step.given.has('by'))
     report('parse/attribute-conflict', later.nameSpan, 'Unexpected `later` without `by=hand`');

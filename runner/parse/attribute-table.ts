@@ -37,6 +37,7 @@ export const attributes = {
     expected: '`read-only`, `mutating`, `destructive` or `unknown`',
     choices: risks,
   },
+  client: slug('replica'),
   timeout: wait('90s'),
   within: wait('30s'),
   every: wait('500ms'),
@@ -84,7 +85,7 @@ export type FlagName = 'background' | 'later' | 'run';
 
 export type AttributeWords = ReadonlyMap<AttributeName | FlagName, InfoWord>;
 
-/** `shell` runs because of its language; `code` (Python, JavaScript) only with the word `run`. */
+/** `shell` runs because of its language; `code` is for a client, and runs only if it is marked as a step. */
 export type BlockKind = 'shell' | 'code' | 'console';
 
 /** Undefined if the text is not a valid duration limit. */

@@ -33,6 +33,7 @@ const defaultReadyMs = 30_000;
 
 export interface StepAttributes {
   readonly name?: string;
+  readonly client: Step['client'];
   readonly risk: StepRisk;
   readonly timeoutMs: number;
   readonly eventually?: NonNullable<Step['eventually']>;
@@ -67,6 +68,7 @@ export function readAttributes(fence: Fence, kind: BlockKind, report: Report): S
   const [name, skip, exit] = (['name', 'skip', 'exit'] as const).map(text);
   return {
     ...(name !== undefined && { name }),
+    client: text('client'),
     risk,
     timeoutMs: ms('timeout', defaultTimeoutMs),
     ...(words.has('within') &&

@@ -28,8 +28,7 @@ export function reportLanguage(fence: Fence, report: Report): void {
 const shellLike =
   /^(?:\W*(?:ba|z|k|da|c|tc|fi)?sh(?:\b.*)?|\W*(?:shell|console|terminal|shellscript|shellsession|zshell)(?:\b.*)?|(?:bash|shell|sh|zsh)[-_]?(?:session|script))$/i;
 
-const codeLike = /^(?:py|python\d*|js|javascript|node|nodejs|mjs|cjs)$/i;
-const canRun = /^(?:py|python|js|javascript|node)$/;
+const codeLike = /^(?:py|python\d*|js|javascript|node|nodejs|mjs|cjs|\w*sql|postgres)$/i;
 
 function reportRunWord(fence: Fence, report: Report): void {
   const words = fence.info.split(/\s+/);
@@ -38,8 +37,8 @@ function reportRunWord(fence: Fence, report: Report): void {
     report(
       'parse/shell-language',
       run === 'run' ? fence.languageSpan : wordSpan(fence, run),
-      run === 'run' || !canRun.test(fence.language)
-        ? `Unexpected language \`${fence.language}\` of a block with \`run\`, expected \`python\` or \`js\`: it would not run`
+      run === 'run'
+        ? `Unexpected language \`${fence.language}\` of a block with \`run\`, expected \`sql\`, \`python\`, \`js\` or one that the config names: it would not run`
         : `Unexpected word \`${run}\`, expected \`run\`: this block would not run`,
     );
     return;
@@ -47,7 +46,11 @@ function reportRunWord(fence: Fence, report: Report): void {
   const attribute = words.find((word) =>
     attributeNames.some((name) => word.startsWith(`${name}=`)),
   );
-  if (attribute === undefined || !codeLike.test(fence.language)) return;
+  // Other attributes, such as `name=`, may be meant for the site generator.
+  const statesRisk =
+    /(?:^|\s)risk=/.test(fence.info) && !/^(?:te?xt|plain\w*)$/i.test(fence.language);
+  if (attribute === undefined || words.includes('expect')) return;
+  if (!codeLike.test(fence.language) && !statesRisk) return;
   const [name = ''] = attribute.split('=');
   report(
     'parse/unknown-attribute',

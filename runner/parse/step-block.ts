@@ -1,7 +1,8 @@
 // Which fences are steps, and in which language, by their info string.
-import type { StepLanguage } from '../model/runbook.ts';
-import type { BlockKind } from './attribute-table.ts';
+
+import { attributeNames, type BlockKind } from './attribute-table.ts';
 import type { Fence } from './fence.ts';
+import { looksLikeShell } from './language.ts';
 
 /** An expectation needs no mark of its own: it belongs to the step above it. */
 export function isMarkedFence(fence: Fence): boolean {
@@ -26,18 +27,36 @@ export function withoutMark(fence: Fence): Fence {
 
 export interface Block {
   readonly kind: BlockKind;
-  readonly language: StepLanguage;
+  readonly language: string;
 }
 
 /** Undefined for a block that is not executable. */
-export function kindOf({ language, info }: Fence): Block | undefined {
+export function kindOf(fence: Fence): Block | undefined {
+  const { language, info } = fence;
   if (language === 'bash' || language === 'sh') return { kind: 'shell', language: 'shell' };
   if (language === 'console') return { kind: 'console', language: 'shell' };
   if (language === 'text' && /(?:^|\s)by=/.test(info)) return { kind: 'shell', language: 'text' };
-  const code = codeLanguages[language];
-  return code !== undefined && info.split(/\s+/).includes('run')
-    ? { kind: 'code', language: code }
-    : undefined;
+  const words = info.split(/\s+/);
+  const known = builtInLanguages.get(language);
+  if (known === 'sql' && (words.some(isAttribute) || isUndoFence(fence)))
+    return { kind: 'code', language: known };
+  if (!words.includes('run') || words.includes('expect')) return undefined;
+  if (known !== undefined) return { kind: 'code', language: known };
+  return isFreeName(language) ? { kind: 'code', language } : undefined;
+}
+
+function isAttribute(word: string): boolean {
+  return attributeNames.some((name) => word.startsWith(`${name}=`));
+}
+
+/** Whether a config may add a language or a client of this name. */
+export function isFreeName(name: string): boolean {
+  return (
+    /^[a-z][a-z0-9-]*$/.test(name) &&
+    !looksLikeShell(name) &&
+    !outputLanguages.has(name) &&
+    !builtInLanguages.has(name)
+  );
 }
 
 /** Languages of blocks that show output. */
@@ -53,10 +72,14 @@ export const outputLanguages: ReadonlySet<string> = new Set([
   'json',
 ]);
 
-const codeLanguages: Readonly<Partial<Record<string, StepLanguage>>> = {
-  python: 'python',
-  py: 'python',
-  js: 'node',
-  javascript: 'node',
-  node: 'node',
-};
+/** The languages that need no config, by each name that a fence may have for them. */
+export const builtInLanguages: ReadonlyMap<string, string> = new Map([
+  ['python', 'python'],
+  ['py', 'python'],
+  ['js', 'node'],
+  ['javascript', 'node'],
+  ['node', 'node'],
+  ['sql', 'sql'],
+  ['pgsql', 'sql'],
+  ['postgresql', 'sql'],
+]);

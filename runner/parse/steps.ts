@@ -206,6 +206,7 @@ export class StepReader {
       title,
       risk,
       timeoutMs,
+      ...(attributes.client && { client: attributes.client }),
       ...(eventually && { eventually }),
       ...(stays && { stays }),
       ...(background && { background }),

@@ -1,10 +1,12 @@
 // Parses a text sample into lines of literal text and placeholders.
+
 import type { Placeholder, TextLine } from '../model/expectation.ts';
 import { type CaptureNote, noteIfCapture } from './captures.ts';
 import type { Report } from './diagnostics.ts';
 import type { Fence } from './fence.ts';
 import { type PlacedPiece, splitPlaceholders } from './placeholder.ts';
 import { spanInLine } from './source-text.ts';
+import { markTables } from './table-lines.ts';
 
 /** `\\...` stands for a line with the literal text `...`. */
 const ellipsisEscape = /^\\+(?=\.\.\.$)/;
@@ -39,7 +41,7 @@ export function readTextPattern(
     return { kind: 'pieces', pieces: pieces.map(plainPiece), line, source } as const;
   });
   const last = lines.findLastIndex((line) => line.kind === 'any-lines' || line.source !== '');
-  return lines.slice(0, last + 1);
+  return markTables(lines.slice(0, last + 1));
 }
 
 function plainPiece(piece: PlacedPiece): string | Placeholder {

@@ -9,7 +9,7 @@ import type { PlacedStep } from './placed-step.ts';
 import { type Block, findUndoWord } from './step-block.ts';
 import { ownExpectations } from './step-expectations.ts';
 
-const allowed = new Set(['name', 'risk', 'timeout', 'exit', 'by', 'run']);
+const allowed = new Set(['name', 'risk', 'timeout', 'exit', 'by', 'run', 'client']);
 
 /** Gives the change its undo, and returns that. */
 export function attachUndo(
@@ -37,6 +37,7 @@ export function attachUndo(
     id: attributes.name ?? `undo-${change.id}`,
     title: change.title,
     language: block.language,
+    ...chooseClient(attributes.client, block, change),
     code: fence.content.join('\n'),
     codeLine: fence.line + 1,
     span: fence.span,
@@ -48,6 +49,12 @@ export function attachUndo(
   };
   Object.assign(change, { undo });
   return { ...above, step: undo, spans };
+}
+
+/** An undo in the language of its change goes to the same server, unless it names another. */
+function chooseClient(own: string | undefined, { language }: Block, change: Step): Partial<Step> {
+  const client = own ?? (language === change.language ? change.client : undefined);
+  return client === undefined ? {} : { client };
 }
 
 function findProblem({ content }: Fence, { step, role }: PlacedStep): string | undefined {

@@ -3,7 +3,7 @@ import type { SectionRole } from '../model/runbook.ts';
 import type { Report } from './diagnostics.ts';
 import { type Fence, fenceLine } from './fence.ts';
 import { looksLikeShell } from './language.ts';
-import { isMarkedFence } from './step-block.ts';
+import { builtInLanguages, isMarkedFence } from './step-block.ts';
 
 const stepWord =
   /(?<=^|\s)(?:(?:name|risk|timeout|within|stays|every|exit|duration)(?==)|background(?=\s|$))/;
@@ -13,7 +13,7 @@ export function isLeftOut(fence: Fence, role: SectionRole, report: Report): bool
   if (isMarkedFence(fence)) return false;
   const info = fence.info.replaceAll(/"[^"]*"|'[^']*'/g, '');
   const isShell = looksLikeShell(fence.language);
-  const isCode = isShell || /^(?:py|python|js|javascript|node)$/.test(fence.language);
+  const isCode = isShell || builtInLanguages.has(fence.language);
   if (!isCode || /(?:^|\s)skip=/.test(info)) return isShell;
   const word = stepWord.exec(info)?.[0];
   if (word === undefined && (role === 'body' || !isShell)) return isShell;

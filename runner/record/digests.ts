@@ -16,7 +16,8 @@ export const digestCommand = remember((step: Step) => {
   if (step.isByHand) return digest('by hand');
   const { language, code, timeoutMs, eventually, stays, background, mergesStderr, changes } = step;
   const timing = [timeoutMs, eventually, stays, background];
-  return digest([language, code, timing, mergesStderr, classOf(step), changes]);
+  const reader = step.client === undefined ? language : [language, step.client];
+  return digest([reader, code, timing, mergesStderr, classOf(step), changes]);
 });
 
 /** Of all that a step's output is compared with. Where a row leads is not part of it. */
@@ -70,10 +71,10 @@ function describeStep(step: Step): readonly unknown[] {
   return [digestCommand(step), digestChecks(step), step.skipReason !== undefined];
 }
 
-/** Of any plain data, without the places on a page that it names. */
+/** Of any plain data, without the places on a page that it names, and without `columns`, which follows from a sample's text. */
 export function digest(value: unknown): string {
   const text = JSON.stringify(value, (name, part) =>
-    name === 'span' || name === 'line' ? undefined : part,
+    name === 'span' || name === 'line' || name === 'columns' ? undefined : part,
   );
   return hash(text).slice(0, 10);
 }

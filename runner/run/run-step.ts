@@ -6,6 +6,7 @@ import { readVariables } from '../execute/kept-variables.ts';
 import { quoteForBash } from '../execute/quote.ts';
 import type { Session } from '../execute/session.ts';
 import { withheldReason } from '../mask/unknown-secret.ts';
+import { chooseClient } from '../model/clients.ts';
 import { isTeardown, ownerOf, type Plan, type PlannedPhase } from '../model/plan.ts';
 import { isReservedVariable } from '../model/reserved-variables.ts';
 import type { Step } from '../model/runbook.ts';
@@ -58,9 +59,10 @@ export async function runInShell(
   const last = new LastAttempts();
   session.settleProcesses?.();
   const variables = values.of(phase);
-  const refusal = await values.guard.refuse(phase, step, variables, session);
-  if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
   const inShell = chooseShell(plan, phase, step);
+  const guarded = step.language === 'shell' ? step : inShell;
+  const refusal = await values.guard.refuse(phase, guarded, variables, session);
+  if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
   const executed = await executeStep(inShell, {
     session,
     judge: (judged, observation) => {
@@ -150,7 +152,7 @@ async function keepVariables(
 /** A new zsh for each step has only the parameters and captures, like the terminal of a reader. */
 function chooseShell(plan: Plan, phase: PlannedPhase, step: Step): Step {
   const isZsh = plan.proofs?.includes('zsh') && phase.kind === 'steps' && step.language === 'shell';
-  if (!isZsh) return step;
+  if (!isZsh) return chooseClient(step, plan.target?.clients);
   // This option would also end a step that deals with a failure through `$?` or through its table.
   const isStrict = step.decision === undefined && !step.code.includes('$?');
   const options = `-f -o pipefail${isStrict ? ' -o errexit' : ''}`;

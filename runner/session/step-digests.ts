@@ -9,6 +9,7 @@ export function stepDigests(steps: readonly Step[]): Readonly<Record<string, str
 function digest({
   code,
   language,
+  client,
   risk,
   expectations,
   decision,
@@ -21,9 +22,14 @@ function digest({
     'source' in expectation ? [expectation.kind, expectation.source] : expectation.code,
   );
   // A step without any of these keeps the digest that older journals have.
-  const flow = [decision?.rows.map(({ cells }) => cells), each, isByHand, undo?.code].filter(
-    Boolean,
-  );
+  const flow = [
+    decision?.rows.map(({ cells }) => cells),
+    each,
+    isByHand,
+    undo?.code,
+    client,
+    undo?.client,
+  ].filter(Boolean);
   // Stored journals call an unclassed step read-only.
   const spelled = risk === 'unclassed' ? 'read-only' : risk;
   const text = JSON.stringify([code, language, spelled, sources, ...flow]);

@@ -21,6 +21,8 @@ const forReaders = new Set([
   'example',
   'reason',
   'recognised',
+  'command',
+  'columns',
   'outerNames',
   'warning',
 ]);

@@ -11,6 +11,7 @@ import {
   parseRunbook,
   type Runbook,
   readAlertRules,
+  withClients,
 } from '../../runner/index.ts';
 import { readLastDrills } from './drills.ts';
 import { readGitHistory } from './git-history.ts';
@@ -35,7 +36,11 @@ export function readPage(file: string) {
   const absolute = join(root, file);
   const bytes = readFileSync(absolute);
   const { runbook } = parseRunbook({ path: file, text: bytes });
-  const page = { absolute, text: bytes.toString(), runbook };
+  const page = {
+    absolute,
+    text: bytes.toString(),
+    runbook: withClients(runbook, settings.clients),
+  };
   pages.set(file, page);
   return page;
 }

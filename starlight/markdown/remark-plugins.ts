@@ -50,7 +50,10 @@ export async function addRemarkPlugins(
     ? given
     : unified({ smartypants: isSmart && { dashes: 'oldschool', backticks: false } });
   if (processor !== given && isSmart) processor.options.remarkPlugins.push(restorePunctuation);
-  const steps = { escalation: escalation?.replace(/^\/(?!\/)/, `${project.base}/`) };
+  const steps = {
+    clients: project.clients,
+    escalation: escalation?.replace(/^\/(?!\/)/, `${project.base}/`),
+  };
   processor.options.remarkPlugins.push(
     [markWording, project],
     [siteLinks, { ...project.layout, everyPage }],

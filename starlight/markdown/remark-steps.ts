@@ -5,7 +5,14 @@ import { relative } from 'node:path';
 import type { Code, Nodes, Parent, Root } from 'mdast';
 import { SKIP, visit } from 'unist-util-visit';
 import type { VFile } from 'vfile';
-import { allSteps, parseRunbook, type Runbook, type Step } from '../../runner/index.ts';
+import {
+  allSteps,
+  type Clients,
+  parseRunbook,
+  type Runbook,
+  type Step,
+  withClients,
+} from '../../runner/index.ts';
 import { stepLabels } from '../labels/steps.ts';
 import { useLabels } from '../labels/translate.ts';
 import { markDecision } from './decision-table.ts';
@@ -17,10 +24,15 @@ import { type StepBlock, toGroup } from './step-group.ts';
 import { foldUndo } from './undo.ts';
 import { rowValuesToKeep, valuesToKeep } from './values-to-keep.ts';
 
+interface StepOptions {
+  readonly escalation?: string | undefined;
+  readonly clients?: Clients | undefined;
+}
+
 /** Wraps each command and its expectations in a group with the anchor `step-<id>`. */
-export function remarkSteps({ escalation }: { readonly escalation?: string | undefined } = {}) {
+export function remarkSteps({ escalation, clients }: StepOptions = {}) {
   return (tree: Root, file: VFile): void => {
-    const page = readPage(file);
+    const page = readPage(file, clients);
     if (page === undefined) return;
     const findLine = ({ position }: Nodes): number =>
       (position?.start.line ?? 0) + page.linesBefore;
@@ -80,7 +92,7 @@ interface Page {
 }
 
 /** `undefined` for pages without steps. Throws an error with the reasons if the runner cannot parse the page. */
-function readPage(file: VFile): Page | undefined {
+function readPage(file: VFile, clients: Clients | undefined): Page | undefined {
   if (file.path.endsWith('.mdx')) return undefined;
   const bytes = readFileSync(file.path);
   const { runbook, diagnostics } = parseRunbook({
@@ -95,7 +107,10 @@ function readPage(file: VFile): Page | undefined {
     throw new Error(lines.join('\n'));
   }
   if (runbook.runbook === undefined) return undefined;
-  return { runbook, linesBefore: linesAbove(bytes.toString(), String(file)) };
+  return {
+    runbook: withClients(runbook, clients),
+    linesBefore: linesAbove(bytes.toString(), String(file)),
+  };
 }
 
 /** The content is the trimmed end of the file, so it is searched from the end. */

@@ -1,6 +1,6 @@
 // Groups a command, or the commands of a transcript, with all blocks of expected output.
 import type { Code, RootContent } from 'mdast';
-import { findPrelude, listNeeds, type Runbook, type Step } from '../../runner/index.ts';
+import { describeDialect, listNeeds, type Runbook, type Step } from '../../runner/index.ts';
 import type { StepText } from '../labels/steps.ts';
 import { changesSlot, outputSlot } from '../output/step-output.ts';
 import { escapeHtml } from '../text/html.ts';
@@ -45,6 +45,7 @@ export function toGroup(
   }));
   const html = (value: string): RootContent => ({ type: 'html', value });
   const ids = steps.map(({ id }) => id);
+  const { prelude, client, sqlValues, opening } = describeDialect({ ...first, code });
   const properties = {
     className: ['step'],
     id: `step-${stepId}`,
@@ -52,8 +53,10 @@ export function toGroup(
     'aria-label': t('step.name', { count: ids.length, ids: ids.join(', ') }),
     dataSteps: ids.join(' '),
     dataNeeds: JSON.stringify(listNeeds(steps, page)),
-    dataPrelude: findPrelude({ ...first, code }),
-    dataLanguage: first.language,
+    dataPrelude: prelude,
+    dataClient: client,
+    dataSqlValues: sqlValues,
+    dataOpening: opening,
     dataInstruction: first.language === 'text',
   };
   return container('runbookStep', properties, [

@@ -77,11 +77,11 @@ async function loadSchema(server: Server, { srcFolder }: Project): Promise<Colle
 
 export function mistakesIn(
   file: string,
-  { root, rules, layout }: Pick<Project, 'root' | 'rules' | 'layout'>,
+  { root, rules, layout, clients }: Pick<Project, 'root' | 'rules' | 'layout' | 'clients'>,
 ): string {
   const bytes = readFileSync(file);
   const { runbook, diagnostics } = parseRunbook({ path: relative(root, file), text: bytes });
-  const options = { rules, ...(findOriginal(layout, file) && { template: [] }) };
+  const options = { rules, clients, ...(findOriginal(layout, file) && { template: [] }) };
   // Only those of rows, which a run would follow. Others may lead to routes that the config does not list.
   const rows = allSteps(runbook).flatMap(({ decision }) => decision?.rows ?? []);
   const deadRows = new SiteLinks(layout)

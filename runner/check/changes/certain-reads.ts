@@ -1,11 +1,13 @@
 // Recognises shell code that is safe to run unattended: it changes nothing, reads no secret, and ends by itself.
 // Whatever is not listed here is in doubt, and so is not safe.
+
 import { readCommands, type ShellCommand } from '../shell/commands.ts';
 import { optionsOf } from '../shell/known-options.ts';
 import { readOptions } from '../shell/program.ts';
 import type { ShellWord } from '../shell/word.ts';
 import { mayExposeOrBlock } from './exposures.ts';
 import { writesFile } from './only-reads.ts';
+import { isPlainQuery } from './plain-query.ts';
 
 type Words = readonly ShellWord[];
 
@@ -71,6 +73,7 @@ function isSafe({ words, assignments, redirections, isPipedFrom }: ShellCommand)
   if (Object.hasOwn(fixedForms, name)) return fixedForms[name]?.test(line) === true;
   if (Object.hasOwn(filters, name)) return isSafeFilter(name, args, isPipedFrom);
   if (name === 'kubectl' || name === 'oc') return isSafeKubectl(args);
+  if (name === 'psql') return isSafePsql(args);
   if (name === 'journalctl') return isSafeJournal(args);
   // A filter of jq can also read the environment and other files.
   return (
@@ -108,6 +111,20 @@ function isSafeKubectl(args: Words): boolean {
     return subject !== undefined || texts.some((text) => /^(?:-l|--selector)/.test(text));
   if (verb === 'rollout') return subject === 'history';
   return ['events', 'version', 'cluster-info'].includes(verb ?? '') && subject === undefined;
+}
+
+/** The options that only choose the server and the format. */
+const psqlOption = /^(?:-[AqtwxX]*[cdhpU]?|--(?:csv|command|dbname|host|port|username))$/;
+
+/** A variable in the query could hold any statement. */
+function isSafePsql(args: Words): boolean {
+  const texts = args.map(({ text }) => text);
+  const queries = texts.filter((_, at) => /^(?:-\w*c|--command)$/.test(texts[at - 1] ?? ''));
+  return (
+    texts.every((text) => !text.startsWith('-') || psqlOption.test(text)) &&
+    queries.length === 1 &&
+    queries.every((query) => !/[$`]/.test(query) && isPlainQuery(query))
+  );
 }
 
 function isSafeJournal(args: Words): boolean {

@@ -12,8 +12,8 @@ import { gravest, isRehearsal, mutating, type Recogniser } from './change.ts';
 import { fileChange } from './files.ts';
 import { requestChange } from './http.ts';
 import { optionChange, signalChange } from './options.ts';
-import { programChange } from './programs.ts';
-import { databaseChange } from './sql.ts';
+import { type ProgramChange, programChange } from './programs.ts';
+import { databaseChange, statementChange } from './sql.ts';
 import { verbChange } from './verbs.ts';
 
 interface FoundChange extends RecognisedChange {
@@ -49,7 +49,7 @@ export function tracePage(page: Runbook): readonly StepTrace[] {
   return includeUndos(listSteps(page, 'setup', 'body', 'teardown')).map((step) => {
     if (step.language === 'text' || step.isByHand) return { step, events: [], changes: [] };
     if (step.language !== 'shell') {
-      const change = programChange(step.language, step.code, shellChange);
+      const change = clientChange(step);
       const changes = change && [{ ...change, at: { start: change.start, end: change.start + 1 } }];
       return { step, events: [], changes: changes ?? [] };
     }
@@ -57,6 +57,16 @@ export function tracePage(page: Runbook): readonly StepTrace[] {
     for (const name of step.captures) scope.variables.delete(name);
     return { step, events, changes: changesOf(events) };
   });
+}
+
+/** Nothing is known of a language that a config has added. */
+function clientChange({ language, code }: Step): ProgramChange | undefined {
+  if (language === 'python' || language === 'node')
+    return programChange(language, code, shellChange);
+  const change = language === 'sql' ? statementChange(code) : undefined;
+  if (change === undefined) return undefined;
+  const start = code.toUpperCase().indexOf(change.command.toUpperCase());
+  return { ...change, start: Math.max(start, 0) };
 }
 
 function shellChange(code: string): RecognisedChange | undefined {

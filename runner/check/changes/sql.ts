@@ -38,7 +38,10 @@ export const databaseChange: Recogniser = ({ name, args, input, source }) => {
 
 /** The gravest change among SQL statements. Strings and comments do not count. */
 export function statementChange(sql: string): RecognisedChange | undefined {
-  const bare = sql.replaceAll(/'[^']*'|--\s[^\n]*|\/\*.*?\*\/|^\s*\\(?!copy).*?$/gms, ' ');
+  const bare = sql.replaceAll(
+    /'[^']*'|--\s[^\n]*|^\s*--[^\n]*|\/\*.*?\*\/|^\s*\\(?!copy).*?$/gms,
+    ' ',
+  );
   const found = bare.split(';').flatMap((whole) => {
     const statement = whole.trim().replace(/^(?:\\|explain\s+\(?analyze\b[^\s]*\s+)/i, '');
     // `WITH gone AS (DELETE …) …`, and the body of `DO $$ BEGIN … $$`.

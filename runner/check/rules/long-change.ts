@@ -3,6 +3,8 @@ import { isChange } from '../../model/step-class.ts';
 import { withRecognisedChanges } from '../changes/recognise.ts';
 import { listReadersSteps, stepSpan, type Violation } from '../rule.ts';
 
+const commentMarks: Readonly<Record<string, string>> = { node: '//', sql: '--' };
+
 /** A longer line counts as several, so that joining lines does not help. */
 const lineWidth = 120;
 
@@ -15,7 +17,7 @@ export function* findLongChanges(
     const length = step.code
       .split('\n')
       .map((line) => line.trim())
-      .filter((line) => !line.startsWith(step.language === 'node' ? '//' : '#'))
+      .filter((line) => !line.startsWith(commentMarks[step.language] ?? '#'))
       .reduce((sum, line) => sum + Math.ceil(line.length / lineWidth), 0);
     if (length <= limit) continue;
     yield {

@@ -9,14 +9,17 @@ export function* unusedParameter({ runbook, lines }: CheckedPage): Iterable<Viol
   const steps = runbook.sections.flatMap((section) => includeUndos(section.steps));
   // Or by a page that a decision leads to.
   if (steps.some(({ decision }) => decision?.rows.some(({ link }) => link?.page))) return;
-  const texts = steps.flatMap(({ code, expectations, decision, each = [] }) => [
+  const texts = steps.flatMap(({ code, command = '', expectations, decision, each = [] }) => [
     code,
+    command,
     ...each.map(({ list }) => list),
     ...(decision?.rows ?? []).flatMap(({ cells }) => cells[0] ?? []),
     ...expectations.map((expectation) => ('source' in expectation ? expectation.source : '')),
   ]);
   for (const { name } of frontMatter.parameters) {
     const used = new RegExp(`\\b${name}\\b`);
+    // psql finds its server by such variables.
+    if (name.startsWith('PG') && steps.some(({ language }) => language === 'sql')) continue;
     if (texts.some((text) => used.test(text))) continue;
     // The site fills it into commands within the text too.
     if (lines.some((text) => new RegExp(`\`[^\`]*\\$\\{?${name}\\b[^\`]*\``).test(text))) continue;

@@ -48,8 +48,10 @@ export class TaintTracker {
   }
 
   /** A step with an injection does not run, so it leaves the variables as they were. */
-  follow({ language, code, isByHand, skipReason }: Step): Injection | undefined {
-    if (language !== 'shell' || isByHand || skipReason !== undefined) return undefined;
+  follow(step: Step): Injection | undefined {
+    const { language, command, isByHand, skipReason } = step;
+    const code = language === 'shell' ? step.code : command;
+    if (code === undefined || isByHand || skipReason !== undefined) return undefined;
     const shell = this.#shell.fork();
     walkCode(code, shell);
     const { injection } = this.#marks;

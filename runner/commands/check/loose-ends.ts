@@ -12,9 +12,13 @@ export function checkLooseEnds({ pages, sources, settings }: OpenedPages): reado
     const text = sources.get(page.file);
     if (page.runbook === undefined || page.isRefused || text === undefined) return [];
     const lines = splitLines(text);
-    const { blocks, paragraphs } = readPlainText(text);
+    const { blocks, queries, paragraphs } = readPlainText(text);
     const findings = [
-      ...applyOwnSilences([...findPlainCommands(page, blocks)], lines, 'check/plain-command'),
+      ...applyOwnSilences(
+        [...findPlainCommands(page, blocks, queries)],
+        lines,
+        'check/plain-command',
+      ),
       ...applyOwnSilences([...findDetours(paragraphs)], lines, 'check/come-back'),
     ];
     return toDiagnostics(findings, page.file, settings.config.rules ?? {});

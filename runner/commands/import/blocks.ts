@@ -1,7 +1,10 @@
 // Converts one fenced block: of scrut, of runme, or written for people.
+
 import { isSiteWord } from '../../parse/site-words.ts';
+import { builtInLanguages } from '../../parse/step-block.ts';
 import { readExpectedLine } from './expected-line.ts';
 import { fromProse, type ProseContext } from './from-prose.ts';
+import { fromSql } from './from-sql.ts';
 import { harnessNotes } from './harness.ts';
 import {
   type Block,
@@ -58,6 +61,7 @@ export function convertBlock(block: Block, context: ProseContext): Converted | u
       { ...block, content: content.map((text) => text.replace(/^\$ /, '')) },
       context,
     );
+  if (builtInLanguages.get(language) === 'sql') return fromSql(block, context);
   if (interpreted.test(language) && areRunmeWords(info))
     notes.push({ line, message: `a \`${language}\` block does not run in a runbook` });
   return holdsCommands(block) ? fromShellBlock(block, context) : undefined;

@@ -82,6 +82,8 @@ function refuseStraySteps(file: string, page: ImportedPage): ImportedPage {
   );
 }
 
+const notedCodes = ['check/interactive', 'check/foreign-placeholder', 'check/hidden-sql-error'];
+
 function checked(file: string, page: ImportedPage & Conversion): Conversion {
   const { runbook, diagnostics } = parseRunbook({ path: file, text: page.text });
   const found = [...diagnostics, ...checkRunbook(runbook, page.text, { template: [] })];
@@ -95,9 +97,12 @@ function checked(file: string, page: ImportedPage & Conversion): Conversion {
   if (error !== undefined) return copy(error.span.line, error.message);
   // A block that only the runner finds would lack `risk=unknown`.
   if (allSteps(runbook).length !== page.steps)
-    return copy(1, 'Only shell blocks can be imported: remove `run` and `by=` from the others');
+    return copy(
+      1,
+      'Only shell and SQL blocks can be imported: remove `run` and `by=` from the others',
+    );
   const stuck = found
-    .filter(({ code }) => code === 'check/interactive' || code === 'check/foreign-placeholder')
+    .filter(({ code }) => notedCodes.includes(code))
     .map(({ span, message }): ImportNote => ({ line: locate(span.line), message }));
   return { ...page, notes: [...page.notes, ...stuck] };
 }

@@ -8,6 +8,9 @@ const portable = new Set(['echo', 'export', 'helm', 'kubectl', 'oc', 'printf', '
 /** Matches a file that describes the host, such as `/proc/mdstat`. */
 const hostFile = /^\/(?:proc|sys|var\/log)\//;
 
+/** Matches `-h db-1`, but neither the local host nor the folder of a socket. */
+const namesServer = / (?:-h|--host) (?!localhost\b|127\.|::1|\/)/;
+
 function nameOf(command: ShellCommand): string {
   return programOf(command)?.name ?? '';
 }
@@ -16,6 +19,8 @@ export function worksFromAnyHost(code: string): boolean {
   return readCommands(code).every((command) => {
     const { words, isPipedFrom, redirections } = command;
     if (words.length === 0 || portable.has(nameOf(command))) return true;
+    if (nameOf(command) === 'psql')
+      return namesServer.test(words.map(({ text }) => text).join(' '));
     const isFilter = isPipedFrom || redirections.some(({ body }) => body !== undefined);
     return isFilter && !words.some(({ text }) => hostFile.test(text));
   });

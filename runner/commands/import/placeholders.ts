@@ -1,5 +1,7 @@
 // Turns text such as `<pod-name>` in commands into parameters.
+
 import { isReservedVariable } from '../../model/reserved-variables.ts';
+import { hideComments } from '../../model/sql-text.ts';
 
 export interface ImportedParameter {
   readonly description: string;
@@ -60,6 +62,16 @@ export class Placeholders {
     return { lines, left, isOpen: document !== null || open.length > 0 };
   }
 
+  /** `'<name>'` becomes a value, and `"<name>"` an identifier. `left` has the others, which could be any piece of SQL. */
+  replaceInSql(sql: string): { readonly code: string; readonly left: readonly string[] } {
+    const quoted = new RegExp(`(["'])(${placeholder.source})\\1`, 'g');
+    const code = sql.replaceAll(
+      quoted,
+      (_, quote: string, text: string) => `:${quote}${this.#declare(text)}${quote}`,
+    );
+    return { code, left: hideComments(code).match(placeholder) ?? [] };
+  }
+
   /** `open`: the quotes and parentheses that are open, innermost last. */
   #inCommand(line: string, open: string[]): string {
     let isComment = false;
@@ -74,9 +86,16 @@ export class Placeholders {
   }
 
   #variable(text: string, quote: string | undefined): string {
-    const words = text.slice(1, -1);
     // A tag of XML.
-    if (this.#page.includes(`</${words}>`)) return text;
+    if (this.#page.includes(`</${text.slice(1)}`)) return text;
+    const name = this.#declare(text);
+    if (quote === '"') return `\${${name}}`;
+    return quote === "'" ? `'"$${name}"'` : `"$${name}"`;
+  }
+
+  /** Returns the name of the placeholder's parameter. */
+  #declare(text: string): string {
+    const words = text.slice(1, -1);
     const label = /([A-Za-z_]\w*) label (?:from|of|in) (?:the )?alert/.exec(words)?.[1];
     const wanted = (label ?? words)
       .replaceAll(/[^A-Za-z0-9]+/g, '_')
@@ -88,8 +107,7 @@ export class Placeholders {
       ...this.parameters[name],
       ...(label && { label }),
     };
-    if (quote === '"') return `\${${name}}`;
-    return quote === "'" ? `'"$${name}"'` : `"$${name}"`;
+    return name;
   }
 
   /** A variable that the page sets to something else would replace the reader's value. */

@@ -51,8 +51,9 @@ function parse(path: string, text: string, obstacles: string[]): ReturnType<type
   }
 }
 
-export function optionsOf({ template, rules }: RunbookConfig): CheckOptions {
+export function optionsOf({ template, rules, clients }: RunbookConfig): CheckOptions {
   return {
+    clients,
     ...(template && {
       template: template.map((section) =>
         typeof section === 'string' ? { title: section } : section,

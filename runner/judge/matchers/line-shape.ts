@@ -9,6 +9,8 @@ export interface Piece {
   readonly placeholder?: Placeholder;
   /** The placeholder only accepts this text. */
   readonly value?: string;
+  /** It is the padding between two columns, and takes all blanks there. */
+  readonly isPadding?: true;
   /** The literal text after a `<bytes>`. */
   readonly textAfter?: string;
 }
@@ -68,6 +70,7 @@ function fillFixed(here: Uint8Array, after: Uint8Array, line: string, piece: Pie
 
 /** End of a piece whose length is determined by its own characters. */
 export function fixedEnd(piece: Piece, line: string, from: number): number | undefined {
+  if (piece.isPadding) return endOfPadding(line, from);
   if (piece.value !== undefined) {
     return line.startsWith(piece.value, from) ? from + piece.value.length : undefined;
   }
@@ -78,6 +81,23 @@ export function fixedEnd(piece: Piece, line: string, from: number): number | und
   // In `<bytes> B free`, the page itself spells out what would be the value's unit.
   const blank = line.slice(from, end).indexOf(' ');
   return blank > 0 && line.startsWith(textAfter, from + blank) ? from + blank : end;
+}
+
+/** Padding begins only at the first of its blanks, so that no value ends with one, and no blank is read twice. */
+function endOfPadding(line: string, from: number): number | undefined {
+  if (from > 0 && isBlank(line, from - 1)) return undefined;
+  let end = from;
+  while (end < line.length && isBlank(line, end)) end += 1;
+  return end > from ? end : undefined;
+}
+
+/** Returns the pieces of a table's row, in which any number of blanks stands for any other. */
+export function withPadding(pieces: readonly Piece[]): readonly Piece[] {
+  return pieces.flatMap((piece): readonly Piece[] => {
+    if (piece.placeholder !== undefined) return [piece];
+    const parts = piece.value?.match(/\s+|\S+/g) ?? [];
+    return parts.map((value) => (value.trim() === '' ? { value: '', isPadding: true } : { value }));
+  });
 }
 
 export function isFree(piece: Piece): boolean {

@@ -1,6 +1,15 @@
 // Matches one expected line against one line of output.
+
 import type { Placeholder } from '../../model/expectation.ts';
-import { findEnds, fixedEnd, type Piece, type PiecesLine, toPieces } from './line-shape.ts';
+import { cellBorder, isRule, shortenRule } from '../../model/table.ts';
+import {
+  findEnds,
+  fixedEnd,
+  type Piece,
+  type PiecesLine,
+  toPieces,
+  withPadding,
+} from './line-shape.ts';
 import { rejectValue, type Variables } from './placeholder.ts';
 
 export type LineMatch =
@@ -15,9 +24,14 @@ export type LineMatch =
  */
 export function matchLine(expected: PiecesLine, line: string, variables: Variables): LineMatch {
   const literal = literalOf(expected);
-  if (literal !== undefined) return line === literal ? sameText : otherText;
-  const pieces = toPieces(expected, variables);
-  const extents = readExtents(pieces, line);
+  if (line === literal) return sameText;
+  if (expected.columns === undefined && literal !== undefined) return otherText;
+  if (expected.columns && isRule(expected.source))
+    return shortenRule(line) === shortenRule(expected.source) ? sameText : otherText;
+  const extents =
+    expected.columns === undefined
+      ? readExtents(toPieces(expected, variables), line)
+      : readRow(expected, line, variables);
   if (extents === undefined) return { kind: 'mismatch' };
   const captured: [string, string][] = [];
   for (const { placeholder, text } of extents) {
@@ -40,6 +54,44 @@ function literalOf({ pieces }: PiecesLine): string | undefined {
 interface Extent {
   readonly placeholder: Placeholder;
   readonly text: string;
+}
+
+type Cell = readonly (string | Placeholder)[];
+
+/** Compares cell by cell. If a value has a bar of its own, the cells cannot be told apart, and the row is one cell. */
+function readRow(
+  { pieces, columns }: PiecesLine,
+  line: string,
+  variables: Variables,
+): readonly Extent[] | undefined {
+  const cells = splitCells(pieces);
+  const texts = line.split(cellBorder);
+  // Without borders, only the sample's own blanks show where an empty cell is.
+  if (columns === 'blanks' || cells.length !== texts.length)
+    return readCell(pieces, line, variables) ?? readExtents(toPieces({ pieces }, variables), line);
+  const extents = cells.map((cell, at) => readCell(cell, texts[at] ?? '', variables));
+  return extents.every((each) => each !== undefined) ? extents.flat() : undefined;
+}
+
+function splitCells(pieces: Cell): readonly Cell[] {
+  const cells: (string | Placeholder)[][] = [[]];
+  for (const piece of pieces) {
+    const [first = '', ...others] = typeof piece === 'string' ? piece.split(cellBorder) : [piece];
+    cells.at(-1)?.push(first);
+    cells.push(...others.map((text) => [text]));
+  }
+  return cells;
+}
+
+function readCell(cell: Cell, text: string, variables: Variables): readonly Extent[] | undefined {
+  const pieces = cell
+    .map((piece, at) => (at === 0 && typeof piece === 'string' ? piece.trimStart() : piece))
+    .filter((piece) => piece !== '');
+  const padded = withPadding(toPieces({ pieces }, variables));
+  // A null is printed as an empty cell.
+  if (text.trim() === '' && padded.length === 1 && padded[0]?.placeholder?.source === '<any>')
+    return [];
+  return readExtents(padded, text.trim());
 }
 
 function readExtents(pieces: readonly Piece[], line: string): readonly Extent[] | undefined {

@@ -9,6 +9,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   path: true,
   env: true,
   passEnv: true,
+  clients: true,
   folder: true,
   local: true,
   template: true,
@@ -39,7 +40,7 @@ const knownKeys: Readonly<Record<string, readonly string[]>> = {
   'drill.pager': ['receiver', 'within'],
   site: ['folder', 'routes', 'examples'],
   alerts: ['rules', 'folder', 'url', 'generator', 'without', 'linkPrefix', 'linksGetLabels'],
-  'targets.*': ['shell', 'env', 'secrets', 'policy'],
+  'targets.*': ['shell', 'clients', 'env', 'secrets', 'policy'],
   'targets.*.policy': ['unclassed', 'mutating', 'destructive'],
 };
 

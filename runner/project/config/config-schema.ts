@@ -2,9 +2,12 @@
 
 import * as z from 'zod';
 import { checkCodes } from '../../check/codes.ts';
+import { holdsSecret } from '../../mask/secrets.ts';
+import { builtInClients } from '../../model/clients.ts';
 import { oneOf } from '../../model/one-of.ts';
 import { pluginRoutes } from '../../model/site.ts';
 import { parseDuration } from '../../parse/duration.ts';
+import { isFreeName } from '../../parse/step-block.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
 const variableName = z
@@ -39,7 +42,21 @@ const policy = z.union(
   'expected `open`, `production`, or an object with `unclassed`, `mutating` and `destructive`',
 );
 
+const clients = z.record(
+  z.string().refine((name) => Object.hasOwn(builtInClients, name) || isFreeName(name), {
+    error: 'expected `sql`, `python`, `node`, or a name of your own in lower case',
+  }),
+  z
+    .string()
+    .trim()
+    .regex(/^.+$/, 'expected a command on one line')
+    .refine((command) => !holdsSecret('', command), {
+      error: 'expected no secret, because readers copy the command: take it from a variable',
+    }),
+);
+
 const target = z.strictObject({
+  clients: clients.exactOptional(),
   shell: z.string().min(1).exactOptional(),
   env: variables.exactOptional(),
   secrets: z.array(variableName).exactOptional(),
@@ -89,7 +106,8 @@ const tableOrModule = z.union(
 );
 
 /** Unknown keys are errors. */
-export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
+const keys = z.strictObject({
+  clients: clients.exactOptional(),
   path: z.array(z.string().min(1)).exactOptional(),
   env: variables.exactOptional(),
   passEnv: z
@@ -182,4 +200,16 @@ export const runbookConfigSchema: z.ZodType<RunbookConfig> = z.strictObject({
       error: 'expected a name other than `local`, which always exists',
     })
     .exactOptional(),
+});
+
+/** With a misspelled name, a target's steps would go to the client of the tests. */
+export const runbookConfigSchema: z.ZodType<RunbookConfig> = keys.superRefine((config, context) => {
+  const known = Object.keys({ ...builtInClients, ...config.clients });
+  for (const [target, { clients = {} }] of Object.entries(config.targets ?? {}))
+    for (const name of Object.keys(clients).filter((each) => !known.includes(each)))
+      context.addIssue({
+        code: 'custom',
+        path: ['targets', target, 'clients', name],
+        message: `expected a client that the config's own \`clients\` has too: ${oneOf(known)}`,
+      });
 });

@@ -10,6 +10,8 @@ export interface RunbookConfig {
   readonly env?: Readonly<Record<string, string>>;
   /** The caller's variables that tests get, besides those in `secrets` and `inputs.env`. `NAME_*` stands for all with that prefix. Default: a few such as `PATH`, proxies and certificates. */
   readonly passEnv?: readonly string[];
+  /** The commands that read steps from standard input, by language or by the value of `client=`, such as `{ replica: 'psql -h "$REPLICA"', ruby: 'ruby -' }`. Default: `psql` for `sql`, `python3 -` for `python`, and Node for `node`. */
+  readonly clients?: Readonly<Record<string, string>>;
   /**
    * Where the steps begin: in the working directory of the caller, in the folder of the page, or in an empty folder that
    * is removed after the run, so that pages cannot disturb each other. Default: `caller`.
@@ -124,6 +126,8 @@ export interface TemplateSectionConfig {
 export interface TargetConfig {
   /** Command prefix that enters the target, such as `ssh ops@host`, split like in a shell. Default: the local shell. */
   readonly shell?: string;
+  /** Other commands for some of the `clients`. Default: none. */
+  readonly clients?: Readonly<Record<string, string>>;
   /** Environment variables of its shell, in addition to those of `env`. Default: none. */
   readonly env?: Readonly<Record<string, string>>;
   /** Environment variables whose values are masked in all output, in addition to `secrets`. Default: none. */

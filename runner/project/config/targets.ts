@@ -24,11 +24,12 @@ export function resolveTarget(
   if (name === undefined || name === localTarget) return undefined;
   const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (found === undefined) throw unknownTarget(name, Object.keys(targets));
-  const { shell, env = {}, secrets = [], policy } = found;
+  const { shell, env = {}, secrets = [], policy, clients } = found;
   return {
     name,
     prefix: splitPrefix(shell, name),
     env,
+    ...(clients && { clients }),
     secrets,
     policy: allowClasses(policyOf(policy), allowed),
   };

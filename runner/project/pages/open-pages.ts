@@ -51,6 +51,7 @@ export async function openPages(
     within: collectFolders(collections, io.cwd),
     ...(template && { template }),
     ...(alerts && { alerts }),
+    clients: settings.config.clients,
     ...(settings.config.rules && { rules: settings.config.rules }),
   });
   // Comparing copies needs the Markdown parser, which a run of cached pages does not load otherwise.

@@ -5,6 +5,7 @@ import type { CheckOptions } from '../../check/check-runbook.ts';
 import type { Template } from '../../check/template.ts';
 import { UserError } from '../../errors.ts';
 import { jqProblem } from '../../judge/jq/jq.ts';
+import { type Clients, withClients } from '../../model/clients.ts';
 import type { Diagnostic } from '../../model/diagnostic.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import type { SiteLayout } from '../../model/site.ts';
@@ -25,6 +26,7 @@ export interface LoadOptions {
   /** By absolute path, text that an editor has not saved yet. Default: none. */
   readonly unsaved?: ReadonlyMap<string, string>;
   readonly site?: SiteLayout | undefined;
+  readonly clients?: Clients | undefined;
   /** Severity of single checks. Default: their own. */
   readonly rules?: NonNullable<CheckOptions['rules']>;
 }
@@ -74,15 +76,16 @@ export class PageFiles {
     const bytes = unsaved === undefined ? readPage(absolute) : Buffer.from(unsaved);
     if (bytes === undefined) return undefined;
     const source = new TextDecoder().decode(bytes);
-    const { alerts, rules: severities } = this.#options;
+    const { alerts, clients, rules: severities } = this.#options;
     // The template's headings are in the language of the originals.
     const template = findOriginal(this.site, absolute) ? [] : this.#options.template;
     const rules = {
+      clients,
       ...(template && { template }),
       ...(alerts && { alerts }),
       ...(severities && { rules: severities }),
     };
-    const settings = { template, alerts: this.#alertsHash, severities };
+    const settings = { template, alerts: this.#alertsHash, severities, clients };
     const key = { path, absolute, options: settings };
     // Every byte matters for the comparison, including byte order marks and invalid UTF-8.
     const text = Buffer.from(bytes).toString('latin1');
@@ -129,7 +132,7 @@ async function readAndCheck(
   const found = checkRunbook(runbook, source, rules);
   return {
     runbook: {
-      ...withRecognisedChanges(runbook),
+      ...withRecognisedChanges(withClients(runbook, rules.clients)),
       ...(runbook.runbook && { digest: digestSteps(runbook) }),
     },
     diagnostics: [...diagnostics, ...found],

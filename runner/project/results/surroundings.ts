@@ -29,10 +29,11 @@ export async function watchSurroundings(
   const digests = new FileDigests(root);
   const { open, secret } = splitEnv(settings);
   const path = config.path?.map((each) => relative(root, resolve(root, each)));
-  const { folder, passEnv, secrets, inputs } = config;
+  const { folder, passEnv, secrets, inputs, clients } = config;
+  const parts = [open, path, folder, passEnv, secrets, inputs?.env, Object.keys(table)];
   const fixed = {
     runner: version,
-    config: digest([open, path, folder, passEnv, secrets, inputs?.env, Object.keys(table)]),
+    config: digest(clients ? [...parts, clients] : parts),
   };
   const all = { ...env, ...config.env };
   const readVariables = ({ fixture }: Plan): Surroundings['variables'] => {

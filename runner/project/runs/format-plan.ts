@@ -136,7 +136,10 @@ function formatStep(
   file: string,
   { decide, dim }: { readonly decide: PlanFacts['decide']; readonly dim: (text: string) => string },
 ): readonly string[] {
-  const language = step.language === 'shell' ? '' : `${step.language}, `;
+  const language =
+    step.language === 'shell'
+      ? ''
+      : `${step.language}${step.client ? ` through ${step.client}` : ''}, `;
   const loops = (step.each ?? []).map(({ element, list, only }) =>
     only !== undefined ? `if ${list} is ${only}, ` : `for each ${element} in ${list}, `,
   );

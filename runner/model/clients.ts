@@ -1,0 +1,53 @@
+// The clients that run the steps which are not shell code. A client is a command that reads a step from standard input.
+import type { Runbook, Step } from './runbook.ts';
+import { needsOwnTransaction } from './sql-text.ts';
+
+/** Commands, by the name of a language or by the value of `client=`. */
+export type Clients = Readonly<Record<string, string>>;
+
+export const builtInClients: Clients = {
+  sql: 'psql',
+  python: 'python3 -',
+  node: 'node --input-type=module -',
+};
+
+export function needsClient({ language }: Pick<Step, 'language'>): boolean {
+  return language !== 'shell' && language !== 'text';
+}
+
+export function nameClient({ client, language }: Step): string {
+  return client ?? language;
+}
+
+/** Returns the step with the command that `clients` names for it, if they name one. */
+export function chooseClient(step: Step, clients: Clients = {}): Step {
+  const command = findIn(clients, step);
+  return command === undefined ? step : { ...step, command };
+}
+
+export function withClients(page: Runbook, clients: Clients | undefined): Runbook {
+  if (clients === undefined) return page;
+  const choose = (step: Step): Step =>
+    chooseClient(step.undo ? { ...step, undo: choose(step.undo) } : step, clients);
+  const sections = page.sections.map((each) => ({ ...each, steps: each.steps.map(choose) }));
+  return { ...page, sections };
+}
+
+/** Returns the whole command line that reads the step. It is undefined for shell code, and for a client that nobody has named. */
+export function findCommand(step: Step): string | undefined {
+  const command = step.command ?? findIn(builtInClients, step);
+  if (command === undefined || step.language !== 'sql') return command;
+  // The options are long ones, so that any program other than psql refuses them.
+  const options = '--no-psqlrc --quiet --set=ON_ERROR_STOP=1 --file=-';
+  return `${command} ${options}${isOneTransaction(step) ? ' --single-transaction' : ''}`;
+}
+
+/** Returns whether an SQL step takes effect as a whole or not at all. */
+export function isOneTransaction({ risk, code }: Step): boolean {
+  return risk === 'read-only' || !needsOwnTransaction(code);
+}
+
+function findIn(clients: Clients, step: Step): string | undefined {
+  const name = nameClient(step);
+  return needsClient(step) && Object.hasOwn(clients, name) ? clients[name] : undefined;
+}
