@@ -418,6 +418,9 @@
   that must not run; example block that is not a step; raise the timeout of a step; step is killed at its time limit;
   Python or JavaScript step; console transcript; ignore a lint rule; suppress a warning of check; rename or move a page;
   redirect an old link; keep an old anchor; link to another page; Setup and Teardown; risk of a step
+/guides/sql-steps/: >-
+  run SQL from a runbook; PostgreSQL query as a step; psql; read-only transaction; SQL injection; parameter in a query;
+  MySQL or Ruby step; add another language
 /guides/expectations/: >-
   check the output of a command; output changes every time; ignore a timestamp; match JSON; wildcard in expected output;
   capture a value from output; pass a value on to a later step; placeholder for a number; lines in any order; match only

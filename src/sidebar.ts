@@ -75,7 +75,7 @@ export function sidebar(root: string) {
     ...take('write-a-runbook runbook-format expectations decisions scenarios test-an-edit'),
     folded(
       'More about pages',
-      take('parameters undo waiting-and-background tabs-and-shared-sections'),
+      take('parameters sql-steps undo waiting-and-background tabs-and-shared-sections'),
     ),
     folded('More about tests', take('fixtures audit updating-samples vacuity')),
     folded(

@@ -116,7 +116,7 @@ export const checkCodes = {
   'check/hidden-sql-error': {
     severity: 'error',
     meaning:
-      'psql reads a script, or several `-c` options, without `ON_ERROR_STOP`. It would go on after an SQL error and exit with 0, so a check for "no rows" would pass.',
+      '`psql` reads a script, or several `-c` options, without `ON_ERROR_STOP`. It would go on after an SQL error and exit with 0, so a check for "no rows" would pass.',
     fix: 'Write the statements as an `sql` step, or add `-v ON_ERROR_STOP=1`.',
   },
   'check/sql-value': {

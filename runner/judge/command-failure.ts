@@ -118,6 +118,7 @@ export function findErrorLine(code: string, text: string): string | undefined {
       (line) =>
         /^(?:error|fatal|traceback|usage)\b/i.test(line) ||
         ownComplaint.test(line) ||
+        sqlError.test(line) ||
         isSigned(line),
     );
 }

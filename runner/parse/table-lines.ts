@@ -5,7 +5,7 @@ import { cellBorder, isRule } from '../model/table.ts';
 type Columns = 'borders' | 'blanks' | undefined;
 
 /** Matches the padding between two columns of `kubectl` or `df`. */
-const padding = /\S(?: {2}| ?\t)\s*\S/;
+const padding = /\S {2,}\S/;
 
 /** A table lasts from its heading to the next empty line. A row that has its own borders or padding needs no heading. */
 export function markTables(lines: readonly TextLine[]): readonly TextLine[] {

@@ -12,6 +12,7 @@ export const guides = [
   'guides/runbook-format',
   'guides/expectations',
   'guides/parameters',
+  'guides/sql-steps',
   'guides/decisions',
   'guides/undo',
   'guides/scenarios',

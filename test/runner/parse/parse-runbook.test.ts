@@ -95,6 +95,7 @@ node-1  <PID integer above 4>  \\<none>
                 '  <none>',
               ],
               line: 21,
+              columns: 'blanks',
               source: 'node-1  <PID integer above 4>  \\<none>',
             },
             { kind: 'any-lines', line: 22 },

@@ -1,0 +1,43 @@
+// A PostgreSQL server of the tests' own, which listens only on a socket in a new folder.
+import { chownSync, existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { pollUntil } from '../../runner/execute/poll.ts';
+import { needs } from './needs.ts';
+
+const programs = globSync('/usr/lib/postgresql/*/bin')
+  .toSorted()
+  .findLast((folder) => existsSync(join(folder, 'initdb')));
+
+export const needsPostgresql = needs('postgresql', programs !== undefined);
+
+/** The server refuses to run as root. */
+const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
+
+export async function startPostgresql() {
+  // Only their own user can enter the tests' temporary folder.
+  const socket = mkdtempSync('/tmp/runbooks-pg-');
+  if (nobody) chownSync(socket, nobody.uid, nobody.gid);
+  const options = { ...nobody, cwd: socket, extendEnv: false, env: { LC_ALL: 'C.UTF-8' } };
+  await execa(`${programs}/initdb`, ['-D', 'data', '-U', 'tester', '-A', 'trust', '-N'], options);
+  const server = execa(`${programs}/postgres`, ['-D', 'data', '-F', '-h', '', '-k', socket], {
+    ...options,
+    reject: false,
+  });
+  const env = { PGHOST: socket, PGUSER: 'tester', PGDATABASE: 'postgres' };
+  const query = async (sql: string): Promise<string> =>
+    (await execa(`${programs}/psql`, ['-XAtc', sql], { env, extendEnv: false })).stdout;
+  const stop = async (): Promise<void> => {
+    server.kill('SIGQUIT');
+    await server;
+    rmSync(socket, { recursive: true, force: true });
+  };
+  const deadline = Date.now() + 30_000;
+  await pollUntil(() => existsSync(join(socket, '.s.PGSQL.5432')), 30_000);
+  while (!(await query('SELECT 1').catch(() => ''))) {
+    if (Date.now() < deadline) continue;
+    await stop();
+    throw new Error(`PostgreSQL has not started: ${(await server).stderr}`);
+  }
+  return { env, query, stop };
+}
