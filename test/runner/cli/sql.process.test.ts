@@ -25,8 +25,8 @@ const anything = block('text expect', '...');
 const insert = "INSERT INTO notes VALUES ('new');";
 const asHex = "SELECT 'is' || encode(convert_to(:'VALUE', 'UTF8'), 'hex') AS value;";
 const toHex = (value: string) => `is${Buffer.from(value).toString('hex')}\n`;
-/** Like ssh, this hands its arguments to a second shell, whose psql outlives the step. */
-const remote = '#!/bin/sh\nexec setsid --fork --wait sh -c "$*"\n';
+/** Like ssh, this hands its arguments to a second shell. */
+const remote = '#!/bin/sh\nexec sh -c "$*"\n';
 
 function diagnose(folder: string, value: string) {
   writeFileSync(join(folder, 'alert.json'), JSON.stringify({ alertname: 'Stuck', value }));
@@ -121,16 +121,27 @@ ${block('sql risk=mutating', insert)}${anything}`;
 
   const slowly = (seconds: number) => `INSERT INTO notes SELECT 'new' FROM pg_sleep(${seconds});`;
   test.for([
-    ['a transaction', 'psql', slowly(600)],
-    ['a statement of its own', 'psql', `VACUUM notes; ${slowly(600)}`],
-    ['a long statement on another host', './remote psql', slowly(600)],
-    ['short statements on another host', './remote psql >/dev/null', slowly(0.5).repeat(5)],
-  ] as const)('that times out in %s is ended in the server', async ([, sql, code]) => {
+    ['a transaction', slowly(600)],
+    ['a statement of its own', `VACUUM notes; ${slowly(600)}`],
+  ] as const)('that times out in %s is ended in the server', async ([, code]) => {
     const body = block('sql risk=mutating timeout=1s', code) + anything;
-    const { exitCode, output } = await run(await createProject(body, { clients: { sql } }));
+    const { exitCode, output } = await run(await createProject(body));
     expect(output).toMatch(/Timed out|statement timeout/);
     expect(exitCode).toBe(1);
     await expect.poll(countSessions, { timeout: 15_000 }).toBe('0');
+    expect(await listNotes()).toBe('old');
+  });
+
+  test.for([
+    [slowly(600), 'statement timeout'],
+    [slowly(0.3).repeat(5), 'The step has timed out'],
+  ] as const)('is not committed late by a psql that outlives it: %s', async ([code, error]) => {
+    const sql = `sh -c 'echo "$@" >call; cat >script' - psql`;
+    const body = block('sql risk=mutating timeout=1s', code) + anything;
+    const cwd = await createProject(body, { clients: { sql } });
+    await run(cwd);
+    const late = await execa('sh', ['call'], { cwd, env: { ...server.env, PATH: process.env['PATH'] }, extendEnv: false, inputFile: join(cwd, 'script'), reject: false });
+    expect(late.stderr).toContain(error);
     expect(await listNotes()).toBe('old');
   });
 
