@@ -20,7 +20,8 @@ const hostile = [
   ' größe\t世界 ',
   '',
 ];
-const parameter = '  parameters:\n    VALUE: { description: A value., example: abcd, pattern: .*, label: value }\n';
+const parameter =
+  '  parameters:\n    VALUE: { description: A value., example: abcd, pattern: .*, label: value }\n';
 const anything = block('text expect', '...');
 const insert = "INSERT INTO notes VALUES ('new');";
 const asHex = "SELECT 'is' || encode(convert_to(:'VALUE', 'UTF8'), 'hex') AS value;";
@@ -140,7 +141,13 @@ ${block('sql risk=mutating', insert)}${anything}`;
     const body = block('sql risk=mutating timeout=1s', code) + anything;
     const cwd = await createProject(body, { clients: { sql } });
     await run(cwd);
-    const late = await execa('sh', ['call'], { cwd, env: { ...server.env, PATH: process.env['PATH'] }, extendEnv: false, inputFile: join(cwd, 'script'), reject: false });
+    const late = await execa('sh', ['call'], {
+      cwd,
+      env: { ...server.env, PATH: process.env['PATH'] },
+      extendEnv: false,
+      inputFile: join(cwd, 'script'),
+      reject: false,
+    });
     expect(late.stderr).toContain(error);
     expect(await listNotes()).toBe('old');
   });
@@ -234,7 +241,9 @@ ${block('sql risk=mutating', insert)}${anything}`;
       reader.type('VALUE', value);
       expect(await paste(reader.offer('it').command.text)).toContain(toHex(value));
     }
-    const reader = createReader([page(body, parameter.replace('pattern: .*, label: value', 'type: secret'))]);
+    const reader = createReader([
+      page(body, parameter.replace('pattern: .*, label: value', 'type: secret')),
+    ]);
     const copied = reader.offer('it').command.text;
     expect(await paste(copied, `VALUE="it's secret"`)).toContain(toHex("it's secret"));
   });
