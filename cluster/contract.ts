@@ -22,6 +22,7 @@ import {
 import { getMembers, getNode, getNodes, initialize, shutdown } from './contract/membership.ts';
 import { deleteMemory, getMemory, listMemories, remember } from './contract/memory.ts';
 import {
+  admitNode,
   cancelDecommission,
   decommissionNode,
   drainNode,
@@ -95,6 +96,7 @@ export const endpoints = {
   decommissionNode,
   drainNode,
   forgetNode,
+  admitNode,
   getDecommission,
   getDrainStatus,
   shutdownNode,

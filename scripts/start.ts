@@ -31,11 +31,15 @@ function readOptions(): { readonly fresh?: boolean } {
   }
 }
 
-/** `auto` takes namespaces, which need no image, where they work. Loopback addresses do not even need their tools. */
-async function quickestHosts(): Promise<'auto' | 'loopback'> {
+/**
+ * Namespaces need no image, and loopback addresses do not even need their tools. Loopback does not protect the user's
+ * files, so only these few runbooks of our own fall back to it without being told to.
+ */
+async function quickestHosts(): Promise<string> {
   const trial =
     'command -v ip && command -v nsenter && { command -v nft || test -x /usr/sbin/nft; }';
-  return (await execa('sh', ['-c', trial], { reject: false })).failed ? 'loopback' : 'auto';
+  const { failed } = await execa('sh', ['-c', trial], { reject: false });
+  return failed ? 'loopback' : 'namespaces-or-loopback';
 }
 
 /** Says nothing unless it fails, apart from the seconds on a terminal. */

@@ -9,9 +9,9 @@ const noHeaders = 'no CORS headers are sent, so pages of other origins cannot re
 export const securityTable = z.strictObject({
   auth_mode: z
     .enum(['none', 'api_key'])
-    .default('none')
+    .optional()
     .describe(
-      '`none`: everyone who reaches the port has full access. `api_key`: every operation except /health, /health/alive and /metrics requires `Authorization: Bearer engram_key_…`.',
+      '`none`: everyone who reaches the port has full access. `api_key`: every operation except /health, /health/alive and /metrics requires `Authorization: Bearer engram_key_…`. Required if the node listens on another address than loopback; otherwise the default is `none`.',
     ),
   api_keys: z
     .strictObject({

@@ -7,6 +7,8 @@ import type { securityTable, tlsTable } from './security-schema.ts';
 export type SecurityConfig = {
   /** Path of the file with the keys; null: no authentication. */
   readonly keyFile: string | null;
+  /** Whether the settings say if there are keys. A node that others can reach does not start without that. */
+  readonly isModeStated: boolean;
   /** Path of the file with the secret that nodes share; null: senders are only known by their address. */
   readonly clusterSecretFile: string | null;
   /** Null: no limit. */
@@ -30,7 +32,8 @@ export function composeSecurity(
   env: Environment,
   clustered: boolean,
 ): SecurityConfig {
-  const mode = env['ENGRAM_AUTH_MODE'] ?? table.auth_mode;
+  const stated = env['ENGRAM_AUTH_MODE'] ?? table.auth_mode;
+  const mode = stated ?? 'none';
   if (mode !== 'none' && mode !== 'api_key') {
     throw new StartError(
       `Unexpected value \`${mode}\` of \`ENGRAM_AUTH_MODE\`, expected \`none\` or \`api_key\`.`,
@@ -51,6 +54,7 @@ export function composeSecurity(
   const { requests_per_second: perSecond, burst } = table.rate_limits;
   return {
     keyFile: mode === 'api_key' ? path : null,
+    isModeStated: stated !== undefined,
     clusterSecretFile,
     rate: table.rate_limiting ? { perSecond, burst } : null,
     auditMemories: table.audit.memories ?? mode === 'api_key',

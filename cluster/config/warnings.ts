@@ -1,15 +1,13 @@
 import type { NodeConfig } from '../config.ts';
 import type { Logger } from '../io/logger.ts';
+import { findExposedAddress } from './exposure.ts';
 
 /** Says in the log what an operator may not have meant. */
-export function warnOfConfig(
-  { http, security, limits, withoutEffect }: NodeConfig,
-  logger: Logger,
-): void {
-  // Every client that can reach the port may do everything; that is rarely wanted beyond one host.
-  const isLocal = http.host === 'localhost' || /^(127\.|::1$)/.test(http.host);
-  if (security.keyFile === null && !isLocal) {
-    logger.warn('open-without-keys', { host: http.host, hint: 'set `security.auth_mode`' });
+export function warnOfConfig(config: NodeConfig, logger: Logger): void {
+  const { security, limits, withoutEffect } = config;
+  const address = findExposedAddress(config);
+  if (security.keyFile === null && address !== undefined) {
+    logger.warn('open-without-keys', { address, hint: 'set `security.auth_mode` to `api_key`' });
   }
   if (limits.ackMode === 'async') {
     logger.warn('acknowledged-writes-may-be-lost', { ack_mode: limits.ackMode });

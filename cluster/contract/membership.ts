@@ -45,7 +45,7 @@ export const getMembers = endpoint({
      */
     cluster_id: z.string().nullable().optional(),
     members: z.array(member),
-    /** With `include=left`: the nodes that were decommissioned or forgotten, and cannot rejoin with their old data. */
+    /** With `include=left`: the nodes that were decommissioned or forgotten, and join again only if they are admitted. */
     removed: z.array(z.string()).optional(),
   }),
 });

@@ -169,3 +169,13 @@ export const forgetNode = endpoint({
   }),
   errors: ['STATE_CONFLICT'],
 });
+
+export const admitNode = endpoint({
+  method: 'POST',
+  path: '/api/v1/cluster/nodes/:id/admit',
+  summary:
+    'Allows a node that was decommissioned or forgotten to join again, with an empty data directory. Without this, the cluster stops such a node when it starts. For any other name it changes nothing.',
+  params: ofNode,
+  request: noFields,
+  response: z.object({ status: z.literal('admitted'), node_id: nodeId }),
+});

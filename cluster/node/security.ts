@@ -1,4 +1,5 @@
 /** Reads the node's secrets before it starts, and keeps the API keys up to date after that. */
+import { requireStatedAccess } from '../config/exposure.ts';
 import type { NodeConfig } from '../config.ts';
 import { StartError, sentenceOf } from '../errors.ts';
 import type { Cancel, Clock } from '../io/clock.ts';
@@ -27,9 +28,11 @@ const rereadMs = 1_000;
 
 /** Rejects with a `StartError` if a configured file cannot be read: a node never starts less secure than configured. */
 export async function openSecurity(
-  { security, tls, dataRoot }: NodeConfig,
+  config: NodeConfig,
   { clock, disk, logger }: { readonly clock: Clock; readonly disk: Disk; readonly logger: Logger },
 ): Promise<Security> {
+  requireStatedAccess(config);
+  const { security, tls, dataRoot } = config;
   const { keyFile, clusterSecretFile } = security;
   const keyring = keyFile === null ? null : new Keyring();
   const store =

@@ -34,6 +34,7 @@ export const placementOrder = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('decommission'), node: nodeId }),
   z.strictObject({ kind: z.literal('keep'), node: nodeId }),
   z.strictObject({ kind: z.literal('forget'), node: nodeId }),
+  z.strictObject({ kind: z.literal('admit'), node: nodeId }),
   z.strictObject({ kind: z.literal('find-rebalance'), id: z.string().max(64) }),
   z.strictObject({ kind: z.literal('find-decommission'), id: z.string().max(64) }),
 ]);

@@ -18,7 +18,7 @@ export async function chooseHosts(): Promise<Place> {
   const named = process.env['ENGRAM_TEST_HOSTS'];
   const reason =
     named === undefined ? await prepareMachines() : `ENGRAM_TEST_HOSTS is \`${named}\``;
-  const hosts = named ?? (reason === undefined ? 'machines' : 'auto');
+  const hosts = named ?? (reason === undefined ? 'machines' : 'namespaces');
   const obstacles: Obstacle[] = [
     {
       tag: 'kubernetes',

@@ -34,6 +34,7 @@ async function environment(home: string) {
     HOME: home,
     NO_COLOR: '1',
     ENGRAM_OPS_HOME: join(home, 'clusters'),
+    ENGRAM_TEST_HOSTS: 'namespaces-or-loopback',
     npm_config_cache: cache.stdout,
     npm_config_prefer_offline: 'true',
     npm_config_update_notifier: 'false',

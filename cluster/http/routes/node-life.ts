@@ -56,6 +56,11 @@ export function nodeLifeRoutes(parts: Parts): readonly Route[] {
       parts.logger.info('forget-requested', { operation: 'forget', member: id });
       return { body: { status: 'forgotten' as const, node_id: id, nodes } };
     }),
+    route(endpoints.admitNode, async ({ params: { id }, deadline }) => {
+      await placementClient.give({ kind: 'admit', node: id }, deadline);
+      parts.logger.info('admit-requested', { operation: 'admit', member: id });
+      return { body: { status: 'admitted' as const, node_id: id } };
+    }),
   ];
 }
 

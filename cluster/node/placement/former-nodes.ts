@@ -9,12 +9,31 @@ import type { CatalogHost } from '../groups/groups.ts';
 import { propose } from './rebalancer.ts';
 
 const formerNodesSetting = 'membership.former_nodes';
+const admittedNodesSetting = 'membership.admitted_nodes';
 /** The list is one entry of the catalog's log, so it has to end somewhere. */
 const rememberedMax = 256;
 
-export function formerNodes({ machine }: CatalogHost): readonly NodeId[] {
-  const value = machine.setting(formerNodesSetting);
-  return Array.isArray(value) ? value.filter((node) => typeof node === 'string') : [];
+export function formerNodes(catalog: CatalogHost): readonly NodeId[] {
+  return readNodes(catalog, formerNodesSetting);
+}
+
+/** The former nodes that an operator has allowed to join again. */
+export function admittedNodes(catalog: CatalogHost): readonly NodeId[] {
+  return readNodes(catalog, admittedNodesSetting);
+}
+
+/** True once it is recorded that the node may join again. */
+export async function admitNode(catalog: CatalogHost, node: NodeId): Promise<boolean> {
+  const others = admittedNodes(catalog).filter((admitted) => admitted !== node);
+  return await writeNodes(catalog, admittedNodesSetting, [...others, node]);
+}
+
+/** True once it is recorded that the node may not join again. */
+export async function withdrawAdmission(catalog: CatalogHost, node: NodeId): Promise<boolean> {
+  const admitted = admittedNodes(catalog);
+  if (!admitted.includes(node)) return true;
+  const others = admitted.filter((other) => other !== node);
+  return await writeNodes(catalog, admittedNodesSetting, others);
 }
 
 /** The former nodes that have not been added again. */
@@ -32,10 +51,18 @@ export async function forgetNode(
   node: NodeId,
   clock: Clock,
 ): Promise<boolean> {
+  if (!(await withdrawAdmission(catalog, node))) return false;
   const others = formerNodes(catalog).filter((former) => former !== node);
-  const value = [...others, node].slice(-rememberedMax);
-  const remember = { kind: 'set-setting', name: formerNodesSetting, value } as const;
-  if (!(await propose(catalog, remember))) return false;
+  if (!(await writeNodes(catalog, formerNodesSetting, [...others, node]))) return false;
   const at = new Date(clock.wallMs()).toISOString();
   return await propose(catalog, { kind: 'forget-node', node, at });
+}
+
+function readNodes({ machine }: CatalogHost, name: string): readonly NodeId[] {
+  const value = machine.setting(name);
+  return Array.isArray(value) ? value.filter((node) => typeof node === 'string') : [];
+}
+
+function writeNodes(catalog: CatalogHost, name: string, nodes: readonly NodeId[]) {
+  return propose(catalog, { kind: 'set-setting', name, value: nodes.slice(-rememberedMax) });
 }

@@ -10,7 +10,13 @@ import type { CatalogHost } from '../groups/groups.ts';
 import type { Peers } from '../membership/peers.ts';
 import type { SpaceView } from '../spaces/space-view.ts';
 import { isCatalogBehind } from './catalog-lag.ts';
-import { forgetNode, formerNodes } from './former-nodes.ts';
+import {
+  admitNode,
+  forgetNode,
+  formerNodes,
+  removedNodes,
+  withdrawAdmission,
+} from './former-nodes.ts';
 import type { OrderResults, PlacementChange } from './placement-order.ts';
 import { nodeLoads } from './placement-view.ts';
 import { choosePromotion } from './promotion.ts';
@@ -69,6 +75,8 @@ export class PlacementDecisions {
         return await this.#keep(catalog, order.node);
       case 'forget':
         return await this.#forget(catalog, order.node);
+      case 'admit':
+        return await admit(catalog, order.node);
     }
   }
 
@@ -188,7 +196,10 @@ export class PlacementDecisions {
         },
       );
     }
-    if (isNode && !(await forgetNode(catalog, node, this.#deps.clock))) steppedDown();
+    const isRecorded = isNode
+      ? await forgetNode(catalog, node, this.#deps.clock)
+      : await withdrawAdmission(catalog, node);
+    if (!isRecorded) steppedDown();
     return { nodes: machine.nodes().length };
   }
 
@@ -212,6 +223,12 @@ export class PlacementDecisions {
       `\`${node}\` cannot take a copy now: it is not alive, is being drained, or is about to leave.`,
     );
   }
+}
+
+/** A member and a new name need no admission, so the order changes nothing for them. */
+async function admit(catalog: CatalogHost, node: NodeId): Promise<null> {
+  if (removedNodes(catalog).includes(node) && !(await admitNode(catalog, node))) steppedDown();
+  return null;
 }
 
 function unknownNode({ machine }: CatalogHost, node: NodeId): never {

@@ -17,7 +17,9 @@ export type PlacementChange =
   | { readonly kind: 'decommission'; readonly node: NodeId }
   /** Cancels a decommission. */
   | { readonly kind: 'keep'; readonly node: NodeId }
-  | { readonly kind: 'forget'; readonly node: NodeId };
+  | { readonly kind: 'forget'; readonly node: NodeId }
+  /** Lets a removed node join again. */
+  | { readonly kind: 'admit'; readonly node: NodeId };
 
 /** Answered from the coordinator's catalog, which is the newest there is. */
 export type PlacementQuestion =
@@ -34,6 +36,7 @@ export type OrderResults = {
   readonly decommission: { readonly id: string; readonly copies: number };
   readonly keep: null;
   readonly forget: { readonly nodes: number };
+  readonly admit: null;
   readonly 'find-rebalance': RebalanceRun | null;
   readonly 'find-decommission': Decommission | null;
 };

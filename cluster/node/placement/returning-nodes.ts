@@ -1,6 +1,6 @@
 /**
- * Decides on the coordinator about removed nodes that run again. One with an empty data directory is a new node under an
- * old name. One with its old data was only switched on, and would count for the majority although nobody wants it.
+ * Decides on the coordinator about removed nodes that run again. Such a host was usually only switched on, and would
+ * count for the majority although nobody wants it. So it joins only if an operator has admitted it, and it is empty.
  */
 import { sentenceOf } from '../../errors.ts';
 import type { Clock } from '../../io/clock.ts';
@@ -11,7 +11,7 @@ import { majorityOf } from '../../model/space.ts';
 import type { CatalogHost, Groups } from '../groups/groups.ts';
 import type { Peers } from '../membership/peers.ts';
 import type { Upgrade } from '../membership/upgrade.ts';
-import { removedNodes } from './former-nodes.ts';
+import { admittedNodes, removedNodes } from './former-nodes.ts';
 import type { NodeOrders } from './node-orders.ts';
 import { propose } from './rebalancer.ts';
 
@@ -60,7 +60,8 @@ export class ReturningNodes {
       'drain-status',
       new Deadline(orderDeadlineMs, clock),
     );
-    if (!hasData || isNeeded(catalog, node)) {
+    const mayJoin = hasData ? isNeeded(catalog, node) : admittedNodes(catalog).includes(node);
+    if (mayJoin) {
       await propose(catalog, { kind: 'add-node', node });
       return;
     }

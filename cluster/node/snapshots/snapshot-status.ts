@@ -28,19 +28,30 @@ export type SnapshotViews = {
   readonly unanswered: readonly NodeId[];
 };
 
-/** All snapshots that any node knows, newest first. */
+/**
+ * All snapshots that any node knows, newest first. A node that replays its log, or catches up, writes its part again
+ * without the manifest. Once the snapshot is pruned, that part looks like a failed one. So parts that nobody can account
+ * for are listed only until a later snapshot is complete.
+ */
 export function allStatuses(reports: SnapshotViews): readonly SnapshotStatus[] {
   const ids = new Set([...reports.views.values()].flat().map(({ snapshot }) => snapshot));
-  return [...ids]
+  const statuses = [...ids]
     .map((id) => statusOf(id, reports))
     .filter((status) => status !== null)
     .sort(
       (left, right) =>
         right.timestamp - left.timestamp || compareIds(right.snapshot, left.snapshot),
     );
+  const newestComplete = statuses.findIndex(({ status }) => status === 'complete');
+  const views = [...reports.views.values()].flat();
+  const isAccountedFor = (snapshot: string): boolean =>
+    views.some((view) => view.snapshot === snapshot && (view.run ?? view.manifest) !== null);
+  return statuses.filter(
+    ({ snapshot }, at) => newestComplete < 0 || at < newestComplete || isAccountedFor(snapshot),
+  );
 }
 
-/** Null if no node knows it. */
+/** Null if no node knows it, or if it has been pruned. */
 export function statusOf(snapshot: string, reports: SnapshotViews): SnapshotStatus | null {
   const views = [...reports.views].flatMap(([node, list]) =>
     list.filter((view) => view.snapshot === snapshot).map((view) => ({ node, view })),
@@ -53,6 +64,8 @@ export function statusOf(snapshot: string, reports: SnapshotViews): SnapshotStat
   const text = complete?.view.manifest ?? null;
   const manifest = text === null ? null : decodeManifest(Buffer.from(text));
   if (text !== null && manifest !== null) return completeStatus(manifest, text, views, reports);
+  // The coordinator remembers its run for longer than the files may exist.
+  if (run?.status === 'complete') return null;
   return run === null ? orphanStatus(snapshot, views, reports) : runStatus(snapshot, run);
 }
 

@@ -128,7 +128,10 @@ export class SnapshotStore {
 
   /** What this node knows about one snapshot, or about all of them. */
   async view(snapshot: string | null): Promise<readonly SnapshotView[]> {
+    const written = [...this.#parts].filter(([, part]) => part.files.size > 0).map(([id]) => id);
     const stored = await this.#deps.disk.list(this.#deps.directory);
+    // A part whose files are gone has been pruned.
+    for (const id of written) if (!stored.includes(id)) this.#parts.delete(id);
     const known = new Set([...stored, ...this.#parts.keys(), ...this.runs()]);
     const wanted = [...known].filter((id) => id === snapshot || (snapshot === null && isId(id)));
     return await Promise.all(wanted.map((id) => this.#viewOne(id)));

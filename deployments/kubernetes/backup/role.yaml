@@ -10,6 +10,8 @@ metadata:
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [get, create] }
+  # Nothing is pruned while a pod is under maintenance.
+  - { apiGroups: [""], resources: [configmaps], resourceNames: [engram-maintenance], verbs: [get] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

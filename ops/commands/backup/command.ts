@@ -165,13 +165,19 @@ function addBackupCheck(group: OpsCommand, exit: SetExitCode): void {
   group
     .command('prune')
     .description(
-      "Delete old snapshots from the nodes' own disks. Their exports stay, and so does the snapshot from before the last upgrade.",
+      "Delete old snapshots from the nodes' own disks, or with --source their exports. The snapshot from before the last upgrade stays.",
     )
     .requiredOption('--keep-last <count>', 'how many of the newest complete snapshots to keep')
+    .option('--source <url>', 'prune the exports in this location instead')
+    .option('--older-than <duration>', 'with --source: the age from which exports are deleted')
     .addOption(plan())
     .addOption(during())
     .clusterOptions()
-    .examples('backup prune --keep-last 2 --dry-run', 'backup prune --keep-last 2')
+    .examples(
+      'backup prune --keep-last 2 --dry-run',
+      'backup prune --keep-last 2',
+      'backup prune --source file:///mnt/backups --keep-last 7 --older-than 30d',
+    )
     .action(async (options) => (await import('./prune.ts')).pruneSnapshots(options));
   group
     .command('check')

@@ -1,4 +1,4 @@
-// `backup prune`: deletes old snapshots from the nodes' own disks. Their exports stay.
+// `backup prune`: deletes old snapshots from the nodes' own disks, or with `--source` their exports.
 import { Failure } from '../../cli/failure.ts';
 import { clusterClient } from '../../client/cluster-client.ts';
 import type { Connection } from '../../client/connection.ts';
@@ -14,8 +14,13 @@ import {
 import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
 import type { Access } from '../../procedures/rules.ts';
+import { pruneExports } from './prune-exports.ts';
 
-type Options = WorkOptions & { readonly keepLast: string };
+type Options = WorkOptions & {
+  readonly keepLast: string;
+  readonly source?: string;
+  readonly olderThan?: string;
+};
 
 /** Other names in the folder are somebody else's. */
 const snapshotId = /^snap_[\d_]+$/;
@@ -26,7 +31,14 @@ export async function pruneSnapshots(options: Options): Promise<void> {
       'usage',
       `Unexpected --keep-last \`${options.keepLast}\`, expected a number from 1`,
     );
+  const { keepLast, source, olderThan } = options;
+  if ((source === undefined) !== (olderThan === undefined))
+    throw new Failure('usage', 'Expected both `--source` and `--older-than`, or neither', {
+      hint: "without them, the snapshots on the nodes' own disks are pruned",
+    });
   const connection = await connect(options);
+  if (source !== undefined && olderThan !== undefined)
+    return await pruneExports(connection, { source, keepLast, olderThan }, options);
   if (connection.statefulSet)
     throw new Failure('usage', 'Pods have no ssh', {
       hint: 'delete old folders in `snapshots` with `kubectl exec`',

@@ -5,12 +5,14 @@ import { report, verdictOf } from '../../cli/check-list.ts';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { print, printJson } from '../../cli/output.ts';
-import { findClusterId } from '../../client/cluster-id.ts';
 import type { Connection, ConnectOptions } from '../../client/connection.ts';
 import { listNodes } from '../../client/maintenance/nodes.ts';
+import { describeReading, isBlocking, readMarks } from '../../client/maintenance/store.ts';
 import { connect } from '../../connect/connect.ts';
+import { note } from '../../procedures/desk.ts';
 import { readOn, runOn } from '../../procedures/snapshot/on-node.ts';
 import { exportSnapshot, takeSnapshot } from '../../procedures/snapshot/take.ts';
+import { composePruning } from './prune-exports.ts';
 
 export type BackupRunOptions = ConnectOptions & {
   readonly destination: string;
@@ -49,11 +51,12 @@ export async function backupRun(options: BackupRunOptions): Promise<number> {
     absent.length === 0 ? '' : `; ${absent.join(', ')} was not available and has no part`;
   say(`${snapshot} is complete on ${nodes.join(', ')}${away}`);
   await exportSnapshot(connection, taken, options.destination, say);
-  const pruned = await prune(options, connection, nodes);
+  const mayPrune = await isFreeToPrune(options, connection, nodes);
+  const pruned = mayPrune ? await prune(options, connection, nodes) : undefined;
   for (const { snapshot_id, reason } of pruned?.spared ?? [])
     say(`${snapshot_id} stays: ${reason}`);
   if (pruned !== undefined) say(`pruned ${pruned.removed.length}, kept ${pruned.kept.length}`);
-  for (const line of await pruneNodes(options, connection, nodes)) say(line);
+  if (mayPrune) for (const line of await pruneNodes(options, connection, nodes)) say(line);
   if (options.json) {
     printJson({ snapshot_id: snapshot, nodes, absent, verified: true, pruned: pruned ?? null });
   } else {
@@ -82,6 +85,23 @@ export async function backupArchive(
   return report(await Promise.all(checks), options, 'All logs are archived');
 }
 
+/**
+ * A restore or an upgrade may need an old snapshot, so nothing is pruned while anybody holds a mark. The job sets none
+ * itself, because its user may run nothing as root but `engram backup`.
+ */
+async function isFreeToPrune(
+  { keepLast, keepLocal }: BackupRunOptions,
+  connection: Connection,
+  nodes: readonly string[],
+): Promise<boolean> {
+  if (keepLast === undefined && keepLocal === undefined) return false;
+  const readings = await readMarks(connection, nodes);
+  for (const reading of readings) if (reading.state === 'unknown') note(describeReading(reading));
+  const blocking = readings.find((reading) => isBlocking(reading, undefined));
+  if (blocking) note(`nothing is pruned this time: ${describeReading(blocking)}`);
+  return blocking === undefined;
+}
+
 /** Returns a line for each node. */
 async function pruneNodes(
   { keepLocal }: BackupRunOptions,
@@ -101,11 +121,8 @@ async function prune(
   nodes: readonly string[],
 ) {
   if (keepLast === undefined || olderThan === undefined) return undefined;
-  const rule = ['--keep-last', keepLast, '--older-than', olderThan];
   const [reader = ''] = nodes;
-  const clusterId = await findClusterId(connection);
-  const words = ['prune', '--source', destination, ...rule, '--json'];
-  const scope = clusterId === undefined ? [] : ['--cluster-id', clusterId];
-  const text = await readOn(reader, [...words, ...scope], connection);
+  const words = await composePruning(connection, { source: destination, keepLast, olderThan });
+  const text = await readOn(reader, [...words, '--json'], connection);
   return JSON.parse(text) as Pruned;
 }

@@ -42,10 +42,10 @@ function upCommand(): OpsCommand {
     .addOption(
       new Option(
         '--hosts <kind>',
-        'what the nodes run on: machines are full Debian systems with systemd and ssh, namespaces start in a second, loopback works everywhere; auto tries namespaces first',
+        'what the nodes run on: machines are full Debian systems with systemd and ssh, namespaces start in a second, loopback works everywhere, but its nodes can change your files',
       )
-        .choices(['machines', 'namespaces', 'loopback', 'auto'])
-        .default('auto')
+        .choices(['machines', 'namespaces', 'loopback', 'namespaces-or-loopback'])
+        .default('namespaces')
         .env('ENGRAM_TEST_HOSTS'),
     );
   return withHostOptions(command)

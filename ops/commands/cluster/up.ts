@@ -37,7 +37,7 @@ export type UpOptions = WorldOptions & {
   readonly version?: string;
   readonly name?: string;
   readonly profile: Profile;
-  readonly hosts?: keyof typeof isolationOf | 'auto';
+  readonly hosts: keyof typeof isolationOf | 'namespaces-or-loopback';
   readonly livedIn?: true | NonNullable<ClusterSpec['livedIn']>['firewall'];
   readonly keys?: boolean;
   readonly tls?: boolean;
@@ -70,15 +70,17 @@ export async function clusterUp(options: UpOptions): Promise<void> {
   const ttl = parseDuration(options.ttl, '--ttl');
   if (ttl > longestTtlMs)
     throw new Failure('usage', `Unexpected --ttl \`${options.ttl}\`, expected at most 168h`);
-  const { hosts = 'auto', installed } = options;
+  const { hosts, installed } = options;
   if (installed !== 'all' && options.start)
     throw new Failure(
       'usage',
       'Unexpected --installed without --no-start: the nodes could not start',
     );
   const home = createHome();
-  const wish = hosts === 'auto' ? hosts : isolationOf[hosts];
-  const isolation = await decideIsolation(wish, home);
+  const isolation =
+    hosts === 'namespaces-or-loopback'
+      ? await preferNamespaces(home)
+      : await requireAvailable(isolationOf[hosts], home);
   if (installed !== 'all' && isolation !== 'machine')
     throw new Failure('could-not', 'Only machines can be without Engram', {
       hint: 'add `--hosts machines`',
@@ -173,32 +175,31 @@ function readMonitoring(
   };
 }
 
-async function decideIsolation(wish: Isolation | 'auto', home: string): Promise<Isolation> {
-  if (wish === 'loopback') return 'loopback';
-  if (wish === 'machine') {
-    const reason = await kindOf({ isolation: wish }).whyUnavailable(home);
-    if (reason === undefined) return wish;
+async function requireAvailable(wish: Isolation, home: string): Promise<Isolation> {
+  if (wish === 'loopback') return wish;
+  const reason = await kindOf({ isolation: wish }).whyUnavailable(home);
+  if (reason === undefined) return wish;
+  if (wish === 'machine')
     throw new Failure('could-not', `This system cannot run machines: ${reason}`, {
       hint: 'or use `--hosts namespaces`',
     });
-  }
-  const reason = (
-    await Promise.all([
-      kindOf({ isolation: 'namespace' }).whyUnavailable(home),
-      // On loopback, the nodes filter their traffic themselves.
-      wish === 'auto' ? whyNoPacketFilter() : undefined,
-    ])
-  ).find(Boolean);
-  if (reason === undefined) return 'namespace';
-  if (wish === 'auto') {
-    process.stderr.write(
-      `engram-ops: namespaces are not available (${reason}), so each node gets its own loopback address\n`,
-    );
-    return 'loopback';
-  }
   throw new Failure('could-not', `This machine does not allow namespaces: ${reason}`, {
-    hint: 'or use `--hosts loopback`',
+    hint: 'or, if commands on the nodes may change your own files, use `--hosts loopback` or ENGRAM_TEST_HOSTS=loopback',
   });
+}
+
+async function preferNamespaces(home: string): Promise<Isolation> {
+  const reasons = await Promise.all([
+    kindOf({ isolation: 'namespace' }).whyUnavailable(home),
+    // On loopback, the nodes filter their traffic themselves.
+    whyNoPacketFilter(),
+  ]);
+  const reason = reasons.find(Boolean);
+  if (reason === undefined) return 'namespace';
+  process.stderr.write(
+    `engram-ops: namespaces are not available (${reason}), so each node gets its own loopback address\n`,
+  );
+  return 'loopback';
 }
 
 function draftRecord(given: {

@@ -12,7 +12,7 @@ import {
   type UpgradingNode,
   type Versions,
 } from '../../procedures/upgrade/state.ts';
-import { readDefects, readReleaseHost } from './releases.ts';
+import { readDefects, readReleaseHost, readStartErrors } from './releases.ts';
 
 export async function readVersions(connection: Connection): Promise<Versions> {
   const [cluster, { cluster_version: version }] = await Promise.all([
@@ -45,15 +45,18 @@ export async function observeUpgrade(
   const { environment } = connection;
   const listHosts = (nodes: readonly UpgradingNode[]) =>
     nodes.flatMap(({ id, host }) => (host ? { node: id, environment } : []));
-  const [defects, oldDefects, damage] = await Promise.all([
+  const isUpgrade = release !== versions.version;
+  const [defects, oldDefects, startErrors, damage] = await Promise.all([
     readDefects(listHosts(old), release),
-    release === versions.version ? [] : readDefects(listHosts(versions.nodes), versions.version),
+    isUpgrade ? readDefects(listHosts(versions.nodes), versions.version) : [],
+    isUpgrade ? readStartErrors(listHosts(old), release) : [],
     readDamage(
       connection,
       old.map(({ id }) => id),
     ),
   ]);
-  return { ...versions, defects, damage, withoutOldRelease: oldDefects.map(({ node }) => node) };
+  const withoutOldRelease = oldDefects.map(({ node }) => node);
+  return { ...versions, defects, damage, startErrors, withoutOldRelease };
 }
 
 async function readNode(connection: Connection, member: Member): Promise<UpgradingNode> {

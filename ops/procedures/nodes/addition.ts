@@ -33,6 +33,7 @@ export type AdditionOutcome = {
 };
 
 export const additionKinds = [
+  'admit',
   'start-new',
   'await-member',
   'rebalance',
@@ -111,6 +112,10 @@ export function planAddition(
     ? `Give ${node} the configuration of the other nodes, and start it`
     : 'Scale the StatefulSet up by one';
   const tasks: readonly (AdditionTask | false)[] = [
+    cluster.removed.includes(node) && {
+      kind: 'admit',
+      what: `Allow ${node}, which was removed, to join again`,
+    },
     starts && { kind: 'start-new', what: start },
     { kind: 'await-member', what: `Wait until every node sees ${node}` },
     replaces === undefined && { kind: 'rebalance', what: `Move a share of the copies to ${node}` },

@@ -36,6 +36,8 @@ export type UpgradeState = Versions & {
   /** Of the release that the nodes are to get. */
   readonly defects: readonly Defect[];
   readonly damage: readonly Damage[];
+  /** The hosts on which that release would refuse to start. Only an upgrade looks. */
+  readonly startErrors?: readonly Defect[];
   /** The hosts on which the finalized release is not intact, so that a rollback would refuse. Only an upgrade looks. */
   readonly withoutOldRelease?: readonly string[];
 };

@@ -115,6 +115,7 @@ function planChanges(
   const old = chosen.filter((node) => !hasRelease(node, target)).map(({ id }) => id);
   requireIntact(state.defects, old, target);
   requireStartable(state.damage.filter(({ node }) => old.includes(node)));
+  requireAccepted(state, old, target);
   const isFirst = !nodes.some((node) => node.version === target);
   // An earlier call may have ended without its export.
   const needsSnapshot = isFirst || (destination !== undefined && version !== target);
@@ -124,6 +125,21 @@ function planChanges(
     ...(needsSnapshot ? [planSnapshot(destination)] : []),
     ...chosen.flatMap((node) => planNode(node, target)),
   ];
+}
+
+function requireAccepted(
+  { startErrors = [] }: UpgradeState,
+  nodes: readonly string[],
+  release: string,
+): void {
+  const refused = startErrors.filter(({ node }) => nodes.includes(node));
+  const [first] = refused;
+  if (first === undefined) return;
+  const names = joinNames(refused.map(({ node }) => node));
+  throw new Refusal(`refused: ${names} would not start with ${release}`, {
+    details: first.output.slice(0, 5).map((line) => `${first.node}: ${line}`),
+    hint: 'correct that first; `engram-ops node config set` changes a setting',
+  });
 }
 
 /** The image is set between the plan and the run, so the plan cannot require it. */

@@ -56,7 +56,7 @@ ${files.data === undefined ? '' : persistenceTable(files.data)}${securityTable(f
 }
 
 function securityTable({ keys, secret }: NamedFiles): string {
-  if (keys === undefined) return '';
+  if (keys === undefined) return '\n[security]\nauth_mode = "none"\n';
   return `
 [security]
 auth_mode = "api_key"

@@ -19,7 +19,7 @@ async function remember(node: LiveNode, id: string): Promise<void> {
   expect(status).toBe(201);
 }
 
-test('a forgotten node that starts with its old data is stopped, and joins once it is empty', async () => {
+test('a forgotten node that starts again is stopped, and joins only once it is empty and admitted', async () => {
   cluster = await makeCluster(4);
   await cluster.start();
   await cluster.initialize();
@@ -58,6 +58,11 @@ test('a forgotten node that starts with its old data is stopped, and joins once 
   expect(removed).toEqual([victim.id]);
 
   await rename(victim.dataFolder, `${victim.dataFolder}.removed`);
+  await victim.start();
+  await waitUntil(isStopped, 60_000, 'the empty node to be stopped');
+  expect(seen).not.toContain(victim.id);
+
+  expect((await asked.ask('POST', `/api/v1/cluster/nodes/${victim.id}/admit`)).status).toBe(200);
   await victim.start();
   const votesAgain = async (): Promise<boolean> => {
     const { total, mode } = await victim.get(

@@ -38,9 +38,14 @@ await() { for _ in $(seq 120); do "$@" > /dev/null 2>&1 && return; sleep 0.5; do
 has_stopped() { ! ssh node-4 systemctl is-active engram; }; await has_stopped`);
     expect(await run('o node list')).toBe('node-1\nnode-2\nnode-3\n');
     expect(await run('o node add node-4 --dry-run', 1)).toContain('from before it was removed');
-    const back = await run(`ssh node-4 sudo mv /var/lib/engram/data /var/lib/engram/data.removed
-o node add node-4 --within 90s; o node remove node-4`);
+    const startsAndIsStopped = `ssh node-4 sudo systemctl start engram
+has_stopped() { ! ssh node-4 systemctl is-active engram; }; await has_stopped; o node list`;
+    const emptied = 'ssh node-4 sudo mv /var/lib/engram/data /var/lib/engram/data.removed';
+    expect(await run(`${emptied}; ${startsAndIsStopped}`)).not.toContain('node-4');
+    const back = await run('o node add node-4 --within 90s; o node remove node-4');
     expect(back).toContain('node-4 added');
+    // The admission has ended with the second removal.
+    expect(await run(`${emptied}-again; ${startsAndIsStopped}`)).not.toContain('node-4');
   });
 
   test('the marks of a killed command stop no other command on the same machine', async () => {

@@ -166,6 +166,11 @@ describe('an upgrade', () => {
       stateOf({}, { defects }),
     ],
     ['c could not start again from its disk | a gap', {}, stateOf({}, { damage })],
+    [
+      'c would not start with 0.2.0 | c: no keys | correct that first',
+      {},
+      stateOf({}, { startErrors: [{ node: 'c', output: ['no keys'] }] }),
+    ],
   ] as const)('is refused: %s', ([reason, request, state]) => {
     expect(refusalOf(() => rulesOf(request).plan(state, fresh))).toContain(reason);
   });

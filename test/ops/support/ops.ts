@@ -66,17 +66,13 @@ export type Ops = {
 export async function createOps(extra: Readonly<Record<string, string>> = {}): Promise<Ops> {
   const home = await mkdtemp(join(tmpdir(), 'ops-'));
   const mark = randomUUID();
-  const {
-    ENGRAM_CLUSTER: _1,
-    ENGRAM_TEST_HOSTS: _2,
-    CLUSTER_NODES: _3,
-    ...inherited
-  } = process.env;
+  const { ENGRAM_CLUSTER: _1, CLUSTER_NODES: _2, ...inherited } = process.env;
   const env = {
     ...inherited,
     NO_COLOR: '1',
     ENGRAM_OPS_HOME: home,
     ENGRAM_TEST_MARK: mark,
+    ENGRAM_TEST_HOSTS: 'namespaces-or-loopback',
     ...extra,
   };
   const options = {

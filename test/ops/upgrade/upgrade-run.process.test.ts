@@ -19,6 +19,18 @@ test('a release that there is not is refused before anything is touched', async 
   expect(refused.err).toContain('Unexpected --to `7.0.0`');
 });
 
+test('a node that would not start with the new release is refused by the plan and by the run', async () => {
+  const edit = (script: string) =>
+    ops.run(['ssh', 'node-3', 'sudo', 'sed', '-i', script, '/etc/engram/engram.toml']);
+  expect((await edit('s/^auth_mode/#&/')).code).toBe(0);
+  for (const words of [['--dry-run'], []]) {
+    const refused = await ops.run(['upgrade', 'run', '--to', '0.2.0', ...words]);
+    expect(refused).toMatchObject({ code: 1, out: '' });
+    expect(refused.err).toMatch(/node-3 would not start with 0.2.0.*`security.auth_mode`/s);
+  }
+  expect((await edit('s/^#auth_mode/auth_mode/')).code).toBe(0);
+});
+
 test('a drain that is not its own is refused by the plan and by the run', async () => {
   expect((await ops.run(['node', 'drain', 'node-2', '--within', '60s'])).code).toBe(0);
   for (const words of [['--dry-run'], []]) {

@@ -97,6 +97,8 @@ export function actOnNewcomer(
   { state: { cluster }, tell }: Run<AdditionState>,
 ): Promise<void> {
   switch (kind) {
+    case 'admit':
+      return admit(addition);
     case 'start-new':
       return start(addition, cluster);
     case 'await-member':
@@ -110,6 +112,10 @@ export function actOnNewcomer(
     case 'install-recorder':
       return addRecorder(addition);
   }
+}
+
+async function admit({ connection, node }: Addition): Promise<void> {
+  await clusterClient(connection, node).send<'admitNode'>('POST', `/nodes/${node}/admit`);
 }
 
 async function start({ connection, node, replaces }: Addition, cluster: Cluster): Promise<void> {

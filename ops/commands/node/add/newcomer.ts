@@ -105,9 +105,11 @@ async function listOldData(
   const { out } = await remoteOn(node, environment).run(lookForData);
   if (out.trim() === '') return [];
   const { nodeId, clusterId } = await readDataOwner(host);
-  const isOwnAttempt = nodeId === node && (isRunning || intent.clusterId === cluster.id);
-  const isRemoved = clusterId === cluster.id && cluster.removed.includes(node);
-  if (isRemoved)
+  const isRemoved = cluster.removed.includes(node);
+  // A removed node that has started with an empty disk was turned away.
+  const isOwnAttempt =
+    nodeId === node && (isRunning || isRemoved || intent.clusterId === cluster.id);
+  if (isRemoved && clusterId === cluster.id)
     return [`${node} still has its data from before it was removed: move its data directory aside`];
   if (isOwnAttempt && (clusterId ?? cluster.id) === cluster.id) return [];
   return [`${node} has data from an earlier installation: ${out.trim().split('\n').join(', ')}`];

@@ -168,4 +168,11 @@ export const placementExamples: readonly Example[] = [
     body: {},
     response: { status: 'forgotten', node_id: 'node-4', nodes: 3 },
   },
+  {
+    endpoint: 'admitNode',
+    title: 'Let a removed node join again.',
+    params: node,
+    body: {},
+    response: { status: 'admitted', node_id: 'node-4' },
+  },
 ];

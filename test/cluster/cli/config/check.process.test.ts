@@ -33,6 +33,7 @@ async function check(toml: string, ...more: readonly string[]): Promise<Ended> {
 }
 
 const node = `
+security.auth_mode = "none"
 [cluster]
 enabled = true
 node_id = "node-2"
@@ -108,8 +109,14 @@ test('what a start would refuse is refused in the same words', async () => {
   expect(stderr).toContain('Unexpected key `cluster.node_di`, did you mean `cluster.node_id`?');
 });
 
+test('a node that would be open to the network is refused, unless its settings say so', async () => {
+  const { code, stderr } = await check(node.replace('security.auth_mode = "none"', ''));
+  expect(code).toBe(1);
+  expect(stderr).toContain('Expected `security.auth_mode` to be set');
+});
+
 test('files that the configuration names are opened', async () => {
-  const secure = (secret: string) => `${node}
+  const secure = (secret: string) => `${node.replace('security.auth_mode = "none"', '')}
 [security]
 auth_mode = "api_key"
 cluster_secret_file = "${secret}"

@@ -64,6 +64,10 @@ function observeAddition(site, { node, replaces }) {
 async function actOnNewcomer(process, { node, replaces }, { kind }) {
   const { site, step } = process;
   const host = login(site, node);
+  if (kind === 'admit') {
+    site.commit({ admitted: [...(requireCatalog(site).admitted ?? []), node] });
+    await step();
+  }
   if (kind === 'start-new') {
     Object.assign(host, {
       replaces,

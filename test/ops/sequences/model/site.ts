@@ -115,8 +115,9 @@ export class Site {
   }
 
   remove(node, decommission) {
-    const { members, removed, decommissions } = this.catalog;
+    const { members, removed, admitted = [], decommissions } = this.catalog;
     this.commit({
+      admitted: admitted.filter((one) => one !== node),
       members: members.filter((one) => one !== node),
       removed: [...removed, node],
       decommissions: { ...decommissions, [node]: decommission ?? {} },
@@ -142,11 +143,15 @@ export class Site {
       });
     if (!this.leader) return;
     const { history, entries } = this.leader.data;
-    const { members, removed, decommissions } = this.catalog;
+    const { members, removed, admitted = [], decommissions } = this.catalog;
     for (const host of this.all) {
       if (!host.process || !areTrusting(host, this.leader)) continue;
       const isEmpty = host.data.entries.length === 0;
       if (!isEmpty && !this.isAlive(host.name)) continue;
+      if (removed.includes(host.name) && !admitted.includes(host.name)) {
+        host.process = undefined;
+        continue;
+      }
       if (isEmpty && !members.includes(host.name)) {
         const { [host.name]: _earlier, ...others } = decommissions;
         const joined = [...members, host.name].toSorted();
