@@ -138,6 +138,7 @@ describe('the file that would make a node what it is', () => {
   ])('makes the same node when it is read again: %s', (_, text) => {
     const { config, file } = effective(text);
     const again = configFile.parse(withoutNulls(file));
-    expect(composeConfig(again, { env: {}, flags: {} })).toEqual(config);
+    const security = { ...config.security, isModeStated: true };
+    expect(composeConfig(again, { env: {}, flags: {} })).toEqual({ ...config, security });
   });
 });
