@@ -18,6 +18,7 @@ const kinds: Readonly<Record<string, keyof typeof explanations>> = {
   SignatureDoesNotMatch: 'refused',
   ExpiredToken: 'refused',
   InvalidToken: 'refused',
+  InvalidObjectState: 'archived',
   RequestTimeTooSkewed: 'clock',
   CredentialsProviderError: 'anonymous',
   PermanentRedirect: 'elsewhere',
@@ -82,6 +83,18 @@ const explanations = {
     message: `The certificate of the object storage is not trusted: ${why}`,
     hint: 'set NODE_EXTRA_CA_CERTS to the file with the certificate of its authority',
   }),
+  archived: ({ url }: BucketNames) => ({
+    message: `An object in \`${url}\` has been moved to an archive, from which it cannot be read.`,
+    hint: 'restore it with `aws s3api restore-object`, and exclude the backups from the lifecycle rule that has moved it',
+  }),
+  locked: ({ bucket }: BucketNames, why: string) => ({
+    message: `The bucket \`${bucket}\` takes no upload without a checksum: ${why}`,
+    hint: 'set AWS_REQUEST_CHECKSUM_CALCULATION=WHEN_SUPPORTED, which a bucket with Object Lock needs',
+  }),
+  rejected: ({ url }: BucketNames, why: string) => ({
+    message: `The object storage rejects the request for \`${url}\`: ${why}`,
+    hint: "check the bucket's settings and its policy: the same request would be rejected again",
+  }),
   other: ({ url }: BucketNames, why: string) => ({
     message: `The object storage failed with \`${url}\`: ${why}`,
     hint: 'try again: repeating is safe',
@@ -97,7 +110,11 @@ function kindOf(thrown: unknown): keyof typeof explanations {
   if (!(thrown instanceof Error)) return 'other';
   const code = (thrown as NodeJS.ErrnoException).code;
   if (/^Region (?:is missing|not accepted)/.test(thrown.message)) return 'region';
-  return kinds[nameOf(thrown)] ?? kinds[code ?? ''] ?? 'other';
+  const known = kinds[nameOf(thrown)] ?? kinds[code ?? ''];
+  if (known !== undefined) return known;
+  if (!['InvalidRequest', 'InvalidArgument', 'MissingContentMD5'].includes(nameOf(thrown)))
+    return 'other';
+  return /Content-?MD5|x-amz-checksum/i.test(thrown.message) ? 'locked' : 'rejected';
 }
 
 function nameOf(thrown: unknown): string {

@@ -1,4 +1,5 @@
 // Facts of a host before a procedure starts: the script that collects them in one login, and the parser for its output.
+import { engramWord } from '../../client/ssh.ts';
 
 /** Facts of one host; null if unknown. */
 export type PreflightFacts = {
@@ -29,7 +30,7 @@ export function hostScript(
   for scheme in https http; do
     curl -fksS -o /dev/null --max-time 5 $scheme://${peer}:${ports.http}/health/alive 2>/dev/null && echo "http ${peer}" && break
   done
-  for root in '' 'sudo -n'; do $root engram ping ${peer}:${ports.swim} --node ${peer} --timeout 2s >/dev/null 2>&1 && echo "swim ${peer}" && break; done
+  for root in '' 'sudo -n'; do $root ${engramWord} ping ${peer}:${ports.swim} --node ${peer} --timeout 2s >/dev/null 2>&1 && echo "swim ${peer}" && break; done
 ) &`,
   );
   return `echo "clock $(date +%s%N)"

@@ -4,7 +4,7 @@ import * as shlex from 'shlex';
 import { parseDuration } from '../../cli/duration.ts';
 import { Failure } from '../../cli/failure.ts';
 import { ports } from '../../client/ports.ts';
-import { runOverSsh } from '../../client/ssh.ts';
+import { engramWord, runOverSsh } from '../../client/ssh.ts';
 import { type Member, membersOf } from '../../client/targets.ts';
 import { connect } from '../../connect/connect.ts';
 
@@ -57,7 +57,7 @@ async function pingFrom(
   { args, limitMs }: { readonly args: readonly string[]; readonly limitMs: number },
 ): Promise<number> {
   // If the nodes share a secret, only root and the service user can read it.
-  const command = shlex.join(['sudo', ...args]);
+  const command = `sudo ${engramWord} ${shlex.join(args.slice(1))}`;
   const { code, out, err } = await runOverSsh(host, command, process.env, limitMs);
   process.stdout.write(out);
   process.stderr.write(err);

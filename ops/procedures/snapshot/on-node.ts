@@ -4,11 +4,12 @@ import * as shlex from 'shlex';
 import { Failure } from '../../cli/failure.ts';
 import type { ProcessResult } from '../../cli/run-program.ts';
 import type { Connection } from '../../client/connection.ts';
-import { runOverSsh } from '../../client/ssh.ts';
+import { engramWord, runOverSsh } from '../../client/ssh.ts';
 
 /** Timeout of one export or verification. Ends a hung network share, but not a large export. */
 export const carryMs = 4 * 3_600_000;
 
+/** `command` is a line for a shell, which begins with `engram`. */
 export function runOn(
   node: string,
   command: string,
@@ -17,7 +18,8 @@ export function runOn(
   const { statefulSet, environment } = connection;
   if (statefulSet) return statefulSet.exec(node, ['sh', '-c', command], carryMs);
   // Only `engram` runs as root, so that the user of a scheduled job needs no other sudo rights.
-  return runOverSsh(node, `sudo -n ${command}`, environment, carryMs);
+  const script = `sudo -n ${engramWord}${command.slice('engram'.length)}`;
+  return runOverSsh(node, script, environment, carryMs);
 }
 
 /** Runs an `engram backup` subcommand that reads or prunes the destination, and returns its output. */

@@ -17,6 +17,9 @@ test.each([
   [answer('PermanentRedirect', 'elsewhere'), 'is in another region: elsewhere.', 'AWS_REGION'],
   [answer('ExpiredToken', 'old.'), 'refuses the credentials: old.', 'AWS_SESSION_TOKEN'],
   [answer('SlowDown', 'slower'), 'failed with `s3://backups/engram`: slower.', 'try again'],
+  [answer('InvalidRequest', 'Content-MD5 is required'), 'without a checksum', 'WHEN_SUPPORTED'],
+  [answer('InvalidRequest', 'no'), 'rejects the request', 'would be rejected again'],
+  [answer('InvalidObjectState', 'cold'), 'moved to an archive', 'restore-object'],
   [broken('SELF_SIGNED_CERT_IN_CHAIN'), 'is not trusted', 'NODE_EXTRA_CA_CERTS'],
   [
     Object.assign(new AggregateError([broken('x')]), { code: 'ECONNREFUSED' }),

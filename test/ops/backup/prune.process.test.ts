@@ -38,8 +38,8 @@ test('nothing is pruned while a node is under maintenance', needsNamespaces, asy
   expect(JSON.parse(nightly.out)).toMatchObject({ verified: true, pruned: null });
   expect((await listStatuses()).length).toBeGreaterThan(1);
   const byHand = await ops.run(pruneExports);
-  expect(byHand).toMatchObject({ code: 1, out: '' });
-  expect(byHand.err).toContain('refused: under maintenance');
+  expect(byHand.code).toBe(1);
+  expect(byHand.out).toContain('refused: under maintenance');
 
   expect((await ops.run(['maintenance', 'end', 'node-2', '--why', 'restore'])).code).toBe(0);
   const { removed, kept } = await ops.json<Record<string, string[]>>(pruneExports);

@@ -21,7 +21,14 @@ test('a release that there is not is refused before anything is touched', async 
 
 test('a node that would not start with the new release is refused by the plan and by the run', async () => {
   const edit = (script: string) =>
-    ops.run(['ssh', 'node-3', 'sudo', 'sed', '-i', script, '/etc/engram/engram.toml']);
+    ops.run([
+      'cluster',
+      'exec',
+      '--',
+      'ssh',
+      'node-3',
+      `sudo sed -i '${script}' /etc/engram/engram.toml`,
+    ]);
   expect((await edit('s/^auth_mode/#&/')).code).toBe(0);
   for (const words of [['--dry-run'], []]) {
     const refused = await ops.run(['upgrade', 'run', '--to', '0.2.0', ...words]);
