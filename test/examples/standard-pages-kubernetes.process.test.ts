@@ -10,14 +10,14 @@ const options = { ...needsMachines, timeout: 2_700_000 };
 test('the pages for Kubernetes pass, and the receiver can only read', options, async () => {
   const { run } = await teamFolder();
   const printed = await followGuide('kubernetes', run);
-  expect(printed).toContain('57 of 57 passed');
+  expect(printed).toContain('58 of 58 passed');
   expect(printed).not.toMatch(/\d missed/);
   expect(printed).not.toContain('unproved');
 
   await run('npx --no runbook check --strict docs');
 
   const answers = await run(`npx --no runbook-lab kubernetes -- bash -ec '
-    kubectl create namespace monitoring >&2; kubectl apply --filename receiver/receiver.yaml >&2
+    kubectl create namespace monitoring >&2; kubectl apply --filename receiver/receiver.yaml --filename receiver/kube-prometheus.yaml >&2
     for request in "get pods --subresource log" "list events" "get resourcequotas" "get secrets" "create pods --subresource exec" "delete pods" "patch deployments"; do
       echo "$request: $(kubectl auth can-i $request --all-namespaces --as system:serviceaccount:monitoring:runbook-receiver)"
     done'`);
