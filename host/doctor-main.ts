@@ -1,7 +1,7 @@
 // Entry point of `runbook-doctor`.
 import { Command, Option } from 'commander';
 import packageFile from '../package.json' with { type: 'json' };
-import { addHosts, parseName } from './commands/arguments.ts';
+import { addHosts, parseUnit } from './commands/arguments.ts';
 import { examineHosts, examineService, joinVerdicts } from './commands/doctor.ts';
 import { launch, showProgress } from './commands/launch.ts';
 import {
@@ -82,7 +82,7 @@ launch(
     .option(
       '--unit <name>',
       'the systemd service; without it, show what fills and loads the hosts',
-      parseName,
+      parseUnit,
     )
     .addOption(
       new Option(

@@ -1,6 +1,7 @@
 /** `engram restore`. */
 
 import { basename } from 'node:path';
+import * as shlex from 'shlex';
 import type { ReplayedGroup } from '../../backup/replay.ts';
 import { nextEpoch, type RestoredRecord } from '../../backup/restored.ts';
 import { StartError } from '../../errors.ts';
@@ -175,7 +176,7 @@ type Report = {
 };
 
 function report(
-  { json }: RestoreWork,
+  { json, config }: RestoreWork,
   { record, groups, root, faults, state, aside }: Report,
 ): BackupOutput {
   const { node_id, snapshot, until_ms: untilMs, cluster_epoch: number, recovery } = record;
@@ -209,8 +210,15 @@ function report(
       ? []
       : [
           'restore all nodes of the cluster before you start any of them',
-          `to take this back, run \`engram restore --revert ${number}\` on every restored node`,
+          `to take this back, run \`${composeRevert(number, config, root.path)}\` here, and the like on every restored node`,
         ]),
   ];
   return { ok: true, text: `${lines.join('\n')}\n` };
+}
+
+/** It names the data directory, so that after a drill it cannot be aimed at the data of the host's real node. */
+function composeRevert(epoch: number, config: string | null, dataRoot: string): string {
+  const options = config === null ? [] : ['--config', config];
+  const words = ['engram', 'restore', '--revert', `${epoch}`, ...options];
+  return `env ENGRAM_DATA_DIR=${shlex.quote(dataRoot)} ${shlex.join(words)}`;
 }
