@@ -28,6 +28,10 @@ async function diagnose(page: string, labels: Labels, doctorSays: string) {
     await writeFile(join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   await cp(join(root, 'examples/standard/hosts', page), join(folder, page));
   await writeFile(join(folder, 'alert.json'), JSON.stringify({ alerts: [{ labels }] }));
+  await writeFile(
+    join(folder, 'runbook.config.mjs'),
+    'export const config = { targets: { mock: {} } };',
+  );
   const prometheus = createServer((_, response) => response.writeHead(403).end());
   const env = {
     NO_COLOR: '1',
@@ -35,7 +39,7 @@ async function diagnose(page: string, labels: Labels, doctorSays: string) {
     PROMETHEUS_URL: `http://${await listenOnLoopback(prometheus)}`,
     PATH: [bin, join(root, 'host/bin'), process.env['PATH']].join(delimiter),
   };
-  const words = ['run', page, '--target', 'local', '--alert', 'alert.json'];
+  const words = ['run', page, '--target', 'mock', '--confirm', 'mock', '--alert', 'alert.json'];
   const options = { cwd: folder, env, reject: false, all: true } as const;
   const { all } = await execa(join(root, 'runner/bin/runbook'), words, options);
   return { all, calls: await readFile(join(folder, 'calls'), 'utf8').catch(() => '') };
@@ -54,7 +58,7 @@ test('a page reaches its remedy without a trend', async () => {
     'Short of space',
   );
   expect(calls, all).toBe(`fd00::1 --measure space:${fileSystem.mountpoint}\n`);
-  expect(all).toContain('Free up space on');
+  expect(all).toContain('A person takes over at step `free-space`');
 });
 
 test('a page hands over, and says what to check, if its condition was not measured', async () => {
