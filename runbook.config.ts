@@ -10,6 +10,15 @@ export const config: RunbookConfig = {
   record: 'src/assets/record/*.json',
   usage: 'scripts/programs/usage.ts',
   whatChanged: 'content/operations/distributed-troubleshooting/unknown-cause.md#list-changes',
+  requiredKeys: ['risk', 'duration', 'prerequisites', 'rollback'],
+  template: [
+    'When to use',
+    { title: 'Prerequisites', unless: 'decision' },
+    { title: 'Steps', contains: 'steps' },
+    'Rollback',
+    { title: 'Troubleshooting', contains: 'table', unless: 'decision' },
+    { title: 'Success metrics', unless: 'decision' },
+  ],
   rules: {
     'check/missing-undo': 'error',
     'check/long-change': 'error',

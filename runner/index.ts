@@ -6,7 +6,7 @@ import { diagnosticKinds } from './project/pages/print-diagnostics.ts';
 export { nameKey, pageName } from './alerts/alert-name.ts';
 export type { AlertRule } from './alerts/rule-file.ts';
 export { checkRunbook } from './check/check-runbook.ts';
-export { defaultTemplate, type Template, type TemplateSection } from './check/template.ts';
+export type { Template, TemplateSection } from './check/template.ts';
 export { toDiagnostics } from './check/to-diagnostics.ts';
 export { NothingToDo, UserError } from './errors.ts';
 export { describeDialect, listNeeds } from './incident/needs.ts';
@@ -34,6 +34,7 @@ export { placeholdersOf } from './model/placeholders.ts';
 export { listTags, type Plan, type PlannedPhase } from './model/plan.ts';
 export type { RunbookReport, RunEnd, RunReport, StepReport, Totals } from './model/report.ts';
 export { findFirstCommand, hasFinished, hasPassed } from './model/report.ts';
+export { findReviewProblem } from './model/review.ts';
 export type {
   FixtureFacts,
   Runbook,

@@ -26,6 +26,8 @@ export interface Project {
   readonly clients: RunbookConfig['clients'];
   /** Whether the config asks to publish what the steps print. */
   readonly hasExamples: boolean;
+  /** After how many days a runbook is due for a review. Undefined: never. */
+  readonly reviewIntervalDays: number | undefined;
   /** Astro's `base` without the last slash: empty at the root of a host. */
   readonly base: string;
   readonly locales: Locales;
@@ -68,6 +70,7 @@ export async function readProject(
     rules: config.rules ?? {},
     clients: config.clients,
     hasExamples: config.site?.examples === true,
+    reviewIntervalDays: config.reviewIntervalDays,
     base,
   };
 }

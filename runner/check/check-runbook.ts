@@ -46,7 +46,7 @@ import { unwrittenRollback } from './rules/unwritten-rollback.ts';
 import { wait } from './rules/wait.ts';
 import { readCommands } from './shell/commands.ts';
 import { applySilences } from './silences.ts';
-import { type Template, templateFor } from './template.ts';
+import type { Template } from './template.ts';
 import { toDiagnostics } from './to-diagnostics.ts';
 
 const rules: readonly Rule[] = [
@@ -97,7 +97,7 @@ const importedSeverities = {
 } as const;
 
 export interface CheckOptions {
-  /** Default: the six sections of `defaultTemplate`, or three for a page with a decision. */
+  /** Default: no section is required. */
   readonly template?: Template;
   /** Those of the config. Default: only the built-in ones. */
   readonly clients?: Clients | undefined;
@@ -111,7 +111,7 @@ export interface CheckOptions {
 export function checkRunbook(
   parsed: Runbook,
   source: string,
-  { template = templateFor(parsed), alerts, clients, rules: chosen = {} }: CheckOptions = {},
+  { template = [], alerts, clients, rules: chosen = {} }: CheckOptions = {},
 ): readonly Diagnostic[] {
   // The rules would only miss the steps that the parser has not read.
   if (parsed.isRefused) return [];

@@ -5,6 +5,18 @@ import { optionalCodes } from './optional-codes.ts';
 
 export const checkCodes = {
   ...optionalCodes,
+  'check/required-key': {
+    severity: 'error',
+    meaning:
+      'A runbook lacks a key that `requiredKeys` in the config lists. This never stops a run.',
+    fix: 'Add the key below `runbook:` in the front matter.',
+  },
+  'check/review-overdue': {
+    severity: 'warning',
+    meaning:
+      'A runbook has not been reviewed within `reviewIntervalDays` of the config. This never stops a run.',
+    fix: 'Read the page, correct what is out of date, and set `reviewed` below `runbook:` to that day.',
+  },
   'check/missing-section': {
     severity: 'warning',
     meaning: 'A runbook does not have a section that the template requires.',

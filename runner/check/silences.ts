@@ -20,7 +20,13 @@ const comment =
 const fence = /^[\s>]*(?:[-+*]\s+|\d+[.)]\s+)?(`{3,}|~{3,})/;
 
 /** Only `runbook check` looks for these, and it then applies their comments. */
-const laterCodes = ['check/usage', 'check/plain-command', 'check/come-back'];
+const laterCodes = [
+  'check/usage',
+  'check/plain-command',
+  'check/come-back',
+  'check/required-key',
+  'check/review-overdue',
+];
 
 /** Leaves out what is silenced, and reports comments without a reason or without an effect. */
 export function applySilences(

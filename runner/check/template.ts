@@ -1,5 +1,4 @@
-// The sections that every runbook must have, in order. A repository can replace them in its config.
-import { isImported } from '../model/imported.ts';
+// The sections that every runbook must have, in order, if a team's config names any.
 import { allSteps } from '../model/outline.ts';
 import type { Runbook } from '../model/runbook.ts';
 
@@ -11,6 +10,8 @@ export interface TemplateSection {
    * `steps`: any section with steps is accepted, whatever its title.
    */
   readonly contains?: 'table' | 'steps';
+  /** `decision`: a page that has one, or names its tools' refusals, does not need the section. */
+  readonly unless?: 'decision';
 }
 
 /** Empty: no section is required. */
@@ -22,26 +23,8 @@ export function listTitles({ title }: TemplateSection): readonly string[] {
   return own === 'when to use' ? [own, 'what this means'] : [own];
 }
 
-export const defaultTemplate: Template = [
-  { title: 'When to use' },
-  { title: 'Prerequisites' },
-  { title: 'Steps', contains: 'steps' },
-  { title: 'Rollback' },
-  { title: 'Troubleshooting', contains: 'table' },
-  { title: 'Success metrics' },
-];
-
-/** A decision, or a tool that explains its refusals, takes the place of a troubleshooting table. */
-const decidingTemplate: Template = [
-  { title: 'When to use' },
-  { title: 'Steps', contains: 'steps' },
-  { title: 'Rollback' },
-];
-
-/** The default for a project without a template. A page that `import` has made keeps the structure that its team gave it. */
-export function templateFor(page: Runbook): Template {
-  if (isImported(page)) return [];
-  return allSteps(page).some(({ decision, refusals }) => decision ?? refusals)
-    ? decidingTemplate
-    : defaultTemplate;
+/** Returns the sections that this page must have. */
+export function listRequired(template: Template, page: Runbook): Template {
+  const decides = allSteps(page).some(({ decision, refusals }) => decision ?? refusals);
+  return template.filter(({ unless }) => !(decides && unless === 'decision'));
 }

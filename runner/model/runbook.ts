@@ -123,12 +123,16 @@ export interface Heading {
 
 /** The `runbook:` key of the front matter. */
 export interface RunbookFacts {
-  readonly risk: 'low' | 'medium' | 'high';
+  readonly risk?: 'low' | 'medium' | 'high';
   /** Estimated duration for a person, as written: `10m`, `1h30m`. */
-  readonly duration: string;
-  readonly prerequisites: readonly string[];
+  readonly duration?: string;
+  readonly prerequisites?: readonly string[];
   /** One sentence about how to undo the changes. */
-  readonly rollback: string;
+  readonly rollback?: string;
+  /** The team or the person who keeps the page right. */
+  readonly owner?: string;
+  /** The day of its last review, such as `2026-11-03`. */
+  readonly reviewed?: string;
   /** Names of the alerts whose `runbook_url` links to this page. */
   readonly alerts: readonly string[];
   /** Other URL slugs that alerts use for this page. */

@@ -55,7 +55,8 @@ export function reportIssue(
     );
     return;
   }
-  const expected = issue.path.length > 0 ? issue.message : `expected keys such as \`${known[0]}\``;
+  const whole = `expected ${key === 'runbook' ? '`true`, or ' : ''}keys such as \`${known[0]}\``;
+  const expected = issue.path.length > 0 ? issue.message : whole;
   const found = node === undefined ? '' : yaml.sourceOf(node);
   const place = node === undefined || found === '' ? yaml.key(path) : node;
   report(

@@ -21,25 +21,40 @@ const slug = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
 /** Default time limit for all steps of one run, in milliseconds. */
 const defaultTimeoutMs = 600_000;
 
-/** The `runbook:` key. Unknown keys are errors. */
-export const runbookFactsSchema = z
+const expectedDay = 'expected a date such as `2026-11-03`';
+
+/** Astro's reader of YAML makes a `Date` of it, and the runner's leaves it text. */
+const day = z.preprocess(
+  (value) => (value instanceof Date ? value.toISOString().slice(0, 10) : value),
+  z.iso.date({ error: expectedDay }),
+);
+
+/** Unknown keys are errors. */
+const runbookKeysSchema = z
   .strictObject({
     /** The possible damage of a mistake. */
-    risk: z.enum(['low', 'medium', 'high'], { error: 'expected `low`, `medium` or `high`' }),
+    risk: z
+      .enum(['low', 'medium', 'high'], { error: 'expected `low`, `medium` or `high`' })
+      .exactOptional(),
     /** Time that a person should plan, as written: `10m`, `1h30m`, `15 min`. */
     duration: z
       .string({ error: 'expected a time such as `10m` or `1h30m`' })
       .refine((text) => (parseDuration(abbreviateUnits(text)) ?? 0) > 0, {
         error: 'expected a time such as `10m` or `1h30m`',
       })
-      .overwrite(abbreviateUnits),
+      .overwrite(abbreviateUnits)
+      .exactOptional(),
     /** Conditions that must be met before step 1, one sentence each; may be empty. */
     prerequisites: list(
       sentence('expected a sentence'),
       'expected a list of sentences, empty (`[]`) if there is none',
-    ),
+    ).exactOptional(),
     /** How to undo the changes, in one sentence. */
-    rollback: sentence('expected one sentence'),
+    rollback: sentence('expected one sentence').exactOptional(),
+    /** The team or the person who keeps the page right. */
+    owner: sentence('expected the name of a team or a person').exactOptional(),
+    /** The day on which somebody has last read the page, and found it right. */
+    reviewed: day.exactOptional(),
     /** Names of the alerts that link to this page. Default: none. */
     alerts: list(
       form(alertNameForm, 'expected the name of an alert, such as `DiskFull`'),
@@ -70,7 +85,6 @@ export const runbookFactsSchema = z
     ).default([]),
     /** Input values of the page. Default: none. */
     parameters: parametersSchema.default([]),
-    /** For captures that are not parameters, the other names under which a linking page may supply them. */
     /** Time limit for all steps of a run. Default `10m`. */
     timeout: z
       .string({ error: 'expected a time such as `10m`, at most `24h`' })
@@ -87,6 +101,12 @@ export const runbookFactsSchema = z
       timeoutMs: (timeout === undefined ? undefined : parseWait(timeout)) ?? defaultTimeoutMs,
     }),
   );
+
+/** The `runbook:` key. Every key is optional, so `true` is enough. */
+export const runbookFactsSchema = z.preprocess(
+  (value) => (value === true ? {} : value),
+  runbookKeysSchema,
+);
 
 const variable = (example: string) =>
   form(/^[A-Z][A-Z0-9_]*$/, `expected the name of a variable, such as \`${example}\``);
@@ -172,6 +192,8 @@ export const runbookKeys: readonly string[] = [
   'duration',
   'prerequisites',
   'rollback',
+  'owner',
+  'reviewed',
   'alerts',
   'aliases',
   'fixture',

@@ -103,10 +103,6 @@ const unreadableScenario: ScenarioFacts = {
 };
 
 const unreadableRunbook: RunbookFacts = {
-  risk: 'high',
-  duration: '',
-  prerequisites: [],
-  rollback: '',
   alerts: [],
   aliases: [],
   tags: [],

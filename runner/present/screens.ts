@@ -33,15 +33,17 @@ export function openingLines(
   const { bold, dim } = look.colors;
   const facts = runbook.runbook;
   if (facts === undefined) throw new Error('a guide leads through a runbook');
-  const prerequisites = facts.prerequisites.map((text) => `• ${text}`);
+  const prerequisites = (facts.prerequisites ?? []).map((text) => `• ${text}`);
+  const size = `${steps} ${steps === 1 ? 'step' : 'steps'}`;
   return [
     bold(escapeControls(runbook.title)),
     dim(runbook.file),
     '',
     ...fact('Runs on', [place], look),
-    ...fact('Risk', [facts.risk], look),
-    ...fact('Takes', [`about ${facts.duration}, ${steps} ${steps === 1 ? 'step' : 'steps'}`], look),
-    ...fact('Undo', [facts.rollback], look),
+    ...(facts.owner ? fact('Owner', [facts.owner], look) : []),
+    ...(facts.risk ? fact('Risk', [facts.risk], look) : []),
+    ...fact('Takes', [facts.duration ? `about ${facts.duration}, ${size}` : size], look),
+    ...(facts.rollback ? fact('Undo', [facts.rollback], look) : []),
     ...(prerequisites.length === 0 ? [] : fact('Needs', prerequisites, look)),
     ...fact('Journal', [journal], look),
   ];

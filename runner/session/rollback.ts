@@ -12,6 +12,6 @@ export function refuseEmptyRollback(runbook: Runbook): void {
   if (stepsToUndo(runbook).length > 0) return;
   throw new UserError(
     `\`${runbook.file}\` has no step to run below a heading \`Rollback\``,
-    `the page says about undoing it: ${runbook.runbook?.rollback}`,
+    runbook.runbook?.rollback && `the page says about undoing it: ${runbook.runbook?.rollback}`,
   );
 }

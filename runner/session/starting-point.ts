@@ -82,6 +82,6 @@ function planUndo(whole: Plan, journal: Found): StartingPoint {
       `The journal \`${journal.path}\` has no change left that an \`undo\` block reverses`,
       ...describeChanges(program, changes),
     ].join('\n'),
-    `the page says about undoing it: ${runbook.runbook?.rollback}`,
+    runbook.runbook?.rollback && `the page says about undoing it: ${runbook.runbook?.rollback}`,
   );
 }

@@ -1,2 +1,2 @@
 // Components import the runner's functions from here, because the package compiles only modules of this folder for them.
-export { countScreens } from '../../runner/index.ts';
+export { countScreens, findReviewProblem } from '../../runner/index.ts';

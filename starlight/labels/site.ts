@@ -25,6 +25,9 @@ export const siteLabels = {
   'facts.rollback': 'Rollback',
   'facts.prerequisites': 'Before you start',
   'facts.duration': 'Plan for {{time}}',
+  'facts.owner': 'Owner: {{owner}}',
+  'facts.reviewed': 'Reviewed on {{day}}',
+  'facts.overdue': 'Reviewed on {{day}}, and due for another review',
   'facts.alerts_one': 'Alert',
   'facts.alerts_other': 'Alerts',
   'facts.fires_one': 'When the alert fires',
@@ -45,6 +48,7 @@ export const siteLabels = {
   'list.description':
     'Every procedure, with its risk, the time to plan for, and the result of its last test.',
   'list.detail': 'Risk {{risk}}, {{duration}}',
+  'list.riskOnly': 'Risk {{risk}}',
   'list.risk.low': 'low',
   'list.risk.medium': 'medium',
   'list.risk.high': 'high',
@@ -69,6 +73,15 @@ export const siteLabels = {
   'status.runbook': 'Runbook',
   'status.verdict': 'Verdict',
   'status.result': 'Last run',
+  'status.reviews': 'Reviews',
+  'status.reviewsDue':
+    'Each runbook should be reviewed every {{days}} days. On {{day}}, these were overdue.',
+  'status.noReviewDue':
+    'Each runbook should be reviewed every {{days}} days. On {{day}}, none was overdue.',
+  'status.owner': 'Owner',
+  'status.noOwner': 'None',
+  'status.reviewed': 'Last review',
+  'status.neverReviewed': 'Never',
   'status.badges': 'Badges',
   'status.badgesHelp':
     'Show the result of a runbook on another page: `{{folder}}`, the path of the runbook, and `.svg`, such as `{{example}}`.',

@@ -7,7 +7,6 @@ import {
   allSteps,
   checkRunbook,
   createOutputFolder,
-  findOriginal,
   formatDiagnostic,
   localRecordFolder,
   pagePath,
@@ -81,7 +80,6 @@ export function mistakesIn(
 ): string {
   const bytes = readFileSync(file);
   const { runbook, diagnostics } = parseRunbook({ path: relative(root, file), text: bytes });
-  const options = { rules, clients, ...(findOriginal(layout, file) && { template: [] }) };
   // Only those of rows, which a run would follow. Others may lead to routes that the config does not list.
   const rows = allSteps(runbook).flatMap(({ decision }) => decision?.rows ?? []);
   const deadRows = new SiteLinks(layout)
@@ -89,7 +87,7 @@ export function mistakesIn(
     .filter(({ span }) => rows.some((row) => row.span.line === span.line));
   return [
     ...diagnostics,
-    ...checkRunbook(runbook, bytes.toString(), options),
+    ...checkRunbook(runbook, bytes.toString(), { rules, clients }),
     ...toDiagnostics(deadRows, runbook.file, rules),
   ]
     .filter(({ severity }) => severity === 'error')

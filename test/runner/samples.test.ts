@@ -3,10 +3,13 @@ import { existsSync, readdirSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { config as ownConfig } from '../../runbook.config.ts';
+import type { OptionalSettings } from '../../runner/check/check-optional.ts';
 import { checkAcrossFiles } from '../../runner/commands/check/across-files.ts';
 import { checkAlerts } from '../../runner/commands/check/alerts.ts';
 import { checkLooseEnds } from '../../runner/commands/check/loose-ends.ts';
 import { checkUsage } from '../../runner/commands/check/usage.ts';
+import { optionsOf } from '../../runner/commands/lsp/page-reader.ts';
 import { diagnosticCodes, readLayout } from '../../runner/index.ts';
 import { readAlertNames } from '../../runner/project/alerts/alert-rules.ts';
 import { loadPages } from '../../runner/project/pages/load-pages.ts';
@@ -16,12 +19,15 @@ import { requirePrograms } from '../support/needs.ts';
 
 const folder = join(import.meta.dirname, 'samples');
 const samples = readdirSync(folder);
+const upkeep: Readonly<Record<string, OptionalSettings>> = {
+  'upkeep-required-key': { requiredKeys: ['owner'] },
+  'upkeep-review-overdue': { reviewIntervalDays: 180 },
+};
 
 async function report(sample: string): Promise<string> {
   const cwd = join(folder, sample);
   const files = [{ path: 'page.md', absolute: join(cwd, 'page.md') }];
-  // Only the samples about the template need its six sections.
-  const template = sample.startsWith('template-') ? {} : { template: [] };
+  const { template } = optionsOf(sample.startsWith('template-') ? ownConfig : {});
   const alerts = existsSync(join(cwd, 'rules.yml')) && {
     alerts: readAlertNames(['rules.yml'], cwd) ?? new Set<string>(),
   };
@@ -32,7 +38,7 @@ async function report(sample: string): Promise<string> {
     env: {},
     site: readLayout(config, cwd),
     within: [cwd],
-    ...template,
+    ...(template && { template }),
     ...alerts,
   });
   const across = checkAcrossFiles({ ...loaded, settings: { config, folder: cwd } }, cwd);
@@ -48,7 +54,13 @@ async function report(sample: string): Promise<string> {
   );
   if (sample === 'optional-shellcheck') requirePrograms('shellcheck');
   const rules = { [sample.replace(/^optional-/, 'check/')]: 'warning' } as const;
-  const optional = await runOptionalChecks(loaded, { rules }, process.env, expect.unreachable);
+  const asked = upkeep[sample];
+  const optional = await runOptionalChecks(
+    loaded,
+    { rules, ...asked },
+    process.env,
+    expect.unreachable,
+  );
   const usage = { 'dbctl drain <node>': ['--within <time>'], 'dbctl undrain <node>': [] };
   const calls = await checkUsage({ ...loaded, settings: { config: { usage }, folder: cwd } });
   const diagnostics = [

@@ -1,12 +1,12 @@
 import type { Section } from '../../model/runbook.ts';
 import { type CheckedPage, lineSpan, type Violation } from '../rule.ts';
-import { listTitles, type TemplateSection } from '../template.ts';
+import { listRequired, listTitles, type TemplateSection } from '../template.ts';
 
 /** All runbooks have the template's sections in the same order, so that readers find them quickly in an incident. */
 export function* sections({ runbook, lines, template }: CheckedPage): Iterable<Violation> {
   if (runbook.runbook === undefined) return;
   let previous: Section | undefined;
-  for (const wanted of template) {
+  for (const wanted of listRequired(template, runbook)) {
     const found = findSection(runbook.sections, wanted);
     if (found === undefined) {
       // A missing step is reported by a rule of its own.

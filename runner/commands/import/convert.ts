@@ -86,7 +86,7 @@ const notedCodes = ['check/interactive', 'check/foreign-placeholder', 'check/hid
 
 function checked(file: string, page: ImportedPage & Conversion): Conversion {
   const { runbook, diagnostics } = parseRunbook({ path: file, text: page.text });
-  const found = [...diagnostics, ...checkRunbook(runbook, page.text, { template: [] })];
+  const found = [...diagnostics, ...checkRunbook(runbook, page.text)];
   const locate = (line: number): number => page.origins?.[line - 1] ?? 1;
   const copy = (line: number, reason: string): Conversion => ({
     ...(page.plainText !== undefined && { text: page.plainText }),

@@ -18,8 +18,10 @@ interface ListedPage {
   readonly title: string;
   readonly kind: 'runbook' | 'fixture' | 'scenario' | 'reference';
   readonly steps: number;
-  readonly risk?: string;
-  readonly duration?: string;
+  readonly risk?: string | undefined;
+  readonly duration?: string | undefined;
+  readonly owner?: string | undefined;
+  readonly reviewed?: string | undefined;
   readonly alerts?: readonly string[];
   readonly fixture?: string;
   readonly tags?: readonly string[];
@@ -75,6 +77,8 @@ function describePage(page: Runbook, errors: number): ListedPage {
     steps,
     risk: runbook.risk,
     duration: runbook.duration,
+    owner: runbook.owner,
+    reviewed: runbook.reviewed,
     alerts: runbook.alerts,
     ...(runbook.fixture !== undefined && { fixture: runbook.fixture }),
     tags: runbook.tags,
@@ -87,20 +91,25 @@ function named(word: string, names: readonly string[] = []): string {
   return names.length === 0 ? '' : `${names.length === 1 ? word : `${word}s`} ${names.join(' ')}`;
 }
 
+function listFacts(page: ListedPage): readonly string[] {
+  return [
+    page.kind === 'reference' ? '' : count(page.steps, 'step'),
+    page.risk === undefined ? '' : `${page.risk} risk`,
+    page.duration ?? '',
+    page.owner === undefined ? '' : `owned by ${safeLine(page.owner)}`,
+    page.fixture === undefined ? '' : `on ${page.fixture}`,
+    ...(page.alerts ?? []),
+    ...(page.tags ?? []).map((tag) => `#${tag}`),
+    named('parameter', page.parameters),
+    page.scenarios === undefined ? '' : count(page.scenarios.length, 'scenario'),
+  ].filter((fact) => fact !== '');
+}
+
 function format(pages: readonly ListedPage[], color: boolean): readonly string[] {
   const { bold, dim, red } = pc.createColors(color);
   const width = Math.max(...pages.map(({ file }) => file.length), 0);
   const lines = pages.map((page) => {
-    const facts = [
-      page.kind === 'reference' ? '' : count(page.steps, 'step'),
-      page.risk === undefined ? '' : `${page.risk} risk`,
-      page.duration ?? '',
-      page.fixture === undefined ? '' : `on ${page.fixture}`,
-      ...(page.alerts ?? []),
-      ...(page.tags ?? []).map((tag) => `#${tag}`),
-      named('parameter', page.parameters),
-      page.scenarios === undefined ? '' : count(page.scenarios.length, 'scenario'),
-    ].filter((fact) => fact !== '');
+    const facts = listFacts(page);
     const errors = page.errors > 0 ? `  ${red(count(page.errors, 'error'))}` : '';
     const name = `${page.kind.padEnd(9)}  ${page.file.padEnd(width)}  ${bold(safeLine(page.title))}`;
     return `${name}${facts.length === 0 ? '' : `  ${dim(facts.join(', '))}`}${errors}`;

@@ -9,8 +9,8 @@ import type { Io } from '../../system/io.ts';
 export interface FoundPage {
   readonly page: string;
   readonly title: string;
-  readonly risk: string;
-  readonly duration: string;
+  readonly risk: string | undefined;
+  readonly duration: string | undefined;
   readonly alerts: readonly string[];
   readonly parameters: readonly {
     readonly name: string;

@@ -13,6 +13,8 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   folder: true,
   local: true,
   template: true,
+  requiredKeys: true,
+  reviewIntervalDays: true,
   secrets: true,
   alerts: true,
   docs: true,
@@ -34,7 +36,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
 /** Valid keys by path; `*` matches any name. */
 const knownKeys: Readonly<Record<string, readonly string[]>> = {
   '': Object.keys(topLevel),
-  'template.*': ['title', 'contains'],
+  'template.*': ['title', 'contains', 'unless'],
   inputs: ['files', 'env', 'commands'],
   drill: ['within', 'pager', 'checks', 'endsWithin', 'heartbeats', 'alone', 'diagnosed'],
   'drill.pager': ['receiver', 'within'],

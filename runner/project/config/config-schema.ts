@@ -5,6 +5,7 @@ import { checkCodes } from '../../check/codes.ts';
 import { holdsSecret } from '../../mask/secrets.ts';
 import { builtInClients } from '../../model/clients.ts';
 import { oneOf } from '../../model/one-of.ts';
+import { requirableKeys } from '../../model/review.ts';
 import { pluginRoutes } from '../../model/site.ts';
 import { parseDuration } from '../../parse/duration.ts';
 import { isFreeName } from '../../parse/step-block.ts';
@@ -23,6 +24,7 @@ const templateSection = z.union(
     z.strictObject({
       title: z.string().min(1),
       contains: z.enum(['table', 'steps']).exactOptional(),
+      unless: z.literal('decision').exactOptional(),
     }),
   ],
   'expected a title, or an object with a `title`',
@@ -120,6 +122,8 @@ const keys = z.strictObject({
   folder: z.enum(['caller', 'page', 'new']).exactOptional(),
   local: z.boolean().exactOptional(),
   template: z.array(templateSection).exactOptional(),
+  requiredKeys: z.array(z.enum(requirableKeys)).exactOptional(),
+  reviewIntervalDays: z.int().min(1, 'expected at least 1').exactOptional(),
   secrets: z.array(variableName).exactOptional(),
   alerts: z
     .union([

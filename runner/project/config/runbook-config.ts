@@ -1,6 +1,8 @@
 // The type of `export const config` in a config file. Plain types, so that a config needs no dependencies.
+
 import type { WorkingFolder } from '../../model/plan.ts';
 import type { StatedPolicy } from '../../model/policy.ts';
+import type { RequirableKey } from '../../model/review.ts';
 
 /** Unknown keys are errors. */
 export interface RunbookConfig {
@@ -19,8 +21,12 @@ export interface RunbookConfig {
   readonly folder?: WorkingFolder;
   /** Whether pages without a fixture or a target may change the host that runs them. Default: only those that say `local: true`. */
   readonly local?: boolean;
-  /** Required sections of every runbook, in order; empty: none. Default: six, from When to use to Success metrics. */
+  /** Required sections of every runbook, in order. Default: none. */
   readonly template?: readonly (string | TemplateSectionConfig)[];
+  /** The keys that every runbook must have below `runbook:`. Default: none. */
+  readonly requiredKeys?: readonly RequirableKey[];
+  /** After how many days a runbook is due for its next review. Default: never. */
+  readonly reviewIntervalDays?: number;
   /** Environment variables whose values are masked in all output. Default: none. */
   readonly secrets?: readonly string[];
   /** Prometheus rule files or patterns, relative to the config file, with the valid alert names. As an object, it also makes `check` follow the link of every alert. Default: any name. */
@@ -121,6 +127,8 @@ export interface TemplateSectionConfig {
   readonly title: string;
   /** `table`: the section must contain a table. `steps`: any section with steps. Default: only the title is checked. */
   readonly contains?: 'table' | 'steps';
+  /** `decision`: a page with a decision or `refusals` does not need the section. Default: every page does. */
+  readonly unless?: 'decision';
 }
 
 export interface TargetConfig {

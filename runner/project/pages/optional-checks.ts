@@ -6,6 +6,7 @@ import { allSteps } from '../../model/outline.ts';
 import type { Runbook } from '../../model/runbook.ts';
 import { namesSetBy } from '../../model/step-variables.ts';
 import { outgoingLinks } from '../../plan/library.ts';
+import { wallClockMs } from '../../run/timestamp.ts';
 import type { Io } from '../../system/io.ts';
 import type { RunbookConfig } from '../config/runbook-config.ts';
 import type { LoadedPages } from './load-pages.ts';
@@ -37,7 +38,11 @@ export async function runOptionalChecks(
     ...listSharedNames(files, pages),
   ]);
   return files.flatMap((page) =>
-    checkOptional(page, sources.get(page.file) ?? '', settings, { comments, supplied }),
+    checkOptional(page, sources.get(page.file) ?? '', settings, {
+      comments,
+      supplied,
+      now: wallClockMs(),
+    }),
   );
 }
 

@@ -19,7 +19,7 @@ import { type CheckedPage, fnv1a, openPageCache, type PageCache } from './page-c
 export interface LoadOptions {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Default: the runner's own template. */
+  /** Default: no section is required. */
   readonly template?: Template;
   /** Valid alert names. Default: any. */
   readonly alerts?: ReadonlySet<string>;

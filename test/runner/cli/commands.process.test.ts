@@ -34,8 +34,32 @@ describe('the config', () => {
     expect(exitCode).toBe(2);
   });
 
-  test('that is absent leaves the six sections of the template, on which --strict insists', async () => {
-    const folder = await scratchFolder({ 'a.md': good });
+  test('that is absent asks for no more than a title and `runbook: true`', async () => {
+    const folder = await scratchFolder({
+      'a.md': good.replace(/^---\n.*?\n---\n/s, '---\ntitle: A\nrunbook: true\n---\n'),
+    });
+    expect(await runCli(folder, ['check', '.', '--strict'])).toMatchObject({ exitCode: 0 });
+    expect(await runCli(folder, ['run', '.'])).toMatchObject({ exitCode: 0, stderr: '' });
+  });
+
+  test('that requires keys and reviews fails `check`, and stops no run', async () => {
+    const folder = await scratchFolder({
+      'a.md': good,
+      'runbook.config.mjs':
+        "export const config = { requiredKeys: ['owner'], reviewIntervalDays: 90 };",
+    });
+    const { exitCode, stdout } = await runCli(folder, ['check', '.']);
+    expect(stdout).toContain('add `owner` below `runbook`');
+    expect(stdout).toContain('The page has no review, expected one in the last 90 days');
+    expect(exitCode).toBe(2);
+    expect(await runCli(folder, ['run', '.'])).toMatchObject({ exitCode: 0 });
+  });
+
+  test('that has a template reports the missing sections, on which --strict insists', async () => {
+    const folder = await scratchFolder({
+      'a.md': good,
+      'runbook.config.mjs': "export const config = { template: ['A', 'B', 'C', 'D', 'E'] };",
+    });
     const { exitCode, stdout } = await runCli(folder, ['check', '.']);
     expect(stdout).toMatch(/5 warnings in 1 file\n$/);
     expect(exitCode).toBe(0);

@@ -59,6 +59,21 @@ test('the status page begins with the pages that need work, and says what is wro
   await expect(page.locator('#step-second')).toBeInViewport();
 });
 
+test('a page shows its owner and its review, and the status page lists those that are overdue', async ({
+  page,
+}) => {
+  await page.goto('/status/');
+  const row = page.locator('.status-reviews tbody tr').last();
+  await expect(row).toHaveText(/Not run yet\s*Storage <team>\s*2 Mar 2020/);
+  await row.getByRole('link').click();
+  await expect(page.locator('.facts-owner')).toHaveText(
+    'Owner: Storage <team> Reviewed on 2 Mar 2020, and due for another review',
+  );
+  await expect(page.locator('.facts-more')).toHaveCount(0);
+  await expect(page.locator('#step-greet')).toContainText('echo hello');
+  await expect(page.locator('main')).not.toContainText('[!WARNING]');
+});
+
 test('on a phone, the status page shows each verdict without scrolling sideways', async ({
   page,
 }) => {

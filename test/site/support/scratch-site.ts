@@ -30,6 +30,7 @@ const sources = [
 
 /** The sample pages run in the test's own shell, and need not have the form of Engram's. */
 const config = {
+  reviewIntervalDays: 180,
   local: true,
   template: [],
   // Most of the alerts have no page among the samples.

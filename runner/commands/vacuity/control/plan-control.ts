@@ -82,7 +82,7 @@ export function replacePage(
 
 const frontMatter = `---
 title: Control
-runbook: { risk: low, duration: 1m, timeout: 5m, prerequisites: [], rollback: None. }
+runbook: { timeout: 5m }
 ---
 `;
 
