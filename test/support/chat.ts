@@ -1,5 +1,6 @@
 // Both sides of `runbook receive`, on loopback: a chat, and a sender of alerts.
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
@@ -35,7 +36,7 @@ export async function startChat(refusals: number[] = []) {
 }
 
 type Started = PromiseLike<unknown> &
-  Record<'stdout' | 'stderr', Readable | null> & { kill(): boolean };
+  Record<'stdout' | 'stderr', Readable | null> & { kill(signal?: NodeJS.Signals): boolean };
 
 export async function awaitReceiver(child: Started) {
   let log = '';
@@ -51,11 +52,18 @@ export async function awaitReceiver(child: Started) {
   await expect.poll(() => log, patience).toContain('listening: ');
   const url = /listening: (\S+)/.exec(log)?.[1] ?? '';
   const post = async (init: RequestInit) => (await fetch(url, { method: 'POST', ...init })).status;
+  const tokenFile = /token: senders need the one in (.+)/.exec(log)?.[1] ?? '';
+  const headers = { authorization: `Bearer ${readFileSync(tokenFile, 'utf8').trim()}` };
   return {
     post,
     stop,
+    tokenFile,
+    crash: async () => {
+      child.kill('SIGKILL');
+      await child;
+    },
     notify: (alerts: readonly object[], more = {}) =>
-      post({ body: JSON.stringify({ version: '4', alerts, ...more }) }),
+      post({ headers, body: JSON.stringify({ version: '4', alerts, ...more }) }),
     get: async (path: string) => await (await fetch(new URL(path, url))).text(),
   };
 }

@@ -14,9 +14,10 @@ import { exitCodes } from '../../system/exit-code.ts';
 import type { Io } from '../../system/io.ts';
 import { readInput } from '../../system/read-input.ts';
 import { stateFolder } from '../../system/state-folder.ts';
-import { type Format, guessFormat } from './chats.ts';
+import { adaptAddress, type Format, guessFormat } from './chats.ts';
 import type { Log } from './metrics.ts';
 import { startReceiver } from './receiver.ts';
+import { provideTokenFile } from './token.ts';
 
 export interface ReceiveOptions extends PageOptions {
   readonly postTo: string;
@@ -31,11 +32,8 @@ export interface ReceiveOptions extends PageOptions {
 export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<number> {
   const webhook = readWebhook(options.postTo, io);
   const format = options.format ?? guessFormat(webhook);
-  // Discord's address for Slack's format would show Slack's escapes as they are.
-  if (format === 'discord') webhook.pathname = webhook.pathname.replace(/\/slack$/, '');
   const proxy = readProxy(webhook);
-  const token = options.tokenFile === undefined ? undefined : readToken(options.tokenFile, io);
-  const address = parseAddress(options.listen, token);
+  const address = parseAddress(options.listen);
   const project = await openProject(options, io);
   const { opened } = project;
   await refusePages(opened, io, true);
@@ -50,20 +48,30 @@ export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<n
     void io.stdout.write(
       `${options.json ? JSON.stringify({ at: new Date().toISOString(), event, message }) : `${event}: ${safeLine(message)}`}\n`,
     );
-  const secrets = [
-    token ?? '',
-    webhook.password,
-    ...webhook.pathname.split('/'),
-    ...webhook.searchParams.values(),
-  ].filter((part) => part === token || part.length >= 16);
   const folder = resolve(
     io.cwd,
     options.state ?? join(opened.settings.folder, stateFolder, 'receiver'),
   );
+  const tokenFile = options.tokenFile ?? provideTokenFile(folder);
+  const token = readToken(tokenFile, io);
+  const secrets = [
+    token,
+    webhook.password,
+    ...webhook.pathname.split('/'),
+    ...webhook.searchParams.values(),
+  ].filter((part) => part === token || part.length >= 16);
   const receiver = await startReceiver(
     { ...project, secrets },
-    { ...address, token, webhook: { url: webhook, proxy }, format, folder, log },
+    {
+      ...address,
+      token,
+      webhook: { url: adaptAddress(webhook, format), proxy },
+      format,
+      folder,
+      log,
+    },
   );
+  log('token', `senders need the one in ${resolve(io.cwd, tokenFile)}`);
   log('listening', receiver.url);
   if (!io.signal.aborted) await once(io.signal, 'abort');
   await receiver.close();
@@ -115,17 +123,12 @@ function readToken(file: string, io: Io): string {
   );
 }
 
-function parseAddress(text: string, token: string | undefined) {
+function parseAddress(text: string) {
   const [, name = '127.0.0.1', port] =
     /^(?:(\[[\da-f:.]+\]|[\w.-]*):)?(\d{1,5})$/i.exec(text) ?? [];
   if (port === undefined || Number(port) > 65_535)
     throw new UserError(
       `Unexpected \`--listen ${safeLine(text)}\`, expected HOST:PORT, such as \`127.0.0.1:9097\``,
-    );
-  if (token === undefined && !/^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/.test(name))
-    throw new UserError(
-      `Other hosts can reach \`${text}\`, so it needs \`--token-file\``,
-      'create a token with `openssl rand -hex 32`, and give Alertmanager a copy in `http_config.authorization.credentials_file`',
     );
   return { host: name.replaceAll(/[[\]]/g, '') || '0.0.0.0', port: Number(port) };
 }

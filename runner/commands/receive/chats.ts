@@ -12,6 +12,8 @@ export interface Style {
   readonly output: (text: string) => string;
   /** Changes no character that a reader would copy. */
   readonly command: (text: string) => string;
+  /** Whether the chat would show this command as it is. */
+  readonly canShow: (command: string) => boolean;
   readonly link: (url: string, title: string) => string;
 }
 
@@ -29,6 +31,7 @@ const defuse = (text: string): string =>
 const defuseSlack = (text: string): string => defuse(escapeSlack(text));
 const escapeMarkdown = (text: string): string => defuse(text).replaceAll(/[\\*_~[\]<>|#]/g, '\\$&');
 const fence = (text: string): string => `\`\`\`\n${text}\n\`\`\``;
+const hasNoFence = (text: string): boolean => !text.includes('```');
 const keep = (text: string): string => text;
 
 const slack: Style = {
@@ -37,6 +40,7 @@ const slack: Style = {
   quote: (text) => `\`${defuseSlack(text)}\``,
   output: (text) => fence(defuseSlack(text)),
   command: (text) => fence(escapeSlack(text)),
+  canShow: hasNoFence,
   link: (url, title) => `<${escapeSlack(url.replaceAll('|', '%7C'))}|${title}>`,
 };
 
@@ -47,7 +51,20 @@ const markdown: Style = {
   quote: (text) => `\`${defuse(text)}\``,
   output: (text) => fence(defuse(text)),
   command: fence,
+  canShow: hasNoFence,
   link: (url, title) => `[${title}](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`,
+};
+
+/** Matches the `<` of what Mattermost takes for Slack's markup, even in code: `<url|title>`, `<!channel>` and `<@user>`. */
+const slackMarkup = /<(?=[^\n<|>]+\|[^\n|>]+>|!(?:channel|here|all)>|@\w+>)/g;
+const defuseMarkup = (text: string): string => text.replaceAll(slackMarkup, '‹');
+
+const mattermost: Style = {
+  ...markdown,
+  prose: (text) => markdown.prose(defuseMarkup(text)),
+  quote: (text) => markdown.quote(defuseMarkup(text)),
+  output: (text) => markdown.output(defuseMarkup(text)),
+  canShow: (command) => hasNoFence(command) && defuseMarkup(command) === command,
 };
 
 const plain: Style = {
@@ -56,13 +73,14 @@ const plain: Style = {
   quote: keep,
   output: (text) => text.replaceAll(/^/gm, '  '),
   command: keep,
+  canShow: hasNoFence,
   link: (url, title) => `${title}: ${url}`,
 };
 
 /** Slack splits a text of over 4,000 characters, even within a command, and so do older Mattermost servers. Discord refuses over 2,000. */
 export const chats: Readonly<Record<Format, Chat>> = {
   slack: { style: slack, mostCharacters: 3_900 },
-  markdown: { style: markdown, mostCharacters: 3_900 },
+  markdown: { style: mattermost, mostCharacters: 3_900 },
   discord: { style: markdown, mostCharacters: 1_900 },
   json: { style: plain, mostCharacters: 3_900 },
 };
@@ -78,9 +96,17 @@ export function formatRequest(body: { readonly text: string }, format: Format): 
 
 /** The format for a webhook whose owner has named none. Slack's is the default. */
 export function guessFormat({ hostname, pathname }: URL): Format {
-  // Discord takes Slack's format at an address that ends in /slack.
-  if (/(?:^|\.)discord(?:app)?\.com$/.test(hostname) && !pathname.endsWith('/slack'))
-    return 'discord';
+  if (/(?:^|\.)discord(?:app)?\.com$/.test(hostname)) return 'discord';
   // Mattermost's webhooks end in /hooks/ and 26 letters and digits, on any host.
   return /\/hooks\/[a-z\d]{26}$/.test(pathname) ? 'markdown' : 'slack';
+}
+
+/** Returns the address to post to. Without `wait`, Discord answers with a success before it has checked the message. */
+export function adaptAddress(url: URL, format: Format): URL {
+  if (format !== 'discord') return url;
+  const adapted = new URL(url);
+  // Discord's address for Slack's format would show Slack's escapes as they are.
+  adapted.pathname = url.pathname.replace(/\/slack\/?$/, '');
+  adapted.searchParams.set('wait', 'true');
+  return adapted;
 }

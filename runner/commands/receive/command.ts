@@ -29,11 +29,11 @@ export function addReceive(program: Command, io: Io, onExit: OnExit): void {
     )
     .option(
       '--token-file <file>',
-      'the bearer token that Alertmanager must send; required unless it listens on loopback',
+      'the bearer token that Alertmanager must send (default: one that is created in `secrets/token` below `--state`)',
     )
     .option(
       '--state <folder>',
-      'where undelivered messages are kept (default: `.runbook/receiver`)',
+      'where accepted alerts and undelivered messages are kept (default: `.runbook/receiver`)',
     )
     .option('--target <name>', 'where the steps run (default: `defaultTarget`, or the local shell)')
     .option(

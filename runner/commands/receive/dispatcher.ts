@@ -10,6 +10,7 @@ import { nameIncident } from '../../diagnose/title.ts';
 import { createChangesReader } from '../../diagnose/what-changed.ts';
 import type { Alert, Notification } from '../../project/alerts/alert-labels.ts';
 import { Digest } from './digest.ts';
+import type { Inbox, SavedIncident } from './inbox.ts';
 import { diagnoseIncident, type Job, type JobContext, longestMs } from './job.ts';
 import { identifyAlert, Ledger } from './ledger.ts';
 import type { NoticeKind } from './message.ts';
@@ -20,10 +21,16 @@ const budget = { diagnoses: 30, windowMs: 10 * 60_000 };
 /** Of one notification. Looking for a page that does not exist takes a millisecond. */
 const mostNames = 100;
 
+/** An incident that has seen so many receivers die may be what kills them. */
+const mostStarts = 3;
+
 const endedOrWaiting: readonly NoticeKind[] = ['resolved', 'partly_resolved', 'queued'];
 
 interface OpenJob extends Job {
   readonly firing: Set<string>;
+  readonly starts: number;
+  /** Its name in the inbox. Undefined while it could not be saved. */
+  file?: string | undefined;
   done?: Promise<void>;
 }
 
@@ -34,13 +41,15 @@ interface Sorted extends SortedAlerts {
 
 export class Dispatcher {
   readonly #context: JobContext;
+  readonly #inbox: Inbox;
   readonly #digest: Digest;
   readonly #ledger = new Ledger();
   readonly #open = new Set<OpenJob>();
   readonly #admitted = new Map<AlertGroup['page'], readonly number[]>();
   readonly #closing = new AbortController();
 
-  constructor(context: JobContext) {
+  constructor(context: JobContext, inbox: Inbox) {
+    this.#inbox = inbox;
     this.#digest = new Digest(context.post);
     const post: JobContext['post'] = (message) => {
       // An old "resolved" must not follow the diagnosis of an alert that fires again, nor "queued" its result.
@@ -50,7 +59,24 @@ export class Dispatcher {
     this.#context = { ...context, post };
   }
 
-  accept({ alerts, truncated, groupKey }: Notification): void {
+  /** Diagnoses what an earlier process has accepted, and has not finished. */
+  resume(): void {
+    this.#inbox.resume(({ alerts, starts }: SavedIncident) => {
+      if (starts >= mostStarts) this.#mention('left_out', { alerts, subject: {} });
+      else this.accept({ alerts, truncated: 0, groupKey: '' }, starts + 1);
+    });
+  }
+
+  /** Returns whether all that waits for a diagnosis is on the disk. If it is not, it is diagnosed all the same. */
+  accept(notification: Notification, starts = 1): boolean {
+    this.#take(notification, starts);
+    for (const job of this.#open)
+      job.file ??= this.#inbox.save({ alerts: job.incident.alerts, starts: job.starts });
+    this.#startJobs();
+    return [...this.#open].every(({ file }) => file !== undefined);
+  }
+
+  #take({ alerts, truncated, groupKey }: Notification, starts: number): void {
     const { project, metrics } = this.#context;
     const now = performance.now();
     const rules = project.opened.settings.config.alerts;
@@ -62,7 +88,7 @@ export class Dispatcher {
     const firing = this.#sort(wanted.filter(({ isFiring }) => isFiring));
     for (const incident of firing.incidents) this.#ledger.assign(incident);
     this.#resolve(wanted.filter(({ isFiring }) => !isFiring));
-    this.#admit(firing, now);
+    this.#admit(firing, now, starts);
     const cut = { labels: { groupKey, truncated: `${truncated}` }, isFiring: true, startsAt: '' };
     if (truncated === 0 || !(this.#ledger.note(cut, now) || news.length > 0)) return;
     metrics.countAlerts('truncated', truncated);
@@ -106,12 +132,12 @@ export class Dispatcher {
     }
   }
 
-  #admit({ incidents, withoutPage, rest }: Sorted, receivedAt: number): void {
+  #admit({ incidents, withoutPage, rest }: Sorted, receivedAt: number, starts: number): void {
     const { project, metrics } = this.#context;
     let readChanges: Job['readChanges'] | undefined;
     for (const incident of incidents) {
       if (!this.#takeRoom(incident, receivedAt)) {
-        this.#mention('left_out', incident);
+        this.#leaveOut(incident);
         continue;
       }
       metrics.countAlerts('accepted', incident.alerts.length);
@@ -125,12 +151,17 @@ export class Dispatcher {
         isQueued,
         readChanges,
         firing,
+        starts,
         stop: new AbortController(),
       });
     }
     for (const { alerts } of withoutPage) this.#mention('no_page', { alerts, subject: {} });
-    for (const alerts of rest) this.#mention('left_out', { alerts, subject: {} });
-    this.#startJobs();
+    for (const alerts of rest) this.#leaveOut({ alerts, subject: {} });
+  }
+
+  #leaveOut(incident: Omit<AlertGroup, 'page'>): void {
+    this.#ledger.postpone(incident.alerts);
+    this.#mention('left_out', incident);
   }
 
   /** Node 20 may collect an `AbortSignal.timeout` that only `AbortSignal.any` refers to. */
@@ -157,6 +188,7 @@ export class Dispatcher {
     for (const job of [...this.#open].slice(0, mostIncidents))
       job.done ??= diagnoseIncident(job, this.#context).finally(() => {
         this.#open.delete(job);
+        if (job.file !== undefined) this.#inbox.remove(job.file);
         this.#startJobs();
       });
   }

@@ -1,5 +1,6 @@
 // The receiver's part in a drill. A lab has no route out, so Alertmanager's webhooks come in a file, and are passed on
 // unchanged to a receiver on loopback. Its target is the page's shell.
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -149,12 +150,13 @@ export class DiagnosisDrill {
     }).unref();
     await once(chat.listen(0, '127.0.0.1'), 'listening');
     const webhook = new URL(`http://127.0.0.1:${(chat.address() as AddressInfo).port}`);
+    const token = randomUUID();
     const receiver = await startReceiver(
       { ...project, planning },
       {
         host: '127.0.0.1',
         port: 0,
-        token: undefined,
+        token,
         webhook: { url: webhook },
         format: 'json',
         folder,
@@ -164,7 +166,11 @@ export class DiagnosisDrill {
     try {
       const { at, body } = await this.#awaitWebhook();
       notifiedAt = at;
-      await fetch(receiver.url, { method: 'POST', body });
+      await fetch(receiver.url, {
+        method: 'POST',
+        body,
+        headers: { authorization: `Bearer ${token}` },
+      });
       while (!this.#posted.some(isFinal) && !io.signal.aborted && Date.now() < at + longestMs)
         await pause(100);
     } finally {

@@ -24,6 +24,8 @@ interface Firing {
   readonly startsAt: number;
   readonly seenAt: number;
   incident?: string;
+  /** It was left out, so it is news again when it is repeated. */
+  isPostponed?: boolean;
 }
 
 export class Ledger {
@@ -35,6 +37,13 @@ export class Ledger {
     for (const alert of incident.alerts) {
       const firing = this.#firing.get(identifyAlert(alert));
       if (firing !== undefined) firing.incident = key;
+    }
+  }
+
+  postpone(alerts: readonly Alert[]): void {
+    for (const alert of alerts) {
+      const firing = this.#firing.get(identifyAlert(alert));
+      if (firing !== undefined) firing.isPostponed = true;
     }
   }
 
@@ -51,7 +60,8 @@ export class Ledger {
     const startsAt = Date.parse(alert.startsAt) || 0;
     if (!alert.isFiring) return this.#firing.delete(key);
     // With two Prometheus servers, Alertmanager may move the start back.
-    if (known && startsAt <= known.startsAt && now - known.seenAt < freshMs) return false;
+    const isSame = known && startsAt <= known.startsAt && now - known.seenAt < freshMs;
+    if (isSame && !known.isPostponed) return false;
     this.#firing.delete(key);
     this.#firing.set(key, { startsAt, seenAt: now });
     if (this.#firing.size > mostAlerts) this.#firing.delete(this.#firing.keys().next().value ?? '');

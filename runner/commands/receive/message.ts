@@ -158,7 +158,7 @@ function listLines(message: Message, style: Style, layout: Layout): Lines {
 
 function listNextLines(
   { next, state, reason, isFinal }: DiagnosisMessage,
-  { bold, prose, quote, output, command }: Style,
+  { bold, prose, quote, output, command, canShow }: Style,
   room: number,
 ): Lines {
   if (state === 'passed')
@@ -172,7 +172,7 @@ function listNextLines(
   const code = next.blocks.map((block) => block.code);
   const whole = code.join('\n');
   // Part of a command, or one with a character replaced, may do something else.
-  const isShown = whole.length <= Math.min(1_200, 5 * room) && !whole.includes('```');
+  const isShown = whole.length <= Math.min(1_200, 5 * room) && canShow(whole);
   return [
     `${label}: ${prose(cut(next.title, 100))} (${prose(next.risk)})`,
     next.note && prose(cut(safeLine(next.note), room)),

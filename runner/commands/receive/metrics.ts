@@ -29,6 +29,7 @@ export function createMetrics() {
       'invalid',
       'unauthorized',
       'too_large',
+      'unsaved',
     ]),
     countAlerts: createCounter('alerts', 'Alerts in accepted notifications.', [
       'accepted',

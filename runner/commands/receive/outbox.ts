@@ -1,25 +1,15 @@
 // Posts messages in order. Each is a file until it is delivered, so that it survives a restart.
 
-import {
-  accessSync,
-  constants,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import * as z from 'zod';
-import { HostTrouble } from '../../errors.ts';
 import { formatTime } from '../../report/format-time.ts';
-import { createOutputFolder } from '../../system/state-folder.ts';
 import { type Format, formatRequest } from './chats.ts';
 import { type Body, formatMessage, type Message } from './message.ts';
 import type { Log, Metrics } from './metrics.ts';
 import { postMessage, type Webhook } from './post.ts';
+import { listEntries, nameEntry, openStateFolder } from './state.ts';
 
 export interface OutboxSettings {
   readonly webhook: Webhook;
@@ -58,26 +48,13 @@ export class Outbox {
   constructor(settings: OutboxSettings, metrics: Metrics) {
     this.#settings = settings;
     this.#metrics = metrics;
-    this.#waiting = join(settings.folder, 'waiting');
-    this.#undelivered = join(settings.folder, 'undelivered');
-    try {
-      for (const folder of [this.#waiting, this.#undelivered]) {
-        createOutputFolder(folder, 0o700);
-        // `--state` may name a folder outside `.runbook/`.
-        writeFileSync(join(folder, '.gitignore'), '*\n');
-        accessSync(folder, constants.W_OK);
-      }
-    } catch (error) {
-      throw new HostTrouble(
-        `Cannot write to \`${settings.folder}\`, so choose another \`--state\``,
-        error,
-      );
-    }
+    this.#waiting = openStateFolder(settings.folder, 'waiting');
+    this.#undelivered = openStateFolder(settings.folder, 'undelivered');
   }
 
   /** Posts what an earlier process has left. */
   resume(): void {
-    for (const name of listMessages(this.#waiting)) {
+    for (const name of listEntries(this.#waiting)) {
       try {
         this.#enqueue({
           name,
@@ -96,7 +73,7 @@ export class Outbox {
       body: formatMessage(message, this.#settings.format),
     };
     this.#serial += 1;
-    const name = `${stored.at}-${`${this.#serial}`.padStart(6, '0')}.json`;
+    const name = nameEntry(stored.at, this.#serial);
     this.#useDisk(() =>
       writeFileSync(join(this.#waiting, name), `${JSON.stringify(stored)}\n`, {
         mode: 0o600,
@@ -108,7 +85,7 @@ export class Outbox {
 
   measure(): void {
     this.#metrics.waiting.set(this.#queue.length);
-    this.#useDisk(() => this.#metrics.undelivered.set(listMessages(this.#undelivered).length));
+    this.#useDisk(() => this.#metrics.undelivered.set(listEntries(this.#undelivered).length));
   }
 
   /** Goes on until an attempt fails. */
@@ -167,7 +144,7 @@ export class Outbox {
     this.#useDisk(() => {
       mkdirSync(this.#undelivered, { recursive: true, mode: 0o700 });
       renameSync(join(this.#waiting, name), join(this.#undelivered, name));
-      for (const old of listMessages(this.#undelivered).slice(0, -mostUndelivered))
+      for (const old of listEntries(this.#undelivered).slice(0, -mostUndelivered))
         rmSync(join(this.#undelivered, old));
     });
   }
@@ -180,10 +157,4 @@ export class Outbox {
       this.#settings.log('error', `${error}`);
     }
   }
-}
-
-function listMessages(folder: string): readonly string[] {
-  return readdirSync(folder)
-    .filter((name) => /^\d+-\d+\.json$/.test(name))
-    .sort();
 }

@@ -8,13 +8,14 @@ import { isolateChangesStep } from '../../diagnose/what-changed.ts';
 import { HostTrouble, isUserError, UserError } from '../../errors.ts';
 import { parseNotification } from '../../project/alerts/alert-labels.ts';
 import { Dispatcher } from './dispatcher.ts';
+import { Inbox } from './inbox.ts';
 import { createMetrics, type Metrics } from './metrics.ts';
 import { Outbox, type OutboxSettings } from './outbox.ts';
 
 interface Settings extends OutboxSettings {
   readonly host: string;
   readonly port: number;
-  readonly token: string | undefined;
+  readonly token: string;
 }
 
 interface Parts extends Settings {
@@ -32,12 +33,15 @@ export async function startReceiver(project: Project, settings: Settings) {
   isolateChangesStep(project);
   const metrics = createMetrics();
   const outbox = new Outbox(settings, metrics);
-  const dispatcher = new Dispatcher({
-    project,
-    metrics,
-    log,
-    post: (message) => outbox.add(message),
-  });
+  const dispatcher = new Dispatcher(
+    {
+      project,
+      metrics,
+      log,
+      post: (message) => outbox.add(message),
+    },
+    new Inbox(settings.folder, log),
+  );
   const parts = { ...settings, metrics, outbox, dispatcher };
   const server = createServer(
     { requestTimeout: 10_000, connectionsCheckingInterval: 2_000 },
@@ -57,6 +61,7 @@ export async function startReceiver(project: Project, settings: Settings) {
     throw new HostTrouble('Cannot listen there, so choose another `--listen`', error);
   });
   outbox.resume();
+  dispatcher.resume();
   return {
     url: `http://${host.includes(':') ? `[${host}]` : host}:${(server.address() as AddressInfo).port}/alerts`,
     async close(): Promise<void> {
@@ -83,7 +88,7 @@ async function answerRequest(request: IncomingMessage, parts: Parts): Promise<An
     : [405, 'Expected POST'];
 }
 
-/** Alertmanager retries only 5xx, and a retry would not help with any of these. */
+/** Alertmanager retries only 5xx, so only what a retry can mend gets such an answer. */
 async function takeNotification(
   request: IncomingMessage,
   { token, metrics, log, dispatcher }: Parts,
@@ -99,11 +104,11 @@ async function takeNotification(
   // Any web page could make a browser on this host post to loopback.
   if (request.headers.origin !== undefined)
     return refuse('unauthorized', 403, 'Browsers may not post alerts');
-  if (token !== undefined && !hasToken(request, token))
+  if (!hasToken(request, token))
     return refuse(
       'unauthorized',
       401,
-      'Expected `Authorization: Bearer` with the token of `--token-file`',
+      'Expected `Authorization: Bearer` with the token whose file the receiver logs at its start',
     );
   const body = await readBody(request);
   if (body === undefined)
@@ -112,7 +117,8 @@ async function takeNotification(
     const notification = parseNotification(body, 'the body');
     if (!notification.alerts.some(({ labels }) => labels['alertname']))
       throw new UserError('Expected alerts with the label `alertname`');
-    dispatcher.accept(notification);
+    if (!dispatcher.accept(notification))
+      return refuse('unsaved', 503, 'The alerts are being diagnosed, but could not be saved');
   } catch (error) {
     if (isUserError(error)) return refuse('invalid', 400, error.message);
     throw error;

@@ -1,5 +1,5 @@
 // `runbook receive` between a sender of alerts and a chat, both on loopback.
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { offerStep, Replay, SiteLibrary } from '../../../../runner/incident/index.ts';
@@ -158,6 +158,44 @@ test('a message that the chat refuses is kept and counted, and does not block th
   expect(JSON.parse(readFileSync(kept, 'utf8')).body.text).toContain('stopped');
 });
 
+test('without `--token-file`, it creates a private token, asks for it, and keeps it', async () => {
+  const { post, tokenFile, stop, start } = await receive('stopped');
+  expect(await post({ body: JSON.stringify({ alerts: [down('a')] }) })).toBe(401);
+  expect(statSync(tokenFile).mode & 0o777).toBe(0o600);
+  const created = readFileSync(tokenFile, 'utf8');
+  await stop();
+  expect(readFileSync((await start()).tokenFile, 'utf8')).toBe(created);
+});
+
+test('an accepted alert is diagnosed after a crash, and is then no longer kept', async () => {
+  const { notify, crash, start, chat, folder } = await receive('');
+  expect(await notify([slow])).toBe(202);
+  await crash();
+  writeFileSync(join(folder, 'go'), 'go\n');
+  await start();
+  await chat.waitFor('(unclassed)');
+  const listKept = () => globSync(join(folder, '.runbook/receiver/accepted/*.json'));
+  await expect.poll(listKept, patience).toEqual([]);
+});
+
+test('an alert that cannot be saved is diagnosed, and its sender is asked to repeat it', async () => {
+  const { notify, chat, folder } = await receive('stopped');
+  rmSync(join(folder, '.runbook/receiver/accepted'), { recursive: true });
+  expect(await notify([down('a')])).toBe(503);
+  await chat.waitFor('NODE=a\n');
+  await expect.poll(() => notify([down('a')]), patience).toBe(202);
+});
+
+test('an alert that was left out is diagnosed when it comes again, and the others are not', async () => {
+  const { notify, chat, get } = await receive('stopped');
+  const alerts = ['a', 'b', 'c', 'd', 'e', 'f'].map((node) => down(node));
+  await notify(alerts);
+  await expect.poll(() => get('/metrics'), patience).toContain('diagnosis_seconds_count 5\n');
+  await notify(alerts);
+  await chat.waitFor('NODE=f\n');
+  expect(await get('/metrics')).toContain('alerts_total{result="accepted"} 6\n');
+});
+
 test('requests without the token, from a browser, too large or without alerts are refused', async () => {
   const { post } = await receive('stopped', '--token-file', 'token');
   const headers = { authorization: `Bearer ${token}` };
@@ -177,7 +215,7 @@ test('requests without the token, from a browser, too large or without alerts ar
 });
 
 test.for([
-  ['needs `--token-file`', ':0', 'list'],
+  ['expected HOST:PORT', 'nowhere', 'list'],
   ['expected a step with `risk=read-only`', '0', 'unclassed'],
 ] as const)('it does not start, and says "%s"', async ([text, listen, changes]) => {
   const words = ['receive', '--post-to', (await startChat()).url, '--listen', listen];
