@@ -81,11 +81,13 @@ export class Dispatcher {
     const now = performance.now();
     const rules = project.opened.settings.config.alerts;
     const ignored = rules && 'url' in rules ? (rules.without ?? []) : [];
+    const postponed = alerts.filter((alert) => this.#ledger.isPostponed(alert));
     const news = alerts.filter((alert) => this.#ledger.note(alert, now));
     metrics.countAlerts('repeated', alerts.length - news.length);
     const wanted = news.filter(({ labels }) => !ignored.includes(labels['alertname'] ?? ''));
     metrics.countAlerts('no_page', news.length - wanted.length);
-    const firing = this.#sort(wanted.filter(({ isFiring }) => isFiring));
+    const due = new Set([...wanted.filter(({ isFiring }) => isFiring), ...postponed]);
+    const firing = this.#sort([...due]);
     for (const incident of firing.incidents) this.#ledger.assign(incident);
     this.#resolve(wanted.filter(({ isFiring }) => !isFiring));
     this.#admit(firing, now, starts);
@@ -140,6 +142,7 @@ export class Dispatcher {
         this.#leaveOut(incident);
         continue;
       }
+      this.#ledger.setPostponed(incident.alerts, false);
       metrics.countAlerts('accepted', incident.alerts.length);
       const isQueued = this.#open.size >= mostIncidents;
       if (isQueued) this.#mention('queued', incident);
@@ -155,13 +158,17 @@ export class Dispatcher {
         stop: new AbortController(),
       });
     }
-    for (const { alerts } of withoutPage) this.#mention('no_page', { alerts, subject: {} });
+    for (const { alerts } of withoutPage) {
+      this.#ledger.setPostponed(alerts, false);
+      this.#mention('no_page', { alerts, subject: {} });
+    }
     for (const alerts of rest) this.#leaveOut({ alerts, subject: {} });
   }
 
+  /** The chat hears of it once, however often it comes again. */
   #leaveOut(incident: Omit<AlertGroup, 'page'>): void {
-    this.#ledger.postpone(incident.alerts);
-    this.#mention('left_out', incident);
+    const alerts = this.#ledger.setPostponed(incident.alerts, true);
+    if (alerts.length > 0) this.#mention('left_out', { ...incident, alerts });
   }
 
   /** Node 20 may collect an `AbortSignal.timeout` that only `AbortSignal.any` refers to. */

@@ -24,7 +24,7 @@ interface Firing {
   readonly startsAt: number;
   readonly seenAt: number;
   incident?: string;
-  /** It was left out, so it is news again when it is repeated. */
+  /** It was left out, so it gets another chance when it is repeated. */
   isPostponed?: boolean;
 }
 
@@ -40,11 +40,19 @@ export class Ledger {
     }
   }
 
-  postpone(alerts: readonly Alert[]): void {
+  /** Notes whether the alerts have been left out. Returns those for which that is new. */
+  setPostponed(alerts: readonly Alert[], isPostponed: boolean): readonly Alert[] {
+    const changed: Alert[] = [];
     for (const alert of alerts) {
       const firing = this.#firing.get(identifyAlert(alert));
-      if (firing !== undefined) firing.isPostponed = true;
+      if (firing?.isPostponed !== isPostponed) changed.push(alert);
+      if (firing !== undefined) firing.isPostponed = isPostponed;
     }
+    return changed;
+  }
+
+  isPostponed(alert: Alert): boolean {
+    return alert.isFiring && this.#firing.get(identifyAlert(alert))?.isPostponed === true;
   }
 
   /** Returns a function that says whether any alert of an incident fires now. */
@@ -60,8 +68,7 @@ export class Ledger {
     const startsAt = Date.parse(alert.startsAt) || 0;
     if (!alert.isFiring) return this.#firing.delete(key);
     // With two Prometheus servers, Alertmanager may move the start back.
-    const isSame = known && startsAt <= known.startsAt && now - known.seenAt < freshMs;
-    if (isSame && !known.isPostponed) return false;
+    if (known && startsAt <= known.startsAt && now - known.seenAt < freshMs) return false;
     this.#firing.delete(key);
     this.#firing.set(key, { startsAt, seenAt: now });
     if (this.#firing.size > mostAlerts) this.#firing.delete(this.#firing.keys().next().value ?? '');
