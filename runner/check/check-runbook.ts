@@ -31,7 +31,7 @@ import { sql } from './rules/sql.ts';
 import { typedSecret } from './rules/typed-secret.ts';
 import { unchainedChange } from './rules/unchained-change.ts';
 import { unclassedChange } from './rules/unclassed-change.ts';
-import { understatedRisk } from './rules/understated-risk.ts';
+import { readOnlyChange, understatedRisk } from './rules/understated-risk.ts';
 import { undetectedFailure } from './rules/undetected-failure.ts';
 import { unguardedDestruction } from './rules/unguarded-destruction.ts';
 import { unknownAlert } from './rules/unknown-alert.ts';
@@ -79,6 +79,7 @@ const rules: readonly Rule[] = [
   allOfNothing,
   unsafeRemoval,
   understatedRisk,
+  readOnlyChange,
   unclassedChange,
   repeatedChange,
   secondShell,

@@ -188,6 +188,12 @@ export const checkCodes = {
       'A step with `risk=read-only` has a command that is known to destroy something. An alert would run it without asking anybody.',
     fix: 'Write `risk=destructive`. If the command destroys nothing that matters, silence this check with the reason.',
   },
+  'check/read-only-change': {
+    severity: 'error',
+    meaning:
+      'A step with `risk=read-only` has a command that is known to change something. An alert would run it without asking anybody.',
+    fix: 'Write `risk=mutating`, or `risk=destructive` if data is lost. If the command changes nothing that matters, silence this check with the reason.',
+  },
   'check/unclassed-change': {
     severity: 'warning',
     meaning:

@@ -4,7 +4,7 @@ import type { Span } from './spans.ts';
 
 /** Matches every name that may be that of a secret, such as `DB_PASSWORD`, `--api-key` or `smtp.pw`. */
 const candidate =
-  /(?<![\w.-])(?=[\w.-]{0,60}?(?:pass|pw|secret|token|cred|key|psk|auth|bearer|cookie|pat|salt|sig|sess|hook))[\w.-]{2,100}(?![\w.-])/gi;
+  /(?<![\w.-])(?=[\w.-]{0,60}?(?:pass|pw|secret|token|cred|key|psk|auth|bearer|cookie|pat|salt|sig|sess|hook|pin|otp))[\w.-]{2,100}(?![\w.-])/gi;
 
 /** A quoted text, or a word that ends before the next pair, as `a` does in `pwd=a;uid=b`. */
 const value = String.raw`(?:"((?:[^"\\\n]|\\.){1,4000})"|'([^'\n]{1,4000})'|["']?((?:(?![;&,][\w.-]{1,40}(?: \w+)?=)[^\s"']|["'](?=\w)){1,4000}))`;

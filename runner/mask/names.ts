@@ -27,20 +27,25 @@ const switchName =
 /** `fastcgi_pass` and `ProxyPass` hand a request on, and `first_pass` is a round. */
 const otherPass = /\b(?:proxy|[a-z]*cgi|uwsgi|grpc|memcached|first|second|last|tests?) pass$/;
 
-export type NameKind = 'password' | 'token' | 'webhook' | 'key-or-id' | 'doubtful';
+export type NameKind = 'password' | 'token' | 'pin' | 'webhook' | 'key-or-id' | 'doubtful';
 
 /** Returns what the name says about its value, or undefined if it does not suggest a secret. */
 export function classifyName(name: string): NameKind | undefined {
   const words =
     name.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g)?.map((word) => word.toLowerCase()) ?? [];
   const phrase = words.join(' ');
-  const last = words.at(-1) ?? '';
   if (switchName.test(phrase) || otherPass.test(phrase)) return undefined;
   if (/web ?hook/.test(phrase)) return 'webhook';
   if (phrase === 'pass' && name !== 'PASS') return 'doubtful';
   if (/^[Kk]ey$/.test(name)) return 'key-or-id';
+  return classifyEnding(words);
+}
+
+function classifyEnding(words: readonly string[]): NameKind | undefined {
+  const last = words.at(-1) ?? '';
   if (passwordWord.test(last)) return 'password';
   if (tokenWord.test(last)) return 'token';
+  if (/(?:^| )(?:pin|t?otp)(?: ?code)?$/.test(words.join(' '))) return 'pin';
   if (last === 'key' && words.length > 1) return classifyKey(words.at(-2) ?? '');
   return describingWord.test(last) || !mentionsSecret(words) ? undefined : 'doubtful';
 }
@@ -92,6 +97,9 @@ export function isNamedSecret(name: string, value: string): boolean {
       return !isCountOrFolder(name, value);
     case 'token':
       return !amount.test(value);
+    case 'pin':
+      // A pin is also a contact of a chip, or the version at which a package is held.
+      return /^\d{4,12}$/.test(value);
     case 'webhook':
       return (
         /^https?:\/\/[^/]+\//.test(value) && value.split(/[/?=]/).slice(3).some(looksGenerated)

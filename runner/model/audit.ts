@@ -35,7 +35,7 @@ const settings = [
   'neighbours',
   'interfaces',
   'shaping',
-
+  'sysctl',
   'accounts',
   'power',
 ];

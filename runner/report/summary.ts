@@ -199,10 +199,6 @@ function adviseOnEnds(runbooks: readonly RunbookReport[]): readonly string[] {
     advice.push(
       'if an end is meant to be worse than the recorded one, run its scenario again with `--accept-ends`',
     );
-  if (runbooks.some(({ end, outcome }) => end === 'missed' && outcome === 'pass'))
-    advice.push(
-      'a stop at `anything else` counts as missed until its scenario has `names` that show what it is about',
-    );
   return advice;
 }
 

@@ -35,7 +35,9 @@ export function noteOutput(
 /** Returns why the person learns too little, or undefined if the hand-over is good. */
 export function findVagueness(briefing: Briefing, names: readonly string[]): string | undefined {
   if (names.length === 0)
-    return isOfNoHelp(briefing) ? 'The page escalated without a finding' : undefined;
+    return isCatchAll(briefing)
+      ? 'The page escalated without a finding: add a row for this output, or give the scenario the `names` that the person must be told'
+      : undefined;
   const { reason, instruction, diagnoses } = briefing;
   const outputs = diagnoses.map(({ output }) => output);
   const inView = [reason, instruction, ...outputs.map(cutFirstScreen)].join('\n');
@@ -48,13 +50,6 @@ export function findVagueness(briefing: Briefing, names: readonly string[]): str
 }
 
 /** The row `anything else` stops the page whatever is wrong, so by itself it shows no understanding of the cause. */
-export function isCatchAll({ diagnoses, instruction }: Briefing): boolean {
+function isCatchAll({ diagnoses, instruction }: Briefing): boolean {
   return instruction === undefined && diagnoses.at(-1)?.when === 'anything else';
-}
-
-/** A stop for any output helps nobody if it gives no reason, or leaves them with more than a screen to search. */
-function isOfNoHelp(briefing: Briefing): boolean {
-  const output = briefing.diagnoses.at(-1)?.output ?? '';
-  const isBare = /^(?:\W|stop|and|escalate)*$/i.test(briefing.reason ?? '');
-  return isCatchAll(briefing) && (isBare || cutFirstScreen(output) !== output);
 }

@@ -1,4 +1,5 @@
 // Decides from the results so far which phases still run, and the outcome of the run.
+import type { ScreenVerdict } from '../model/first-screen.ts';
 import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import { worstOutcome } from '../model/verdict.ts';
@@ -56,12 +57,16 @@ export function appliesToEnd(
 export function concludeRun(
   { plan, reports, ending, diagnoses, standInBriefing }: RunState,
   names: readonly string[],
+  firstScreen: ScreenVerdict | undefined,
 ): Conclusion & Pick<RunbookReport, 'end'> {
   const concluded = conclude(plan, reports, ending);
   if (plan.scenario === undefined) return concluded;
   const run = { facts: plan.scenario.facts, reports, ending, diagnoses, names, standInBriefing };
   const end = findEnd(run);
-  const reason = isBad(concluded) ? undefined : refuseEnd(run, end);
+  const misled = firstScreen?.isFalseAllClear
+    ? "The page's first command gave an all-clear, although the scenario's cause was there"
+    : undefined;
+  const reason = isBad(concluded) ? undefined : (refuseEnd(run, end) ?? misled);
   return { ...concluded, ...(end && { end }), ...(reason && { outcome: 'fail', reason }) };
 }
 

@@ -82,7 +82,12 @@ class RunbookRun {
       ? []
       : await endEscapedProcesses(this.#folder.runId, { bystanders: this.#bystanders });
     const { ending, heldBack, omissions } = this.#state;
-    const { outcome, end, ...concluded } = concludeRun(this.#state, this.#handed.names);
+    const screen = this.#judgeFirstScreen();
+    const { outcome, end, ...concluded } = concludeRun(
+      this.#state,
+      this.#handed.names,
+      screen.firstScreen,
+    );
     const reason = [concluded.reason, ...notes].filter((text) => text !== undefined).join('; ');
     const estimate = estimateOfRun(plan, outcome, reports);
     const unmasked: RunbookReport = {
@@ -91,7 +96,7 @@ class RunbookRun {
       ...(reason === '' ? {} : { reason }),
       ...(ending?.handOver && { handOver: ending.handOver }),
       ...(end && { end }),
-      ...this.#judgeFirstScreen(),
+      ...screen,
       ...(end && describeBlindSpots(this.#state)),
       ...(plan.proofs && { proofs: plan.proofs }),
       ...(omissions.length > 0 && { leftOut: omissions }),
@@ -235,7 +240,9 @@ class RunbookRun {
     const state = this.#state;
     const deferred = await state.context.deferTeardown?.({
       ...{ run: state, phase, folder: this.#folder, labels: this.#handed.labels },
-      hasFailed: isBad(concludeRun(state, this.#handed.names)),
+      hasFailed: isBad(
+        concludeRun(state, this.#handed.names, this.#judgeFirstScreen().firstScreen),
+      ),
     });
     if (deferred !== undefined) {
       for (const step of phase.steps) state.finish(state.notRun(phase, step, 'skip', deferred));

@@ -14,6 +14,7 @@ import { assignedNames } from '../model/step-variables.ts';
 import type { Tracer } from '../record/tracer.ts';
 import { LastAttempts, type StepResult } from './after-step.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
+import { refuseCallersSsh } from './callers-ssh.ts';
 import type { RunbookContext } from './context.ts';
 import type { RanStep } from './step-controller.ts';
 import { joinRawStreams, reportAttempt, reportExample, reportExecution } from './step-report.ts';
@@ -61,7 +62,9 @@ export async function runInShell(
   const variables = values.of(phase);
   const inShell = chooseShell(plan, phase, step);
   const guarded = step.language === 'shell' ? step : inShell;
-  const refusal = await values.guard.refuse(phase, guarded, variables, session);
+  const refusal =
+    refuseCallersSsh(plan, { phase, step }, values.fixture) ??
+    (await values.guard.refuse(phase, guarded, variables, session));
   if (refusal !== undefined) return refuseStep(run, { phase, step }, refusal, session);
   const executed = await executeStep(inShell, {
     session,

@@ -1,7 +1,7 @@
 // Which of the five ends the run of a scenario has reached, and whether the scenario accepts it.
 import type { RunEnd, StepReport } from '../model/report.ts';
 import type { ScenarioFacts } from '../model/runbook.ts';
-import { type Briefing, type Diagnosis, findVagueness, isCatchAll } from './hand-over.ts';
+import { type Briefing, type Diagnosis, findVagueness } from './hand-over.ts';
 import type { Ending } from './run-state.ts';
 
 export interface ScenarioRun {
@@ -38,13 +38,14 @@ export function findEnd(run: ScenarioRun): RunEnd | undefined {
 
 /** For a run that is otherwise good: the reason why the scenario does not accept its end, if there is one. */
 export function refuseEnd(run: ScenarioRun, end: RunEnd | undefined): string | undefined {
-  const { accepts, names } = run.facts;
-  const fault = end === 'missed' && (accepts ?? names) ? findFault(run) : undefined;
-  if (fault !== undefined) return fault;
+  const { accepts } = run.facts;
+  if (end === 'missed') {
+    const fault = findFault(run);
+    if (fault !== undefined) return fault;
+    if (accepts === undefined) return 'The page has neither fixed the problem nor named it';
+  }
   if (end === undefined || accepts === undefined || accepts.some((each) => each === end))
     return undefined;
-  // A scenario without `names` cannot prove a stop at `anything else`, but nothing speaks against it either.
-  if (end === 'missed' && run.ending?.handOver && accepts.includes('handed-over')) return undefined;
   const why = run.ending ? `: ${run.ending.reason}` : '';
   return `The run ended as \`${end}\`, expected ${accepts.map((each) => `\`${each}\``).join(' or ')}${why}`;
 }
@@ -55,8 +56,7 @@ function isAboutCause(run: ScenarioRun): boolean {
   if (findFault(run) !== undefined) return false;
   if (names.length > 0) return true;
   const isForeseen = facts.ends === 'escalated' || facts.accepts?.some((end) => end !== 'fixed');
-  const briefing = findBriefing(run);
-  return isForeseen === true && briefing !== undefined && !isCatchAll(briefing);
+  return isForeseen === true;
 }
 
 function findFault(run: ScenarioRun): string | undefined {

@@ -21,3 +21,23 @@ export function* understatedRisk({ traces, lines }: CheckedPage): Iterable<Viola
 function describeRisk({ risk }: Step): string {
   return risk === 'unclassed' ? 'a step without `risk`' : `a ${risk} step`;
 }
+
+/** Matches what may well only read: a POST that carries a query, and output kept in a place that a variable names. */
+const doubtful = /\bPOST$|^> "?\$|^(?:curl -o|wget -O)$/;
+
+/** An alert runs a read-only step without asking anybody, so it must have no other change either, such as `rm`. */
+export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violation> {
+  for (const { step, changes } of traces) {
+    // The server itself refuses a change in such a step.
+    if (step.risk !== 'read-only' || `${step.language}` === 'sql') continue;
+    const change = changes.find(
+      ({ risk, command }) => risk === 'mutating' && !doubtful.test(command),
+    );
+    if (change === undefined) continue;
+    yield {
+      code: 'check/read-only-change',
+      span: codeSpan(lines, step, change.at),
+      message: `Unexpected \`${change.command}\` in a read-only step, expected \`risk=mutating\` or \`risk=destructive\``,
+    };
+  }
+}

@@ -219,14 +219,23 @@ test('a change behind a wrapper is named by its own program', () => {
 });
 
 describe('check', () => {
-  const about = /risk|unclassed|repeated/;
+  const about = /risk|unclassed|repeated|read-only/;
 
   test.each([
     ['bash', 'rm a', ['check/unclassed-change']],
     ['bash', 'kubectl delete pod a', ['check/understated-risk']],
     ['bash risk=mutating', 'rm -rf a', []],
     ['bash risk=mutating', 'ssh a wipefs -a /dev/b', ['check/understated-risk']],
-    ['bash risk=read-only within=5s', 'rm a', []],
+    ['bash risk=read-only', 'rm -rf /srv', ['check/read-only-change']],
+    ['bash risk=read-only', 'ssh a sudo truncate -s 0 /var/log/a', ['check/read-only-change']],
+    ['bash risk=read-only', 'find /srv -mtime +1 -delete', ['check/read-only-change']],
+    ['bash risk=read-only', ': > /etc/hosts', ['check/read-only-change']],
+    ['bash risk=read-only', 'systemctl stop db', ['check/read-only-change']],
+    ['bash risk=read-only', 'curl -X DELETE http://a/b', ['check/read-only-change']],
+    ['python run risk=read-only', 'shutil.rmtree("/srv")', ['check/read-only-change']],
+    ['bash risk=read-only', 'curl -d "{}" http://a/graphql', []],
+    ['bash risk=read-only', 'df > "$REPORT"', []],
+    ['bash risk=read-only', 'T=$(mktemp) && rm "$T"', []],
     ['bash within=5s', 'rm a', ['check/repeated-change', 'check/unclassed-change']],
     ['bash stays=5s', 'rm a', ['check/repeated-change', 'check/unclassed-change']],
     ['bash risk=unknown', 'ls', ['check/unknown-risk']],

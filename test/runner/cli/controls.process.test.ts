@@ -67,7 +67,7 @@ test('a good control outlasts an edit of the page, and no other', async () => {
   expect(await isReused(' --fresh')).toBe(false);
 });
 
-test('a good control outlasts a change of the inputs and a failure of the page, but no other seed or variable', async () => {
+test('a good control outlasts a failure of the page, but no other input, seed or variable', async () => {
   const config = `export const config = { template: [], local: true, rules: { 'check/unverified-change': 'off' }, inputs: { files: ['program.txt'], env: ['FLAVOR'] } };`;
   const { runbook, folder } = await createProject({
     page: step('false'),
@@ -78,7 +78,7 @@ test('a good control outlasts a change of the inputs and a failure of the page, 
     JSON.parse((await runbook(`${only} --reuse${words}`, env)).stdout).controls[0].reused === true;
   expect(await isReused()).toBe(false);
   await writeFile(`${folder}/program.txt`, '2');
-  expect(await isReused()).toBe(true);
+  expect(await isReused()).toBe(false);
   expect((await runbook('run .')).exitCode).toBe(1);
   expect(await isReused()).toBe(true);
   expect(await isReused(' --seed 2')).toBe(false);

@@ -69,7 +69,7 @@ describe('a decision', () => {
   });
 
   test('inside a remedy, can return to the diagnosis or continue with the next step', async () => {
-    const look = fence('bash risk=read-only', 'sed -i 1d findings; head -n 1 findings');
+    const look = `<!-- runbook ignore check/read-only-change: it plays the system -->\n\n${fence('bash risk=read-only', 'sed -i 1d findings; head -n 1 findings')}`;
     const remedy = `## Start\n\n${look}${table('`stopped` | Return', 'anything else | Continue')}${effect('rest')}`;
     const nested = `${diagnose}${table('`stopped` | [Start](#start)', healthy)}${remedy}${verification}`;
     const { runbook } = await livePage(nested, '', { findings: 'stopped\nstopped\n' });

@@ -9,10 +9,11 @@ const keys = 'firstScreen: { shows: [$HIT, 5432], fixes: [port-taken $HIT] }';
 const page = (first: string) =>
   fence('bash risk=read-only', first) + does('echo db-1 5432; echo up >state');
 
-test('the summary counts the first command, and no later one', async () => {
+test('a false all-clear of the first command fails the scenario, whatever a later one shows', async () => {
   const { run, screen } = await runScenario(page('echo All is well'), { keys, fixture });
   expect(run).toMatchObject({
-    outcome: 'pass',
+    outcome: 'fail',
+    reason: expect.stringContaining('gave an all-clear'),
     firstScreen: { showsCause: false, linksWrongFix: false, isFalseAllClear: true },
     scenario: { values: { HIT: 'db-1' } },
   });

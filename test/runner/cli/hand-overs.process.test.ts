@@ -72,10 +72,10 @@ test.for([
     decide('seq 500; echo broken', '`broken` | Stop: ask'),
     'handed-over pass',
   ],
-  ['stops for any output', decide('echo hello', giveUp), 'missed pass'],
+  ['stops for any output', decide('echo hello', giveUp), 'missed fail'],
   ['prints everything, and stops', decide('seq 500', giveUp), 'missed fail'],
 ] as const)('without `names`, a page that %s', async ([, body, expected]) => {
   const { run, screen } = await runScenario(body, { keys: 'ends: [fixed, handed-over]' });
   expect(`${run.end} ${run.outcome}`, screen).toBe(expected);
-  expect(screen.includes('counts as missed')).toBe(expected === 'missed pass');
+  expect(screen.includes('escalated without a finding')).toBe(expected === 'missed fail');
 });

@@ -113,9 +113,15 @@ test.each([
   ['nobody does the step by hand', scenario('off'), 1, 'the scenario has no stand-in'],
   [
     'the page escalates, as it should',
-    scenario('odd', { keys: escalated, outcome: 'odd' }),
+    scenario('odd', { keys: `${escalated}  names: [odd]\n`, outcome: 'odd' }),
     0,
     '1 by escalating',
+  ],
+  [
+    'the page escalates without a finding',
+    scenario('odd', { keys: escalated, outcome: 'odd' }),
+    1,
+    'escalated without a finding',
   ],
   [
     'the page escalates what it should mend',

@@ -1,7 +1,7 @@
 // Keeps the good controls beside the checkout's record, for `vacuity --reuse`.
 //
-// A control tests its scenario, and not the system or the page. So it outlasts changes of `inputs.files` and `path`, and
-// failures of the page.
+// A control does not run the page, so it outlasts the page's edits and failures. A change of the system may make a cause
+// harmless, so `inputs` and `path` count.
 import { readFileSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { secretInput } from '../../../model/run-inputs.ts';
@@ -17,10 +17,10 @@ import type { PlannedControl } from './kinds.ts';
 
 export async function openKeptControls(
   controls: readonly PlannedControl[],
-  { config: { path: _, inputs, ...config }, folder }: LoadedConfig,
+  settings: LoadedConfig,
   io: Io,
 ) {
-  const settings = { folder, config: { ...config, inputs: { env: inputs?.env ?? [] } } };
+  const { folder } = settings;
   const look = await watchSurroundings(settings, io);
   const { surroundingsOf, problem } = look(controls.map(({ plan }) => plan));
   if (problem !== undefined) throw problem;

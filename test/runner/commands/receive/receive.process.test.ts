@@ -91,15 +91,19 @@ test('each alert of a growing group is diagnosed once, and again after it was re
   ]);
 });
 
-test('1,000 alerts cause five diagnoses, leave room for another page, and are counted', async () => {
+test('1,000 alerts cause five diagnoses each time, leave room for another page, and are counted once', async () => {
   const { notify, chat, get, stop } = await receive('stopped');
   const storm = Array.from({ length: 1_000 }, (_, at) => down(`db-${at}`));
   await notify([...storm, slow, { labels: { alertname: 'Other' } }], { truncatedAlerts: 7 });
   expect(await chat.waitFor('995 alerts')).toMatch(/no page.*Other.*truncated.*7 alerts/s);
-  await notify(storm);
   expect(await get('/metrics')).toContain('alerts_total{result="accepted"} 6\n');
+  await expect.poll(() => get('/metrics'), patience).toContain('diagnosis_seconds_count 5\n');
+  await notify(storm);
+  expect(await get('/metrics')).toContain('alerts_total{result="accepted"} 11\n');
+  await expect.poll(() => get('/metrics'), patience).toContain('diagnosis_seconds_count 10\n');
   await stop();
-  expect(chat.texts).toHaveLength(7);
+  const countWith = (part: string) => chat.texts.filter((text) => text.includes(part)).length;
+  expect([countWith('NODE=db-'), countWith('too many at once')]).toEqual([10, 1]);
 });
 
 test('labels and output stay text, and secrets are in neither the message nor its link', async () => {
