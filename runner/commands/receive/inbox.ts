@@ -2,6 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { wallClockMs } from '../../run/timestamp.ts';
 import type { Log } from './metrics.ts';
 import { listEntries, nameEntry, openStateFolder } from './state.ts';
 
@@ -35,7 +36,7 @@ export class Inbox {
   /** Returns the name of its file, or undefined if that could not be written. */
   save(incident: SavedIncident): string | undefined {
     this.#serial += 1;
-    const name = nameEntry(Date.now(), this.#serial);
+    const name = nameEntry(wallClockMs(), this.#serial);
     const text = `${JSON.stringify({ format: 1, ...incident })}\n`;
     try {
       writeFileSync(join(this.#folder, name), text, { mode: 0o600, flush: true });
