@@ -29,7 +29,7 @@ const doubtful = /\bPOST$|^> "?\$|^(?:curl -o|wget -O)$/;
 export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violation> {
   for (const { step, changes } of traces) {
     // The server itself refuses a change in such a step.
-    if (step.risk !== 'read-only' || `${step.language}` === 'sql') continue;
+    if (step.risk !== 'read-only' || step.language === 'sql') continue;
     const change = changes.find(
       ({ risk, command }) => risk === 'mutating' && !doubtful.test(command),
     );
