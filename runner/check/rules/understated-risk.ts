@@ -22,8 +22,16 @@ function describeRisk({ risk }: Step): string {
   return risk === 'unclassed' ? 'a step without `risk`' : `a ${risk} step`;
 }
 
-/** Matches what may well only read: a POST that carries a query, and output kept in a place that a variable names. */
-const doubtful = /\bPOST$|^> "?\$|^(?:curl -o|wget -O)$/;
+/** Matches the commands with which a step keeps its output, such as `> report.txt` and `tee`. */
+const keepsOutput = /^(?:> .*|tee|mkdir|touch|curl -o|wget -O)$/;
+/** Matches a word that begins with `/` or `~`. */
+const fixedPath = /[\s"'=>][/~]/;
+
+/** A POST may carry a query, and a place that a variable names may be a folder for notes. */
+function mayOnlyRead(command: string, source: string): boolean {
+  if (command.endsWith('POST')) return true;
+  return keepsOutput.test(command) && !fixedPath.test(command.startsWith('>') ? command : source);
+}
 
 /** An alert runs a read-only step without asking anybody, so it must have no other change either, such as `rm`. */
 export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violation> {
@@ -31,7 +39,8 @@ export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violat
     // The server itself refuses a change in such a step.
     if (step.risk !== 'read-only' || step.language === 'sql') continue;
     const change = changes.find(
-      ({ risk, command }) => risk === 'mutating' && !doubtful.test(command),
+      ({ risk, command, at }) =>
+        risk === 'mutating' && !mayOnlyRead(command, step.code.slice(at.start, at.end)),
     );
     if (change === undefined) continue;
     yield {

@@ -235,6 +235,8 @@ describe('check', () => {
     ['python run risk=read-only', 'shutil.rmtree("/srv")', ['check/read-only-change']],
     ['bash risk=read-only', 'curl -d "{}" http://a/graphql', []],
     ['bash risk=read-only', 'df > "$REPORT"', []],
+    ['bash risk=read-only', 'cd "$NOTES" && df | tee disks > all', []],
+    ['bash risk=read-only', 'echo a | ssh b sudo tee /etc/hosts', ['check/read-only-change']],
     ['bash risk=read-only', 'T=$(mktemp) && rm "$T"', []],
     ['bash within=5s', 'rm a', ['check/repeated-change', 'check/unclassed-change']],
     ['bash stays=5s', 'rm a', ['check/repeated-change', 'check/unclassed-change']],
