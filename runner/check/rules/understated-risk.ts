@@ -27,10 +27,11 @@ const keepsOutput = /^(?:> .*|tee|mkdir|touch|curl -o|wget -O)$/;
 /** Matches a word that begins with `/` or `~`. */
 const fixedPath = /[\s"'=>][/~]/;
 
-/** A POST may carry a query, and a place that a variable names may be a folder for notes. */
-function mayOnlyRead(command: string, source: string): boolean {
+/** A POST may carry a query, and a place that a variable names may be a folder for notes. `rest` is the step from the command on. */
+function mayOnlyRead(command: string, rest: string): boolean {
   if (command.endsWith('POST')) return true;
-  return keepsOutput.test(command) && !fixedPath.test(command.startsWith('>') ? command : source);
+  const [line = ''] = rest.split('\n', 1);
+  return keepsOutput.test(command) && !fixedPath.test(command.startsWith('>') ? command : line);
 }
 
 /** An alert runs a read-only step without asking anybody, so it must have no other change either, such as `rm`. */
@@ -40,7 +41,7 @@ export function* readOnlyChange({ traces, lines }: CheckedPage): Iterable<Violat
     if (step.risk !== 'read-only' || step.language === 'sql') continue;
     const change = changes.find(
       ({ risk, command, at }) =>
-        risk === 'mutating' && !mayOnlyRead(command, step.code.slice(at.start, at.end)),
+        risk === 'mutating' && !mayOnlyRead(command, step.code.slice(at.start)),
     );
     if (change === undefined) continue;
     yield {
