@@ -10,8 +10,14 @@ import {
   measureHosts,
   parseMeasure,
 } from './commands/measure.ts';
-import { formatOverview, formatOverviewJson, isQuiet } from './commands/overview.ts';
-import { formatVerdict, formatVerdictJson } from './commands/verdict.ts';
+import { examineOtherUnit, isOtherKind } from './commands/other-unit.ts';
+import { chooseOverviewCode, formatOverview, formatOverviewJson } from './commands/overview.ts';
+import {
+  chooseExitCode,
+  formatVerdict,
+  formatVerdictJson,
+  type Verdict,
+} from './commands/verdict.ts';
 import type { Measure } from './evidence/gauges.ts';
 import { createSsh } from './shell/ssh.ts';
 
@@ -31,8 +37,8 @@ Examples:
 
 It says more about what has changed on hosts that have run \`runbook-changes install\`.
 
-Exit codes: 0 no finding, 1 a finding, 2 usage error, 3 no host could be examined,
-or something could not be measured.`;
+Exit codes: 0 no finding, and the service was seen to work; 1 a finding; 2 usage error;
+3 no finding, but it could not be measured, or no host could be examined.`;
 
 async function printOverview(hosts: readonly string[], options: Options): Promise<void> {
   const overview = await examineHosts(hosts, createSsh(), showProgress).finally(() =>
@@ -42,7 +48,7 @@ async function printOverview(hosts: readonly string[], options: Options): Promis
     ? JSON.stringify(formatOverviewJson(overview))
     : formatOverview(overview, options.all === true);
   process.stdout.write(`${text}\n`);
-  process.exitCode = isQuiet(overview) ? 0 : 1;
+  process.exitCode = chooseOverviewCode(overview);
 }
 
 async function printMeasured(
@@ -59,18 +65,27 @@ async function printMeasured(
   process.exitCode = all.every(({ gauge }) => gauge.level === 'enough') ? 0 : 1;
 }
 
+function examineUnit(name: string, hosts: readonly string[]): Promise<readonly Verdict[]> {
+  const run = createSsh();
+  if (isOtherKind(name)) return examineOtherUnit(name, hosts, run, showProgress);
+  return examineService({ hosts, unit: name.replace(/\.service$/, ''), run }, showProgress);
+}
+
 async function printVerdict(hosts: readonly string[], options: Options): Promise<void> {
   if (options.measure) return printMeasured(hosts, options.measure, options);
   if (options.unit === undefined) return printOverview(hosts, options);
-  const fleet = { hosts, unit: options.unit.replace(/\.service$/, ''), run: createSsh() };
-  const all = await examineService(fleet, showProgress).finally(() => showProgress(''));
-  // The last line must not be an all-clear while another instance has a finding.
-  const verdicts = all.toSorted((left, right) => left.findings.length - right.findings.length);
+  const all = await examineUnit(options.unit, hosts).finally(() => showProgress(''));
+  // The last line must not be an all-clear while another instance has a finding, or was not measured.
+  const verdicts = all.toSorted(
+    (left, right) =>
+      left.findings.length - right.findings.length ||
+      left.unmeasured.length - right.unmeasured.length,
+  );
   const text = options.json
     ? JSON.stringify(formatVerdictJson(joinVerdicts(verdicts)))
     : verdicts.map((verdict) => formatVerdict(verdict, options.all === true)).join('\n\n');
   process.stdout.write(`${text}\n`);
-  process.exitCode = verdicts.every(({ findings }) => findings.length === 0) ? 0 : 1;
+  process.exitCode = chooseExitCode(joinVerdicts(verdicts));
 }
 
 launch(
@@ -81,7 +96,7 @@ launch(
     .argument('<host...>', 'all hosts of the service, as ssh knows them', addHosts)
     .option(
       '--unit <name>',
-      'the systemd service; without it, show what fills and loads the hosts',
+      'the systemd service, socket or timer; without it, show what fills and loads the hosts',
       parseUnit,
     )
     .addOption(

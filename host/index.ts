@@ -114,7 +114,7 @@ export { checkPorts, listLoopbackListeners } from './findings/ports.ts';
 export { groupShared } from './findings/shared.ts';
 export { checkFolder } from './findings/storage.ts';
 export { checkTraffic } from './findings/traffic.ts';
-export { checkUnit, reportUnrunnable } from './findings/unit.ts';
+export { checkUnit, listBootObstacles, reportUnrunnable } from './findings/unit.ts';
 export {
   type Blame,
   findCurrentFailure,
@@ -125,7 +125,7 @@ export {
   type Traits,
   type UnitView,
 } from './findings/view.ts';
-export { quoteWords } from './model/change.ts';
+export { groupBy, quoteWords } from './model/change.ts';
 export { fewestInodes, isFull, largestOf, readRoom, shortShare } from './model/disk-usage.ts';
 export { ChangesError } from './model/error.ts';
 export {
@@ -154,5 +154,6 @@ export {
   sectionScript,
   writeNetworkScript,
   writeProbesPrelude,
+  writeUnitPrelude,
 } from './shell/script.ts';
 export { createSsh } from './shell/ssh.ts';

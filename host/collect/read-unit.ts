@@ -1,6 +1,6 @@
 // Reads the facts of a service from what systemd says about it. Nothing here has a side effect.
 
-import type { Directive, Service } from '../findings/facts.ts';
+import type { Directive, Service, Start } from '../findings/facts.ts';
 import type { Limit } from '../model/directives.ts';
 import { maskLikelySecrets } from '../model/mask.ts';
 import { linesOf, type Sections } from '../model/sections.ts';
@@ -61,6 +61,7 @@ export function readService(sections: Sections, now: number, format: LogFormat):
     limits,
     directives: readDirectives(sections),
     reached: readReachedLimits(sections, limits.openFiles),
+    start: readStart(unit, sections),
     overrides: (unit['DropInPaths'] ?? '').split(' ').filter((path) => path !== ''),
   };
 }
@@ -70,6 +71,31 @@ function readStartsAtBoot(unit: Properties, sections: Sections): boolean | null 
   if (!unit['UnitFileState']) return null;
   const enabled = linesOf(sections, 'enabled')[0] ?? unit['UnitFileState'];
   return enabled !== 'disabled' && !enabled.endsWith('-runtime');
+}
+
+function readStart(unit: Properties, sections: Sections): Start {
+  const isInactive = unit['ActiveState'] === 'inactive';
+  // systemd forgets the times of a unit that nothing refers to, and a journal may be rotated. So both must agree.
+  const hasNoStartInLog = sections.get('starts')?.lines.length === 0;
+  // 87 ntp-wait.service start running
+  const jobs = linesOf(sections, 'queue').map((line) => line.trim().split(/\s+/));
+  const running = jobs.flatMap(([, name = '', , state]) => (state === 'running' ? name : []));
+  return {
+    hasNeverRun: isInactive && hasNoStartInLog && !unit['ExecMainStartTimestamp'],
+    queuedBehind: isInactive && unit['Job'] ? running : null,
+    isSkipped:
+      isInactive && unit['ConditionResult'] === 'no' && Boolean(unit['ConditionTimestamp']),
+    cycle: findCycle(linesOf(sections, 'cycles'), unit['Id'] ?? ''),
+  };
+}
+
+/** Each cycle begins with a line such as `multi-user.target: Found ordering cycle on db.service/start`. */
+function findCycle(lines: readonly string[], id: string): readonly string[] {
+  const cycles = lines
+    .join('\n')
+    .split('Found ordering cycle')
+    .map((text) => [...text.matchAll(/(\S+)\/start\b/g)].map(([, name = '']) => name));
+  return [...new Set(cycles.find((names) => names.includes(id)))];
 }
 
 /** Returns the state of the service. One that waits for its next automatic restart counts as failing. */

@@ -87,6 +87,7 @@ function readActivity({ sections }: Transcript): Activity | undefined {
     ...linesOf(sections, 'sockets'),
     ...linesOf(sections, 'counters'),
     ...listStorageLines(sections),
+    ...linesOf(sections, 'silent-shares').map((top) => `silent\t${top}`),
     ...(check ? [`health\t${code}`, ...check.lines.map((line) => `checked\t${line}`)] : []),
     ...['counters', 'volumes', 'sockets']
       .filter((name) => sections.get(name)?.code !== 0)

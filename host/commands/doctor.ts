@@ -85,6 +85,7 @@ export function joinVerdicts(all: readonly Verdict[]): Verdict {
     notices: all.flatMap(({ notices }) => notices),
     evidence: { ...first.evidence, leads: all.flatMap(({ evidence }) => evidence.leads) },
     gaps: all.flatMap(({ gaps }) => gaps),
+    unmeasured: [...new Set(all.flatMap(({ unmeasured }) => unmeasured))],
   };
 }
 

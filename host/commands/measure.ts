@@ -96,7 +96,7 @@ function listUsers(scene: Scene, { resource, object }: Measure): readonly Lead[]
   // The folder of an unmounted volume would pass for one with much room.
   throw new ChangesError(
     'could-not',
-    `${scene.host} has no local file system at ${quoteText(object)} that can be written to`,
+    `${scene.host} has no file system at ${quoteText(object)} that answers and can be written to`,
     `\`ssh ${scene.host} findmnt --real\` lists its mounts`,
   );
 }

@@ -60,8 +60,9 @@ function observe(scene: Scene): readonly Observation[] {
   return observations;
 }
 
-export function isQuiet({ observations, failures }: Overview): boolean {
-  return observations.length === 0 && failures.length === 0;
+export function chooseOverviewCode({ observations, failures, gaps }: Overview): number {
+  if (observations.length > 0 || failures.length > 0) return 1;
+  return gaps.length > 0 ? 3 : 0;
 }
 
 export function formatOverview(overview: Overview, isWhole: boolean): string {
@@ -87,7 +88,7 @@ export function formatOverview(overview: Overview, isWhole: boolean): string {
 export function formatOverviewJson(overview: Overview): object {
   const { hosts, observations, leads, failures } = overview;
   return {
-    ok: isQuiet(overview),
+    ok: chooseOverviewCode(overview) === 0,
     nodes: hosts,
     observations: observations.map(({ host, kind, object }) => ({
       node: host,

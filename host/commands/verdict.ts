@@ -1,7 +1,9 @@
 // What `runbook-doctor` concludes about a service from the examination of its hosts, and how it prints that. The functions are pure.
 import type { Gap } from '../collect/gaps.ts';
 import type { Inspected } from '../collect/transcript.ts';
+import { listAnswers } from '../evidence/answers.ts';
 import { findHostPremise, weighFindings } from '../evidence/doubts.ts';
+import { listOwnLines } from '../evidence/errors.ts';
 import { type Evidence, gatherEvidence } from '../evidence/evidence.ts';
 import { isFalseAlarm, isIdle } from '../evidence/false-alarms.ts';
 import { type Lead, type Sign, strengths } from '../evidence/lead.ts';
@@ -50,8 +52,8 @@ export type Verdict = {
   readonly gaps: Examination['gaps'];
   /** The hosts on which the unit is a job that has succeeded, or waits to be started. */
   readonly idle: readonly string[];
-  /** The hosts on which a health check has run. */
-  readonly measured: readonly string[];
+  /** The hosts on which nothing has shown that the service does its work. */
+  readonly unmeasured: readonly string[];
 };
 
 export function reachVerdict(examined: Examination): Verdict {
@@ -88,10 +90,30 @@ export function reachVerdict(examined: Examination): Verdict {
     evidence: { ...evidence, states: evidence.states.filter(({ host }) => !idle.includes(host)) },
     gaps: examined.gaps,
     idle,
-    measured: scenes
-      .filter(({ activity }) => activity.health !== undefined)
-      .map(({ host }) => host),
+    unmeasured: scenes.filter((scene) => !isSeenWorking(scene)).map(({ host }) => host),
   };
+}
+
+/** An older answer says nothing about the present. */
+const servedSeconds = 5 * 60;
+
+/** It takes a health check that passes, a client that was served lately, or a job's last run. That the unit is active is not enough. */
+function isSeenWorking(scene: Scene): boolean {
+  const { health, service, at } = scene.activity;
+  if (health?.code === 0) return true;
+  if (isIdle(scene))
+    return (
+      service.properties['Type'] === 'oneshot' &&
+      Boolean(service.properties['ExecMainExitTimestamp'])
+    );
+  return listAnswers(listOwnLines(scene)).some(
+    (answer) => answer.status < 400 && answer.at > at - servedSeconds,
+  );
+}
+
+export function chooseExitCode({ findings, unmeasured }: Verdict): number {
+  if (findings.length > 0) return 1;
+  return unmeasured.length > 0 ? 3 : 0;
 }
 
 /** These codes say that the service is in trouble, but not why. */
@@ -160,7 +182,7 @@ function reportFault(
   return [createFinding('cause-unknown', fault.severity, { id: host }, content)];
 }
 
-function reportUnreached({ host, reason }: Inspected['failures'][number]): Finding<string> {
+export function reportUnreached({ host, reason }: Inspected['failures'][number]): Finding<string> {
   return createFinding(
     'host-unreachable',
     'critical',
@@ -215,7 +237,7 @@ function summarize(verdict: Verdict, hidden: readonly Finding<string>[]): readon
   if (others.length > 0)
     lines.push(`Also found, and shown by --all ${quoteMark} ${formatList(others)}`);
   const [first] = findings;
-  if (first === undefined) return [...lines, describeCalm(verdict)];
+  if (first === undefined) return [...lines, ...describeCalm(verdict)];
   if (isOpen(first, evidence)) lines.push(describeBestLead(evidence));
   // The last line counts the findings, by which a page knows that the examination is complete.
   const count = findings.length === 1 ? '1 finding' : `${findings.length} findings`;
@@ -224,7 +246,7 @@ function summarize(verdict: Verdict, hidden: readonly Finding<string>[]): readon
 
 /** Returns whether a finding leaves the cause open. A service may be stopped because something keeps it from starting. */
 function isOpen({ code, object }: Finding<string>, { leads: [best] }: Evidence): boolean {
-  if (code === 'service-stopped')
+  if (code === 'service-stopped' || code === 'start-blocked')
     return best?.label === 'Failed' && best.strength >= strengths.direct;
   return object === undefined && vagueCodes.includes(code);
 }
@@ -234,17 +256,23 @@ function nameCode(code: string): string {
   return code.replace(/^node-/, '').replaceAll('-', ' ');
 }
 
-function describeCalm({ hosts, idle, measured, evidence: { unit } }: Verdict): string {
+/** Pages take `No finding` for an all-clear, so without a measurement these words must not appear. */
+function describeCalm({ hosts, idle, unmeasured, evidence: { unit } }: Verdict): readonly string[] {
   const running = hosts.filter((host) => !idle.includes(host));
   const clauses: string[] = [];
   if (running.length > 0) clauses.push(`is running on ${formatList(running)}`);
   if (idle.length > 0)
     clauses.push(`has not failed, and waits for its next run on ${formatList(idle)}`);
-  const isMeasured = running.every((host) => measured.includes(host));
-  return `No finding: ${unit} ${clauses.join(', and ')}${isMeasured ? '' : '; what its clients see was not measured'}`;
+  const state = `${unit} ${clauses.join(', and ')}`;
+  if (unmeasured.length === 0) return [`No finding: ${state}`];
+  return [
+    `Could not measure: ${state}, but no log or health check shows it at work on ${formatList(unmeasured)}`,
+    '  Try it as its clients do. `runbook-changes install --healthy COMMAND` gives it a health check',
+  ];
 }
 
-export function formatVerdictJson({ hosts, findings, notices, evidence, gaps }: Verdict): object {
+export function formatVerdictJson(verdict: Verdict): object {
+  const { hosts, findings, notices, evidence, gaps, unmeasured } = verdict;
   const unrecorded = evidence.states
     .filter(({ host }) => !evidence.recorded.includes(host))
     .map(({ host }) => ({
@@ -253,11 +281,12 @@ export function formatVerdictJson({ hosts, findings, notices, evidence, gaps }: 
       why: '`runbook-changes install` records it',
     }));
   return {
-    ok: findings.length === 0,
+    ok: chooseExitCode(verdict) === 0,
     nodes: hosts,
     findings,
     notices,
     leads: listLeadsJson(evidence.leads),
+    not_measured: unmeasured,
     not_checked: [...gaps, ...unrecorded].map(({ host, what, why }) => ({ node: host, what, why })),
   };
 }

@@ -193,7 +193,7 @@ export function compareAttributes(context: Context): readonly Change[] {
     const [{ attribute, path }] = group;
     const lines = group.map(({ line }) => line);
     return {
-      subject: 'access',
+      subject: 'attribute',
       object: path,
       path,
       what: 'made immutable or append-only',

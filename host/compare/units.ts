@@ -46,15 +46,19 @@ function findPause({ now }: Context, name: string): State | undefined {
   return { what: 'paused', tie: ties.blocking, remedy: { steps: [step], needsRestart: false } };
 }
 
-/** Describes a service that was stopped or disabled. A start that systemd has skipped is nobody's stop. */
+/** Describes a service that was stopped or disabled. A start that systemd has skipped or never made is nobody's stop. */
 function findStop({ before, now, error }: Context, name: string): State | undefined {
   const steps: Step[] = [...before.files]
     .filter(([path]) => path.endsWith(`.wants/${name}`) && !now.files.has(path))
     .map(([path, { content }]) => planSwap('set_link', path, '', content));
   const words = steps.length > 0 ? ['disabled'] : [];
+  const hasNeverRun =
+    readProperty(now, 'UnitFileState') === 'enabled' &&
+    listFacts(now, 'run').includes('ExecMainStartTimestamp=');
   const isStopped =
     readProperty(now, 'ActiveState') === 'inactive' &&
     readProperty(now, 'LoadState') === 'loaded' &&
+    !hasNeverRun &&
     !skippedStart.test(error);
   if (isStopped) {
     words.unshift('stopped');

@@ -28,7 +28,7 @@ export type Premise = {
   readonly needsChange?: boolean;
   /** The fix only starts the service or clears its count. It cannot help while a change keeps ending the service. */
   readonly onlyStarts?: boolean;
-  /** The fix only moves files away. It cannot help while a job keeps writing new ones. */
+  /** The fix only moves files away. It cannot help while a job keeps writing new ones, or if they are not what fills the volume. */
   readonly onlyMakesRoom?: boolean;
 };
 
@@ -130,7 +130,7 @@ function isContradicted(
 
 /** `support` is the strongest change that the fix would mend. */
 function pointsElsewhere(lead: Lead, premise: Premise, support: Lead | undefined): boolean {
-  if (premise.onlyMakesRoom) return lead.isRefilled === true;
+  if (premise.onlyMakesRoom) return lead.outlastsCleanup === true;
   if (premise.rivals?.includes(lead.subject) && lead.isRunning !== false) {
     // A mount explains the changes of the files below it, and so does a job that was seen to make them.
     const explainsSupport = lead.subject === 'mount' || lead.strength >= strengths.direct;

@@ -9,7 +9,7 @@ export function isFalseAlarm({ code, node }: Finding<string>, scenes: readonly S
   const scene = scenes.find(({ host }) => host === node);
   if (scene === undefined) return false;
   if (code === 'listens-on-loopback') return !scene.isSick && !isMeantToBeReached(scene, scenes);
-  return (code === 'service-stopped' || code === 'node-not-answering') && isIdle(scene);
+  return ['service-stopped', 'start-blocked', 'node-not-answering'].includes(code) && isIdle(scene);
 }
 
 /** Returns whether the unit is not meant to run all the time, and its last run has not failed. */

@@ -45,8 +45,8 @@ export type Lead = {
   readonly isChange?: boolean;
   /** For a job, whether it is at work now. One that has ended would not undo a fix at once. */
   readonly isRunning?: boolean;
-  /** It is a folder that a scheduled job keeps filling. */
-  readonly isRefilled?: boolean;
+  /** Moving files away would not end it: a scheduled job keeps filling the folder, or no visible file has the room. */
+  readonly outlastsCleanup?: boolean;
   readonly isNamedInError?: boolean;
   /** Only its time speaks for this change, because what was changed is not known. */
   readonly isGuess?: boolean;

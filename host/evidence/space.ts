@@ -3,11 +3,12 @@ import { posix } from 'node:path';
 import { isBelow } from '../compare/context.ts';
 import { findPaths } from '../compare/guards.ts';
 import { keyOf, parseStatements } from '../compare/statements.ts';
-import { formatSize } from '../findings/format.ts';
+import { formatList, formatSize } from '../findings/format.ts';
 import type { Folder, VolumeUse } from '../model/activity.ts';
 import { mentions } from '../model/change.ts';
 import { fewInodesShare, largestOf, shortShare } from '../model/disk-usage.ts';
 import { maskLine, quoteBytes, quoteText } from '../model/mask.ts';
+import { listFacts } from '../model/snapshot.ts';
 import { describeRuns } from './actors.ts';
 import { describeJob, describeRunner, type Job } from './jobs.ts';
 import { type Lead, strengths } from './lead.ts';
@@ -47,6 +48,7 @@ export function listFillers(
   const strength = holdsService ? strengths.fitting : strengths.possible;
   const lesser = holdsService ? strengths.possible : strengths.faint;
   const leads = [
+    ...(lacksBytes ? findUnaccounted(scene, volume) : []),
     ...findHeldFiles(scene, volume),
     ...listFullest(scene, volume, lacksBytes).map((folder) =>
       describeFolder(folder, shortage, scene, scenes),
@@ -63,7 +65,7 @@ export function listFillers(
   );
 }
 
-type Filler = Pick<Lead, 'label' | 'object' | 'text' | 'details' | 'isRefilled'>;
+type Filler = Pick<Lead, 'label' | 'object' | 'text' | 'details' | 'outlastsCleanup'>;
 
 export function findVolume({ activity }: Scene, path: string): VolumeUse | undefined {
   return activity.volumes
@@ -80,6 +82,37 @@ function listFullest(scene: Scene, volume: VolumeUse, lacksBytes: boolean): read
   return largestOf(places)
     .filter(({ amount }) => amount >= notableShare * whole)
     .slice(0, foldersMax);
+}
+
+/** A file system needs some room for itself, so a smaller difference is usual. */
+const unaccounted = { share: 0.3, bytes: 8 * 2 ** 20 };
+
+/** Points out a volume that has much more in use than all its files and deleted files take. */
+function findUnaccounted(scene: Scene, volume: VolumeUse): readonly Filler[] {
+  const { folders, heldFiles, partlyVisited } = scene.activity;
+  const { mountPoint, used } = volume;
+  const top = folders.find(({ path }) => path === mountPoint);
+  if (top === undefined || partlyVisited.includes(mountPoint)) return [];
+  const counted = heldFiles
+    .filter(({ path }) => findVolume(scene, path) === volume)
+    .reduce((sum, { bytes }) => sum + bytes, top.bytes);
+  if (used - counted < Math.max(unaccounted.bytes, unaccounted.share * used)) return [];
+  const covering = listFacts(scene.now, 'mount')
+    .map((line) => line.split(' ')[0] ?? '')
+    .filter((path) => path !== mountPoint && findVolume(scene, posix.dirname(path)) === volume);
+  const places =
+    covering.length === 0 ? '' : `hidden under the mount at ${formatList(covering)}, or `;
+  return [
+    {
+      label: 'Disk',
+      object: quoteText(`the room on ${mountPoint} that no file accounts for`),
+      text: quoteText(
+        `The figures of ${mountPoint} do not add up: ${formatSize(used)} are used, and its files make ${formatSize(counted)}`,
+      ),
+      details: [quoteText(`The rest may be ${places}in snapshots of the file system`)],
+      outlastsCleanup: true,
+    },
+  ];
 }
 
 function describeHolders(scene: Scene, isWanted: (path: string) => boolean): readonly string[] {
@@ -124,7 +157,7 @@ function describeFolder(
   const producers = listProducers(folder, scene, scenes);
   return {
     label: 'Disk',
-    isRefilled: isGrowing && producers.some(({ job }) => job.schedule && job.runs.length > 0),
+    outlastsCleanup: isGrowing && producers.some(({ job }) => job.schedule && job.runs.length > 0),
     object: quoteText(path),
     text: quoteText(
       `${volume.mountPoint} ${fullness}. ${path} has ${formatSize(bytes)} in ${files === 1 ? 'one file' : `${files} files`}; ${growth}`,

@@ -39,6 +39,7 @@ const table = {
   'udp-blocked': {},
   'tcp-blocked': {},
   'service-crashing': { isVague: true },
+  'start-blocked': {},
   'service-stopped': {},
   'node-not-answering': { isVague: true },
   'traffic-shaped': {},

@@ -38,6 +38,19 @@ export type Service = {
   readonly directives?: readonly Directive[];
   /** The limits that the running process is at. */
   readonly reached?: readonly Limit[];
+  readonly start?: Start;
+};
+
+/** What stands between systemd and a start of the service. */
+export type Start = {
+  /** It is inactive, and has not run since its host booted. */
+  readonly hasNeverRun: boolean;
+  /** The jobs that are under way while its own start waits in the queue. Null if that is not queued. */
+  readonly queuedBehind: readonly string[] | null;
+  /** Its last start was left out because of a `Condition…=` of its unit. */
+  readonly isSkipped: boolean;
+  /** The units that wait for each other at boot, with its own among them. */
+  readonly cycle: readonly string[];
 };
 
 /** `line` is null if it may hold a secret, or continues on the next. */

@@ -1,10 +1,11 @@
 // Findings about a unit, its process and its program.
 
+import { quoteText } from '../model/mask.ts';
 import type { HostCode } from './codes.ts';
 import { blameExit } from './directives.ts';
 import type { Exit, Service } from './facts.ts';
 import { createFinding, type Finding } from './finding.ts';
-import { formatCommand, formatDuration, formatLogCommand } from './format.ts';
+import { formatCommand, formatDuration, formatList, formatLogCommand } from './format.ts';
 import { blameLimit, checkLimits } from './limits.ts';
 import { type Blame, findCurrentFailure, rateUntilRestart, type UnitView } from './view.ts';
 
@@ -15,10 +16,50 @@ export function checkUnit(host: UnitView): readonly Finding[] {
   const { service } = host;
   if (service === null) return [];
   return [
+    ...checkStart(host, service),
     ...checkState(host, service),
     ...checkFailures(host, service),
     ...checkDefinition(host, service),
   ];
+}
+
+/** Reports a start that systemd holds back or leaves out, now or at the next boot. Starting it by hand does not end that. */
+function checkStart(host: UnitView, service: Service): readonly Finding[] {
+  const present = listPresentObstacles(service);
+  const evidence = [...present, ...listBootObstacles(service)];
+  if (evidence.length === 0) return [];
+  const command = formatCommand(host, ...chooseStartCommand(host.traits.unit, service));
+  // A node that somebody has stopped needs its start first.
+  const severity = present.length > 0 ? rateUntilRestart(host) : 'warning';
+  return [createFinding('start-blocked', severity, host, { evidence, command })];
+}
+
+/** Returns why a service that does not run is not one that somebody has stopped. */
+function listPresentObstacles({ state, start, startsAtBoot }: Service): readonly string[] {
+  if (state !== 'stopped' || start === undefined) return [];
+  const { queuedBehind, isSkipped, hasNeverRun } = start;
+  if (queuedBehind !== null) {
+    const jobs = queuedBehind.length === 0 ? 'other jobs' : quoteText(formatList(queuedBehind));
+    return [`Its start is queued, and systemd is still waiting for ${jobs}`];
+  }
+  if (isSkipped)
+    return ['systemd has left out its start, because a condition of its unit is not met'];
+  return hasNeverRun && startsAtBoot
+    ? ['It is enabled, but systemd has not started it since its host booted']
+    : [];
+}
+
+/** Returns why a service that is enabled may not start at the next boot. */
+export function listBootObstacles({ start }: Service): readonly string[] {
+  if (start === undefined || start.cycle.length === 0) return [];
+  const units = quoteText(formatList(start.cycle));
+  return [`At boot, ${units} wait for each other, so systemd drops the start of one of them`];
+}
+
+function chooseStartCommand(unit: string, { start }: Service): readonly string[] {
+  if (start?.queuedBehind) return ['systemctl', 'list-jobs'];
+  if (start?.cycle.length) return ['systemd-analyze', 'verify', 'default.target'];
+  return ['systemctl', 'status', unit, '--no-pager'];
 }
 
 /** Reports a service that does not run although nothing has failed: it is missing, masked, stopped or suspended. */
@@ -32,8 +73,12 @@ function checkState(host: UnitView, service: Service): readonly Finding[] {
     return report('service-missing', `The host has no unit \`${unit}\``);
   if (service.state === 'masked')
     return report('service-masked', 'The unit is masked, so nothing can start it');
-  if (service.state === 'stopped')
-    return report('service-stopped', 'The service is stopped, and has not failed');
+  if (service.state === 'stopped' && listPresentObstacles(service).length === 0) {
+    const text = service.start?.hasNeverRun
+      ? 'The service has not been started since its host booted'
+      : 'The service is stopped, and has not failed';
+    return report('service-stopped', text);
+  }
   if (!service.frozen || host.responds) return [];
   return [
     createFinding('process-frozen', 'critical', host, {

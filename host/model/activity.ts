@@ -140,6 +140,10 @@ function readObserver(rows: readonly Row[]): string {
 function listGaps(listRows: ListRows, { partlyVisited }: Storage): Activity['gaps'] {
   return [
     ...listRows('unmeasured').flatMap(([name = '']) => gapsByName[name] ?? []),
+    ...listRows('silent').map(([top = '']) => ({
+      what: `the share at ${quoteText(top)}`,
+      why: 'df has not answered for it',
+    })),
     ...partlyVisited.map((top) => ({
       what: `all files below ${quoteText(top)}`,
       why: 'they are too many for 2 s, so its folders hold more than is shown',

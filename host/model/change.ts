@@ -49,8 +49,10 @@ export type ChangeSubject =
   /** The service's program, and the link that selects it. */
   | 'release'
   | 'secret'
-  /** The owner, mode or attributes of a file. */
+  /** The owner or mode of a file. */
   | 'access'
+  /** An attribute such as `immutable`, which no owner or mode overrules. */
+  | 'attribute'
   | 'account'
   /** The host's name, and how it resolves names. */
   | 'names'

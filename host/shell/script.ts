@@ -90,6 +90,11 @@ export function writeNetworkScript(limitSeconds: number): string {
   return writeLimited(`${recorderScript}\nreport_network`, limitSeconds);
 }
 
+/** A prelude that prints only the sections about the unit. */
+export function writeUnitPrelude(unit: string): string {
+  return `${writeService({ unit })}\nload_unit\nreport_unit`;
+}
+
 /** Defines the functions of probes.sh, which then ask as this user. */
 export function writeProbesPrelude(user: string): string {
   return `${thresholds}\n${probesScript}\n${quoteWords('become', user)}`;

@@ -8,10 +8,34 @@ is_short() {
   [ $(($2 * 100)) -lt $((($1 + $2) * SHORT_BYTES)) ] || [ $((($3 - $4) * 100)) -lt $(($3 * SHORT_INODES)) ]
 }
 
-# Reports the local volumes, and sets SHORT to the mount points of those that can be written to and are short of room.
+# The kinds of file system that `df -l` leaves out. Their server may not answer, so they are asked apart from the others.
+shares='nfs nfs4 cifs smb3 ceph glusterfs fuse.glusterfs fuse.sshfs lustre afs'
+
+# list_volumes OPTION... df fails if it cannot read one volume, and still prints the others.
+list_volumes() { timeout 2 df -B1 --output=size,used,avail,itotal,iused,target "$@" 2>/dev/null; }
+
+# Adds the writable shares to $output, and reports the mount points of those that do not answer.
+add_shares() {
+  set --
+  for mount in $MOUNTS; do
+    kind=${mount#* }
+    case $output$newline in *" ${mount%% *}$newline"*) continue ;; esac
+    case " $shares " in *" ${kind%% *} "*) set -- "$@" "${mount%% *}" ;; esac
+  done
+  [ $# -gt 0 ] || return 0
+  # findmnt writes a blank as \x20.
+  answers=$(for top; do list_volumes "$(env printf %b "$top")" | sed 1d | grep . || echo "$top" & done; wait)
+  silent=''
+  for row in $answers; do
+    case $row in /*) silent=$silent$row$newline ;; *) output=$output$newline$row ;; esac
+  done
+  report silent-shares 0 "$silent"
+}
+
+# Reports the volumes, and sets SHORT to the mount points of those that can be written to and are short of room.
 load_volumes() {
-  output=$(exec timeout 2 df -l -B1 --output=size,used,avail,itotal,iused,target 2>/dev/null)
-  # df fails if it cannot read one volume, and still prints the others.
+  output=$(list_volumes -l)
+  [ -z "$output" ] || add_shares
   if [ -n "$output" ]; then report volumes 0 "$output"; else report volumes 1 'df has not answered'; fi
   SHORT=''
   for row in $output; do

@@ -12,6 +12,7 @@ load_unit() {
   wanted=$wanted,FragmentPath,DropInPaths,EnvironmentFiles,Requires,BindsTo,ConsistsOf,WantedBy,RequiredBy,TriggeredBy
   wanted=$wanted,LimitNOFILESoft,LimitASSoft,LimitFSIZESoft,MemoryMax,MemoryHigh,TasksMax,CPUQuotaPerSecUSec
   wanted=$wanted,LogsDirectory,RemainAfterExit,ExecReload,ReloadResult,StatusText,ExecMainExitTimestamp,Requisite,Wants
+  wanted=$wanted,Job,ConditionResult,ConditionTimestamp
   PROPERTIES='' VARIABLES='' MEMBERS=''
   for line in $(TZ=UTC systemctl show "$UNIT.service" -p "$wanted,Environment" 2>/dev/null); do
     case $line in
@@ -51,6 +52,7 @@ report_unit() {
   [ -n "$PROPERTIES" ] || ask active systemctl is-active "$UNIT"
   # systemd remembers `disabled` until its next reload.
   case $PROPERTIES in *UnitFileState=disabled*) ask enabled systemctl is-enabled "$UNIT" ;; esac
+  report_start
   read_file "/proc/$PID/stat" /proc/uptime
   report process 0 "$text"
   expand "/proc/$PID/fd/*"
@@ -58,6 +60,20 @@ report_unit() {
   read_file "$GROUP/cpu.stat" "$GROUP/memory.events"
   report usage 0 "files $count$newline$text"
   report_directives "$@"
+}
+
+# Reports what may keep systemd from starting the unit: now, if it is inactive, and at the next boot.
+report_start() {
+  case $PROPERTIES in *ActiveState=inactive*)
+    ask starts journalctl -q -b -n 1 -o cat "UNIT=$UNIT.service" JOB_TYPE=start JOB_RESULT=done
+    ask queue systemctl list-jobs --no-legend --full
+    ;;
+  esac
+  case $PROPERTIES in *UnitFileState=enabled*)
+    # This only calculates the jobs of a boot. systemd breaks a cycle among them by dropping one.
+    report cycles 0 "$(timeout 3 systemd-analyze verify --man=no default.target 2>&1 | grep -e 'ordering cycle' -e 'Found dependency')"
+    ;;
+  esac
 }
 
 count_files() { count=$#; }

@@ -1,6 +1,6 @@
 // What a host says against a service apart from its logs, and what the screens say about units that do not run.
 import { describe, expect, test } from 'vitest';
-import { formatOverview, isQuiet, reachOverview } from '../../host/commands/overview.ts';
+import { chooseOverviewCode, formatOverview, reachOverview } from '../../host/commands/overview.ts';
 import type { HostCode } from '../../host/findings/codes.ts';
 import { createFinding } from '../../host/findings/finding.ts';
 import { config, type Host, now, process } from './evidence-hosts.ts';
@@ -288,7 +288,7 @@ describe("the host's screen", () => {
     expect(formatOverview(seen, false)).toMatch(
       /no such bucket\n\nFailed unit on db-a: backup.service$/,
     );
-    expect(isQuiet(seen)).toBe(false);
+    expect(chooseOverviewCode(seen)).toBe(1);
   });
 
   test('names a denial', () => {

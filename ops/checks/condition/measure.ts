@@ -106,10 +106,8 @@ async function addPrometheus(
     measured.targets,
     isWanted,
   );
-  const warnings = [
-    ...(failure === null ? [] : [`Prometheus is configured, but gave no result: ${failure}`]),
-    ...(unknown.length === 0 ? [] : [`Prometheus has no rule for ${unknown.join(', ')}`]),
-  ];
+  if (failure !== null) return { ...measured, gaps: [...measured.gaps, failure] };
+  const warnings = unknown.length === 0 ? [] : [`Prometheus has no rule for ${unknown.join(', ')}`];
   const broken = needed.length === 0 ? [] : warnings;
   // Prometheus sees the same trouble later, and with its effects. That must not change the count.
   const more = symptoms.filter(
@@ -117,7 +115,7 @@ async function addPrometheus(
   );
   return {
     ...measured,
-    sources: [...measured.sources, ...(failure === null ? ['Prometheus'] : [])],
+    sources: [...measured.sources, 'Prometheus'],
     warnings: needed.length === 0 ? warnings : [],
     symptoms: [
       ...measured.symptoms,

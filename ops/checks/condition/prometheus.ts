@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { describeReason, Failure } from '../../cli/failure.ts';
 import { askOutside } from '../../client/answers/outside.ts';
+import { completeness, explainPartial, formatQueryPath } from '../../client/answers/prometheus.ts';
 import type { Connection } from '../../client/connection.ts';
 import type { Target } from '../../client/targets.ts';
 import { conditions } from './alerts.ts';
@@ -10,17 +11,17 @@ import { type Symptom, toWord } from './symptom.ts';
 
 export type Evaluated = {
   readonly symptoms: readonly Symptom[];
-  /** Why it did not answer. */
+  /** Why it did not answer, or only in part. */
   readonly failure: string | null;
   /** Alerts for which it has no rule. */
   readonly unknown: readonly string[];
 };
 
 const rule = z.object({ name: z.string(), query: z.string(), state: z.string().optional() });
-const rulesSchema = z.object({
+const rulesSchema = completeness.extend({
   data: z.object({ groups: z.array(z.object({ rules: z.array(rule) })) }),
 });
-const vectorSchema = z.object({
+const vectorSchema = completeness.extend({
   data: z.object({ result: z.array(z.object({ metric: z.record(z.string(), z.string()) })) }),
 });
 
@@ -36,9 +37,21 @@ export function findPrometheus(
   );
 }
 
+/** What a partial answer lacks may be the very series that shows the trouble, so it is no answer. */
+async function askWhole<Body extends z.infer<typeof completeness>>(
+  base: string,
+  path: string,
+  schema: z.ZodType<Body>,
+): Promise<Body> {
+  const answer = await askOutside('Prometheus', `${base}/api/v1/${path}`, schema);
+  const partial = explainPartial(answer);
+  if (partial !== undefined) throw new Failure('could-not', partial);
+  return answer;
+}
+
 async function runQuery(base: string, query: string): Promise<readonly Labels[]> {
-  const url = `${base}/api/v1/query?query=${encodeURIComponent(query)}`;
-  return (await askOutside('Prometheus', url, vectorSchema)).data.result.map((one) => one.metric);
+  const { data } = await askWhole(base, formatQueryPath(query), vectorSchema);
+  return data.result.map(({ metric }) => metric);
 }
 
 export async function evaluateAlerts(
@@ -47,7 +60,7 @@ export async function evaluateAlerts(
   isWanted: (alert: string, isFiring: boolean) => boolean,
 ): Promise<Evaluated> {
   try {
-    const { data } = await askOutside('Prometheus', `${base}/api/v1/rules?type=alert`, rulesSchema);
+    const { data } = await askWhole(base, 'rules?type=alert', rulesSchema);
     const rules = data.groups.flatMap((group) => group.rules);
     const scraped = await runQuery(base, 'up{job="engram"}');
     // Several clusters may share it. If none is recognized, all count.
@@ -73,7 +86,8 @@ export async function evaluateAlerts(
     return { symptoms: (await Promise.all(found)).flat(), failure: null, unknown };
   } catch (error) {
     // The address may have a password.
-    const failure = describeReason(error).replace(/^`GET [^`]*`/, new URL(base).origin);
+    const reason = describeReason(error).replace(/^`GET [^`]*`/, new URL(base).origin);
+    const failure = `Prometheus is configured, but gave no result: ${reason}`;
     return { symptoms: [], failure, unknown: [] };
   }
 }

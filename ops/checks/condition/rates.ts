@@ -175,12 +175,13 @@ export function wasTroubled({ readings }: Look): boolean {
   return sumUp(counts) >= limits.latePerMinute;
 }
 
-/** How many requests the nodes have served in the last minute, and how many of them were slow. */
+/** How many requests the nodes have served in the last minute, and how many were slow or failed. */
 export function countLastMinute({ readings }: Pick<Look, 'readings'>) {
   const counts = readings.flatMap(({ recent }) => recent ?? []);
   const late = sumUp(counts.map((one) => one.late));
   const all = sumUp(counts.flatMap(({ clients }) => clients.map(({ requests }) => requests)));
-  return { late, all, wasSlow: late >= Math.max(limits.latePerMinute, slowShare * all) };
+  const failed = sumUp(counts.map((one) => one.failed));
+  return { late, failed, all, wasSlow: late >= Math.max(limits.latePerMinute, slowShare * all) };
 }
 
 /** What an all-clear rests on. */

@@ -1,6 +1,7 @@
 // The rule for how long to watch: from the looks so far to the symptoms, or to one more look. Pure functions.
 import { findGauges, listMissingGauges } from './gauges.ts';
 import type { Look } from './look.ts';
+import { listPauses, requestsMin } from './pauses.ts';
 import {
   countLastMinute,
   countOperations,
@@ -28,8 +29,6 @@ const calmSeconds = 5;
 const longestSeconds = 15;
 /** A state must be seen so often. */
 const looksMin = 3;
-/** Fewer good writes do not outweigh a bad minute. */
-const writesMin = 10;
 
 export const rateKinds: readonly Kind[] = ['refusals', 'errors', 'reads', 'writes', 'lag'];
 /** The nodes that answer can judge these without the others. */
@@ -73,7 +72,8 @@ export function judgeLooks(
   const seconds = (isStrict ? 2 : 1) * calmSeconds + extraSeconds;
   const start = looks.findLastIndex(({ at }) => last.at - at >= seconds);
   const period = start < 0 ? [] : looks.slice(start);
-  const isEnough = !wasTroubled(first) || sumGrowth(period, countOperations('writes')) >= writesMin;
+  const isEnough =
+    !wasTroubled(first) || sumGrowth(period, countOperations('writes')) >= requestsMin;
   const hadBurst = (['writes', 'reads'] as const).some(
     (kind) => question.kinds.includes(kind) && isMostlyLate(looks, kind),
   );
@@ -90,19 +90,25 @@ export function judgeLooks(
   ];
 }
 
-/** Why a look without symptoms is no all-clear. */
-export function listGaps(look: Look, kinds: readonly Kind[]): readonly string[] {
-  if (look.readings.length === 0) return ['no node returns its metrics'];
+/** Why looks without symptoms are no all-clear. */
+export function listGaps(looks: readonly Look[], question: Question): readonly string[] {
+  const { kinds, isExcused } = question;
+  const look = looks.at(-1);
+  if (look === undefined || look.readings.length === 0) return ['no node returns its metrics'];
   if (kinds.every((kind) => sharedKinds.includes(kind))) return listMissingGauges(look, kinds);
   const isForbidden = look.readings.some(({ misses }) => misses.some((one) => one.status === 403));
   const lacksMajority =
     listMajority(look).length === 0 && kinds.some((one) => rateKinds.includes(one));
+  const isMissed = ({ node }: { node: string }) => !isExcused({ kind: 'down', node, text: '' });
   return [
-    ...look.silent.map(({ node, why }) => `${node} cannot be scraped (${why})`),
-    ...listUnasked(look).map(({ node }) => `${node} was not asked; name it too`),
+    ...look.silent.filter(isMissed).map(({ node, why }) => `${node} cannot be scraped (${why})`),
+    ...listUnasked(look)
+      .filter(isMissed)
+      .map(({ node }) => `${node} was not asked; name it too`),
     ...(lacksMajority ? ['no node has a majority'] : []),
     ...(isForbidden ? ['your API key may not read memories'] : []),
     ...listMissingGauges(look, kinds),
+    ...listPauses(looks, kinds),
   ];
 }
 

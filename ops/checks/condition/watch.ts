@@ -27,10 +27,7 @@ export async function watchNodes(targets: readonly Target[], question: Question)
     looks.push(look);
     const symptoms = judgeLooks(looks, question);
     if (symptoms !== undefined) {
-      const gaps = [
-        ...listGaps(look, question.kinds),
-        ...(spaces ? [] : ['no node lists the spaces']),
-      ];
+      const gaps = [...listGaps(looks, question), ...(spaces ? [] : ['no node lists the spaces'])];
       return { looks, symptoms, gaps };
     }
     await pause(Math.max(0, 1_000 * look.at + lookIntervalMs - performance.now()) + 1);

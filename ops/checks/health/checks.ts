@@ -66,6 +66,24 @@ export function checkCluster(reports: readonly NodeReport[]): readonly CheckResu
   ];
 }
 
+/**
+ * A cluster that is to keep one copy misses none, so it counts as fully replicated. Procedures leave this check out,
+ * because the way back to a single node passes through that state.
+ */
+export function checkRedundancy(reports: readonly NodeReport[]): readonly CheckResult[] {
+  const single = reports.filter(
+    ({ replication, partition }) =>
+      typeof replication !== 'string' &&
+      typeof partition !== 'string' &&
+      replication.factor === 0 &&
+      partition.total > 1,
+  );
+  if (single.length === 0) return [];
+  const nodes = single.map(({ node }) => node).join(', ');
+  const detail = `${nodes}: cluster.replication.factor is 0, so a lost disk loses its spaces; \`engram-ops doctor\` links to the fix`;
+  return [{ name: 'spaces have more than one copy', state: 'fail', detail }];
+}
+
 /** A valid setting, so only a warning. Explains missing writes after a failover. */
 function acknowledgements(reports: readonly NodeReport[]): readonly CheckResult[] {
   const lossy = reports.filter(

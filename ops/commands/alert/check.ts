@@ -10,6 +10,7 @@ import {
   type Suspect,
 } from '../../checks/comparison/suspect.ts';
 import { conditions, requireAlert } from '../../checks/condition/alerts.ts';
+import { listOtherChecks } from '../../checks/condition/instead.ts';
 import {
   judgeState,
   listKinds,
@@ -84,7 +85,7 @@ export async function alertCheck(
   }
   const report = await buildReport(names, measured, connection);
   if (options.json) printJson(report);
-  else print(describeReport(report));
+  else print(describeReport(report, names));
   return exitCodes[report.state];
 }
 
@@ -136,7 +137,7 @@ function showQuote(text: string): string {
   return shieldQuote(visibleText(text));
 }
 
-function describeReport(report: Report): string {
+function describeReport(report: Report, names: readonly string[]): string {
   const { state, symptoms, measured_from: sources } = report;
   const ends = {
     over: 'The condition is over',
@@ -154,5 +155,6 @@ function describeReport(report: Report): string {
     ...report.outliers.map((one) => showQuote(describeOutlier(one))),
     ...(state === 'wrong' ? [describeSuspect(report.suspect)] : []),
     ends[state],
+    ...(state === 'unknown' ? listOtherChecks(names.join(' ')) : []),
   ].join('\n');
 }

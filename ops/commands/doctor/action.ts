@@ -1,4 +1,4 @@
-// `doctor`: finds the cause of a cluster's trouble. Read-only; exit code 0, or 1 if there is a finding.
+// `doctor`: finds the cause of a cluster's trouble. Read-only; exit code 0, 1 for a finding, or 3 if it cannot measure.
 import { existsSync, writeFileSync } from 'node:fs';
 import { formatEvidence } from '../../../host/index.ts';
 import packageFile from '../../../package.json' with { type: 'json' };
@@ -21,7 +21,7 @@ import { realClock } from './look.ts';
 import { measureAlert, measureService } from './measure.ts';
 import type { LookOrder } from './next-look.ts';
 import { Progress } from './progress.ts';
-import { reportOf } from './report.ts';
+import { reportOf, withholdAllClear } from './report.ts';
 import { formatSavedFacts, hideSecrets, type SavedFacts, tapSource } from './saved-facts.ts';
 import { formatExamination, formatExaminationJson } from './screen.ts';
 
@@ -104,11 +104,18 @@ export async function doctor(options: DoctorOptions): Promise<number> {
     writeBundle(bundle, {
       format: 1,
       engram_ops: version,
-      report: formatExaminationJson({ ...examined, report: reportOf(facts, findings) }, false),
+      report: formatExaminationJson(
+        {
+          ...examined,
+          report: withholdAllClear(reportOf(facts, findings), report.not_measured ?? []),
+        },
+        false,
+      ),
       facts,
       evidence: formatEvidence(examined.evidence),
     });
   }
+  if (report.not_measured) return 3;
   return report.ok ? 0 : 1;
 }
 

@@ -82,6 +82,8 @@ const table = {
   'udp-blocked': { passesAfter: 'look' },
   'tcp-blocked': { passesAfter: 'look' },
   'service-crashing': { passesAfter: 'failed-start' },
+  // While a host boots, the start waits for its turn.
+  'start-blocked': { passesAfter: 'restart' },
   'service-stopped': {},
   'node-starting': { passesAfter: 'restart' },
   'foreign-answer': {},
@@ -107,6 +109,7 @@ const table = {
   'replication-lag': { passesAfter: 'restart', unseenStop: 'fits' },
   'copies-missing': { passesAfter: 'restart', unseenStop: 'suggests' },
   'copies-differ': {},
+  'single-copy': {},
   'probe-key-refused': {},
   'probe-failing': { passesAfter: 'restart' },
   'scrape-failing': { passesAfter: 'restart' },

@@ -5,7 +5,7 @@ import { during, OpsCommand, type SetExitCode } from '../../cli/options.ts';
 export function doctorCommand(exit: SetExitCode): OpsCommand {
   return new OpsCommand('doctor')
     .description(
-      'Show the evidence and the cause of a problem: examine every node and its host, over HTTP and ssh. Changes nothing. Exit code 1 if there is a finding.',
+      'Show the evidence and the cause of a problem: examine every node and its host, over HTTP and ssh. Changes nothing. Exit code 1 if there is a finding, 3 if there is none but the service could not be measured.',
     )
     .option('--alert <name>', 'like --first, and begin with whether this alert is still true')
     .option(

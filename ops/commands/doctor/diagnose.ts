@@ -94,7 +94,12 @@ function diagnoseCluster(all: Facts): readonly Finding[] {
 
 function isPlannedStop({ code, node: id }: Finding, facts: Facts): boolean {
   const node = facts.nodes.find((other) => other.id === id);
-  const isStop = ['service-stopped', 'service-masked', 'service-disabled'].includes(code);
+  const isStop = [
+    'service-stopped',
+    'start-blocked',
+    'service-masked',
+    'service-disabled',
+  ].includes(code);
   return isStop && node !== undefined && isInMaintenance(node, facts);
 }
 

@@ -17,7 +17,7 @@ import type { Finding } from './findings/finding.ts';
 import type { Surroundings } from './inspect.ts';
 import { type Clock, lookUntilSure } from './look.ts';
 import type { Diagnosis, LookOrder, Question } from './next-look.ts';
-import { type DoctorReport, reportOf } from './report.ts';
+import { type DoctorReport, reportOf, withholdAllClear } from './report.ts';
 import {
   addUnexplained,
   doubtOwnView,
@@ -122,8 +122,10 @@ async function examineOnce(
   const findings = addRecurring(weighed.findings, recurring);
   if (alert !== undefined && reportOf(facts, findings, only).ok)
     findings.push(...explainAlert(alert, facts), ...doubtOwnView(alert, facts, evidence, only));
-  const report = reportOf(facts, findings, only);
-  const restsOnLogs = !report.ok && isClear(measured);
+  const found = reportOf(facts, findings, only);
+  const restsOnLogs = !found.ok && isClear(measured);
+  const gaps = [...(measurement?.gaps ?? []), ...(alert?.state === 'unknown' ? alert.gaps : [])];
+  const report = withholdAllClear(found, gaps);
   return {
     facts,
     findings,

@@ -4,8 +4,9 @@ import { compareNodes } from '../../checks/comparison/compare.ts';
 import { mayBeLoad } from '../../checks/comparison/suspect.ts';
 import { conditions } from '../../checks/condition/alerts.ts';
 import { judgeState, measureConditions } from '../../checks/condition/measure.ts';
+import { listPauses } from '../../checks/condition/pauses.ts';
 import { evaluateAlerts, listRecentVersions } from '../../checks/condition/prometheus.ts';
-import { limits, type Symptom } from '../../checks/condition/symptom.ts';
+import { limits, type Symptom, serviceKinds } from '../../checks/condition/symptom.ts';
 import { chooseNextProof, type Question } from '../../checks/condition/verdict.ts';
 import { type Watched, watchNodes } from '../../checks/condition/watch.ts';
 import { waitUntil } from '../../cli/wait.ts';
@@ -25,14 +26,16 @@ type Terms = {
 
 /** Until then, a symptom may be the end of a recovery, or an old sample. */
 const recoveryMs = 15_000;
-/** Until a fix has left the last minute of Prometheus. */
+/** Until a fix has left the last minute of Prometheus, or of the nodes. */
 const lookBackMs = 75_000;
 
 export async function measureService(facts: Facts, terms: Terms): Promise<Measurement> {
   const nodes = facts.nodes.filter((node) => !isRemoved(node, facts));
   const targets = nodes.map(({ id, url }) => ({ node: id, url }));
-  const { looks, gaps, symptoms, proof } = await watchService(facts, targets, terms);
-  const alerts = symptoms.length > 0 ? [] : await watchAlerts(facts, targets, terms);
+  const { looks, symptoms, proof, ...watched } = await watchService(facts, targets, terms);
+  const { alerts, failures } =
+    symptoms.length > 0 ? { alerts: [], failures: [] } : await watchAlerts(facts, targets, terms);
+  const gaps = [...watched.gaps, ...failures];
   // Without an answer there is no excuse, and the alert is reported.
   const recentVersions =
     terms.prometheus && alerts.some(({ alert }) => alert)
@@ -65,46 +68,47 @@ export async function measureAlert(
   }
 }
 
+/** A bad minute is watched to its end, unless requests like its bad ones are seen to succeed before that. */
 async function watchService(
   facts: Facts,
   targets: readonly Target[],
   { isPatient }: Terms,
 ): Promise<Watched & Pick<Question, 'proof'>> {
   const isLate = facts.cluster.lag.some(({ seconds }) => seconds > limits.lag);
-  const end = performance.now() + (isPatient ? recoveryMs : 0);
+  const pauseEnd = performance.now() + lookBackMs;
+  let recoveryEnd: number | undefined;
   let proof: Question['proof'] = isLate ? 'normal' : 'glance';
   for (;;) {
+    const begun = performance.now();
     const watched = await watchNodes(targets, askAboutService(facts, proof));
-    if (watched.symptoms.length === 0 || performance.now() >= end) return { ...watched, proof };
-    proof = chooseNextProof(watched.symptoms);
+    const { looks, symptoms } = watched;
+    if (symptoms.length > 0) recoveryEnd ??= begun + recoveryMs;
+    const isOpen = symptoms.length > 0 || listPauses(looks, serviceKinds).length > 0;
+    const end = (symptoms.length > 0 ? recoveryEnd : undefined) ?? pauseEnd;
+    if (!isPatient || !isOpen || performance.now() >= end) return { ...watched, proof };
+    proof = chooseNextProof(symptoms);
   }
 }
 
-/** The alerts that fire, and whose condition is still true. */
+/** The alerts that fire, and whose condition is still true, or else why Prometheus has not told. */
 async function watchAlerts(
   facts: Facts,
   targets: readonly Target[],
   { prometheus, isPatient }: Terms,
-): Promise<readonly Symptom[]> {
-  if (prometheus === undefined) return [];
+): Promise<{ readonly alerts: readonly Symptom[]; readonly failures: readonly string[] }> {
+  if (prometheus === undefined) return { alerts: [], failures: [] };
   const start = performance.now();
   const isWanted = (alert: string, isFiring: boolean) => isFiring && alert !== 'EngramWatchdog';
-  let found: readonly Symptom[] = [];
+  let alerts: readonly Symptom[] = [];
+  let failures: readonly string[] = [];
   const isSure = async (): Promise<boolean> => {
     const { symptoms, failure } = await evaluateAlerts(prometheus, targets, isWanted);
-    found = failure
-      ? [
-          {
-            kind: 'monitoring',
-            node: null,
-            text: 'Prometheus does not list its alerts',
-            detail: failure,
-          },
-        ]
-      : symptoms.filter((one) => !isPlanned(one, facts));
-    const looksBack = found.every(({ alert = '' }) => conditions[alert]?.now);
-    return found.length === 0 || (!looksBack && performance.now() - start > 2 * recoveryMs);
+    alerts = symptoms.filter((one) => !isPlanned(one, facts));
+    failures = failure === null ? [] : [failure];
+    if (alerts.length === 0 && failure === null) return true;
+    const looksBack = failure === null && alerts.every(({ alert = '' }) => conditions[alert]?.now);
+    return !looksBack && performance.now() - start > 2 * recoveryMs;
   };
   await waitUntil(isSure, { timeoutMs: isPatient ? lookBackMs : 0, intervalMs: 2_000 });
-  return found;
+  return { alerts, failures };
 }

@@ -10,7 +10,7 @@ const remedies: Readonly<Record<string, string>> = generated;
 
 /** The page for unknown causes teaches a method, and is no fix. */
 export const methodPage = '/operations/distributed-troubleshooting/unknown-cause/';
-const codesWithoutCause: readonly Code[] = ['cause-unknown', 'service-crashing'];
+const codesWithoutCause: readonly Code[] = ['cause-unknown', 'service-crashing', 'start-blocked'];
 
 function findRemedy(found: Finding): string | undefined {
   return remedies[`${found.code} ${chooseCase(found)}`] ?? remedies[found.code];

@@ -1,6 +1,13 @@
 // What `doctor` prints: the same report as text and as JSON. The functions are pure.
 import { visibleText } from '../../../cluster/contract/functions.ts';
-import { formatFinding, groupShared, listCriticalHosts, readDetails } from '../../../host/index.ts';
+import {
+  formatFinding,
+  groupShared,
+  listCriticalHosts,
+  readDetails,
+  shieldQuote,
+} from '../../../host/index.ts';
+import { listOtherChecks } from '../../checks/condition/instead.ts';
 import { dim, green, red, yellow } from '../../cli/output.ts';
 import { linkOf, meanings } from './codes.ts';
 import type { Facts, Unchecked } from './facts.ts';
@@ -11,6 +18,7 @@ import { linkRemedy } from './remedies.ts';
 type Linked = Finding & { readonly link: string; readonly remedy?: string | undefined };
 
 export type DoctorReport = {
+  /** There is no finding, and the service was measured. */
   readonly ok: boolean;
   readonly nodes: readonly string[];
   readonly findings: readonly Linked[];
@@ -18,6 +26,8 @@ export type DoctorReport = {
   /** How many notices are left out because the team has accepted them. Absent: none. */
   readonly accepted?: number;
   readonly not_checked: readonly Unchecked[];
+  /** Why there is no all-clear, although there is no finding. Absent otherwise. */
+  readonly not_measured?: readonly string[];
   /** Nodes with findings that `--node` has left out. */
   readonly elsewhere: readonly string[];
 };
@@ -73,6 +83,12 @@ function putMarkFirst(all: readonly Finding[], only: string | undefined): readon
   return [{ ...mark, severity }, ...all.filter((one) => one !== mark)];
 }
 
+/** `gaps` are those of the measurement. Beside a finding, they change nothing. */
+export function withholdAllClear(report: DoctorReport, gaps: readonly string[]): DoctorReport {
+  if (!report.ok || gaps.length === 0) return report;
+  return { ...report, ok: false, not_measured: [...new Set(gaps)] };
+}
+
 export function keepFirstFinding(report: DoctorReport): DoctorReport {
   return { ...report, findings: report.findings.slice(0, 1) };
 }
@@ -106,7 +122,7 @@ export function reportText(report: DoctorReport, layout: Layout = {}): string {
 }
 
 function formatSummary(report: DoctorReport, layout: Layout): string {
-  const { ok, nodes, accepted, not_checked, elsewhere } = report;
+  const { ok, nodes, accepted, not_checked, not_measured, elsewhere } = report;
   const lines = accepted && !layout.isBrief ? [`Accepted notices: ${accepted}`] : [];
   lines.push(...uncheckedLines(not_checked));
   if (elsewhere.length > 0)
@@ -114,6 +130,11 @@ function formatSummary(report: DoctorReport, layout: Layout): string {
   lines.push(...(layout.remarks ?? []));
   if (ok)
     lines.push(layout.reservation ?? green(`No problem found on ${visibleText(list(nodes))}`));
+  if (not_measured)
+    lines.push(
+      `Could not measure: ${shieldQuote(visibleText(not_measured.join('; ')))}`,
+      ...listOtherChecks(),
+    );
   return lines.join('\n');
 }
 

@@ -95,6 +95,8 @@ function keepRelevantGaps({ report, alert }: Examination): DoctorReport {
 
 function listBestLead({ report, evidence }: Examination): readonly string[] {
   const [first] = report.findings;
+  if (first?.code === 'start-blocked')
+    return ['No tested fix matches. A start by hand would leave the cause in place.'];
   const isOpen = first?.remedy !== undefined && !hasTestedFix(first);
   return isOpen ? [describeBestLead(evidence)] : [];
 }

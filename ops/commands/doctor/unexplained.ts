@@ -59,15 +59,14 @@ export function addUnexplained(
   { facts, findings }: Diagnosis,
   measurement: Measurement,
 ): Diagnosis {
-  const { looks, gaps, outliers } = measurement;
+  const { looks, outliers } = measurement;
   const { ofUpgrade, unexplained: symptoms } = listSymptoms(facts, measurement);
   const unanswered = listUnanswered(facts);
   if (symptoms.length === 0 && unanswered.length === 0) {
-    const excused = ofUpgrade.map(({ text }) => `${text}, while an upgrade restarts the nodes`);
-    const more = [...gaps, ...excused].map((why) => ({
+    const more = ofUpgrade.map(({ text }) => ({
       node: null,
       what: 'all of the service',
-      why,
+      why: `${text}, while an upgrade restarts the nodes`,
     }));
     return { findings, facts: { ...facts, unchecked: [...facts.unchecked, ...more] } };
   }
@@ -95,27 +94,23 @@ export function addUnexplained(
   return { facts, findings: [...findings, unknown] };
 }
 
-/** An alert that is still true, or that could not be measured, allows no all-clear. Planned work is no finding. */
+/** An alert that is still true allows no all-clear. Planned work is no finding. */
 export function explainAlert(
-  { name, state, symptoms, gaps }: AlertState,
+  { name, state, symptoms }: AlertState,
   facts: Facts,
 ): readonly Finding[] {
   const open = symptoms.filter((symptom) => {
     const node = facts.nodes.find(({ id }) => id === symptom.node);
     return node === undefined || !isInMaintenance(node, facts);
   });
-  if (state === 'over' || (state === 'wrong' && open.length === 0)) return [];
+  if (state !== 'wrong' || open.length === 0) return [];
   // A crash loop is over only when the nodes have stayed up for a while.
   const headline = open.every(({ kind }) => kind === 'restarted')
     ? 'All nodes run now, but it is too early to tell whether they stay up:'
     : 'Something is wrong, and doctor does not know why:';
-  const evidence =
-    state === 'wrong'
-      ? [headline, ...dropRepeats(open).map(({ text }) => text)]
-      : gaps.map((gap) => `The alert could not be measured: ${gap}`);
   return [
     finding('cause-unknown', 'warning', null, {
-      evidence,
+      evidence: [headline, ...dropRepeats(open).map(({ text }) => text)],
       command: `engram-ops alert check ${name}`,
       details: { alerts: [name] },
     }),

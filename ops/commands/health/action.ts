@@ -1,7 +1,8 @@
 // `health`: the cluster health check. Ends with `All checks passed` and exit code 0, otherwise with 1.
 
 import { askReport } from '../../checks/health/ask.ts';
-import { checkCluster } from '../../checks/health/checks.ts';
+import { checkBoot } from '../../checks/health/boot.ts';
+import { checkCluster, checkRedundancy } from '../../checks/health/checks.ts';
 import { report } from '../../cli/check-list.ts';
 import type { ConnectOptions } from '../../client/connection.ts';
 import { connect } from '../../connect/connect.ts';
@@ -10,5 +11,9 @@ export async function health(options: ConnectOptions): Promise<number> {
   const connection = await connect(options);
   const targets = await connection.targets();
   const reports = await Promise.all(targets.map(({ node, url }) => askReport(node, url)));
-  return report(checkCluster(reports), options);
+  const checks = [...checkCluster(reports), ...checkRedundancy(reports)];
+  // Kubernetes starts pods by itself. People repeat this command while a cluster recovers, so the logins come last.
+  const asksHosts = !connection.statefulSet && checks.every(({ state }) => state !== 'fail');
+  if (asksHosts) checks.push(await checkBoot(targets, connection.environment));
+  return report(checks, options);
 }

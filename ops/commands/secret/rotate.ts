@@ -13,7 +13,7 @@ import { readCluster, readDamage, readProblems } from '../../procedures/cluster-
 import { openDesk, type WorkOptions } from '../../procedures/desk.ts';
 import { runProcedure } from '../../procedures/frame.ts';
 import { hasOwnDrain } from '../../procedures/restart/drain.ts';
-import { restartInTurn } from '../../procedures/restart/turn.ts';
+import { readTurns, restartInTurn } from '../../procedures/restart/turn.ts';
 import type { Access } from '../../procedures/rules.ts';
 import {
   type RotationOutcome,
@@ -77,12 +77,13 @@ async function observeSecrets(
     throw error;
   });
   const names = hosts.map(({ node }) => node);
-  const [foreignDrain, damage, pair] = await Promise.all([
+  const [foreignDrain, damage, turns, pair] = await Promise.all([
     isBegun ? undefined : findForeignDrain(connection),
     earlier?.damage ?? readDamage(connection, names),
+    earlier?.turns ?? readTurns(connection, names, { keepsRelease: true }),
     isBegun ? readPair(path) : createPair(hosts),
   ]);
-  return { nodes: nameSecrets(hosts, pair), isBegun, problems, damage, foreignDrain, pair };
+  return { nodes: nameSecrets(hosts, pair), isBegun, problems, damage, turns, foreignDrain, pair };
 }
 
 async function findForeignDrain(connection: Connection): Promise<string | undefined> {

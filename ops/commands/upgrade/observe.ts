@@ -5,6 +5,7 @@ import type { Connection } from '../../client/connection.ts';
 import type { Member } from '../../procedures/cluster.ts';
 import { readCluster, readDamage, readSettled } from '../../procedures/cluster-state.ts';
 import { hasOwnDrain } from '../../procedures/restart/drain.ts';
+import { readTurns } from '../../procedures/restart/turn.ts';
 import { hasEnded } from '../../procedures/upgrade/order.ts';
 import {
   hasRelease,
@@ -46,17 +47,16 @@ export async function observeUpgrade(
   const listHosts = (nodes: readonly UpgradingNode[]) =>
     nodes.flatMap(({ id, host }) => (host ? { node: id, environment } : []));
   const isUpgrade = release !== versions.version;
-  const [defects, oldDefects, startErrors, damage] = await Promise.all([
+  const ids = old.map(({ id }) => id);
+  const [defects, oldDefects, startErrors, damage, turns] = await Promise.all([
     readDefects(listHosts(old), release),
     isUpgrade ? readDefects(listHosts(versions.nodes), versions.version) : [],
     isUpgrade ? readStartErrors(listHosts(old), release) : [],
-    readDamage(
-      connection,
-      old.map(({ id }) => id),
-    ),
+    readDamage(connection, ids),
+    readTurns(connection, ids, { keepsRelease: false }),
   ]);
   const withoutOldRelease = oldDefects.map(({ node }) => node);
-  return { ...versions, defects, damage, startErrors, withoutOldRelease };
+  return { ...versions, defects, damage, turns, startErrors, withoutOldRelease };
 }
 
 async function readNode(connection: Connection, member: Member): Promise<UpgradingNode> {

@@ -40,6 +40,8 @@ export type Departure = {
 export type RemovalState = Departure & {
   /** The failed checks of `engram-ops health`. They are made only for a node that still serves. */
   readonly problems: readonly string[];
+  /** The other nodes whose decommission is under way. It goes on even if its command was interrupted. */
+  readonly othersLeaving: readonly string[];
 };
 
 export type RemovalTask = { readonly what: string } & (
@@ -91,14 +93,17 @@ export function requireDead(cluster: Cluster, node: string): void {
 }
 
 function requireRemovable(state: RemovalState, { node, isDead }: RemovalRequest): void {
-  const { cluster, decommission } = state;
+  const { cluster, decommission, othersLeaving } = state;
   const isAlive = findMember(cluster, node)?.state === 'alive';
   if (!isAlive && !isDead && decommission !== 'open')
     throw new Refusal(`refused: ${node} is down, so it cannot hand over its copies`, {
       hint: 'bring it back first; if it is gone for good, add --dead',
     });
   if (isDead) requireDead(cluster, node);
-  const left = cluster.members.filter(({ id, state }) => id !== node && state === 'alive').length;
+  const gone = [node, ...othersLeaving];
+  const left = cluster.members.filter(
+    ({ id, state }) => !gone.includes(id) && state === 'alive',
+  ).length;
   if (left < cluster.copies)
     throw new Refusal(
       `refused: too few nodes would remain: each space has ${cluster.copies} copies, and ${left} nodes would be left`,

@@ -11,6 +11,7 @@ import {
   requireHealthy,
   requireStartable,
 } from '../cluster.ts';
+import { requireTurns, type Turn } from '../restart/round.ts';
 import { judge, type Rules } from '../rules.ts';
 
 /** The times are in Unix seconds, by the host's own clock. */
@@ -32,6 +33,7 @@ export type RoundState = RoundOutcome & {
   /** The nodes whose drain a restart has left behind. */
   readonly ownDrains: readonly string[];
   readonly damage: readonly Damage[];
+  readonly turns: readonly Turn[];
 };
 
 export type RoundTask = { readonly what: string; readonly node: string } & (
@@ -55,6 +57,7 @@ export function restartAllRules(reboot?: Reboot): Rules<RoundState, RoundTask, R
       const tasks = planRound(state, reboot);
       const restarted = tasks.flatMap(({ kind, node }) => (kind === 'check-services' ? [] : node));
       requireStartable(state.damage.filter(({ node }) => restarted.includes(node)));
+      requireTurns(state.turns, restarted);
       return { title: reboot ? 'reboot all hosts' : 'restart all nodes', tasks, notes: [] };
     },
     verify: ({ cluster, hosts }, before) => {

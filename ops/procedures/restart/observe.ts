@@ -5,7 +5,7 @@ import { describeReason, Refusal } from '../../cli/failure.ts';
 import { waitUntil } from '../../cli/wait.ts';
 import { readDisk } from '../../client/disks.ts';
 import { listConfigErrors, selectTextErrors } from '../../client/edit/config.ts';
-import { configPath, readHostFile } from '../../client/host-file.ts';
+import { configPath, type Host, readHostFile } from '../../client/host-file.ts';
 import { adviseOnRestore, findHalfRestore } from '../../client/maintenance/half-restore.ts';
 import { type Assessment, assessNode, type Subject } from './assess.ts';
 import { hasOpenDrain } from './drain.ts';
@@ -135,7 +135,7 @@ async function findAutomaticRestart(
 }
 
 /** Only errors of the text count, because the unit's variables may name other files. */
-async function readConfigErrors(subject: Subject, notes: string[]): Promise<readonly string[]> {
+export async function readConfigErrors(subject: Host, notes: string[]): Promise<readonly string[]> {
   const { bytes } = await readHostFile(subject, configPath);
   // A disk that is full or read-only prevents the check, and must not prevent the restart.
   const errors = await listConfigErrors(subject, String(bytes ?? '')).catch((error: unknown) => {

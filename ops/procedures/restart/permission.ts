@@ -66,7 +66,7 @@ function permitServing(
   if (first === undefined) return 'the others keep every majority';
   return new Refusal(`refused: stopping ${node} would cost the majority of ${first}`, {
     details: more.slice(0, 5),
-    hint: 'bring the other nodes back into service first; with fewer than three copies, a restart is an outage to plan and make by hand',
+    hint: 'bring the other nodes back into service first; with fewer than three copies, a restart is an outage, so raise `cluster.replication.factor` as the page "Create the missing copies" says',
   });
 }
 

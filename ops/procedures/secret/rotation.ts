@@ -7,6 +7,7 @@ import {
   requireHealthy,
   requireStartable,
 } from '../cluster.ts';
+import { requireTurns, type Turn } from '../restart/round.ts';
 import { judge, type Rules } from '../rules.ts';
 import { type NodeSecrets, planRounds, type Round, rounds } from './rounds.ts';
 
@@ -17,6 +18,7 @@ export type RotationState = {
   /** The failed checks of `engram-ops health`. They are made only before a replacement has begun. */
   readonly problems: readonly string[];
   readonly damage: readonly Damage[];
+  readonly turns: readonly Turn[];
   /** A node whose drain no restart has left behind. The others could not stop while it lasts. */
   readonly foreignDrain?: string | undefined;
 };
@@ -48,11 +50,16 @@ export function rotationRules(path: string): Rules<RotationState, RotationTask, 
       keepsMarks: true,
       changesHosts: true,
     }),
-    plan: ({ nodes, isBegun, problems, damage, foreignDrain }) => {
+    plan: ({ nodes, isBegun, problems, damage, turns, foreignDrain }) => {
       requireHealthy(problems);
       if (foreignDrain !== undefined) throw refuseDrained(foreignDrain);
       requireStartable(damage);
-      const restarts = planRounds(nodes).map(
+      const planned = planRounds(nodes);
+      requireTurns(
+        turns,
+        planned.map(({ node }) => node),
+      );
+      const restarts = planned.map(
         ({ node, round }): RotationTask => ({
           kind: 'round',
           node,

@@ -1,6 +1,7 @@
 // The rules of `upgrade rollback`, which puts the finalized release back on every node that has a newer one. Pure.
 import { Refusal } from '../../cli/failure.ts';
 import { listIds, refuseDrained, requireStartable } from '../cluster.ts';
+import { requireTurns } from '../restart/round.ts';
 import { judge, type Past, type Plan, planNothing, type Rules } from '../rules.ts';
 import {
   listDeviations,
@@ -67,6 +68,7 @@ function planRollback(state: UpgradeState, past: Past, to: string | undefined): 
   const restarted = todo.filter(needsRestart).map(({ id }) => id);
   requireIntact(state.defects, restarted, version);
   requireStartable(state.damage.filter(({ node }) => restarted.includes(node)));
+  requireTurns(state.turns, restarted);
   const tasks = todo.map((node) =>
     needsRestart(node) ? planSwitch(node, version) : planUndrain(node, version),
   );

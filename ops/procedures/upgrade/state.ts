@@ -1,6 +1,7 @@
 // What an upgrade, a rollback and finalizing know about the cluster, and the guards that they share. Pure.
 import { Refusal } from '../../cli/failure.ts';
 import type { Cluster, Damage, Member } from '../cluster.ts';
+import type { Turn } from '../restart/round.ts';
 
 export type ReleaseHost = {
   /** As `systemctl is-active` prints it. */
@@ -36,6 +37,7 @@ export type UpgradeState = Versions & {
   /** Of the release that the nodes are to get. */
   readonly defects: readonly Defect[];
   readonly damage: readonly Damage[];
+  readonly turns: readonly Turn[];
   /** The hosts on which that release would refuse to start. Only an upgrade looks. */
   readonly startErrors?: readonly Defect[];
   /** The hosts on which the finalized release is not intact, so that a rollback would refuse. Only an upgrade looks. */

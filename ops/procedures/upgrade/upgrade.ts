@@ -3,6 +3,7 @@ import { whyIncompatible } from '../../../cluster/contract/functions.ts';
 import { joinNames } from '../../../host/index.ts';
 import { Refusal } from '../../cli/failure.ts';
 import { listIds, refuseDrained, refuseUnknownNode, requireStartable } from '../cluster.ts';
+import { requireTurns } from '../restart/round.ts';
 import { judge, type Past, type Plan, planNothing, type Result, type Rules } from '../rules.ts';
 import { hasEnded, planReturn, sortForUpgrade } from './order.ts';
 import {
@@ -116,6 +117,7 @@ function planChanges(
   requireIntact(state.defects, old, target);
   requireStartable(state.damage.filter(({ node }) => old.includes(node)));
   requireAccepted(state, old, target);
+  requireTurns(state.turns, old);
   const isFirst = !nodes.some((node) => node.version === target);
   // An earlier call may have ended without its export.
   const needsSnapshot = isFirst || (destination !== undefined && version !== target);

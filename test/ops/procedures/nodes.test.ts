@@ -22,6 +22,7 @@ const departureOf = (cluster, more = {}) => ({
   cluster,
   problems: [],
   decommission: 'none',
+  othersLeaving: [],
   host,
   seededBy: ['a'],
   listedIn: null,
@@ -147,6 +148,7 @@ describe('a removal', () => {
       departureOf(four({ d: dead }, { hasMajority: false })),
     ],
     ['3 copies, and 2 nodes would be left', false, departureOf(four({ c: dead }))],
+    ['2 nodes would be left', false, departureOf(four(), { othersLeaving: ['b'] })],
     ['not healthy | b lags', false, departureOf(four(), { problems: ['b lags'] })],
   ] as const)('is refused: %s', ([reason, isDead, state]) => {
     expect(refusalOf(() => rulesOf(isDead).plan(state, fresh))).toContain(reason);

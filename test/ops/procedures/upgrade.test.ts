@@ -26,6 +26,7 @@ function stateOf(changes = {}, more = {}) {
     hasPods: false,
     defects: [],
     damage: [],
+    turns: [],
     ...more,
   };
 }

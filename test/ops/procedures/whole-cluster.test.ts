@@ -16,6 +16,7 @@ describe('a round of restarts', () => {
     problems: [],
     ownDrains: [],
     damage: [],
+    turns: [],
     ...more,
   });
   const hostsOf = (b = {}, a = {}) =>
@@ -103,6 +104,7 @@ describe('a new secret', () => {
     isBegun: false,
     problems: [],
     damage: [],
+    turns: [],
     ...more,
   });
 

@@ -176,7 +176,9 @@ function listTroubles(dice, { theme, truth, members, troubles }) {
   const liking = themes[theme];
   const node = dice.pick(members.filter((one) => truth.hosts[one].process)) ?? members[0];
   const down = troubles.filter(({ what }) => what !== 'release').length;
-  const onHost = down === 0 && truth.hosts[node].process ? liking.nodes + liking.restart / 2 : 0;
+  // A cluster with fewer copies may shrink to two nodes, and no procedure can bring their majority back.
+  const canSpare = down === 0 && members.length > 2 && truth.hosts[node].process;
+  const onHost = canSpare ? liking.nodes + liking.restart / 2 : 0;
   const newest = Object.keys(truth.exports).toSorted().at(-1);
   const onBackup = newest ? liking.backup : 0;
   const release = releases[releases.indexOf(truth.version) + 1];

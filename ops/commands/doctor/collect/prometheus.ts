@@ -1,19 +1,24 @@
 // Collects what the scrapes and the probes of Prometheus get. The jobs have the names of the shipped configuration.
 import { lookup } from 'node:dns/promises';
 import * as z from 'zod';
+import {
+  completeness,
+  explainPartial,
+  formatQueryPath,
+} from '../../../client/answers/prometheus.ts';
 import type { MonitoringFacts } from '../cluster-facts.ts';
 import type { NodeFacts } from '../facts.ts';
 import { accept, get, said } from './get.ts';
 
 const labels = z.object({ job: z.string().optional(), instance: z.string().default('') });
 
-const targets = z.object({
+const targets = completeness.extend({
   data: z.object({
     activeTargets: z.array(z.object({ labels, health: z.string(), lastError: z.string() })),
   }),
 });
 
-const samples = z.object({
+const samples = completeness.extend({
   data: z.object({
     result: z.array(z.object({ metric: labels, value: z.tuple([z.number(), z.string()]) })),
   }),
@@ -27,7 +32,7 @@ export async function askPrometheus(base: string, timeoutMs: number): Promise<Mo
   const ask = (path: string) => get({ url: `${base}/api/v1/${path}`, timeoutMs, anonymous: true });
   const [ofTargets, ofProbes] = await Promise.all([
     ask('targets?state=active'),
-    ask(`query?query=${encodeURIComponent(failingProbes)}`),
+    ask(formatQueryPath(failingProbes)),
   ]);
   const scraped = accept(targets, ofTargets);
   const probed = accept(samples, ofProbes);
@@ -35,6 +40,8 @@ export async function askPrometheus(base: string, timeoutMs: number): Promise<Mo
   const url = base.replace(/\/\/[^/]*@/, '//');
   if (scraped === null) return { url, failure: said(ofTargets), scrapes: [], probes: [] };
   if (probed === null) return { url, failure: said(ofProbes), scrapes: [], probes: [] };
+  const partial = explainPartial(scraped) ?? explainPartial(probed);
+  if (partial !== undefined) return { url, failure: partial, scrapes: [], probes: [] };
   return {
     url,
     failure: null,

@@ -1,10 +1,11 @@
 // The first lines of the screen: whether the alert is still true, and what clients notice. The functions are pure.
 import { visibleText } from '../../../../cluster/contract/functions.ts';
-import { joinNames } from '../../../../host/index.ts';
+import { joinNames, shieldQuote } from '../../../../host/index.ts';
 import { findGauges } from '../../../checks/condition/gauges.ts';
 import type { Look } from '../../../checks/condition/look.ts';
 import { listKinds } from '../../../checks/condition/measure.ts';
-import { sumMetric, sumUp } from '../../../checks/condition/metrics.ts';
+import { sumMetric } from '../../../checks/condition/metrics.ts';
+import { countLastMinute } from '../../../checks/condition/rates.ts';
 import {
   findStates,
   hasMajority,
@@ -14,6 +15,7 @@ import {
 import { dropRepeats, type Symptom } from '../../../checks/condition/symptom.ts';
 import type { Facts } from '../facts.ts';
 import { isRemoved } from '../findings/situation.ts';
+import type { DoctorReport } from '../report.ts';
 
 export type AlertState = {
   readonly name: string;
@@ -50,7 +52,7 @@ type Known = {
   readonly alert: AlertState | undefined;
   readonly facts: Pick<Facts, 'nodes' | 'monitoring'>;
   readonly glance: Look;
-  readonly report: { readonly ok: boolean };
+  readonly report: Pick<DoctorReport, 'ok' | 'not_measured'>;
 };
 
 export function describeOpening({ alert, facts, glance, report }: Known): Opening {
@@ -60,7 +62,7 @@ export function describeOpening({ alert, facts, glance, report }: Known): Openin
       ? describeSilence(silent, facts)
           .map((text) => `${text}.`)
           .join(' ')
-      : describeAlert(alert, facts, report.ok);
+      : describeAlert(alert, facts, report);
   return { headline, service: describeService(glance), requests: describeLastMinute(glance) };
 }
 
@@ -96,19 +98,20 @@ export function listUpdates(earlier: Opening, now: Opening): readonly string[] {
 
 const symptomsMax = 3;
 
-/** `isClear`: there is no finding. Otherwise, the first line must not read as an all-clear. */
+/** The first line must not read as an all-clear unless the report is one. */
 function describeAlert(
   { name, state, symptoms, gaps }: AlertState,
   facts: Known['facts'],
-  isClear: boolean,
+  report: Known['report'],
 ): string {
   if (state === 'over') {
     const isAsked = facts.monitoring !== null;
     const verdict = isAsked ? 'is not true at this moment' : 'is not true as seen from this host';
-    if (!isClear) return `${name} ${verdict}, but there is a problem.`;
+    if (report.not_measured) return `${name} ${verdict}, but not everything could be measured.`;
+    if (!report.ok) return `${name} ${verdict}, but there is a problem.`;
     return isAsked ? `${name} is no longer true.` : `${name} ${verdict}; Prometheus was not asked.`;
   }
-  if (state === 'unknown') return `${name} could not be measured: ${gaps.join('; ')}.`;
+  if (state === 'unknown') return `${name} could not be measured: ${shieldQuote(gaps.join('; '))}.`;
   const down = symptoms.flatMap(({ kind, node }) =>
     kind === 'down' && node !== null ? [node] : [],
   );
@@ -167,22 +170,13 @@ function describeService(look: Look): string {
 
 /** The nodes count their members, and not the copies that can vote. What clients have got is the better witness. */
 function mostlyFails(look: Look): boolean {
-  const { failed, served } = countRequests(look);
+  const { failed, all: served } = countLastMinute(look);
   return 2 * failed > served;
-}
-
-function countRequests({ readings }: Look) {
-  const counts = readings.flatMap(({ recent }) => recent ?? []);
-  return {
-    failed: sumUp(counts.map((one) => one.failed)),
-    late: sumUp(counts.map((one) => one.late)),
-    served: sumUp(counts.flatMap(({ clients }) => clients.map(({ requests }) => requests))),
-  };
 }
 
 function describeLastMinute(look: Look): string {
   if (look.readings.every(({ recent }) => !recent) || listMajority(look).length === 0) return '';
-  const { failed, late, served } = countRequests(look);
+  const { failed, late, all: served } = countLastMinute(look);
   // Under overload, the counts of the clients can add up to less than these. No total is better than a wrong one.
   if (served < Math.max(failed, late))
     return `In the last minute, ${failed} requests failed, and ${late} were slow.`;

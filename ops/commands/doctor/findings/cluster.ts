@@ -2,11 +2,12 @@
 import { quoteMark } from '../../../../host/index.ts';
 import type { Facts, NodeFacts } from '../facts.ts';
 import { duration, type Finding, finding, list } from './finding.ts';
-import { isInMaintenance, isSettling, missedBy, startedAt } from './situation.ts';
+import { isInMaintenance, isSettling, listVoters, missedBy, startedAt } from './situation.ts';
 
 type MissingCopy = NonNullable<Facts['cluster']['missingCopies']>[number];
 type Move = NonNullable<Facts['cluster']['rebalance']>['moves'][number];
 
+const factorKey = 'cluster.replication.factor';
 /** A busy replica lags for a moment, but not by this much. */
 const lagSeconds = 5;
 /** The cluster tries a failed move again within this time if it is still needed. */
@@ -21,6 +22,7 @@ export function clusterFindings(facts: Facts, explained: ReadonlySet<string>): r
     ...facts.nodes.flatMap((node) => (explained.has(node.id) ? [] : checkMissed(node, facts))),
     ...checkMissingCopies(facts),
     ...checkDifferingCopies(facts),
+    ...checkSingleCopies(facts),
     ...checkLag(facts, explained),
     ...checkRebalance(facts),
   ];
@@ -95,6 +97,24 @@ function checkMissingCopies(facts: Facts): readonly Finding[] {
       evidence: [`Too few copies of ${list(lost.map(({ space }) => space))}`, why],
       command: 'engram-ops replication status',
       details: { hosts: [...new Set(holders)] },
+    }),
+  ];
+}
+
+/** Reports the nodes whose setting asks for one copy. The cluster then misses none, so nothing else would. */
+function checkSingleCopies(facts: Facts): readonly Finding[] {
+  const members = listVoters(facts);
+  const single = facts.nodes.filter(
+    ({ id, api }) => members.includes(id) && api.configuration?.[factorKey] === '0',
+  );
+  if (members.length < 2 || single.length === 0) return [];
+  return [
+    finding('single-copy', 'warning', null, {
+      evidence: [
+        `\`${factorKey}\` is 0 on ${list(single.map(({ id }) => id))}, so each space is to have one copy`,
+        'A node that stops takes its spaces with it, and a lost disk loses them',
+      ],
+      command: 'engram-ops replication status',
     }),
   ];
 }

@@ -23,7 +23,7 @@ import {
   restartAllRules,
 } from '../../../procedures/nodes/restart-all.ts';
 import { hasOwnDrain } from '../../../procedures/restart/drain.ts';
-import { restartInTurn } from '../../../procedures/restart/turn.ts';
+import { readTurns, restartInTurn } from '../../../procedures/restart/turn.ts';
 import type { Access } from '../../../procedures/rules.ts';
 
 type Options = WorkOptions & { readonly rebootSince?: string; readonly within: string };
@@ -63,8 +63,13 @@ async function observeRound(
   const ownDrains: string[] = [];
   for (const { id, isDrained } of round.cluster.members)
     if (isDrained && (await hasOwnDrain(connection, id))) ownDrains.push(id);
-  const damage = earlier?.damage ?? (await readDamage(connection, listIds(round.cluster)));
-  return { ...round, problems, ownDrains, damage };
+  const ids = listIds(round.cluster);
+  const [damage, turns] = await Promise.all([
+    earlier?.damage ?? readDamage(connection, ids),
+    earlier?.turns ??
+      (problems.length > 0 ? [] : readTurns(connection, ids, { keepsRelease: true })),
+  ]);
+  return { ...round, problems, ownDrains, damage, turns };
 }
 
 async function readRound(connection: Connection, asksHosts: boolean): Promise<RoundOutcome> {

@@ -6,7 +6,7 @@ import { readDataOwner } from '../../../client/host-data.ts';
 import type { Host } from '../../../client/host-file.ts';
 import type { StatefulSet } from '../../../client/kubernetes/stateful-set.ts';
 import { remoteOn } from '../../../client/ssh.ts';
-import { areOthersAlive, type Cluster, findMember } from '../../../procedures/cluster.ts';
+import { areOthersAlive, type Cluster, findMember, listIds } from '../../../procedures/cluster.ts';
 import { readCluster, readSettled, type Within } from '../../../procedures/cluster-state.ts';
 import type { Departure, LeavingHost, RemovalTask } from '../../../procedures/nodes/removal.ts';
 import { editSeeds, listSeedsOf, readSeedLists } from '../seeds.ts';
@@ -50,12 +50,22 @@ export async function observeDeparture(
   };
 }
 
+export async function listOthersLeaving(
+  { connection, node }: Leaving,
+  cluster: Cluster,
+): Promise<readonly string[]> {
+  const others = listIds(cluster).filter((id) => id !== node);
+  const states = await Promise.all(others.map((id) => readDecommission(connection, id, node)));
+  return others.filter((_, at) => states[at] === 'open');
+}
+
 /** The cluster answers with an error for a name that it does not know. */
 async function readDecommission(
   connection: Connection,
   node: string,
+  avoid = node,
 ): Promise<Departure['decommission']> {
-  const record = await clusterClient(connection, node)
+  const record = await clusterClient(connection, avoid)
     .get<'getDecommission'>(`/nodes/${node}/decommission`)
     .catch(describeReason);
   if (typeof record === 'string' || record.state === 'none') return 'none';

@@ -22,7 +22,13 @@ import type { Access } from '../../../procedures/rules.ts';
 import { actOnNewcomer, listUnseeded, observeAddition } from '../add/access.ts';
 import { requireNodeName } from '../add/action.ts';
 import { readSeedLists } from '../seeds.ts';
-import { actOnLeaving, type Leaving, observeDeparture, readClusterWithout } from './access.ts';
+import {
+  actOnLeaving,
+  type Leaving,
+  listOthersLeaving,
+  observeDeparture,
+  readClusterWithout,
+} from './access.ts';
 
 type Options = WorkOptions & { readonly within: string };
 
@@ -39,7 +45,9 @@ export async function removeNode(
       const departure = await observeDeparture(leaving, cluster);
       const isServing =
         findMember(departure.cluster, node)?.state === 'alive' && departure.decommission !== 'open';
-      return { ...departure, problems: isServing && !isDead ? await readProblems(connection) : [] };
+      const problems = isServing && !isDead ? await readProblems(connection) : [];
+      const othersLeaving = await listOthersLeaving(leaving, departure.cluster);
+      return { ...departure, problems, othersLeaving };
     },
     act: (task) => actOnLeaving(leaving, task),
     measure: () => measureDeparture(leaving),

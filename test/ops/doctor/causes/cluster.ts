@@ -40,6 +40,16 @@ retry engram-ops convergence status; engram-ops fault inject merkle-mismatch --n
     end: `${clear}; ${each(three, 'restore')}`,
   },
   {
+    name: 'a node is set to keep one copy',
+    reports: ['single-copy cluster'],
+    shows: /factor` is 0 on node-2/,
+    make: each(
+      'node-2',
+      `printf '[cluster.replication]\\nfactor = 0\\n' >>/etc/engram/engram.toml; restart; served`,
+    ),
+    end: each('node-2', 'restore'),
+  },
+  {
     name: 'two of three nodes are stopped',
     reports: ['service-stopped node-2', 'service-stopped node-3', 'majority-lost cluster'],
     shows: /stopped/,

@@ -19,6 +19,22 @@ export const serviceCauses: readonly Cause[] = [
     'systemctl -q disable engram',
     'systemctl -q enable engram',
   ),
+  onHost(
+    'a start that waits for a job without an end',
+    'start-blocked',
+    /queued.*waiting for wait.service/,
+    `systemctl stop engram; systemd-run -q --no-block --unit wait -p Type=oneshot -p Before=engram.service sleep infinity
+systemctl start --no-block engram`,
+    'systemctl stop wait',
+  ),
+  inPassing(
+    'units that wait for each other at boot',
+    'start-blocked',
+    /At boot, .*late.service.* wait for each other/,
+    `printf '%s\\n' '[Unit]' After=multi-user.target Before=engram.service '[Service]' ExecStart=/bin/true '[Install]' RequiredBy=multi-user.target >/etc/systemd/system/late.service
+systemctl -q enable late`,
+    'systemctl -q disable late; rm /etc/systemd/system/late.service; systemctl daemon-reload',
+  ),
   inPassing(
     'an edit of the unit without a reload',
     'unit-not-reloaded',

@@ -15,6 +15,12 @@ const reword = (change) => (rules) => ({
 });
 
 export const mutants = [
+  ...['restart-all', 'rotate', 'upgrade'].map((name) => ({
+    what: `the plan of ${name} overlooks what its restarts will refuse`,
+    name,
+    property: 2,
+    change: overlook(() => ({ turns: [] })),
+  })),
   {
     what: 'an upgrade does not verify',
     name: 'upgrade',

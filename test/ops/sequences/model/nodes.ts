@@ -159,7 +159,11 @@ export function remove(process, { nodes: [node], options }) {
     observe() {
       const departure = observeDeparture(site, node);
       const isServing = site.isAlive(node) && departure.decommission !== 'open';
-      return { ...departure, problems: isServing && !isDead ? readProblems(site) : [] };
+      const problems = isServing && !isDead ? readProblems(site) : [];
+      const othersLeaving = Object.entries(requireCatalog(site).decommissions).flatMap(
+        ([other, { endsAt }]) => (other !== node && endsAt ? other : []),
+      );
+      return { ...departure, problems, othersLeaving };
     },
     act: (task) => actOnLeaving(process, node, task),
     measure: () => observeDeparture(site, node),

@@ -1,7 +1,7 @@
 // What the product would read from the hosts of the model, in the types that its rules take.
 import { Failure } from '../../../../ops/cli/failure.ts';
 import { listGaps } from '../../../../ops/procedures/cluster.ts';
-import { clusterId, copies, readCatalog } from './site.ts';
+import { clusterId, readCatalog } from './site.ts';
 
 export function login(site, node) {
   const host = site.hosts[node];
@@ -58,7 +58,7 @@ export function readCluster(site) {
   return {
     id: clusterId,
     hasMajority,
-    copies,
+    copies: site.copies,
     members: listed,
     removed,
     shortSpaces: isWhole ? [] : ['space-0'],
@@ -91,6 +91,28 @@ export function readDamage(site, nodes) {
     const { kind, reason } = readDisk(site, node);
     return kind === 'damaged' ? [{ node, reason }] : [];
   });
+}
+
+export function readGroups({ catalog: { members }, copies }) {
+  return [
+    { name: 'the catalog', holders: members },
+    { name: 'the space space-0', holders: members.slice(0, copies) },
+  ];
+}
+
+export function readConfigErrors({ process, hasTypo }) {
+  return process && hasTypo ? ['line 3: unknown key'] : [];
+}
+
+export function readTurns(site, nodes, { keepsRelease }) {
+  return nodes
+    .filter((node) => site.isAlive(node))
+    .map((node) => ({
+      node,
+      groups: readGroups(site),
+      enabled: 'enabled',
+      configErrors: keepsRelease ? readConfigErrors(site.hosts[node]) : [],
+    }));
 }
 
 /** Waits as a task does, and fails as it does when the time is over. */

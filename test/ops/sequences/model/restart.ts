@@ -16,9 +16,12 @@ import {
   listNodes,
   login,
   readCluster,
+  readConfigErrors,
   readDamage,
   readDisk,
+  readGroups,
   readProblems,
+  readTurns,
   waitFor,
 } from './readings.ts';
 
@@ -32,7 +35,7 @@ function readStanding({ site, readMark }, node, during) {
     if (isBlocking(readMark(peer), during)) unreliable.set(peer, 'under maintenance');
   }
   const unreachable = members.filter((one) => !site.isAlive(one));
-  const groups = [{ name: 'the catalog', holders: members, unreachable, lagging: [] }];
+  const groups = readGroups(site).map((group) => ({ ...group, unreachable, lagging: [] }));
   return {
     kind: 'serving',
     groups,
@@ -93,7 +96,7 @@ function reachRestart(process, request) {
       ...assess(),
       enabled: host.isEnabled ? 'enabled' : 'disabled',
       halfRestore: null,
-      configErrors: [],
+      configErrors: readConfigErrors(host),
       disk: host.process ? readDisk(site, node) : null,
       restartedAt: null,
       hasOwnDrain: Boolean(host.hasOwnDrain),
@@ -144,6 +147,7 @@ export function restartAll(process, { options }) {
       problems: readProblems(site),
       ownDrains: listNodes(site).filter((node) => site.hosts[node].hasOwnDrain),
       damage: readDamage(site, listNodes(site)),
+      turns: readTurns(site, listNodes(site), { keepsRelease: true }),
     }),
     async act({ node }, { during }) {
       await restartInTurn(process, node, during);
@@ -187,7 +191,9 @@ export function rotate(process, { options }) {
         old: site.hosts[names[0]].secret,
         new: `secret-${site.nextId()}`,
       };
-      return { nodes: readSecrets(pair), isBegun, problems, damage: readDamage(site, names), pair };
+      const damage = readDamage(site, names);
+      const turns = readTurns(site, names, { keepsRelease: true });
+      return { nodes: readSecrets(pair), isBegun, problems, damage, turns, pair };
     },
     async act({ kind, node, round }, { state: { pair }, during }) {
       if (kind === 'create-secret') site.desk.pair = pair;

@@ -3,7 +3,6 @@
 import { releases } from '../draw.ts';
 
 export const clusterId = 'ours';
-export const copies = 3;
 const decommissionMs = 400;
 
 export class Site {
@@ -19,7 +18,9 @@ export class Site {
   leader;
   #serial = 0;
 
-  constructor({ size, release, hasPods, isEmpty }) {
+  /** With `hasTypo`, the last node runs, and somebody has left an error in its settings. */
+  constructor({ size, release, hasPods, isEmpty, copies = 3, hasTypo }) {
+    this.copies = copies;
     const first = hasPods ? 0 : 1;
     const names = Array.from({ length: size + 2 }, (_, at) => `node-${first + at}`);
     const members = names.slice(0, size);
@@ -40,6 +41,7 @@ export class Site {
     }
     this.initialize(members);
     this.desk.pinnedId = clusterId;
+    this.hosts[members.at(-1)].hasTypo = hasTypo;
   }
 
   get catalog() {

@@ -9,7 +9,9 @@ import {
   awaitAllCopies,
   login,
   readCluster,
+  readConfigErrors,
   readDamage,
+  readTurns,
   requireCatalog,
   requireMajority,
   waitFor,
@@ -79,7 +81,11 @@ function reachReleases(process, chooseRelease) {
       const ids = versions.nodes.map(({ id }) => id);
       const broken = ids.filter((id) => site.hosts[id].badRelease === chooseRelease());
       const defects = broken.map((node) => ({ node, output: ['engram: FAILED'] }));
-      return { ...versions, defects, damage: readDamage(site, ids) };
+      const turns = readTurns(site, ids, { keepsRelease: false });
+      const startErrors = ids
+        .map((node) => ({ node, output: readConfigErrors(site.hosts[node]) }))
+        .filter(({ output }) => output.length > 0);
+      return { ...versions, defects, damage: readDamage(site, ids), turns, startErrors };
     },
     act: (task, run) => acts[task.kind](task, run),
     measure: () => readVersions(site),

@@ -26,6 +26,9 @@ export function openModel(setting, dice, mutate) {
     [8, {}],
     [1.2, { hasPods: true }],
     [0.8, { isEmpty: true }],
+    [0.6, { copies: 1 }],
+    [0.4, { copies: 2 }],
+    [0.5, { hasTypo: true }],
   ]);
   return new Model(new Site({ ...setting, ...kind }), mutate);
 }
