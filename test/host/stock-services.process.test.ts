@@ -18,6 +18,8 @@ async function operate(script: string, input = ''): Promise<string> {
 
 const asRoot = (host: string, script: string) => operate(`ssh ${host} sudo sh`, script);
 const examineWeb = () => operate('runbook-doctor web-1 --unit nginx');
+const examineVisitedWeb = () =>
+  operate('curl -s -o /dev/null web-1; runbook-doctor web-1 --unit nginx');
 const examineDatabase = () => operate('runbook-doctor db-1 --unit postgresql@15-main');
 const site = '/etc/nginx/sites-available/default';
 const data = '/var/lib/postgresql/15/main';
@@ -33,10 +35,44 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
   afterAll(() => lab(['down', '--all']), 120_000);
 
   test('have no finding while they are healthy, without any preparation', async () => {
-    expect(await examineWeb()).toMatch(
-      /^No finding: nginx.service is running on web-1; what its clients see was not measured$/m,
+    expect(await examineVisitedWeb()).toMatch(/^No finding: nginx.service is running on web-1$/m);
+    // PostgreSQL logs nothing about the clients that it serves.
+    expect(await operate('runbook-doctor db-1 --unit postgresql@15-main; echo "exit $?"')).toMatch(
+      /^Could not measure: postgresql@15-main.service is running on db-1.*^exit 3$/ms,
     );
-    expect(await examineDatabase()).toMatch(/^No finding/m);
+  });
+
+  test('a site that refuses every request, and logs none, gets no all-clear', async () => {
+    await asRoot(
+      'web-1',
+      `cp ${site} /root/site; echo 'server { listen 80 default_server; access_log off; return 503; }' > ${site}
+      systemctl restart nginx`,
+    );
+    const screen = await operate(
+      'curl -s web-1; runbook-doctor web-1 --unit nginx; echo "exit $?"',
+    );
+    await asRoot('web-1', `cat /root/site > ${site}; systemctl restart nginx`);
+    expect(screen).toMatch(/^Could not measure: .*Try it as its clients do.*^exit 3$/ms);
+  });
+
+  test('a socket, a timer and a name with an escape are examined as what they are', async () => {
+    await asRoot(
+      'web-1',
+      `cd /run/systemd/system
+      printf '[Socket]\\nListenStream=80\\n' > taken.socket
+      printf '[Service]\\nExecStart=/bin/cat\\n' > taken.service
+      printf '[Timer]\\nOnActiveSec=1d\\n' > 'old\\x2dlogs.timer'
+      printf '[Service]\\nType=oneshot\\nExecStart=/bin/sh -c "echo fatal: no such bucket; sleep 0.2; exit 1"\\n' > 'old\\x2dlogs.service'
+      systemctl daemon-reload; systemctl start taken.socket 'old\\x2dlogs.timer' 'old\\x2dlogs.service'`,
+    );
+    const socket = await operate('runbook-doctor web-1 --unit taken.socket; echo "exit $?"');
+    const timer = await operate("runbook-doctor web-1 --unit 'old\\x2dlogs.timer'");
+    await asRoot(
+      'web-1',
+      'cd /run/systemd/system; systemctl stop old*.timer; rm taken.* old*logs.*; systemctl daemon-reload; systemctl reset-failed',
+    );
+    expect(socket).toMatch(/taken.socket has failed.*Address already in use.*^exit 1$/ms);
+    expect(timer).toMatch(/old\\x2dlogs.service has failed.*no such bucket/s);
   });
 
   test('a host that does not answer is a finding, and the other is still examined', async () => {
@@ -59,7 +95,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     const visit = (path: string) =>
       operate(`for n in 1 2 3; do curl -s -o /dev/null web-1${path}; done`);
     await visit('/no-such-page');
-    expect(await examineWeb()).toMatch(/^No finding/m);
+    expect(await examineVisitedWeb()).toMatch(/^No finding/m);
     await asRoot('web-1', 'chmod 600 /var/www/html/*.html');
     await visit('/');
     const screen = await operate('runbook-doctor web-1 --unit nginx; echo "exit $?"');
@@ -68,7 +104,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     expect(screen).toMatch(
       /Permission denied.*is running, but.*See: .*\/var\/log\/nginx\/error\.log.*^exit 1$/ms,
     );
-    expect(await examineWeb()).toMatch(/^No finding/m);
+    expect(await examineVisitedWeb()).toMatch(/^No finding/m);
   });
 
   test('without a record, a rule that redirects the port is named', async () => {
@@ -117,7 +153,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     await operate(
       `runbook-changes revert ${id} web-1 --unit nginx --node web-1; ssh web-1 sudo systemctl restart nginx`,
     );
-    expect(await examineWeb()).toMatch(/^No finding/m);
+    expect(await examineVisitedWeb()).toMatch(/^No finding/m);
     expect(
       await operate(
         `runbook-changes undo ${id} web-1 --unit nginx; ssh web-1 grep -c lisen ${site}`,

@@ -84,7 +84,7 @@ describe('the packet filter', () => {
     const some = filter('input', 'accept', 'ip saddr 10.1.0.0/16 accept', 'tcp dport 5000 drop');
     const local = filter('input', 'accept', 'iif "lo" accept', 'tcp dport 5000 drop');
     for (const { screen } of [judgeWith(some), judgeWith(local, clients(3, '127.0.0.1'))])
-      expect(screen).toMatch(/Filter.*dport 5000 drop.*^No finding/ms);
+      expect(screen).toMatch(/Filter.*dport 5000 drop.*^Could not measure/ms);
   });
 
   test('is the best lead if it stops the port that an error names', () => {
@@ -139,7 +139,7 @@ describe('another unit that has failed', () => {
   });
 
   test('is otherwise no concern of the service', () => {
-    expect(judge(cache).screen).toMatch(/^No finding/);
+    expect(judge(cache).screen).toMatch(/^Could not measure/);
   });
 });
 
@@ -251,7 +251,8 @@ describe('what is no fault of this kind of service', () => {
 
   test('a job that has succeeded is not stopped, unlike one that could not start', () => {
     const unmet = "db.service: Job db.service/start failed with result 'dependency'.";
-    expect(job().screen).toBe(
+    expect(job().screen).toMatch(/^Could not measure/);
+    expect(job('property\tExecMainExitTimestamp=Mon 2026-01-05 10:00:00 UTC').screen).toBe(
       'No finding: db.service has not failed, and waits for its next run on db-a',
     );
     expect(job(said(5, unmet, 'systemd[1]')).codes).toEqual(['service-stopped']);

@@ -49,7 +49,7 @@ describe('an error that keeps coming', () => {
 
   test('once, it is shown, but is no finding', () => {
     const { screen } = judge(filed(10, cannotSave));
-    expect(screen).toMatch(/Its log.*Permission denied.*^No finding/ms);
+    expect(screen).toMatch(/Its log.*Permission denied.*^Could not measure/ms);
   });
 
   test('is a consequence while another host is down', () => {
@@ -96,9 +96,7 @@ describe('noise', () => {
       ...[3, 2, 1].map((ago) => said(ago, 'pam_env(db:session): Unable to open env file')),
     ];
     const { screen } = judgeAll({ 'db-a': { activity, facts: [`run\tStarted=${now - 10}`] } });
-    expect(screen).toBe(
-      'No finding: db.service is running on db-a; what its clients see was not measured',
-    );
+    expect(screen).toMatch(/^Could not measure: db.service is running on db-a, but/);
   });
 });
 
@@ -124,12 +122,12 @@ describe('an error is over', () => {
     ],
   ])('%s', (_, error, change) => {
     expect(judge(...thrice(error)).codes).toEqual(fault);
-    expect(judge(...thrice(error), change).screen).toMatch(/^No finding/);
+    expect(judge(...thrice(error), change).screen).toMatch(/^Could not measure/);
   });
 
   test('after a restart', () => {
     const host = { activity: thrice(cannotSave), facts: [`run\tStarted=${now - 5}`] };
-    expect(judgeAll({ 'db-a': host }).screen).toMatch(/^No finding/);
+    expect(judgeAll({ 'db-a': host }).screen).toMatch(/^Could not measure/);
   });
 
   test('once the reason beside it is over', () => {

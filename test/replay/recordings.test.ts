@@ -17,7 +17,9 @@ const listFiles = (some: readonly { file: string }[]) => some.map(({ file }) => 
 const equivalentCollectors: Record<string, readonly string[]> = {
   // These add rows about the kernel's tables and Unix sockets, tell members apart that share a host, and visit the
   // volume that `runbook-doctor --measure` names. They also drop a warning of nft, which some recordings have as a rule.
-  '145e014653c41e7e': ['aab47398856ecd9d'],
+  // They also add sections about a start that systemd holds back and about network shares, without which a recording
+  // reads as before, and they watch a bad minute to its end.
+  dcab53c456fec2f5: ['aab47398856ecd9d', '145e014653c41e7e'],
 };
 
 test('every scenario with an alert says what its first screen must show', () => {

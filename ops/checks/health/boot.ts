@@ -58,7 +58,8 @@ function listObstacles(sections: Sections): readonly string[] | undefined {
   if (service?.state === 'masked') return ['its service is masked'];
   if (service === null || service.startsAtBoot === null) return undefined;
   // Errors in the files that it names do not count, because the unit's variables may name others.
-  const [error] = selectTextErrors(sections.get('check')?.lines ?? []);
+  const check = sections.get('check');
+  const [error] = check?.code ? selectTextErrors(check.lines) : [];
   return [
     ...(service.startsAtBoot ? listBootObstacles(service) : ['its service is disabled']),
     ...(error === undefined ? [] : [`its configuration is invalid (${maskLikelySecrets(error)})`]),

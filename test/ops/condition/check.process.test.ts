@@ -1,4 +1,7 @@
 // `alert check` as a command, on a cluster without clients.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { conditions } from '../../../ops/checks/condition/alerts.ts';
 import { needsPrograms } from '../../support/needs.ts';
@@ -25,6 +28,26 @@ test('a stopped node is still wrong, and what only it knows cannot be measured',
   expect(await check('EngramClockSkew')).toMatchObject(saying(3, 'Could not measure: node-2'));
   expect(await check('EngramWatchdog --within 1h')).toMatchObject(saying(3, 'needs Prometheus'));
   expect((await check('constructor')).code).toBe(2);
+});
+
+test('a Prometheus that fails, or answers in part, allows no all-clear', async () => {
+  const { check } = await startCluster();
+  let answer = { status: 200, warnings: ['PromQL info: metric might not be a counter'] };
+  const rules = [{ name: 'EngramNodeDown', query: 'up == 0' }];
+  const server = createServer((_, response) => {
+    const data = { groups: [{ rules }], result: [] };
+    response.writeHead(answer.status).end(JSON.stringify({ data, warnings: answer.warnings }));
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const line = `EngramNodeDown --prometheus http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  expect(await check(line)).toMatchObject(saying(0, 'and Prometheus'));
+  answer = { status: 200, warnings: ['store 2 has not answered'] };
+  expect(await check(line)).toMatchObject(saying(3, 'its answer is partial (store 2'));
+  answer = { status: 503, warnings: [] };
+  expect(await check(line)).toMatchObject(
+    saying(3, 'Prometheus is configured, but gave no result'),
+  );
 });
 
 test('the wait after a change ends early if the change has made things worse', async () => {

@@ -67,6 +67,7 @@ function watch(story: Story, proof: Question['proof'] = 'normal') {
     const suspect = findSuspect(symptoms, look, findOutliers(figures, []));
     return {
       look,
+      looks,
       figures,
       seconds: at,
       kinds: dropRepeats(symptoms).map(({ kind }) => kind),
@@ -169,9 +170,64 @@ test('refusals on two nodes are two symptoms without a suspect', () => {
 });
 
 test('a silent node leaves its disk unknown, but not the majority', () => {
-  const { look } = watch((_, node) => (node === 'c' ? null : { seen: ['a', 'b'] }));
-  expect(listGaps(look, ['disk'])).toContain('c cannot be scraped (refused)');
-  expect(listGaps(look, ['majority'])).toEqual([]);
+  const story: Story = (_, node) => (node === 'c' ? null : { seen: ['a', 'b'] });
+  expect(findGaps(story, ['disk'])).toContain('c cannot be scraped (refused)');
+  expect(findGaps(story, ['majority'])).toEqual([]);
+});
+
+function findGaps(story: Story, kinds: Question['kinds'] = serviceKinds): readonly string[] {
+  return listGaps(watch(story).looks, { kinds, proof: 'normal', isExcused: () => false });
+}
+
+function countMinute(
+  late: number,
+  failed: number,
+  ...clients: readonly [string, number, number][]
+) {
+  const rows = clients.map(([name, requests, meanMs]) => ({
+    key_id: name,
+    name,
+    address: '10.0.0.9',
+    requests,
+    duration_ms: requests * meanMs,
+    other_requests: 0,
+  }));
+  return { late, failed, clients: rows };
+}
+
+test.each<[string, Story, RegExp]>([
+  [
+    'nobody has written since a slow minute',
+    () => ({ writes: 80, late: 40, recent: countMinute(40, 0, ['app', 80, 80]) }),
+    /120 requests of the last minute were slow, and too few writes have been fast since/,
+  ],
+  [
+    'only other clients have been fast since the bursts of a job',
+    (at) => ({ recent: countMinute(11, 0, ['app', 330 + 2 * at, 5], ['scan', 11, 400]) }),
+    /too few requests of the key scan/,
+  ],
+  [
+    'nobody has written since a minute of failures',
+    () => ({ writes: 80, recent: countMinute(0, 40, ['app', 80, 5]) }),
+    /120 requests of the last minute failed/,
+  ],
+])('the service is not measured if %s', (_, story, gap) => {
+  expect(findGaps(story)).toEqual([expect.stringMatching(gap)]);
+});
+
+test.each<[string, Story]>([
+  ['is idle', () => ({ writes: 0, recent: countMinute(0, 0) })],
+  ['is idle, and was slow long ago', () => ({ writes: 80, late: 40, recent: countMinute(0, 0) })],
+  [
+    'now serves the client fast that it was slow for',
+    (at) => {
+      const meanMs = (80 * 300 + 2 * at * 5) / (80 + 2 * at);
+      const recent = countMinute(40, 0, ['app', 80 + 2 * at, meanMs]);
+      return { writes: 80 + 2 * at, late: 40, recent };
+    },
+  ],
+])('a cluster is measured if it %s', (_, story) => {
+  expect(findGaps(story)).toEqual([]);
 });
 
 test.each([
