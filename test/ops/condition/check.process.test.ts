@@ -21,6 +21,9 @@ test('a stopped node is still wrong, and what only it knows cannot be measured',
   expect(await check('EngramNodeDown,EngramClockSkew')).toMatchObject(
     saying(0, 'The condition is over\n'),
   );
+  expect(await check('EngramNodeDown --prometheus http://127.0.0.1:1')).toMatchObject(
+    saying(3, 'Could not measure: Prometheus is configured'),
+  );
   await ops.run(['node', 'stop', 'node-2']);
   expect(await check('EngramNodeDown')).toMatchObject(
     saying(1, 'suspect: node-2 is down\nStill wrong: 1 symptom\n'),
@@ -31,17 +34,19 @@ test('a stopped node is still wrong, and what only it knows cannot be measured',
 });
 
 test('a Prometheus that fails, or answers in part, allows no all-clear', async () => {
-  const { check } = await startCluster();
+  const ops = await createOps();
+  onTestFinished(() => ops.dispose());
+  const check = (line: string) => ops.run(['alert', 'check', ...line.split(' ')]);
   let answer = { status: 200, warnings: ['PromQL info: metric might not be a counter'] };
-  const rules = [{ name: 'EngramNodeDown', query: 'up == 0' }];
+  const rules = [{ name: 'EngramExporterDown', query: 'up == 0' }];
   const server = createServer((_, response) => {
     const data = { groups: [{ rules }], result: [] };
     response.writeHead(answer.status).end(JSON.stringify({ data, warnings: answer.warnings }));
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  const line = `EngramNodeDown --prometheus http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  expect(await check(line)).toMatchObject(saying(0, 'and Prometheus'));
+  const line = `EngramExporterDown --prometheus http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  expect(await check(line)).toMatchObject(saying(0, 'Measured from Prometheus'));
   answer = { status: 200, warnings: ['store 2 has not answered'] };
   expect(await check(line)).toMatchObject(saying(3, 'its answer is partial (store 2'));
   answer = { status: 503, warnings: [] };
