@@ -20,6 +20,9 @@ const asRoot = (host: string, script: string) => operate(`ssh ${host} sudo sh`, 
 const examineWeb = () => operate('runbook-doctor web-1 --unit nginx');
 const examineVisitedWeb = () =>
   operate('curl -s -o /dev/null web-1; runbook-doctor web-1 --unit nginx');
+/** An access log has whole seconds, so a visit in the second of a restart may belong to the run before. */
+const awaitAllClear = () =>
+  expect.poll(examineVisitedWeb, { timeout: 30_000 }).toMatch(/^No finding/m);
 const examineDatabase = () => operate('runbook-doctor db-1 --unit postgresql@15-main');
 const site = '/etc/nginx/sites-available/default';
 const data = '/var/lib/postgresql/15/main';
@@ -53,6 +56,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     );
     await asRoot('web-1', `cat /root/site > ${site}; systemctl restart nginx`);
     expect(screen).toMatch(/^Could not measure: .*Try it as its clients do.*^exit 3$/ms);
+    await awaitAllClear();
   });
 
   test('a socket, a timer and a name with an escape are examined as what they are', async () => {
@@ -89,6 +93,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     );
     expect(await examineWeb()).toMatch(/TCP 80 is held by squatter.service/);
     await asRoot('web-1', 'systemctl stop squatter; systemctl start nginx');
+    await awaitAllClear();
   });
 
   test('a site that fails its users is a finding until its cause is gone, and 404s are none', async () => {
@@ -153,7 +158,7 @@ describe('stock services', { ...needsMachines, tags: 'full', timeout: 120_000 },
     await operate(
       `runbook-changes revert ${id} web-1 --unit nginx --node web-1; ssh web-1 sudo systemctl restart nginx`,
     );
-    expect(await examineVisitedWeb()).toMatch(/^No finding/m);
+    await awaitAllClear();
     expect(
       await operate(
         `runbook-changes undo ${id} web-1 --unit nginx; ssh web-1 grep -c lisen ${site}`,
