@@ -44,7 +44,7 @@ describe('sequences of procedures in the model', () => {
   );
 
   it('see every procedure succeed, be refused and be interrupted', async () => {
-    const ends = Object.keys(await playAll(countFrom(1, 200)));
+    const ends = Object.keys(await playAll(countFrom(1, 400)));
     for (const name of procedures)
       for (const end of ['succeeds', 'is refused', 'is interrupted'])
         expect(ends).toContain(`${name} ${end}`);
