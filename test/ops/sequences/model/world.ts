@@ -28,6 +28,7 @@ export function openModel(setting, dice, mutate) {
     [0.8, { isEmpty: true }],
     [0.6, { copies: 1 }],
     [0.4, { copies: 2 }],
+    [0.5, { hasTypo: true }],
   ]);
   return new Model(new Site({ ...setting, ...kind }), mutate);
 }
