@@ -105,12 +105,12 @@ test('a scenario for machines is refused on loopback before its Cause', async ()
 });
 
 test(
-  'without any table that can cut a link, a cluster takes loopback and says why',
+  'without any table that can cut a link, a cluster that may take loopback does, and says why',
   needsNamespaces,
   async () => {
     const output = await runOn(
       '',
-      'engram-ops cluster up --hosts auto --nodes 1',
+      'engram-ops cluster up --hosts namespaces-or-loopback --nodes 1',
       nftWithout('bridge|netdev'),
     );
     expect(output).toMatch(/CONFIG_NF_TABLES_BRIDGE.*is up .* loopback/s);

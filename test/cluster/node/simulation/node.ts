@@ -289,6 +289,7 @@ function nodeConfig(id: NodeId, host: string, { seeds, mutant }: NodeWorld): Nod
     },
     persistence: { data_root: '/data', segment_bytes: 16_384, checkpoint_bytes: 32_768 },
     consolidation: { interval: '4s', min_episodes: 2 },
+    security: { auth_mode: 'none' },
   });
   return composeConfig(file, { env: {}, flags: {} });
 }
