@@ -16,8 +16,3 @@ echo '== shaping'
     [ "${device##*/}" = default ] || printf '%s show dev %s\n' class "${device##*/}" filter "${device##*/}"
   done
 } | tc -batch -
-echo '== sysctl'
-# Those that can be set, except for the key that the kernel draws when it first needs it.
-cd /proc/sys
-find net/core net/ipv4 net/ipv4/conf/all net/ipv4/conf/default -maxdepth 1 -type f -perm -600 ! -name '*_key' \
-  -exec grep -H '' {} +

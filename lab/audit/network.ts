@@ -11,7 +11,6 @@ export function parseNetwork(output: string): Objects {
     parts.map((part) => {
       const [name = '', ...lines] = part.trimEnd().split('\n');
       if (name === 'firewall') return [name, parseRules(lines)];
-      if (name === 'sysctl') return [name, lines.map(formatParameter).sort()];
       const own = lines.filter((line) => !automatic.test(line));
       return [
         name,
@@ -19,12 +18,6 @@ export function parseNetwork(output: string): Objects {
       ];
     }),
   );
-}
-
-/** Turns `net/ipv4/ip_forward:0` into a line that a declared change may replace. */
-function formatParameter(line: string): string {
-  const [path = '', ...value] = line.split(':');
-  return `| ${path.replaceAll('/', '.')} = ${value.join(':').replaceAll('\t', ' ')}`;
 }
 
 /** Each rule with its table and chain. Their order counts only within a chain. */

@@ -35,7 +35,6 @@ const settings = [
   'neighbours',
   'interfaces',
   'shaping',
-  'sysctl',
   'accounts',
   'power',
 ];

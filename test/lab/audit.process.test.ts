@@ -10,7 +10,6 @@ ip route del 10.0.0.0/9; ip neighbour flush all nud permanent; ip link set host0
 mkdir /run/systemd/system/cron.service.d; printf '[Service]\\nMemoryMax=64M\\n' > /run/systemd/system/cron.service.d/limit.conf
 systemctl daemon-reload; systemctl restart cron; mount -t tmpfs none /srv
 printf x | dd of=/var/lib/invoicing/invoices.db conv=notrunc status=none; echo more >> /var/log/invoicing/service.log
-echo 7 > /proc/sys/net/ipv4/tcp_retries2
 rm /etc/issue; chmod 600 /etc/motd; touch /etc/profile /mnt/shared/new
 echo 'password = hunter2' > /etc/public.conf; (umask 077; echo hunter2 > /etc/private.conf)`;
 
@@ -56,7 +55,7 @@ test(
         'port:8481',
         'routes',
         'shaping',
-        'sysctl',
+
         'unit:cron.service',
       ],
     ]);
@@ -65,7 +64,6 @@ test(
       '- MemoryMax=infinity',
       '+ MemoryMax=67108864',
     ]);
-    expect(changes['sysctl']).toContain('+ net.ipv4.tcp_retries2 = 7');
     expect(changes['/etc/motd']).toEqual(['- mode 644, owner 0:0', '+ mode 600, owner 0:0']);
     expect(JSON.stringify(after)).not.toContain('hunter2');
   },
