@@ -70,6 +70,8 @@ function codeBlocks(given: StarlightUserConfig['expressiveCode'], everyPage: boo
       langAlias: {
         jq: 'python',
         node: 'javascript',
+        pgsql: 'sql',
+        postgresql: 'sql',
         promql: 'python',
         logql: 'python',
         ...shiki.langAlias,

@@ -21,7 +21,7 @@ export function readLeadIn(source: string, page: Runbook, step: Step): string {
   return blocks
     .map((block, at) => (block.type === 'code' ? markCode(at) : readText(block)))
     .join('\n')
-    .replaceAll(/^:::\w*/gm, '')
+    .replaceAll(/^(?::::\w*|\[![A-Z]+\])/gm, '')
     .replaceAll(/\s+/g, ' ')
     .trim();
 }

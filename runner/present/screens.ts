@@ -1,4 +1,5 @@
 // Formats the guide's screens as lines. Contains no input or output.
+import { nameClient, needsClient } from '../model/clients.ts';
 import { escapeControls } from '../model/escape-controls.ts';
 import { listExitCodes } from '../model/exit-code.ts';
 import type { Expectation } from '../model/expectation.ts';
@@ -83,7 +84,13 @@ export function stepLines(
 ): string[] {
   const { colors } = look;
   const risk = classPaint(classOf(step), colors)(escapeControls(describeClass(step)));
-  const facts = [risk, ...(usually === undefined ? [] : [`usually ${usually}`]), ...notes];
+  const client = needsClient(step) ? [`through ${nameClient(step)}`] : [];
+  const facts = [
+    risk,
+    ...client,
+    ...(usually === undefined ? [] : [`usually ${usually}`]),
+    ...notes,
+  ];
   const head = `${colors.bold(escapeControls([`Step ${number} of ${of}`, ...where].join(' ')))}  ${step.id}`;
   // Its text is shown with the question, when the values are known.
   if (step.isByHand) return [`${head}  ${colors.yellow('by hand')}`];

@@ -58,8 +58,8 @@ const clients = z.record(
 );
 
 const target = z.strictObject({
-  clients: clients.exactOptional(),
   shell: z.string().min(1).exactOptional(),
+  clients: clients.exactOptional(),
   env: variables.exactOptional(),
   secrets: z.array(variableName).exactOptional(),
   policy: policy.exactOptional(),
@@ -109,7 +109,6 @@ const tableOrModule = z.union(
 
 /** Unknown keys are errors. */
 const keys = z.strictObject({
-  clients: clients.exactOptional(),
   path: z.array(z.string().min(1)).exactOptional(),
   env: variables.exactOptional(),
   passEnv: z
@@ -119,6 +118,7 @@ const keys = z.strictObject({
         .regex(/^[A-Za-z_]\w*(?:_\*)?$/, 'expected a variable name, or a prefix such as `LAB_*`'),
     )
     .exactOptional(),
+  clients: clients.exactOptional(),
   folder: z.enum(['caller', 'page', 'new']).exactOptional(),
   local: z.boolean().exactOptional(),
   template: z.array(templateSection).exactOptional(),
