@@ -20,9 +20,7 @@ export interface Dialect {
   readonly prelude?: string | undefined;
   /** This command reads the code from standard input. Shell code has none. */
   readonly client?: string | undefined;
-  /** For SQL, these are the variables of the query, with a blank between them. */
-  readonly sqlValues?: string | undefined;
-  /** The client reads this line before the code. */
+  /** The client reads these lines before the code. For SQL, they have `\getenv NAME NAME` for each variable. */
   readonly opening?: string | undefined;
 }
 
@@ -41,7 +39,7 @@ export function composeCommand(
   code: string,
   needs: readonly Need[],
   values: Values,
-  { prelude, client, sqlValues, opening }: Dialect = {},
+  { prelude, client, opening }: Dialect = {},
 ): Command {
   const used = needs.filter(({ isForCheck }) => !isForCheck);
   const lacking = used.filter(({ name, isOptional }) => values[name] === undefined && !isOptional);
@@ -57,14 +55,8 @@ export function composeCommand(
     below.push('}');
   }
   if (client) {
-    const known = (name: string) =>
-      used.some((need) => need.name === name && !need.isSetInShell) ? values[name] : undefined;
-    const variables = sqlValues ? sqlValues.split(' ') : [];
-    above.push(
-      `${client} <<'END_OF_STEP'`,
-      ...variables.map((name) => setInPsql(name, known(name))),
-    );
-    if (opening) above.push(opening);
+    above.push(`${client} <<'END_OF_STEP'`);
+    if (opening) above.push(...opening.split('\n').map((line) => setInPsql(line, used, values)));
     below.unshift('END_OF_STEP');
   }
   if (prelude) above.unshift(prelude);
@@ -86,16 +78,16 @@ function assignValue(need: Need, value: string | undefined): readonly string[] {
   return [`export ${name}=${word}`];
 }
 
-/** Returns the line that gives a variable of psql its value. Without one, psql takes it from the reader's shell. */
-function setInPsql(name: string, value: string | undefined): string {
-  if (value === undefined) return `\\getenv ${name} ${name}`;
-  const escaped = value
-    .replaceAll(/['\\]/g, '$&$&')
-    .replaceAll(
-      /[^ -~\x80-\uffff]/g,
-      (each) => `\\${each.charCodeAt(0).toString(8).padStart(3, '0')}`,
-    );
-  return `\\set ${name} '${escaped}'`;
+/**
+ * Replaces `\getenv` with a value that the page knows, because the environment does not reach a psql behind `ssh`. A
+ * value with a line break would leave its quotes.
+ */
+function setInPsql(line: string, needs: readonly Need[], values: Values): string {
+  const need = needs.find(({ name }) => line.endsWith(` ${name} ${name}`));
+  const value = need && !need.isSetInShell && values[need.name];
+  return value && /^.*$/.test(value)
+    ? `\\set ${need.name} '${value.replaceAll(/['\\]/g, '$&$&')}'`
+    : line;
 }
 
 /** Quotes a value so that it is one word for the shell, whatever is in it. */

@@ -142,8 +142,8 @@ export function describeDialect(step: Step): Dialect {
   const dialect = { prelude: findPrelude(step), client: findCommand(step) };
   if (step.language !== 'sql') return dialect;
   const mode = step.risk === 'read-only' ? 'SET TRANSACTION READ ONLY; ' : '';
-  const sqlValues = listSqlValues(step.code).join(' ');
-  return { ...dialect, sqlValues, opening: `${mode}\\unset QUIET` };
+  const values = listSqlValues(step.code).map((name) => `\\getenv ${name} ${name}`);
+  return { ...dialect, opening: [...values, `${mode}\\unset QUIET`].join('\n') };
 }
 
 /** The runner's shell has `pipefail`. A reader needs it too where the status of a pipeline decides what runs next. */

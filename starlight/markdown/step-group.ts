@@ -45,7 +45,7 @@ export function toGroup(
   }));
   const html = (value: string): RootContent => ({ type: 'html', value });
   const ids = steps.map(({ id }) => id);
-  const { prelude, client, sqlValues, opening } = describeDialect({ ...first, code });
+  const { prelude, client, opening } = describeDialect({ ...first, code });
   const properties = {
     className: ['step'],
     id: `step-${stepId}`,
@@ -55,7 +55,6 @@ export function toGroup(
     dataNeeds: JSON.stringify(listNeeds(steps, page)),
     dataPrelude: prelude,
     dataClient: client,
-    dataSqlValues: sqlValues,
     dataOpening: opening,
     dataInstruction: first.language === 'text',
   };
