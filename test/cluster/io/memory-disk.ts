@@ -57,7 +57,8 @@ export class MemoryDisk implements Disk {
   }
 
   list(directory: string): Promise<readonly string[]> {
-    const paths = [...this.#names.keys()].filter((path) => parentOf(path) === directory);
+    const all = [...this.#names.keys(), ...this.#directories];
+    const paths = all.filter((path) => path !== '/' && parentOf(path) === directory);
     return Promise.resolve(paths.map((path) => path.slice(path.lastIndexOf('/') + 1)).sort());
   }
 
