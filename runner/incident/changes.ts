@@ -2,7 +2,7 @@
 // without being asked to.
 import type { Change } from '../model/change.ts';
 import type { Step } from '../model/runbook.ts';
-import type { SiteLibrary } from './library.ts';
+import type { PageLibrary } from './library.ts';
 import { haveSameElements, readUndoValues, type Standing } from './standing.ts';
 import { isDone, type Visit } from './visit.ts';
 
@@ -40,7 +40,7 @@ function isListed({ step, before }: Visit, changes: readonly Change[]): boolean 
  * Returns the standing after an undo that the reader has chosen. Its change is the next step again, unless the walk has
  * left that procedure.
  */
-export function forgetChange(library: SiteLibrary, standing: Standing, undo: Visit): Standing {
+export function forgetChange(library: PageLibrary, standing: Standing, undo: Visit): Standing {
   const { state } = standing;
   const { file } = undo;
   const id = library.findUndone(file, undo.step.id)?.id;

@@ -18,6 +18,7 @@ export {
 export { findBasis } from './basis.ts';
 export { refuseCapture } from './captures.ts';
 export { listUnmentioned } from './doubt.ts';
+export { readIncidentText, relocateIncident } from './journal.ts';
 export { SiteLibrary } from './library.ts';
 export { decodeIncident, encodeIncident, incidentFragment } from './link.ts';
 export { writeLog } from './log.ts';

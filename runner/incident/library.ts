@@ -1,4 +1,4 @@
-// The library has the runbooks of a site as a browser gets them, and the programs that its state machine walks through.
+// A library has the pages through which a log is replayed, and the programs that the state machine walks through.
 import { allSteps, findHeading, includeUndos, stepsBelow } from '../model/outline.ts';
 import type { Procedure, Route } from '../model/route.ts';
 import type { Runbook, Step } from '../model/runbook.ts';
@@ -16,8 +16,8 @@ export interface PublishedPage extends Runbook {
   readonly links: Readonly<Record<string, string>>;
 }
 
-export class SiteLibrary implements Library {
-  readonly pages: ReadonlyMap<string, PublishedPage>;
+export class PageLibrary<Page extends Runbook = Runbook> implements Library {
+  readonly pages: ReadonlyMap<string, Page>;
   readonly links: ReadonlyMap<string, string>;
   /** An incident may hold these variables. Secrets are not among them. */
   readonly names: ReadonlySet<string>;
@@ -26,15 +26,14 @@ export class SiteLibrary implements Library {
   readonly #programs = new Map<string, Program>();
   readonly #extended = new Map<Program, Map<string, Program>>();
 
-  constructor(pages: readonly PublishedPage[]) {
-    this.links = indexLinks(pages);
-    const written = { pages: new Map(pages.map((page) => [page.file, page])), links: this.links };
-    this.pages = new Map(pages.map((page) => [page.file, withSharedRows(page, written)]));
+  constructor(pages: readonly Page[], links: Library['links']) {
+    this.links = links;
+    this.pages = new Map(pages.map((page) => [page.file, page]));
     this.alerts = new Set(pages.flatMap(({ runbook }) => runbook?.alerts ?? []));
     this.names = new Set(pages.flatMap(listOpenNames));
   }
 
-  getPage(file: string): PublishedPage {
+  getPage(file: string): Page {
     const page = this.pages.get(file);
     if (page === undefined) throw new Error('It is about a page that this site does not have.');
     return page;
@@ -49,6 +48,12 @@ export class SiteLibrary implements Library {
   /** Returns the change that this step undoes. */
   findUndone(file: string, id: string): Step | undefined {
     return allSteps(this.getPage(file)).find(({ undo }) => undo?.id === id);
+  }
+
+  isTeardown(file: string, step: Step): boolean {
+    return this.getPage(file).sections.some(
+      ({ role, steps }) => role === 'teardown' && steps.includes(step),
+    );
   }
 
   /** Returns the program that a live run of the page would walk through. */
@@ -91,6 +96,18 @@ export class SiteLibrary implements Library {
   /** Returns what the walk needs to know in order to go to a step. */
   findDestination(file: string, step: Step): Destination {
     return { file, step: step.id, course: findCourse(this.getPage(file), step)[0] };
+  }
+}
+
+/** The runbooks of a site, as a browser gets them. */
+export class SiteLibrary extends PageLibrary<PublishedPage> {
+  constructor(pages: readonly PublishedPage[]) {
+    const links = indexLinks(pages);
+    const written = { pages: new Map(pages.map((page) => [page.file, page])), links };
+    super(
+      pages.map((page) => withSharedRows(page, written)),
+      links,
+    );
   }
 }
 

@@ -58,7 +58,9 @@ function describeEntry(
   origin: string,
 ): string {
   if (entry.kind === 'value') return `Set ${listValues({ [entry.name]: entry.value })}`;
-  if (!('step' in entry)) return events[entry.kind];
+  if (entry.kind === 'close' && entry.how) return `The run in a terminal ended: ${entry.how}`;
+  if (entry.kind !== 'copy' && entry.kind !== 'jump' && entry.kind !== 'result')
+    return events[entry.kind];
   const visit = replay.byEntry.get(entry);
   const place = linkStep(replay, visit?.file ?? entry.file ?? '', entry.step, origin);
   const override = describeOverride(replay.overrides.get(entry));
@@ -67,7 +69,8 @@ function describeEntry(
     entry.command ??
     (visit && offerStep(replay, visit.file, [visit.step], visit.before).command.text);
   const commandBlock = quoteBlock('bash', command && maskForms(command));
-  if (entry.kind === 'copy') return `Copied ${place}${commandBlock}`;
+  if (entry.kind === 'copy')
+    return `${entry.source ? 'Started' : 'Copied'} ${place}${commandBlock}`;
 
   const isKnown = entry.source === 'reuse' || hasSameCommand(entry, previous);
   const outputBlock = quoteBlock('text', entry.output && maskForms(entry.output));
@@ -96,6 +99,7 @@ function describeVisit(entry: EntryOf<'result'>, visit: Visit | undefined): stri
   const sentences = [describeResult(entry) + (visit?.isOutOfOrder ? ', not the next step' : '')];
   if (row) sentences.push(describeRow(row, visit?.variables ?? {}));
   else if (entry.row) sentences.push(`Row ${quoteCode(entry.row)}`);
+  if (entry.reason) sentences.push(quoteCode(entry.reason));
   sentences.push(listValues(entry.captured ?? {}));
   return sentences.filter(Boolean).join('. ');
 }
@@ -137,7 +141,7 @@ function describeResult({ source, outcome, row, doubt }: EntryOf<'result'>): str
     skip: 'skipped',
     unjudged: doubt ? 'questioned' : 'not checked',
   }[outcome];
-  return `${verdict}, ${how}`;
+  return source === 'runner' && outcome === 'skip' ? verdict : `${verdict}, ${how}`;
 }
 
 function listValues(values: Readonly<Record<string, string>>): string {

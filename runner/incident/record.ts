@@ -1,16 +1,46 @@
-// The format in which a browser stores an incident, and a link or a file carries it. It has the values with which the
-// incident began, and a log that only grows, except that a reader can delete the text of a paste.
+// The log of an incident. A browser stores it, a link or a file carries it, and a journal has the same entries. It only
+// grows, except that a reader can delete the text of a paste.
 import * as z from 'zod/mini';
 
 /** Limits for one incident. Longer output is cut, and a larger record is refused. */
 export const incidentLimits = { entries: 3000, outputCharacters: 8000, bytes: 4_000_000 };
 
 const line = z.string().check(z.maxLength(4096));
-const name = z.string().check(z.regex(/^[A-Za-z]\w{0,99}$/));
+const name = z.string().check(z.regex(/^(?!__proto__$)[A-Za-z_]\w{0,99}$/));
 const values = z.record(name, z.string());
+/** In these, null says that the value is not known, or that the variable has none. */
+const bindings = z.record(name, z.nullable(z.string()));
+const flag = z.optional(z.literal(true));
 const time = z.iso.datetime({ offset: true });
+const sha256 = z.string().check(z.regex(/^[0-9a-f]{64}$/));
 const common = { at: time };
 const placed = { ...common, file: line, step: line };
+
+/** A witness is the person and the process that write to a journal, with the pages as they have read them. */
+const witnessSchema = z.object({
+  who: z.string(),
+  host: z.string(),
+  pid: z.int().check(z.minimum(1)),
+  /** The start of the process in clock ticks since boot, because pids are reused. It is empty if unknown. */
+  processStartedAt: z.string(),
+  /** A short hash of the target's shell and environment. */
+  targetDigest: z.optional(z.string()),
+  sha256,
+  /** By file, the hash of each page that a row leads to. */
+  linked: z.optional(z.record(line, sha256)),
+});
+
+/** Only the runner knows these facts about a step. */
+const ofRunner = {
+  /** The elements of the loops around the step. */
+  each: z.optional(values),
+  /** A row has led to the step's section or page. */
+  routed: flag,
+  /** The step is a change. `at` numbers it, and `values` are what its undo needs, except those in `lost`. */
+  change: z.optional(z.object({ at: z.int(), values: bindings, lost: z.optional(z.array(name)) })),
+  /** The step is the undo of the change with this number. */
+  undoes: z.optional(z.int()),
+};
 
 /** A doubt is the reason why the reader was asked about a paste. */
 const doubtSchema = z.discriminatedUnion('kind', [
@@ -29,8 +59,8 @@ const doubtSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 
-const entrySchema = z.discriminatedUnion('kind', [
-  /** A value was typed into a field of the page `file`. An empty one removes the value. */
+export const entrySchema = z.discriminatedUnion('kind', [
+  /** A value was typed into a field of the page `file`, where an empty one removes it. With `source`, the runner got it. */
   z.object({
     ...common,
     kind: z.literal('value'),
@@ -38,14 +68,24 @@ const entrySchema = z.discriminatedUnion('kind', [
     name,
     value: z.string(),
     isLinked: z.optional(z.boolean()),
+    source: z.optional(z.enum(['parameter', 'operator'])),
   }),
-  z.object({ ...placed, kind: z.literal('copy'), command: z.optional(z.string()) }),
+  /** The step may have begun: a reader has copied its command, or the runner is about to execute it. */
+  z.object({
+    ...placed,
+    ...ofRunner,
+    kind: z.literal('copy'),
+    source: z.optional(z.literal('runner')),
+    command: z.optional(z.string()),
+  }),
   z.object({ ...placed, kind: z.literal('jump') }),
   z.object({
     ...placed,
+    ...ofRunner,
     kind: z.literal('result'),
-    /** Without it, the page is that of the next step. A runner leaves it out, because it may know the pages by other paths. */
+    /** Without it, the page is that of the next step. A diagnosis leaves it out. */
     file: z.optional(line),
+    /** `skip` also says that the operator has gone on after a step that did not pass. */
     outcome: z.enum(['pass', 'fail', 'skip', 'unjudged']),
     /** With `reuse`, the result comes from the step before, which ran the same command. */
     source: z.enum(['paste', 'click', 'reuse', 'runner']),
@@ -55,10 +95,82 @@ const entrySchema = z.discriminatedUnion('kind', [
     command: z.optional(z.string()),
     output: z.optional(z.string()),
     doubt: z.optional(doubtSchema),
+    /** Why the step did not pass, or why the operator has skipped it. */
+    reason: z.optional(z.string()),
+    /** What the operator has asked for in place of the next step. */
+    request: z.optional(z.enum(['undo', 'reenter', 'retry'])),
+    /** Somebody was there to be offered the undo of a remedy that did not help. */
+    offersUndo: flag,
+    /** It has led nowhere: a background step has failed later, or a command has declined to act or to answer. */
+    isNote: flag,
+    /** What the step has changed in its shell. A computed value may be a secret, so most of those are null. */
+    shell: z.optional(
+      z.object({
+        variables: bindings,
+        functions: z.array(z.string()),
+        directory: z.optional(z.string()),
+      }),
+    ),
+    /** By name, short hashes of the values that the step has taken from the environment. */
+    environment: z.optional(z.record(z.string(), z.string())),
+    /** What a post-mortem says about a step that the runner has executed, without needing its page. */
+    details: z.optional(
+      z.object({
+        title: z.string(),
+        line: z.int(),
+        class: z.string(),
+        /** The action of the row. */
+        action: z.optional(z.string()),
+        byHand: flag,
+        durationMs: z.number().check(z.minimum(0)),
+        stderr: z.string(),
+      }),
+    ),
+  }),
+  /** With a `mode`, the runner goes on in a new shell: with the steps, or with the undos of their changes. */
+  z.object({
+    ...common,
+    kind: z.literal('resume'),
+    mode: z.optional(z.enum(['steps', 'undo'])),
+    witness: z.optional(witnessSchema),
+  }),
+  /** A runner that is killed writes none. After `completed`, no step is left to resume. */
+  z.object({
+    ...common,
+    kind: z.literal('close'),
+    how: z.optional(z.enum(['completed', 'failed', 'quit', 'interrupted'])),
+    /** The step at which a run has stopped that is not completed. */
+    step: z.optional(z.string()),
+    /** The steps have ended at one that did not fail: a person takes over, or the page has no remedy left. */
+    early: z.optional(
+      z.object({ kind: z.enum(['fail', 'escalation']), step: z.string(), reason: z.string() }),
+    ),
   }),
   /** `back` withdraws the last result. All that precedes `import` came from someone else. */
-  z.object({ ...common, kind: z.enum(['back', 'import', 'close', 'resume']) }),
+  z.object({ ...common, kind: z.enum(['back', 'import']) }),
 ]);
+
+/** The first line of a journal. */
+export const startSchema = z.object({
+  ...common,
+  kind: z.literal('start'),
+  format: z.literal(1),
+  file: line,
+  title: z.string(),
+  witness: witnessSchema,
+  /** The name of the target, or else `local shell` or the fixture. */
+  target: z.string(),
+  /** The run is on a fixture, which ends with it. */
+  practice: flag,
+  /** The run takes the section Rollback, and not the main path. */
+  rollback: flag,
+  /** By step, a hash of its commands and expectations, so that later edits can be named. */
+  steps: z.record(z.string(), z.string()),
+  /** The labels that linked pages ask for, and the parameters that only have their defaults. */
+  alert: z.optional(
+    z.object({ labels: z.record(line, z.nullable(z.string())), defaults: z.array(name) }),
+  ),
+});
 
 const incidentSchema = z.object({
   format: z.literal(1),
@@ -73,6 +185,8 @@ const incidentSchema = z.object({
 
 export type SharedIncident = z.infer<typeof incidentSchema>;
 export type Incident = SharedIncident & { readonly file: string };
+export type Start = z.infer<typeof startSchema>;
+export type Witness = z.infer<typeof witnessSchema>;
 export type Doubt = z.infer<typeof doubtSchema>;
 export type Entry = z.infer<typeof entrySchema>;
 export type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;

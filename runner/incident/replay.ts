@@ -5,25 +5,29 @@ import { isChange } from '../model/step-class.ts';
 import { namesNeededBy } from '../model/step-variables.ts';
 import { settleRow } from '../walk/futility.ts';
 import { listCaptures } from '../walk/program.ts';
+import type { Bindings, Values } from '../walk/state.ts';
 import { pickCaptures } from './captures.ts';
 import { addCopiedChanges, forgetChange } from './changes.ts';
-import type { SiteLibrary } from './library.ts';
+import type { PageLibrary, SiteLibrary } from './library.ts';
 import { findParameter } from './needs.ts';
 import type { Entry, EntryOf, Incident } from './record.ts';
 import {
+  applyBindings,
   beginWalk,
   haveSameElements,
   isAt,
   moveTo,
   readUndoValues,
+  resumeWalk,
   type Standing,
+  setParameter,
   setVariable,
   takeEvent,
 } from './standing.ts';
-import type { Visit } from './visit.ts';
+import { isDone, type Visit } from './visit.ts';
 
-export class Replay {
-  readonly library: SiteLibrary;
+export class Replay<Pages extends PageLibrary = SiteLibrary> {
+  readonly library: Pages;
   readonly incident: Incident;
   standing: Standing;
   /** These are all visits in their order, without results that were withdrawn. */
@@ -36,11 +40,17 @@ export class Replay {
   readonly overrides = new Map<Entry, Visit>();
   /** This is the index of the entry that is being replayed, or the number of entries afterward. */
   #index = 0;
+  /** The log is the runner's own journal, so its values need not be of the kinds that a page can declare. */
+  readonly #isTrusted: boolean;
+  /** The entries are those of a run that only undoes changes. */
+  #isUndoing = false;
 
-  constructor(library: SiteLibrary, incident: Incident) {
+  /** The runner gives the standing at the `first` step, because its plan may have other steps than a reader's page. */
+  constructor(library: Pages, incident: Incident, first?: Standing) {
     this.library = library;
     this.incident = incident;
-    this.standing = beginWalk(library, incident);
+    this.#isTrusted = first !== undefined;
+    this.standing = first ?? beginWalk(library, incident);
     for (const entry of incident.entries) {
       this.#takeEntry(entry);
       this.#index += 1;
@@ -62,7 +72,7 @@ export class Replay {
     if (made) return { ...made.before, variables: made.variables };
     // A second answer in a row corrects the first.
     const last = visits.at(-1);
-    const isLatest = last?.entry === this.incident.entries[this.#index - 1];
+    const isLatest = last?.entry === this.#findPreviousEntry();
     return last?.entry.kind === 'result' && isLatest && isInTurn(last) ? last.before : sought;
   }
 
@@ -86,10 +96,18 @@ export class Replay {
     );
   }
 
+  /** Values that the runner has asked for belong to the answer that follows them. */
+  #findPreviousEntry(): Entry | undefined {
+    return this.incident.entries.findLast(
+      (entry, index) => index < this.#index && !(entry.kind === 'value' && entry.source),
+    );
+  }
+
   #takeEntry(entry: Entry): void {
     switch (entry.kind) {
       case 'value':
-        this.#takeValue(entry);
+        if (entry.source) this.#takeRunnerValue(entry);
+        else this.#takeValue(entry);
         return;
       case 'copy':
       case 'jump':
@@ -103,8 +121,12 @@ export class Replay {
         // Somebody else has typed all that came before.
         this.typed.clear();
         return;
-      case 'close':
       case 'resume':
+        this.#isUndoing = entry.mode === 'undo';
+        if (entry.mode === 'steps')
+          this.standing = resumeWalk(this.standing, this.#findTry(this.standing));
+        return;
+      case 'close':
         return;
       default:
         entry satisfies never;
@@ -117,7 +139,15 @@ export class Replay {
     const step = this.library.findStep(file, entry.step);
     const isOutOfOrder = !isAt(this.standing, file, entry.step);
     if (step === undefined || (isOutOfOrder && entry.file === undefined)) return;
-    const before = this.standAt(file, step);
+    if (entry.kind === 'result' && entry.isNote) return;
+    if (this.#isUndoing && !this.library.findUndone(file, step.id)) return;
+    const isOfRunner = entry.kind !== 'jump' && entry.source === 'runner';
+    if (isOfRunner && this.library.isTeardown(file, step)) {
+      this.#takeTeardown(entry, file, step);
+      return;
+    }
+    const before = alignStanding(this.standAt(file, step), entry);
+    if (isOfRunner && isAt(before, file, step.id)) this.standing = before;
     const check = this.findOpenCheck();
     const goesOn =
       entry.kind === 'jump' ? isOutOfOrder : entry.kind === 'result' && entry.source === 'click';
@@ -128,9 +158,28 @@ export class Replay {
     }
     const begun = { entry, file, step, before, variables: before.variables, isOutOfOrder };
     const visit = entry.kind === 'copy' ? begun : this.#takeResult(begun, entry);
-    if (visit === undefined) return;
+    if (visit !== undefined) this.#addVisit(visit);
+  }
+
+  #addVisit(visit: Visit): void {
     this.visits = [...this.visits, visit];
-    this.byEntry.set(entry, visit);
+    this.byEntry.set(visit.entry, visit);
+  }
+
+  /** A run that has failed still takes its Teardown. Whoever goes on with its steps has to take that again. */
+  #takeTeardown(entry: Visit['entry'], file: string, step: Step): void {
+    const before = this.standing;
+    if (before.position !== undefined) return;
+    this.#addVisit({ entry, file, step, before, variables: before.variables, isOutOfOrder: false });
+  }
+
+  /** Returns how the step at this standing has ended, if it was tried and the walk has not left it. */
+  #findTry({ position, state }: Standing): 'pass' | 'fail' | undefined {
+    const last = this.visits.at(-1);
+    if (last === undefined || last.file !== position?.file || last.step.id !== position.step.id)
+      return undefined;
+    if (last.before.state.clock !== state.clock) return undefined;
+    return isDone(last) ? 'pass' : 'fail';
   }
 
   /** Moves the walk on, and returns the completed visit. Returns undefined if the page no longer has the entry's row. */
@@ -143,22 +192,56 @@ export class Replay {
       return visit;
     }
     const before = addCopiedChanges(visit, this.visits);
-    this.standing = before;
+    const withShell = this.#takeShell(before, entry.shell?.variables ?? {});
+    this.standing = withShell;
     if (outcome === 'fail' || outcome === 'unjudged') return visit;
 
-    const rows = outcome === 'pass' ? step.decision?.rows : undefined;
+    const rows = outcome === 'pass' || entry.row ? step.decision?.rows : undefined;
     const row = rows?.findIndex((each) => describeWhen(each) === entry.row);
     if (row === -1) return undefined;
     const names = [...step.captures, ...(rows?.[row ?? -1]?.captures ?? [])];
-    const captured = pickCaptures(step, names, entry.captured ?? {});
+    const captured = this.#pickCaptures(step, names, entry.captured ?? {});
     // The old value of a capture that has not arrived would be wrong now.
     const outdated = outcome === 'skip' ? [] : names;
-    const kept = Object.entries(before.variables).filter(([name]) => !outdated.includes(name));
+    const kept = Object.entries(withShell.variables).filter(([name]) => !outdated.includes(name));
     const variables = { ...Object.fromEntries(kept), ...captured };
-    const withCaptures = { ...before, variables };
-    const undoValues = readUndoValues(withCaptures);
-    this.standing = takeEvent(withCaptures, { kind: 'result', outcome, row, captured, undoValues });
+    const withCaptures = { ...withShell, variables };
+    this.standing = takeEvent(withCaptures, {
+      kind: 'result',
+      outcome: outcome === 'skip' ? (this.#findTry(before) ?? outcome) : outcome,
+      request: entry.request,
+      offersUndo: entry.offersUndo,
+      row,
+      captured,
+      undoValues: readUndoValues(withCaptures),
+    });
     return { ...visit, variables, row: settleRow(before, step, { row, captured }) };
+  }
+
+  #pickCaptures(step: Step, names: readonly string[], captured: Values): Values {
+    if (!this.#isTrusted) return pickCaptures(step, names, captured);
+    // The journals of release 0.3.0 have a value only where it has changed.
+    const known = Object.entries({ ...this.standing.variables, ...captured });
+    return Object.fromEntries(known.filter(([name]) => names.includes(name)));
+  }
+
+  /** Sets the variables that a step has assigned in the runner's shell. */
+  #takeShell(standing: Standing, assigned: Bindings): Standing {
+    const known = Object.entries(assigned).filter(([name]) => this.#mayHold(name));
+    return { ...standing, variables: applyBindings(standing.variables, Object.fromEntries(known)) };
+  }
+
+  /** The runner goes on at its step with a new value, where a reader's page goes back to the first use of the old one. */
+  #takeRunnerValue({ name, value, source }: EntryOf<'value'>): void {
+    if (!this.#mayHold(name)) return;
+    this.standing =
+      source === 'parameter'
+        ? setParameter(this.standing, name, value)
+        : this.#takeShell(this.standing, { [name]: value });
+  }
+
+  #mayHold(name: string): boolean {
+    return this.#isTrusted || this.library.names.has(name);
   }
 
   /** Takes back the last result that the reader has given, and those that were derived from it. */
@@ -222,4 +305,20 @@ export class Replay {
       .slice(since + 1)
       .find((visit) => visit.file === file && namesNeededBy(visit.step).includes(name));
   }
+}
+
+/**
+ * Gives a step the turn of its loop and the number that it has in the runner's entry. An edit of the page may have added
+ * or removed steps above it.
+ */
+function alignStanding(standing: Standing, entry: EntryOf<'copy' | 'jump' | 'result'>): Standing {
+  if (entry.kind === 'jump') return standing;
+  const { each = {}, change } = entry;
+  const { position } = standing;
+  const isOtherTurn =
+    position?.step.id === entry.step &&
+    Object.entries(each).some(([name, value]) => position.elements[name] !== value);
+  const turned = isOtherTurn ? takeEvent(standing, { kind: 'turn', elements: each }) : standing;
+  if (change === undefined || change.at < 0) return turned;
+  return { ...turned, state: { ...turned.state, clock: change.at } };
 }

@@ -8,7 +8,10 @@ import { type Entry, type Incident, omitPaste } from './record.ts';
 import type { Replay } from './replay.ts';
 
 /** Returns the incident for a link. Of each paste, it has only the lines by which the step was judged. */
-export function shareIncident({ incident, byEntry }: Replay): Incident {
+export function shareIncident({
+  incident,
+  byEntry,
+}: Pick<Replay, 'incident' | 'byEntry'>): Incident {
   const entries = incident.entries.map((entry): Entry => {
     if (entry.kind !== 'result' || entry.output === undefined) return entry;
     const visit = byEntry.get(entry);

@@ -6,8 +6,15 @@ import type { Halt } from '../walk/draft.ts';
 import { advanceWalk, type WalkEvent } from '../walk/machine.ts';
 import { findPosition, type Position } from '../walk/position.ts';
 import type { Program } from '../walk/program.ts';
-import { type Bindings, createWalkState, type Values, type WalkState } from '../walk/state.ts';
-import type { SiteLibrary } from './library.ts';
+import {
+  type Bindings,
+  copyFrames,
+  createWalkState,
+  listScopes,
+  type Values,
+  type WalkState,
+} from '../walk/state.ts';
+import type { PageLibrary } from './library.ts';
 import type { Incident } from './record.ts';
 
 interface Snapshot {
@@ -30,7 +37,7 @@ export interface Standing extends Snapshot {
  * Returns the standing at the first step. A parameter gets the link's value, or else the alert's label, or else its
  * default.
  */
-export function beginWalk(library: SiteLibrary, { file, labels, values }: Incident): Standing {
+export function beginWalk(library: PageLibrary, { file, labels, values }: Incident): Standing {
   const program = library.getProgram(file);
   const given = Object.fromEntries(
     Object.entries(values).filter(([name]) => library.names.has(name)),
@@ -96,7 +103,7 @@ export function isAt({ position }: Standing, file: string, id: string): boolean 
 
 /** Returns the standing at a step that the reader has chosen, on any page. */
 export function moveTo(
-  library: SiteLibrary,
+  library: PageLibrary,
   standing: Standing,
   file: string,
   step: Step,
@@ -123,6 +130,29 @@ export function setVariable(standing: Standing, name: string, value: string | nu
     return { ...standing, ...assign(standing), move: { ...move, from: assign(move.from) } };
   const repeated = takeEvent(assign(move.from), move.event);
   return switchTab(repeated, name, value);
+}
+
+/** Sets a parameter of the first page. While a loop or a linked page uses its name, it is the value that comes back after that. */
+export function setParameter(standing: Standing, name: string, value: string): Standing {
+  const stack = copyFrames(standing.state.stack);
+  const scope = listScopes(stack).find(({ shadowed }) => Object.hasOwn(shadowed, name));
+  if (scope === undefined)
+    return { ...standing, variables: { ...standing.variables, [name]: value } };
+  scope.shadowed = { ...scope.shadowed, [name]: value };
+  return { ...standing, state: { ...standing.state, stack } };
+}
+
+/**
+ * Returns the standing at which the runner goes on after an interruption. A change that was tried is offered for an undo
+ * before it runs again. Otherwise the step that has led into a remedy runs again, because its finding may be gone.
+ */
+export function resumeWalk(standing: Standing, tried: 'pass' | 'fail' | undefined): Standing {
+  const { position, state } = standing;
+  if (position === undefined || state.suspended) return standing;
+  if (tried === undefined || position.step.undo === undefined)
+    return takeEvent(standing, { kind: 'recheck' });
+  const undoValues = readUndoValues(standing);
+  return takeEvent(standing, { kind: 'result', outcome: 'fail', request: 'retry', undoValues });
 }
 
 /** If the next step is in a tab that the new value of its variable does not choose, goes to the tab that it does choose. */

@@ -115,6 +115,8 @@ export interface PlannedTarget {
   readonly name: string;
   /** Command prefix that enters the target, such as `ssh`, `ops@host`. Empty: the local shell. */
   readonly prefix: readonly string[];
+  /** Command prefix that enters the host on which pages are locked. Absent: `prefix`. */
+  readonly lockPrefix?: readonly string[];
   /** Environment variables of the shell. */
   readonly env: Readonly<Record<string, string>>;
   /** These take the place of the config's own. Absent: none. */

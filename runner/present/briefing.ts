@@ -1,11 +1,7 @@
 // What somebody has to know before agreeing to a step, in `guide` and in `approve`.
 
 import { escapeControls } from '../model/escape-controls.ts';
-import type { Step } from '../model/runbook.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
-import type { StepPlace } from './journal-entry.ts';
-import { describeStanding, type Standing, standingsNear } from './standing.ts';
-import { nameOf } from './step-place.ts';
 
 /** Secrets are masked in all of it. */
 export interface Briefing {
@@ -25,32 +21,6 @@ export function briefingLines({ values, directory, above, warnings }: Briefing):
     ...(directory === undefined ? [] : [`  in the directory ${directory}`]),
     ...[...above, ...warnings].map((text) => `! ${text}`),
   ].map((line) => escapeControls(line).replaceAll('\n', '\\n'));
-}
-
-/** Blocks that the page itself skips are no checks. */
-export function describeAbove(
-  above: readonly Step[],
-  all: ReadonlyMap<string, Standing>,
-  here: StepPlace,
-): readonly string[] {
-  const standings = standingsNear(all, here);
-  const steps = above.filter(({ skipReason }) => skipReason === undefined);
-  const notRun = steps.filter(({ id }) => !standings.has(id)).map(({ id }) => `\`${id}\``);
-  const told = new Set(steps.map(({ id }) => standings.get(id)));
-  // The way here has led through other sections, pages and rounds.
-  const elsewhere = [...all].filter(([name, standing]) => {
-    const isAside = [here, standing.place].some(({ routed, each }) => routed ?? each);
-    return isAside && standing.outcome !== 'pass' && !told.has(standing) && name !== nameOf(here);
-  });
-  return [
-    ...elsewhere.map(([name, one]) => `Earlier in this run, \`${name}\` ${describeStanding(one)}.`),
-    ...(notRun.length === 0 ? [] : [`Above this step, not run: ${notRun.join(', ')}.`]),
-    ...steps.flatMap(({ id }) => {
-      const standing = standings.get(id);
-      if (standing === undefined || standing.outcome === 'pass') return [];
-      return [`Above this step, \`${nameOf(standing.place)}\` ${describeStanding(standing)}.`];
-    }),
-  ];
 }
 
 /** The text of a step by hand, as its reader needs it. A variable without a value keeps its name. */

@@ -1,5 +1,15 @@
 // Tells apart the places at which a run meets steps of the same name: on other pages, and in each round of a loop.
-import type { StepPlace } from './journal-entry.ts';
+
+/** One step at one place of the run. */
+export interface StepPlace {
+  readonly step: string;
+  /** It is absent for the page on which the run began. */
+  readonly page?: string | undefined;
+  /** The elements of the loops around it, by variable. */
+  readonly each?: Readonly<Record<string, string>> | undefined;
+  /** The step is reached only because a decision has led to its section or page. */
+  readonly routed?: true | undefined;
+}
 
 /** `restart`, or `restart of disk.md for NODE=db-a`. */
 export function nameOf({ step, page, each = {} }: StepPlace): string {

@@ -2,11 +2,14 @@
 // and the caller's own shell takes changes only with `local: true`. Commands ask beforehand, so that they can refuse a
 // whole page or ask a person, and `RunState` asks again before it executes any step.
 import { onlyReads } from '../check/changes/only-reads.ts';
-import { isTest, type Plan, type PlannedTarget } from '../model/plan.ts';
+import { isTest, mayChange, type Plan, type PlannedTarget } from '../model/plan.ts';
 import { type AllowedClass, type PolicyDecision, policyOf, strictest } from '../model/policy.ts';
 import { routedSteps } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf, describeClass } from '../model/step-class.ts';
+import { listStepsAhead } from '../walk/steps-ahead.ts';
+import type { StepTurn } from './step-controller.ts';
+import type { StepVisit } from './visit.ts';
 
 export interface JudgedStep {
   readonly step: Step;
@@ -55,9 +58,39 @@ export function findRefusedStep(plan: Plan): Omit<JudgedStep, 'decision'> | unde
   return undefined;
 }
 
+/**
+ * Returns the step, or else one that the run may need after it, about which the policy decides in this way. A change does
+ * not begin unless the rest of its procedure, of the main path and of Teardown may run too.
+ */
+export async function findStepAhead(
+  { step, walk, read, isRouted, undoes }: StepVisit & Pick<StepTurn, 'read'>,
+  plan: Plan,
+  decision: PolicyDecision,
+): Promise<Step | undefined> {
+  const isWanted = (each: Step): boolean => decide(each, plan) === decision;
+  if (isWanted(step)) return step;
+  if (classOf(step) === 'read-only' || !(isRouted || mayChange(step, plan))) return undefined;
+  const { program, state } = walk;
+  const known = Object.entries(await read([...program.scoped])).flatMap(([name, value]) =>
+    value === null ? [] : [[name, value]],
+  );
+  const ahead = listStepsAhead(program, state, Object.fromEntries(known)).map((each) => each.step);
+  // Taking a change back must not wait for what the page would have done next.
+  const rest = undoes || decision !== 'refuse' ? [] : listRestOfPhases(plan, state.stack[0]?.step);
+  return [...ahead, ...rest].find(isWanted);
+}
+
+function listRestOfPhases({ phases }: Plan, current: string | null | undefined): readonly Step[] {
+  return phases.flatMap(({ kind, steps }) => {
+    if (kind !== 'steps') return steps;
+    const index = steps.findIndex(({ id }) => id === current);
+    return index < 0 ? [] : steps.slice(index + 1);
+  });
+}
+
 /** `current` is the step that does not run because of this one. */
 export function describeStep(step: Step, current = step): string {
-  const part = step === current ? '' : `, which this remedy needs after \`${current.id}\``;
+  const part = step === current ? '' : `, which the run may need after \`${current.id}\``;
   return `the ${describeClass(step)} step \`${step.id}\`${part}`;
 }
 

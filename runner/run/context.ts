@@ -8,9 +8,11 @@ import type { Plan, PlannedPhase } from '../model/plan.ts';
 import type { RecordedEnd } from '../model/recorded-end.ts';
 import type { RunbookReport, StepReport } from '../model/report.ts';
 import type { Halt } from '../walk/draft.ts';
+import type { WalkEvent } from '../walk/machine.ts';
+import type { Program } from '../walk/program.ts';
 import type { Bindings, WalkState } from '../walk/state.ts';
 import type { AfterStepHook } from './after-step.ts';
-import type { StepController } from './step-controller.ts';
+import type { Recorder, StepController } from './step-controller.ts';
 import type { HeldBack } from './stop-rule.ts';
 import type { RunValues } from './values.ts';
 import type { StepVisit } from './visit.ts';
@@ -50,6 +52,16 @@ export type TeardownHook = (at: {
   readonly hasFailed: boolean;
 }) => Promise<string | undefined>;
 
+/** The place at which the walk of an earlier run goes on. */
+export interface Resumption {
+  readonly program: Program;
+  readonly state: WalkState;
+  /** The variables that differ from the plan's parameters there. */
+  readonly bindings: Bindings;
+  /** The walk takes this first. Default: none. */
+  readonly event?: WalkEvent | undefined;
+}
+
 export interface RunbookContext {
   /** The caller's environment, with that of the config. Shells get what `provideEnvironment` makes of it. */
   readonly env: Readonly<Record<string, string>>;
@@ -62,12 +74,14 @@ export interface RunbookContext {
   readonly keepGoing?: boolean;
   /** Hook that decides about each of the page's steps. Default: run all until one does not pass. */
   readonly lead?: StepController;
+  /** Keeps the journal of a run without `lead`. Default: none. */
+  readonly recorder?: Recorder | undefined;
   /** Called when a decision or a loop ends the page's steps. Its reason is not masked. */
   readonly onHalt?: (halt: Halt) => void;
   /** Called when a loop, a linked page or an undo of a led run sets or removes variables. */
   readonly onBind?: (bindings: Bindings) => void;
   /** Where the page's steps begin, and with which variables. Default: at the top. */
-  readonly resume?: { readonly state: WalkState; readonly bindings: Bindings } | undefined;
+  readonly resume?: Resumption | undefined;
   /** Those of the run that this one continues or undoes. Default: none. */
   readonly earlierChanges?: readonly Change[];
   /** Reports the output of steps that pass, too. Default false. */
@@ -95,3 +109,6 @@ export interface RunbookResult {
   /** Present if the hook went on after a step that did not hold, and the run stopped at a change. */
   readonly heldBack?: HeldBack;
 }
+
+/** Runs a plan once, and emits all its events but the last. */
+export type PlanRunner = (plan: Plan, context: RunbookContext) => Promise<RunbookResult>;

@@ -46,7 +46,12 @@ export class LedShell {
   }
 
   static async open(of: LedShellOf): Promise<LedShell> {
-    const shell = new LedShell(of, await of.sessions.open(of.phase));
+    return await LedShell.watch(of, await of.sessions.open(of.phase));
+  }
+
+  /** Follows the state of a shell that is open already. */
+  static async watch(of: LedShellOf, session: Session | NoShell): Promise<LedShell> {
+    const shell = new LedShell(of, session);
     await shell.#read();
     return shell;
   }
@@ -69,6 +74,12 @@ export class LedShell {
       ...(loss !== undefined && { loss }),
     };
   };
+
+  /** Asks the shell for its state, after something else than a step has changed it. */
+  async refresh(): Promise<void> {
+    await this.#read();
+    this.#isInspected = true;
+  }
 
   readonly read = async (names: readonly string[]): Promise<Bindings> => {
     const session = this.#session;
@@ -96,11 +107,11 @@ export class LedShell {
     await this.#read();
   };
 
-  async run(
+  async run<Ran extends RanStep>(
     step: Step,
     variables: Readonly<Record<string, string>>,
-    execute: (session: Session | NoShell) => Promise<RanStep>,
-  ): Promise<RanStep> {
+    execute: (session: Session | NoShell) => Promise<Ran>,
+  ): Promise<Ran> {
     if (!this.#isInspected) await this.#renewIfLost();
     this.#isInspected = false;
     await this.#set(variables);

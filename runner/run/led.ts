@@ -49,7 +49,6 @@ export async function runControlled(
             run,
           })
         : undefined;
-    if (decision?.kind === 'event') return decision.event;
     if (decision?.kind === 'stop') stopReason = decision.reason;
     const reason = decision?.kind === 'skip' ? decision.reason : (stopReason ?? 'Not run');
     const chosen = decision?.kind === 'go-on' ? decision : undefined;
@@ -61,6 +60,7 @@ export async function runControlled(
       kind: 'result',
       outcome: outcome === 'error' ? 'fail' : outcome,
       request: stopReason === undefined ? chosen?.request : 'stop',
+      offersUndo: true,
       row: chosen && (chosen.row ?? ran?.row),
       captured: { ...ran?.captured, ...chosen?.captured },
       noAnswer: ran?.noAnswer,

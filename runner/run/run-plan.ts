@@ -19,6 +19,7 @@ import { forEachUse } from './linked-teardown.ts';
 import { NoShell } from './no-shell.ts';
 import { appliesToEnd, conclude, concludeRun, isBad, reasonToSkip } from './outcome.ts';
 import { proveReboot } from './prove-reboot.ts';
+import { executeTeardown } from './recorded.ts';
 import { RunState } from './run-state.ts';
 import { type HandedValues, valuesForPage } from './scenario-values.ts';
 import type { RanStep, RunStepOptions, StepController } from './step-controller.ts';
@@ -255,7 +256,7 @@ class RunbookRun {
       // Teardown is not interrupted by signals; it has its own deadlines.
       state.finish(
         skipReason === undefined
-          ? (await state.execute(phase, step, session, { signal: undefined })).report
+          ? (await executeTeardown(state, phase, step, session)).report
           : state.notRun(phase, step, 'skip', skipReason),
         phase,
       );

@@ -6,7 +6,7 @@ import { mayChange, type Plan } from '../model/plan.ts';
 import { findFailedGuard, type RunbookReport, waitsForPerson } from '../model/report.ts';
 import { routedSteps } from '../model/route.ts';
 import { type Outcome, worstOutcome } from '../model/verdict.ts';
-import type { RunbookContext, RunbookResult } from './context.ts';
+import type { PlanRunner, RunbookContext, RunbookResult } from './context.ts';
 import { describeRun } from './describe-run.ts';
 import { runPlan } from './run-plan.ts';
 import { reportNotRun } from './step-report.ts';
@@ -18,10 +18,11 @@ export async function runWithRetries(
   plan: Plan,
   retries: number,
   context: RunbookContext,
+  runOnce: PlanRunner = runPlan,
 ): Promise<RunbookResult> {
   const bad: RunbookReport[] = [];
   for (;;) {
-    const result = await runPlan(plan, context);
+    const result = await runOnce(plan, context);
     const wantsRetry =
       isBad(result.report.outcome) &&
       !waitsForPerson(result.report) &&

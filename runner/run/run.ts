@@ -12,7 +12,7 @@ import {
   type RunReport,
 } from '../model/report.ts';
 import type { AfterStepHook } from './after-step.ts';
-import type { PhaseHook, RunbookContext, StepGate, TeardownHook } from './context.ts';
+import type { PhaseHook, PlanRunner, RunbookContext, StepGate, TeardownHook } from './context.ts';
 import { createEventQueue } from './event-queue.ts';
 import { expectedDuration } from './expected-duration.ts';
 import { lookAtProcessors } from './host-pressure.ts';
@@ -60,6 +60,8 @@ export interface RunOptions {
   readonly record?: RunRecord | undefined;
   /** Asked before each step of a page. Without it, no step runs that the target's policy wants confirmed. */
   readonly gate?: StepGate | undefined;
+  /** Runs each plan. Default: `runPlan`, which takes no lock and writes no journal. */
+  readonly runPlan?: PlanRunner | undefined;
   /** Reports the output of steps that pass, too. Default false. */
   readonly keepsOutput?: boolean;
   /** Reports get examples for the site. Default false. */
@@ -210,7 +212,7 @@ async function runEach(
         ...(options.keepsOutput && { keepsOutput: true }),
         ...(options.keepsExamples && { keepsExamples: true }),
       };
-      const result = await runWithRetries(plan, retries, context);
+      const result = await runWithRetries(plan, retries, context, options.runPlan);
       runbooks[index] = (await options.record?.keep(plan, result.report)) ?? result.report;
       bash ||= result.bash;
       if (bail && isBad(result.report.outcome)) {

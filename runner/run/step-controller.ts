@@ -3,7 +3,6 @@
 import type { Masker } from '../mask/masker.ts';
 import type { StepReport } from '../model/report.ts';
 import type { ShellParts } from '../model/shell-parts.ts';
-import type { WalkEvent } from '../walk/machine.ts';
 import type { Bindings } from '../walk/state.ts';
 import type { StepVisit } from './visit.ts';
 
@@ -93,11 +92,25 @@ export type StepDecision =
       /** The values that were set in place of the captures of that row. */
       readonly captured?: Readonly<Record<string, string>>;
     }
-  /** In a resumed run: the step is neither run nor reported, and the walk gets this event. */
-  | { readonly kind: 'event'; readonly event: WalkEvent }
   /** Do not run this step. */
   | { readonly kind: 'skip'; readonly reason: string }
   /** Run no further step of this phase. */
   | { readonly kind: 'stop'; readonly reason: string };
 
 export type StepController = (turn: StepTurn) => Promise<StepDecision>;
+
+export type RecordedTurn = StepVisit & Pick<StepTurn, 'read' | 'listExported'>;
+
+/** Why and how a run goes on after a step that has not run, or has not passed. */
+export interface Passing extends Omit<Extract<StepDecision, { kind: 'go-on' }>, 'kind'> {
+  readonly reason: string;
+}
+
+/** Writes down what happens at each step of a live run. */
+export interface Recorder {
+  readonly run: <Ran extends RanStep>(
+    turn: RecordedTurn,
+    execute: () => Promise<Ran>,
+  ) => Promise<Ran>;
+  readonly pass: (visit: StepVisit, passing: Passing) => void;
+}

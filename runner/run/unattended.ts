@@ -5,6 +5,7 @@ import type { Session } from '../execute/session.ts';
 import { describeCaveat } from '../model/change.ts';
 import { mayChange, type PlannedPhase } from '../model/plan.ts';
 import { findFirstCommand } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { usedNames } from '../model/used-names.ts';
 import type { StepResult } from '../walk/machine.ts';
@@ -14,6 +15,7 @@ import { auditStep } from './audited.ts';
 import { noteOutput } from './hand-over.ts';
 import { NoShell } from './no-shell.ts';
 import { proveUndo, shouldInterrupt } from './proofs.ts';
+import { executeRecorded } from './recorded.ts';
 import type { RunState } from './run-state.ts';
 import type { StepLimits } from './run-step.ts';
 import { withSettledRow } from './settled-row.ts';
@@ -63,6 +65,8 @@ export async function runUnattended(
     isStopped ||= !end.goesOn;
     const outcome = step.skipReason || step.isForLater ? 'skip' : end.hasHeld ? 'pass' : 'fail';
     const request = isStopped && phase.kind !== 'always' ? 'stop' : undefined;
+    if (outcome !== 'pass' && request === undefined)
+      run.context.recorder?.pass(visited, { reason: describePassing(step) });
     return {
       kind: 'result',
       outcome,
@@ -84,6 +88,10 @@ export async function runUnattended(
   });
   run.heldBack ??= rule.heldBack;
   return !isStopped;
+}
+
+function describePassing({ skipReason, isForLater }: Step): string {
+  return skipReason ?? (isForLater ? 'Left for a person' : 'The run goes on after failures');
 }
 
 /** Without a shell no further step runs, but Teardown still needs the right values. */
@@ -207,7 +215,7 @@ function executeObserved(
     run.plan.scenario?.facts.firstScreen !== undefined &&
     findFirstCommand(run.reports) === undefined;
   const execute = () =>
-    run.executeVisit(visit, session, isFirstScreen ? { ...limits, keepsOutput: true } : limits);
+    executeRecorded(run, visit, session, isFirstScreen ? { ...limits, keepsOutput: true } : limits);
   return isOfPage && classOf(step) !== 'read-only' ? run.intervene(step, execute) : execute();
 }
 

@@ -14,11 +14,12 @@ export interface Executor {
   readonly bind: (bindings: Bindings) => Promise<void>;
 }
 
-export function createProgram(
-  plan: Plan,
-  { kind, file, steps }: PlannedPhase,
-  offersUndo = false,
-): Program {
+export function createPageProgram(plan: Plan): Program {
+  const phase = plan.phases.find(({ kind }) => kind === 'steps');
+  return createProgram(plan, phase ?? { kind: 'steps', file: plan.runbook.file, steps: [] });
+}
+
+export function createProgram(plan: Plan, { kind, file, steps }: PlannedPhase): Program {
   const declared = (plan.runbook.runbook?.parameters ?? []).map(({ name }) => name);
   const parameters = [...Object.keys(plan.parameters), ...declared];
   const { route, undoneSteps, rollbackFrom } = plan;
@@ -26,18 +27,17 @@ export function createProgram(
     file,
     steps,
     parameters,
-    offersUndo,
     ...(kind === 'steps' && { route, undoneSteps, rollbackFrom }),
   });
 }
 
 export async function walk(run: RunState, phase: PlannedPhase, executor: Executor): Promise<void> {
   const isPage = phase.kind === 'steps';
-  const program = createProgram(run.plan, phase, run.context.lead !== undefined);
   const { resume, earlierChanges: earlier = [] } = isPage ? run.context : {};
+  const program = resume?.program ?? createProgram(run.plan, phase);
   let state = resume?.state ?? createWalkState(phase.steps[0]?.id, { ...run.alert, earlier });
   if (resume) await executor.bind(resume.bindings);
-  let event: WalkEvent = { kind: 'start' };
+  let event: WalkEvent = resume?.event ?? { kind: 'start' };
   for (;;) {
     let variables: Bindings = {};
     let next = advanceWalk(program, state, event, variables);

@@ -6,14 +6,20 @@ import type { Step } from '../model/runbook.ts';
 import { isChange } from '../model/step-class.ts';
 import { assignedNames, namesSetBy, variablesUsedBy } from '../model/step-variables.ts';
 import { usedNames } from '../model/used-names.ts';
-import { type Briefing, describeAbove, describeParts } from '../present/briefing.ts';
-import type { StepPlace } from '../present/journal-entry.ts';
-import type { Progress } from '../present/resume.ts';
-import { describeRuns, type Standing, standingsNear, standingsOf } from '../present/standing.ts';
-import { nameOf } from '../present/step-place.ts';
+import { type Briefing, describeParts } from '../present/briefing.ts';
+import { nameOf, type StepPlace } from '../present/step-place.ts';
 import type { RanStep, ShellView, StepTurn } from '../run/step-controller.ts';
+import type { StepVisit } from '../run/visit.ts';
 import type { Bindings } from '../walk/state.ts';
-import { type JournalWriter, otherRunsOf } from './journal-file.ts';
+import { type JournalWriter, otherRunsOf } from './journal/file.ts';
+import type { SavedShell } from './journal/replay.ts';
+import {
+  describeAbove,
+  describeRuns,
+  type Standing,
+  standingsNear,
+  standingsOf,
+} from './journal/step-history.ts';
 import { describeLoss, describeMissing, findObstacle, fingerprint } from './shell-news.ts';
 import type { Variables } from './variables.ts';
 
@@ -23,8 +29,8 @@ export interface BrieferOf {
   readonly steps: readonly Step[];
   readonly journal: JournalWriter;
   readonly variables: Variables;
-  /** The run that this one continues or rolls back. */
-  readonly earlier?: Progress | undefined;
+  /** The shell of the run that this one continues or rolls back. */
+  readonly earlier?: SavedShell | undefined;
   /** Rollback runs Setup again, which expects the initial directory. Default: no. */
   readonly isUndoing?: boolean;
   readonly cwd: string;
@@ -76,7 +82,7 @@ export class Briefer {
     });
   }
 
-  placeOf({ step, phase, elements, isRouted }: StepTurn): StepPlace {
+  placeOf({ step, phase, elements, isRouted }: StepVisit): StepPlace {
     const { plan, variables } = this.#of;
     const isOwn = phase.file === plan.runbook.file;
     const each = Object.entries(elements).map(([name, one]) => [name, variables.shown(name, one)]);
@@ -97,7 +103,7 @@ export class Briefer {
   /** Before anything else is done with the step. */
   noteVisit({ step, elements, procedure, undoes }: StepTurn): void {
     this.#awaited = new Set(undoes?.change.lost);
-    this.noteBindings(elements);
+    this.#noteBindings(elements);
     this.#of.variables.overwrite(new Map(Object.entries(elements)));
     if (procedure === undefined && step.each === undefined) return;
     const written = assignedNames(step.code).filter((name) => this.#assigned.has(name));
@@ -106,20 +112,20 @@ export class Briefer {
       if (!used.includes(name) && step.skipReason === undefined) this.#stale.add(name);
   }
 
-  noteBindings(bindings: Bindings): void {
+  /** Follows the variables that a loop, a linked page or an undo sets and removes. */
+  readonly bind = (bindings: Bindings): void => {
+    const assigned = Object.entries(bindings).map(
+      ([name, one]) => [name, one ?? undefined] as const,
+    );
+    this.#of.variables.overwrite(new Map(assigned));
+    this.#noteBindings(bindings);
+  };
+
+  #noteBindings(bindings: Bindings): void {
     for (const [name, value] of Object.entries(bindings)) {
       if (value === null) continue;
       this.#assigned.add(name);
       this.#noteSet(name);
-    }
-  }
-
-  /** For a step that an earlier process has settled. If it did not hold, its captures are those of another round. */
-  notePassedOver(turn: StepTurn): void {
-    const standing = standingsOf(this.#of.journal.entries).get(nameOf(this.placeOf(turn)));
-    for (const name of turn.step.each ? turn.step.captures : []) {
-      if (standing?.outcome === 'pass') this.#stale.delete(name);
-      else this.#stale.add(name);
     }
   }
 
@@ -129,7 +135,7 @@ export class Briefer {
     const { step } = turn;
     const [steps, place] = [this.stepsAround(turn), this.placeOf(turn)];
     const { view, news, isUnexpected } = await this.#inspect(turn, probes);
-    const standings = standingsOf(journal.entries);
+    const standings = standingsOf(journal);
     const change = turn.undoes?.change;
     const used = [...new Set([...usedNames({ ...step, each: [] }), ...(change?.lost ?? [])])];
     const near = standingsNear(standings, place);
@@ -277,7 +283,7 @@ export class Briefer {
     const others =
       isChange(step) || step.isByHand ? otherRunsOf(plan.runbook.file, journal, cwd) : [];
     const elsewhere = others
-      .map(({ path, entries }) => describeRuns(standingsOf(entries).get(name), `in \`${path}\``))
+      .map((other) => describeRuns(standingsOf(other).get(name), `in \`${other.path}\``))
       .find((text) => text !== undefined);
     return [
       describeRuns(standings.get(name), 'in this run'),

@@ -22,6 +22,8 @@ export interface GuideCommandOptions extends PageOptions, PlanningOptions {
   readonly journal?: string;
   /** Those of `param` that the link of an alert has set. */
   readonly fromLink?: readonly string[];
+  /** The fragment of a link that carries an incident from a browser. */
+  readonly incidentFragment?: string;
   readonly yesReadOnly?: boolean;
   /** Run on the page's fixture, for training. */
   readonly fixture?: boolean;

@@ -4,12 +4,11 @@ import { UserError } from '../errors.ts';
 import { closestWord } from '../model/closest-word.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
-import { firstOpenStep } from '../present/resume.ts';
 import type { ResolvedTarget } from '../project/config/targets.ts';
 import { decide } from '../run/consent.ts';
-import type { Found } from './find-journal.ts';
 import type { GuideCommandOptions, GuideRequest } from './guide-request.ts';
-import { isSamePlace } from './journal-file.ts';
+import { isSamePlace } from './journal/file.ts';
+import type { Found } from './journal/find.ts';
 import { type Asking, confirmTarget } from './questions.ts';
 
 export function placeName(
@@ -21,8 +20,8 @@ export function placeName(
   return `fixture ${fixture?.title ?? 'local shell'}`;
 }
 
-export function refuseOtherTarget({ path, progress }: Found, place: string): void {
-  const before = progress.started.target;
+export function refuseOtherTarget({ path, start }: Found, place: string): void {
+  const before = start.target;
   if (isSamePlace(before, place)) return;
   throw new UserError(
     `The journal \`${path}\` is for \`${before}\`, not for \`${place}\``,
@@ -32,15 +31,9 @@ export function refuseOtherTarget({ path, progress }: Found, place: string): voi
   );
 }
 
-/** Undefined: the first of the page. Null: the journal has no step left. */
-export function firstStep(
-  steps: readonly Step[],
-  { from }: GuideCommandOptions,
-  found: Found | undefined,
-): string | undefined | null {
+export function checkFirstStep(steps: readonly Step[], from: string): void {
   const order = steps.map(({ id }) => id);
-  if (from === undefined) return found && (firstOpenStep(order, found.progress) ?? null);
-  if (order.includes(from)) return from;
+  if (order.includes(from)) return;
   const closest = closestWord(from, order);
   throw new UserError(
     `Unexpected step \`${from}\` of \`--from\`, expected ${closest === undefined ? 'a step of the page' : `\`${closest}\``}`,
@@ -49,7 +42,7 @@ export function firstStep(
 }
 
 /** The steps above the start are only passed, which must not depend on the lists of their loops. */
-export function withoutLoopsAbove(plan: Plan, steps: readonly Step[], startAt?: string): Plan {
+export function withoutLoopsAbove(plan: Plan, steps: readonly Step[], startAt: string): Plan {
   const at = steps.findIndex(({ id }) => id === startAt);
   const scope = steps[at]?.each?.[0]?.scope;
   const above = steps.slice(0, Math.max(0, at)).filter(({ each }) => each?.[0]?.scope !== scope);

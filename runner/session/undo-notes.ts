@@ -1,12 +1,11 @@
-// What the lead of a run is told about undos, and about remedies that cannot be finished.
+// What the lead of a run is told about undos.
 import type { Change } from '../model/change.ts';
 import type { Step } from '../model/runbook.ts';
-import { classOf, isChange } from '../model/step-class.ts';
+import { isChange } from '../model/step-class.ts';
 import { nameOf } from '../present/step-place.ts';
 import type { StepTurn } from '../run/step-controller.ts';
 import { canUndo, listLatestChanges } from '../walk/changes.ts';
 import type { Program } from '../walk/program.ts';
-import { listStepsAhead } from '../walk/steps-ahead.ts';
 
 /** Undefined unless the step is an undo. */
 export function describeUndo({ undoes }: StepTurn): string | undefined {
@@ -42,23 +41,15 @@ export function mayRequestUndo(
 /** One line for each change, newest first. */
 export function describeChanges(program: Program, changes: readonly Change[]): readonly string[] {
   return changes.toReversed().map((change) => {
-    const { undo, noUndo } = program.findChange(change) ?? {};
     const page = change.file !== program.source.file && { page: change.file };
     const name = `• \`${nameOf({ step: change.step, each: change.elements, ...page })}\``;
-    if (undo !== undefined) return name;
-    return `${name} ${noUndo?.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo?.reason ?? 'the page does not say how'}`;
+    return name + describeLackOfUndo(program.findChange(change));
   });
 }
 
-/** This step, or else a later one of its remedy: a remedy is allowed whole or not begun. */
-export async function findInRemedy(
-  { step, walk, read }: StepTurn,
-  isWanted: (step: Step) => boolean,
-): Promise<Step | undefined> {
-  if (classOf(step) === 'read-only') return undefined;
-  const known = Object.entries(await read([...walk.program.scoped])).flatMap(([name, value]) =>
-    value === null ? [] : [[name, value]],
-  );
-  const ahead = listStepsAhead(walk.program, walk.state, Object.fromEntries(known));
-  return [step, ...ahead.map((each) => each.step)].find(isWanted);
+/** Completes the name of a change. It is empty if the step has an undo. */
+export function describeLackOfUndo(step: Step | undefined): string {
+  const { undo, noUndo } = step ?? {};
+  if (undo !== undefined) return '';
+  return ` ${noUndo?.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo?.reason ?? 'the page does not say how'}`;
 }

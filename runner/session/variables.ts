@@ -1,12 +1,9 @@
-// Variables of a guided run: parameters, captures and values set by the user. Keeps journal and shells up to date.
+// Variables of a live run: parameters, captures and values set by the user. Keeps journal and shells up to date.
 
 import type { Masker } from '../mask/masker.ts';
 import { refuseValue, shortestSecret } from '../model/parameter-value.ts';
 import type { Plan } from '../model/plan.ts';
-import type { VariableSet } from '../present/journal-entry.ts';
-import { readProgress } from '../present/resume.ts';
-import type { Bindings } from '../walk/state.ts';
-import type { JournalWriter } from './journal-file.ts';
+import type { JournalWriter } from './journal/file.ts';
 
 export class Variables {
   readonly #plan: Plan;
@@ -37,37 +34,17 @@ export class Variables {
     }
   }
 
-  /** Whether the journal has this value, or has had it. */
-  hasRecorded(name: string, value: string): boolean {
-    return this.#journal.entries.some(
-      (entry) => entry.kind === 'variable' && entry.name === name && entry.value === value,
-    );
-  }
-
-  /** Follows the scopes of the walk, so that the journal's last value is never one that has ended. */
-  follow(bindings: Bindings): void {
-    const { variables, secrets } = readProgress(this.#journal.entries);
-    for (const [name, value] of Object.entries(bindings)) {
-      const entry = { kind: 'variable', name, source: 'capture' } as const;
-      this.overwrite(new Map([[name, value ?? undefined]]));
-      if (value === null && (Object.hasOwn(variables, name) || secrets.includes(name)))
-        this.#journal.write({ ...entry, scope: 'removed' });
-      else if (value !== null && variables[name] !== value && this.hasRecorded(name, value))
-        this.#journal.write({ ...entry, value, scope: 'restored' });
-    }
-  }
-
   isSecret(name: string): boolean {
     return this.#plan.secrets.includes(name);
   }
 
   /** Records a variable that the shells already have, but the journal does not. */
-  note(name: string, value: string, source: VariableSet['source']): void {
+  note(name: string, value: string, source: 'parameter' | 'operator'): void {
     const isNew = this.#values.get(name) !== value;
     this.restore({ [name]: value });
     if (!isNew) return;
-    const shown = this.isSecret(name) ? {} : { value: this.shown(name, value) };
-    this.#journal.write({ kind: 'variable', name, ...shown, source });
+    const { file } = this.#plan.runbook;
+    this.#journal.write({ kind: 'value', file, name, value: this.shown(name, value), source });
   }
 
   /** Restores variables that both the shells and the journal already have. */

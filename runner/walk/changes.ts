@@ -7,7 +7,7 @@ import type { Program } from './program.ts';
 import { listScopes, type WalkState } from './state.ts';
 
 /**
- * Adds a change to the list, and marks earlier ones whose saved copy it may have overwritten. A restored state has the
+ * Adds a change to the list, and marks earlier ones whose saved copy it may have overwritten. A resumed walk has the
  * change already if it was begun before, and then the new entry replaces it.
  */
 export function addChange(

@@ -20,7 +20,7 @@ import { endTurn, enterLoop, isInside } from './loops.ts';
 import { listElements } from './position.ts';
 import { listCaptures, type Program } from './program.ts';
 import { claim, shadow } from './scopes.ts';
-import { type Destination, seekStep } from './seek.ts';
+import { type Destination, seekStep, seekTurn } from './seek.ts';
 import type { Bindings, RowFinding, Values, WalkState } from './state.ts';
 import { reenter, suspend } from './suspend.ts';
 import { beginUndo, continueUndo } from './undo.ts';
@@ -37,6 +37,8 @@ export interface StepResult {
    * - `retry` takes back this try, and comes to the step again.
    */
   readonly request?: 'stop' | 'undo' | 'reenter' | 'retry' | undefined;
+  /** Somebody is there to accept or skip the undo of a remedy that did not help. */
+  readonly offersUndo?: boolean | undefined;
   /** The index of the row to follow. Without one, the next step follows. */
   readonly row?: number | undefined;
   readonly captured?: Values | undefined;
@@ -51,13 +53,15 @@ export interface StepResult {
 }
 
 /**
- * Besides the result of a step, three events move a walk. `start` moves a new state to its first step. `recheck` goes back
- * to the step that led here, and returns after it. `seek` goes to a step that the reader has chosen.
+ * Besides the result of a step, four events move a walk. `start` moves a new state to its first step. `recheck` goes back
+ * to the step that led here, and returns after it. `seek` goes to a step that the reader has chosen, and
+ * `turn` to the turn of the open loops that has these elements.
  */
 export type WalkEvent =
   | StepResult
   | { readonly kind: 'start' | 'recheck' }
-  | { readonly kind: 'seek'; readonly to: Destination };
+  | { readonly kind: 'seek'; readonly to: Destination }
+  | { readonly kind: 'turn'; readonly elements: Values };
 
 export type Advance =
   /** Nothing has happened: call again with these variables too. */
@@ -89,6 +93,9 @@ export function advanceWalk(
       break;
     case 'seek':
       seekStep(draft, event.to);
+      break;
+    case 'turn':
+      seekTurn(draft, event.elements);
       break;
     default:
       event satisfies never;
@@ -170,11 +177,11 @@ function decide(draft: Draft, result: StepResult): void {
       'escalation',
       `${noAnswer}. The page’s row may not apply: ${finding.action}`,
     );
-  else takeFinding(draft, index, finding);
+  else takeFinding(draft, index, finding, result.offersUndo);
 }
 
 /** Follows the row, after any undo that must come first. */
-function takeFinding(draft: Draft, index: number, finding: RowFinding): void {
+function takeFinding(draft: Draft, index: number, finding: RowFinding, offersUndo = false): void {
   const { state, frame, step, program } = draft;
   const row = step.decision?.rows[index];
   const before = frame.findings.at(-1);
@@ -187,7 +194,7 @@ function takeFinding(draft: Draft, index: number, finding: RowFinding): void {
   frame.findings = [...frame.findings, finding];
   const isLastTry = step.decision?.isTriedOnce === true;
   // A person is offered the undo whenever the remedy seems to have failed. An unattended run gets it only after its last try.
-  const isOffered = program.source.offersUndo
+  const isOffered = offersUndo
     ? isRepeat || kind === 'stop' || (isSpent && isLastTry)
     : isRepeat && isLastTry;
   const getsSecondTry =

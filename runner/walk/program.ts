@@ -13,8 +13,6 @@ export interface ProgramSource {
   readonly route?: Route | undefined;
   /** Names of the page's parameters, and of all values that the caller has given. */
   readonly parameters: readonly string[];
-  /** Whether somebody can accept or skip the undo of a remedy that did not help. */
-  readonly offersUndo?: boolean;
   /** Secret parameters stay in the reader's shell, and are not handed on. */
   readonly omitsSecrets?: boolean;
   /** The step at which the main path goes on if a row ends the page above it. */
@@ -35,6 +33,8 @@ export class Program {
   readonly handed: ReadonlySet<string>;
   /** Variables that have a value on some paths, or in some turns of a loop, and not in others. */
   readonly scoped: ReadonlySet<string>;
+  /** The variables that have the items of a loop, or that choose a tab. */
+  readonly lists: ReadonlySet<string>;
   /** All variables that a step sets. */
   readonly written: ReadonlySet<string>;
   /** Variables that the steps or the runner export, so that a program may read them although no command names them. */
@@ -51,6 +51,7 @@ export class Program {
     const all = [...this.#steps.values()];
     this.hasUndo = all.some(({ undo }) => undo);
     this.written = new Set(all.flatMap(namesSetBy));
+    this.lists = new Set(all.flatMap(({ each = [] }) => each.map(({ list }) => list)));
     this.handed = new Set(
       Object.values(route?.courses ?? {}).flatMap(({ parameters }) =>
         parameters.map(({ name }) => name),

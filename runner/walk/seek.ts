@@ -8,7 +8,7 @@ import { popCall } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { enterLoop, isInChosenTab, isInside } from './loops.ts';
 import { bind, endScope, shadow } from './scopes.ts';
-import { type CallFrame, createFrame } from './state.ts';
+import { type CallFrame, createFrame, type Values } from './state.ts';
 
 export interface Destination {
   readonly file: string;
@@ -17,11 +17,12 @@ export interface Destination {
   readonly course: string;
 }
 
-/** Goes to the step. An undo that is under way is given up. */
+/** Goes to the step. An undo that is under way is given up, and so is a procedure that was put aside. */
 export function seekStep(draft: Draft, destination: Destination): void {
   const { state, program } = draft;
   if (state.undo) draft.restore(state.undo.shadowed);
   state.undo = undefined;
+  state.suspended = undefined;
   if (state.stack.length === 0) state.stack.push(createFrame('main', '', false, state.clock));
   const depth = state.stack.findLastIndex((frame) => {
     const { file, places } = program.getBody(frame);
@@ -30,6 +31,19 @@ export function seekStep(draft: Draft, destination: Destination): void {
   if (depth < 0) callCourse(draft, destination);
   else returnTo(draft, depth);
   moveWithin(draft, destination.step);
+}
+
+/** Stays at the step, but in the turn that has these elements. A loop that lacks its element is left as it is. */
+export function seekTurn(draft: Draft, elements: Values): void {
+  for (const loop of draft.state.stack.flatMap(({ loops }) => loops)) {
+    const wanted = elements[loop.element] ?? '';
+    const index = loop.items.indexOf(wanted);
+    if (index < 0 || loop.items[loop.index] === wanted) continue;
+    endScope(draft, loop);
+    loop.index = index;
+    loop.since = draft.state.clock;
+    bind(draft, loop.element, wanted);
+  }
 }
 
 /** Ends all procedures above this depth of the stack. */

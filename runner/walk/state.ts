@@ -1,4 +1,4 @@
-// The state says where a walk through a page stands. It is plain JSON, and names steps by their ids, so it can be saved and restored.
+// The state says where a walk through a page stands. It is plain data, and names steps by their ids.
 import type { Change } from '../model/change.ts';
 
 export type Values = Readonly<Record<string, string>>;
@@ -113,7 +113,7 @@ export function createWalkState(
     step: first ?? null,
     bound: Object.fromEntries(defaults.map((name) => [name, 'default'])),
   };
-  const clock = (earlier.at(-1)?.at ?? -1) + 1;
+  const clock = Math.max(-1, earlier.at(-1)?.at ?? -1) + 1;
   return {
     stack: [main],
     isStopped: false,

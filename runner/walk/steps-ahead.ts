@@ -1,4 +1,4 @@
-// Lists the steps that a remedy may still need, so that a policy can refuse it before its first change.
+// Lists the steps that a procedure may still need, so that a policy can refuse it before its first change.
 import { stepKey, type Transition } from '../model/route.ts';
 import type { Step } from '../model/runbook.ts';
 import type { PlacedStep } from './position.ts';
@@ -10,7 +10,7 @@ export interface StepAhead extends PlacedStep {
   readonly isNested: boolean;
 }
 
-/** Returns the steps that the current remedy or undo may need after this one. `values` choose among tabs. */
+/** Returns the steps that the current procedure or undo may need after this one. `values` choose among tabs. */
 export function listStepsAhead(
   program: Program,
   state: WalkState,
@@ -19,7 +19,6 @@ export function listStepsAhead(
   const frame = state.stack.at(-1);
   if (frame === undefined || frame.step === null) return [];
   if (state.undo !== undefined) return listQueuedUndos(program, state, state.undo);
-  if (frame.kind === 'main') return [];
 
   const steps = listRestOfProcedure(program, frame, values);
   const ahead = [...steps.slice(1), ...listPossibleUndos(steps)];

@@ -5,12 +5,12 @@ import { includeUndos } from '../../model/outline.ts';
 import type { Plan } from '../../model/plan.ts';
 import { routedSteps } from '../../model/route.ts';
 import type { Step } from '../../model/runbook.ts';
-import { describeChanges } from '../../present/resume.ts';
 import { count } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
-import type { Found } from '../../session/find-journal.ts';
+import type { Found } from '../../session/journal/find.ts';
+import { describeEdits, stepDigests } from '../../session/journal/step-digests.ts';
+import { listStepEntries } from '../../session/journal/step-entries.ts';
 import { type Asking, askYesOrNo, LeftAtStart } from '../../session/questions.ts';
-import { stepDigests } from '../../session/step-digests.ts';
 
 interface EditedPage {
   readonly file: string;
@@ -40,41 +40,40 @@ export async function acceptEdits(
 }
 
 function findOwnEdits(
-  { progress, isUndone }: Found,
+  { start, progress, isUndone }: Found,
   { runbook }: Plan,
   steps: readonly Step[],
 ): readonly EditedPage[] {
-  if (progress.sha256 === runbook.sha256) return [];
+  if (progress.witness.sha256 === runbook.sha256) return [];
   const edits = isUndone
     ? ['Rollback may not fit what the steps did then']
-    : describeChanges(progress.started.steps, stepDigests(steps), progress.done);
+    : describeEdits(start.steps, stepDigests(steps), progress.done);
   const sameSteps = 'only the text has changed; the steps are the same';
   return [{ file: runbook.file, edits: edits.length > 0 ? edits : [sameSteps] }];
 }
 
 /** Only the pages that the run has reached count. An older journal has no hashes of them, but the commands that ran. */
-function findLinkedEdits(
-  { entries, progress, isUndone }: Found,
-  plan: Plan,
-): readonly EditedPage[] {
-  const visits = entries.filter((entry) => entry.kind === 'decided' || entry.kind === 'finished');
+function findLinkedEdits(found: Found, plan: Plan): readonly EditedPage[] {
+  const { isUndone } = found;
+  const { linked = {} } = found.progress.witness;
+  const visits = listStepEntries(found);
   const files = new Set(isUndone ? [] : visits.flatMap(({ page }) => page ?? []));
   return [...files].flatMap((file) => {
     const page = plan.route?.pages[file];
     if (page === undefined) return { file, edits: ['no row leads to it any more'] };
-    if (progress.linked[file] === page.sha256) return [];
+    if (linked[file] === page.sha256) return [];
     const reached = routedSteps(plan.route).flatMap((part) =>
       part.file === file ? part.steps : [],
     );
     const steps = includeUndos([...reached, ...page.teardown]);
     const edits = visits.flatMap((entry) => {
-      if (entry.kind !== 'finished' || entry.page !== file || hasMask(entry.code)) return [];
+      if (entry.page !== file || entry.command === undefined || hasMask(entry.command)) return [];
       const now = steps.find(({ id }) => id === entry.step);
-      if (now?.code === entry.code) return [];
+      if (now?.code === entry.command) return [];
       return `step \`${entry.step}\` ${now ? 'has changed' : 'was removed'}, after it ran`;
     });
     if (edits.length > 0) return { file, edits: [...new Set(edits)] };
     const other = 'the commands that ran are the same, but their undos or later steps may differ';
-    return Object.hasOwn(progress.linked, file) ? { file, edits: [other] } : [];
+    return Object.hasOwn(linked, file) ? { file, edits: [other] } : [];
   });
 }

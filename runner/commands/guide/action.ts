@@ -2,6 +2,7 @@
 
 import { UserError } from '../../errors.ts';
 import { removeStaleRuns } from '../../execute/run-folder.ts';
+import { incidentFragment } from '../../incident/link.ts';
 import { findPage, isFile } from '../../project/alerts/alert-page.ts';
 import { localTarget } from '../../project/config/targets.ts';
 import type { LoadedPage } from '../../project/pages/load-pages.ts';
@@ -25,7 +26,8 @@ export async function guideCommand(
   io: Io,
 ): Promise<number> {
   refuseWithoutTerminal(wanted, given, io);
-  refuseContradictions(given);
+  const carried = readIncidentLink(wanted, given);
+  refuseContradictions({ ...given, ...carried });
   const { path, values } = await findPage(wanted, given, io);
   const isLive = given.fixture !== true;
   // `--fixture` is the caller's choice of a place, so the default target does not apply.
@@ -36,7 +38,7 @@ export async function guideCommand(
   const { runbook, fixture, library } = page;
   const stated = given.param ?? {};
   const fromLink = Object.keys(values).filter((name) => stated[name] === undefined);
-  const options = { ...placed, param: { ...values, ...stated }, fromLink };
+  const options = { ...placed, ...carried, param: { ...values, ...stated }, fromLink };
   refuseKind(page, path);
   if (!isLive) refusePractice(page, opened);
   if (options.rollback === true) refuseEmptyRollback(runbook);
@@ -49,6 +51,12 @@ export async function guideCommand(
     await terminal.print('Nothing was run.\n');
     return exitCodes.interrupted;
   }
+}
+
+/** A link that carries an incident goes on with it, unless its changes are to be undone. */
+function readIncidentLink(wanted: string | undefined, { undo }: GuideCommandOptions) {
+  const hash = URL.parse(wanted ?? '')?.hash;
+  return hash?.startsWith(incidentFragment) ? { incidentFragment: hash, resume: !undo } : {};
 }
 
 function refuseKind({ runbook, scenarios = [] }: LoadedPage, path: string): void {

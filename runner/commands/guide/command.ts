@@ -13,7 +13,7 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
     )
     .argument(
       '[page]',
-      'a runbook, or the name or link of an alert (default: the alert of `--alert`)',
+      'a runbook, the name or link of an alert, or the link of an incident in a browser (default: the alert of `--alert`)',
     );
   addConsent(addValues(command))
     .option(
@@ -31,7 +31,10 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
       '--undo',
       'undo the changes of the newest journal in reverse order, with their `undo` blocks',
     )
-    .option('--journal <file>', 'journal file (default: a new file in `.runbook/journal/`)')
+    .option(
+      '--journal <file>',
+      'journal file, or an incident that a browser has saved (default: a new file in `.runbook/journal/`)',
+    )
     .option(
       '--yes-read-only',
       'run steps without asking if they are not known to change anything and the policy lets them run',
@@ -45,6 +48,7 @@ export function addGuide(program: Command, io: Io, onExit: OnExit): void {
         ['runbook guide --alert payload.json', 'the same, with the values of its labels'],
         ['runbook guide disk-full.md --target prod', 'on a target from the config'],
         ['runbook guide disk-full.md --resume', 'after an interruption'],
+        ["runbook guide 'https://docs.example/disk-full/#incident=…'", 'go on from a browser'],
         ['runbook guide disk-full.md --undo', 'undo the changes of the last run'],
         ['runbook guide disk-full.md --rollback --resume', 'take its section Rollback'],
         ['runbook guide disk-full.md --fixture', 'for training'],

@@ -6,10 +6,10 @@ import { classOf, isChange } from '../../model/step-class.ts';
 import { briefingLines, fillIn } from '../../present/briefing.ts';
 import type { Choice } from '../../present/screens.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
-import { decide, describeRefusal } from '../../run/consent.ts';
+import { decide, describeRefusal, findStepAhead } from '../../run/consent.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from '../../session/briefer.ts';
-import { findInRemedy, mayRequestUndo } from '../../session/undo-notes.ts';
+import { mayRequestUndo } from '../../session/undo-notes.ts';
 import { wrapText } from '../../session/wrap-text.ts';
 import { Prompts } from './prompts.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -199,11 +199,10 @@ export class Dialogue {
   /** A run whose main path needs no confirmation gets it at the first remedy that does. */
   async #confirm(turn: StepTurn): Promise<boolean> {
     const { target, plan } = this.#options;
-    if (
-      this.#isConfirmed ||
-      !(await findInRemedy(turn, (step) => decide(step, plan) === 'confirm'))
-    )
-      return true;
+    const isNeeded = turn.isRouted
+      ? (await findStepAhead(turn, plan, 'confirm')) !== undefined
+      : decide(turn.step, plan) === 'confirm';
+    if (this.#isConfirmed || !isNeeded) return true;
     this.#isConfirmed = (await this.#prompts.ask(`Type \`${target}\` to run › `)) === target;
     if (!this.#isConfirmed) await this.#say('That is not the name of the target; nothing was run.');
     return this.#isConfirmed;
@@ -216,10 +215,7 @@ export class Dialogue {
   async #gate(turn: StepTurn, { missing, obstacle }: Brief): Promise<Gate> {
     const { step } = turn;
     const rest = this.#restOfSection(turn);
-    const refused = await findInRemedy(
-      turn,
-      (each) => decide(each, this.#options.plan) === 'refuse',
-    );
+    const refused = await findStepAhead(turn, this.#options.plan, 'refuse');
     const isLacking = missing.length > 0 && this.#needsConsent(step);
     if (refused) await this.#tellRefusal(refused, step);
     else if (obstacle) await this.#say(...this.wrapped(safeLine(`${obstacle}.`)));

@@ -3,9 +3,7 @@
 import { UserError } from '../../errors.ts';
 import { readLabel } from '../../model/parameter.ts';
 import type { Plan } from '../../model/plan.ts';
-import { routedSteps } from '../../model/route.ts';
 import type { Runbook } from '../../model/runbook.ts';
-import { namesSetBy } from '../../model/step-variables.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { type PlanOptions, planRun } from '../../plan/plan-run.ts';
 import { alertNotes } from '../../project/alerts/alert-values.ts';
@@ -13,10 +11,10 @@ import type { ResolvedTarget } from '../../project/config/targets.ts';
 import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
 import { refuseUndeclared } from '../../project/runs/refuse-runs.ts';
 import { planningOptions } from '../../project/runs/select-runs.ts';
-import type { Found } from '../../session/find-journal.ts';
+import { createPageProgram } from '../../run/walk.ts';
 import type { GuideRequest } from '../../session/guide-request.ts';
+import type { Found } from '../../session/journal/find.ts';
 import { type Asking, askForList, askForParameter, askForSecret } from '../../session/questions.ts';
-import type { StartingPoint } from '../../session/starting-point.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -45,7 +43,7 @@ export async function planGuide(
   });
   // What the caller says now wins over the journal; `acceptDifferences` then asks about it.
   const stated: Values = {
-    ...found?.progress.variables,
+    ...found?.shell.variables,
     ...Object.fromEntries(fromAlert),
     ...base.given,
   };
@@ -59,31 +57,28 @@ export async function planGuide(
   const given = { ...stated, ...(await askForMissing(runbook, around, known, asking)) };
   const secrets = await askForSecrets(found, given, asking);
   const plan = planRun(runbook, around, { ...known, given: { ...given, ...secrets } });
-  refuseLabelsAsCode(plan, base, options.fromLink);
+  // Whoever has written a link has also chosen the values of the incident that it has brought.
+  const isImported = found?.entries.some(({ kind }) => kind === 'import');
+  const imported = isImported
+    ? Object.keys(stated).filter((name) => !(name in (base.given ?? {})))
+    : [];
+  const outside = [...(options.fromLink ?? []), ...imported];
+  refuseLabelsAsCode(plan, isImported ? { ...base, given: stated } : base, outside);
   await asking.terminal.print(alertNotes([plan], { ...known, given }));
-  const restored = { ...found?.progress.variables, ...plan.parameters, ...secrets };
+  const restored = { ...found?.shell.variables, ...plan.parameters, ...secrets };
   return { ...plan, timeoutMs: unlimitedMs, parameters: restored };
 }
 
-/** For the loops that are still to come, the lists that were lost with the shell of the journal. */
+/** Asks for the lists of loops that were lost with the shell of the journal. */
 export async function askForLostLists(
-  { plan, rest, resumed }: StartingPoint,
+  plan: Plan,
+  { undo, param = {} }: GuideRequest['options'],
   { found, asking }: Omit<PlanningStart, 'target'>,
 ): Promise<Values> {
-  if (rest.length === 0) return {};
-  const open = resumed?.state.stack
-    .flatMap(({ loops }) => loops)
-    .filter(({ items }) => items.length > 0);
-  const steps = [...rest, ...routedSteps(plan.route).flatMap((course) => course.steps)];
-  const lists = steps.flatMap(({ each = [] }) => each.map(({ list }) => list));
+  const { lists } = createPageProgram(plan);
   const values: Record<string, string> = {};
-  for (const name of found?.progress.lost.variables ?? []) {
-    const isSet = steps.some((step) => namesSetBy(step).includes(name));
-    if (lists.includes(name) && !isSet)
-      values[name] =
-        open?.find(({ list }) => list === name)?.items.join(' ') ??
-        plan.parameters[name] ??
-        (await askForList(name, asking));
+  for (const name of undo ? [] : (found?.shell.lost.variables ?? [])) {
+    if (lists.has(name)) values[name] = param[name] ?? (await askForList(name, asking));
   }
   return values;
 }
@@ -114,7 +109,7 @@ async function askForSecrets(
   asking: Asking,
 ): Promise<Values> {
   const values: Record<string, string> = {};
-  for (const name of found?.progress.secrets ?? []) {
+  for (const name of found?.shell.secrets ?? []) {
     if (!Object.hasOwn(known, name)) values[name] = await askForSecret(name, asking);
   }
   return values;

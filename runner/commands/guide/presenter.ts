@@ -100,7 +100,7 @@ export class Presenter {
 
   /** The text since the step above, if the run comes from there; else the headings and the text directly above. */
   #textBefore(turn: StepTurn): readonly string[] {
-    const { briefer, isRollback, startAt, prose } = this.#options;
+    const { briefer, isRollback, startAt, resumed, prose } = this.#options;
     const { step, procedure, phase } = turn;
     const undo = describeUndo(turn);
     if (undo !== undefined) return wrapText(undo, this.#options.look().width);
@@ -110,7 +110,7 @@ export class Presenter {
     if (last?.step === step) return [];
     const isStraight =
       last === undefined
-        ? startAt === undefined && procedure === undefined
+        ? (startAt ?? resumed) === undefined && procedure === undefined
         : last.step === above && last.phase.file === phase.file;
     const isNewSection = above?.title !== step.title;
     // Other sections may lie between the Setup of another page and the one that a row leads to.

@@ -3,10 +3,9 @@
 import type { Plan } from '../../model/plan.ts';
 import type { Runbook, Step } from '../../model/runbook.ts';
 import type { ScreenStyle } from '../../present/screens.ts';
-import type { WayBack } from '../../present/way-back.ts';
 import type { Briefer } from '../../session/briefer.ts';
-import type { Resumption } from '../../session/checkpoint-reader.ts';
-import type { RunRecord } from '../../session/run-record.ts';
+import type { JournalRecorder } from '../../session/journal/recorder.ts';
+import type { RestoredWalk } from '../../session/journal/replay.ts';
 import type { Variables } from '../../session/variables.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import type { Prose } from './prose.ts';
@@ -16,7 +15,7 @@ export interface SessionOptions {
   /** Steps to offer, in run order. */
   readonly steps: readonly Step[];
   readonly terminal: Terminal;
-  readonly record: RunRecord;
+  readonly recorder: JournalRecorder;
   readonly briefer: Briefer;
   readonly variables: Variables;
   /** Style for the current width of the terminal. */
@@ -29,12 +28,10 @@ export interface SessionOptions {
   readonly plan: Plan;
   /** Usual duration in milliseconds; undefined if unknown. */
   readonly usualMs: (step: Step) => number | undefined;
-  /** First step to run. Default: the first step. */
+  /** The step that `--from` names. Default: the first step. */
   readonly startAt?: string;
-  /** The checkpoint of a resumed journal, and the names of the steps that it has done. */
-  readonly resumed: (Resumption & { readonly done: ReadonlySet<string> }) | undefined;
-  /** What a resumed journal without a checkpoint says about decisions and loops. */
-  readonly wayBack: WayBack | undefined;
+  /** Where a resumed journal goes on. */
+  readonly resumed: RestoredWalk | undefined;
   /** Whether the steps are those of Setup and Rollback, so that the text between them does not apply. */
   readonly isRollback: boolean;
   /** Whether to ask for the values that steps before `startAt` would have captured. */

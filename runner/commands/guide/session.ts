@@ -3,16 +3,14 @@
 import type { RunEvent } from '../../model/event.ts';
 import type { StepReport } from '../../model/report.ts';
 import { nameOf } from '../../present/step-place.ts';
-import { indexOfRow, type OpenRemedy } from '../../present/way-back.ts';
 import { formatTime } from '../../report/format-time.ts';
 import { safeLine } from '../../report/safe-lines.ts';
 import { formatTrouble } from '../../report/step-trouble.ts';
-import type { RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
+import type { Passing, RanStep, StepDecision, StepTurn } from '../../run/step-controller.ts';
 import type { Brief } from '../../session/briefer.ts';
 import { undoesBeforeRetry } from '../../session/undo-notes.ts';
 import { findRow } from '../../walk/decisions.ts';
 import { createFinding, isSameFinding } from '../../walk/finding.ts';
-import { findRecheckable } from '../../walk/suspend.ts';
 import { type AfterFailure, Dialogue, type Gate } from './dialogue.ts';
 import { LiveLine } from './live-line.ts';
 import { mark, Presenter } from './presenter.ts';
@@ -22,12 +20,8 @@ export class GuideSession {
   readonly #options: SessionOptions;
   readonly #dialogue: Dialogue;
   readonly #presenter: Presenter;
-  readonly #settled: Map<string, number | undefined>;
-  #open: OpenRemedy | undefined;
   /** Whether the run has reached the step at which it starts. */
   #hasBegun: boolean;
-  /** What is left to do before a restored walk offers its first step. */
-  #catchUp: 'result' | 'recheck' | undefined;
   /** The last step that the run has offered. */
   #offered: string | undefined;
   #live: LiveLine | undefined;
@@ -38,10 +32,7 @@ export class GuideSession {
     this.#options = options;
     this.#dialogue = new Dialogue(options);
     this.#presenter = new Presenter(options);
-    this.#settled = new Map(options.wayBack?.settled);
-    this.#open = options.wayBack?.open;
-    this.#hasBegun = options.startAt === undefined || options.resumed !== undefined;
-    this.#catchUp = options.resumed && 'result';
+    this.#hasBegun = options.startAt === undefined;
   }
 
   get hasRefused(): boolean {
@@ -50,7 +41,7 @@ export class GuideSession {
 
   /** Handles one step, from its description to the decision about the next one. */
   readonly lead = async (turn: StepTurn): Promise<StepDecision> => {
-    const { signal, steps, startAt, asksAbove } = this.#options;
+    const { signal, steps, startAt, asksAbove, resumed, briefer, recorder } = this.#options;
     this.#offered = turn.step.id;
     if (this.leftAt !== undefined) return { kind: 'stop', reason: 'Quit before this step' };
     if (signal.aborted) return this.#leave(turn);
@@ -60,31 +51,12 @@ export class GuideSession {
       this.#hasBegun = true;
       if (asksAbove && !(await this.#dialogue.askForCapturesAbove(turn.step)))
         return this.#leave(turn);
+      recorder.jump(turn);
     }
-    return (await this.#resume(turn)) ?? (await this.#passOver(turn)) ?? (await this.#offer(turn));
+    const isDone =
+      turn.phase.kind === 'teardown' && resumed?.tornDown.has(nameOf(briefer.placeOf(turn)));
+    return isDone ? { kind: 'go-on' } : await this.#offer(turn);
   };
-
-  /** Takes the result that the journal has for its last step, and then checks the finding that has led there. */
-  async #resume(turn: StepTurn): Promise<StepDecision | undefined> {
-    const { resumed, briefer } = this.#options;
-    const { program, state } = turn.walk;
-    const name = nameOf(briefer.placeOf(turn));
-    if (turn.phase.kind === 'teardown')
-      return resumed?.done.has(name) ? { kind: 'go-on' } : undefined;
-    if (this.#catchUp === 'result' && resumed?.result) {
-      this.#catchUp = 'recheck';
-      return { kind: 'event', event: resumed.result };
-    }
-    const caller =
-      this.#catchUp && !state.suspended
-        ? state.stack[findRecheckable(program, state) - 1]
-        : undefined;
-    this.#catchUp = undefined;
-    if (caller === undefined) return undefined;
-    const text = `“${caller.findings.at(-1)?.action}” continues at step \`${name}\`. First \`${caller.step}\` runs again, to see whether that is still needed.`;
-    await this.#say(...this.#dialogue.wrapped(safeLine(text)), '');
-    return { kind: 'event', event: { kind: 'recheck' } };
-  }
 
   /** Handles events while a step runs, and those of the fixture. */
   readonly onEvent = (event: RunEvent): void => {
@@ -109,22 +81,11 @@ export class GuideSession {
 
   /** A background step failed after it was reported as passed: corrects screen and journal. */
   #revise(report: StepReport): void {
-    if (!this.#options.record.revise(report)) return;
+    if (!this.#options.recorder.revise(report)) return;
     const { colors } = this.#options.look();
     const line = `${mark(report, colors)} ${report.id} has since failed`;
     const trouble = formatTrouble(report, colors).map((text) => `  ${text}`.trimEnd());
     void this.#say(line, ...trouble, '');
-  }
-
-  /** For a step that the resumed journal has settled. */
-  async #passOver(turn: StepTurn): Promise<StepDecision | undefined> {
-    const place = this.#options.briefer.placeOf(turn);
-    const name = nameOf(place);
-    const row = this.#settled.get(name);
-    if (place.routed || !this.#settled.delete(name)) return undefined;
-    this.#options.briefer.notePassedOver(turn);
-    await this.#say(safeLine(`Step \`${name}\` was run or skipped before.`), '');
-    return { kind: 'go-on', ...(row !== undefined && { row }) };
   }
 
   async #offer(turn: StepTurn): Promise<StepDecision> {
@@ -139,11 +100,11 @@ export class GuideSession {
   }
 
   async #untilDecided(turn: StepTurn): Promise<StepDecision> {
-    for (let choice: 'run' | 'retry' = 'run'; ; choice = 'retry') {
-      const gate = await this.#agree(turn, choice === 'retry');
+    for (let isAgain = false; ; isAgain = true) {
+      const gate = await this.#agree(turn, isAgain);
       if (gate.kind === 'quit') return this.#leave(turn);
       if (gate.kind === 'skip') return this.#skip(turn, gate.reason);
-      const ran = await this.#run(turn, choice);
+      const ran = await this.#run(turn);
       if (this.#options.signal.aborted) return this.#leave(turn);
       const after =
         ran.report.outcome === 'pass'
@@ -151,7 +112,8 @@ export class GuideSession {
           : await this.#dialogue.afterFailure(turn);
       if (after === undefined) return { kind: 'go-on' };
       if (after.kind !== 'retry') return this.#follow(turn, after);
-      if (undoesBeforeRetry(turn)) return { kind: 'go-on', request: 'retry' };
+      if (undoesBeforeRetry(turn))
+        return await this.#goOn(turn, { reason: 'To try again', request: 'retry' });
     }
   }
 
@@ -171,28 +133,32 @@ export class GuideSession {
       const left = { action: before.action, lastStep: suspended.frames.at(-1)?.step ?? '' };
       return await this.#dialogue.aboutOpenRemedy(turn, left, findRow(turn.step, before));
     }
-    const open = this.#open;
-    if (open?.decidedBy !== nameOf(this.#options.briefer.placeOf(turn))) return undefined;
-    this.#open = undefined;
-    const row = indexOfRow(turn.step, open.row);
-    return row === matched
-      ? undefined
-      : await this.#dialogue.aboutOpenRemedy(turn, { ...open, ...open.row }, row);
+    return undefined;
   }
 
   async #follow(
     turn: StepTurn,
     answer: Exclude<AfterFailure, { kind: 'retry' }>,
   ): Promise<StepDecision> {
-    const { record } = this.#options;
     if (answer.kind === 'quit') return this.#leave(turn);
     if (answer.kind === 'escalate') {
       const reason = 'The page has no answer to this';
-      record.halt({ kind: 'escalation', reason, file: turn.file, step: turn.step });
+      this.#options.recorder.halt({ kind: 'escalation', reason, file: turn.file, step: turn.step });
       return { kind: 'stop', reason };
     }
-    await record.decide(turn, 'leave', answer.reason, answer.chosen);
-    return { kind: 'go-on', ...answer.chosen };
+    return await this.#goOn(turn, { reason: answer.reason, ...answer.chosen });
+  }
+
+  async #goOn(turn: StepTurn, { reason, ...chosen }: Passing): Promise<StepDecision> {
+    await this.#handOverTyped(turn);
+    this.#options.recorder.pass(turn, { reason, ...chosen });
+    return { kind: 'go-on', ...chosen };
+  }
+
+  /** A loop or another page may need what the user has typed. */
+  async #handOverTyped({ inspect }: StepTurn): Promise<void> {
+    const variables = this.#options.variables.takePending();
+    if (Object.keys(variables).length > 0) await inspect({ variables, keepsLoss: true });
   }
 
   /** An answer holds for the state that was shown with the question. If that has changed since, asks again. */
@@ -224,15 +190,15 @@ export class GuideSession {
     return brief;
   }
 
-  async #run(turn: StepTurn, choice: 'run' | 'retry'): Promise<RanStep> {
-    const { terminal, record, isLive } = this.#options;
+  async #run(turn: StepTurn): Promise<RanStep> {
+    const { terminal, recorder, isLive } = this.#options;
     const stop = new AbortController();
     const { colors } = this.#options.look();
     const live = new LiveLine(terminal, { isLive, dim: colors.dim });
     this.#live = live;
     const ran = await terminal
       .duringWork(
-        () => record.run(turn, choice, stop.signal),
+        () => recorder.run(turn, () => turn.run({ signal: stop.signal })),
         () => stop.abort(),
       )
       .finally(() => live.end());
@@ -243,14 +209,13 @@ export class GuideSession {
   }
 
   async #skip(turn: StepTurn, reason: string): Promise<StepDecision> {
-    await this.#options.record.decide(turn, 'skip', reason);
+    await this.#handOverTyped(turn);
+    this.#options.recorder.pass(turn, { reason });
     return { kind: 'skip', reason };
   }
 
-  async #leave(turn: StepTurn): Promise<StepDecision> {
-    const { briefer, record, signal } = this.#options;
-    this.leftAt = safeLine(nameOf(briefer.placeOf(turn)));
-    if (!signal.aborted) await record.decide(turn, 'quit');
+  #leave(turn: StepTurn): StepDecision {
+    this.leftAt = safeLine(nameOf(this.#options.briefer.placeOf(turn)));
     return { kind: 'stop', reason: 'Quit before this step' };
   }
 

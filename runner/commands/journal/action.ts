@@ -1,20 +1,22 @@
-// `runbook journal`: prints the journal of a guided run as Markdown for the post-mortem.
+// `runbook journal`: prints the journal of a live run as Markdown for the post-mortem.
 
 import { createMasker } from '../../mask/plan-masker.ts';
-import { journalMarkdown } from '../../present/journal-markdown.ts';
-import { describeCutOff, openJournal } from '../../session/journal-file.ts';
+import { describeCutOff, openJournal } from '../../session/journal/file.ts';
+import { journalMarkdown } from '../../session/journal/markdown.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import type { Io } from '../../system/io.ts';
 
 export async function journalCommand(path: string, io: Io): Promise<number> {
-  const { entries, isCutOff } = openJournal(path, io.cwd);
-  if (isCutOff) await io.stderr.write(`note: ${describeCutOff(path)}\n`);
+  const journal = openJournal(path, io.cwd);
+  if (journal.isCutOff) await io.stderr.write(`note: ${describeCutOff(path)}\n`);
   // A release that masked less may have written the journal.
   const masker = createMasker(io.env);
-  for (const entry of entries) {
-    if (entry.kind === 'variable') masker.learnVariables([[entry.name, entry.value]]);
-    if (entry.kind === 'finished') masker.learnForms(`${entry.stdout}\n${entry.stderr}`);
+  for (const entry of journal.entries) {
+    if (entry.kind === 'value') masker.learnVariables([[entry.name, entry.value]]);
+    if (entry.kind !== 'result') continue;
+    masker.learnVariables(Object.entries(entry.captured ?? {}));
+    masker.learnForms(`${entry.output ?? ''}\n${entry.details?.stderr ?? ''}`);
   }
-  await io.stdout.write(masker.mask(journalMarkdown(entries)));
+  await io.stdout.write(masker.mask(journalMarkdown(journal)));
   return exitCodes.pass;
 }

@@ -6,7 +6,7 @@ import { examples, type OnExit } from '../options/shared.ts';
 export function addJournal(program: Command, io: Io, onExit: OnExit): void {
   program
     .command('journal')
-    .description('print the journal of a guided run as Markdown, for the post-mortem')
+    .description('print the journal of a live run as Markdown, for the post-mortem')
     .argument('<file>', 'a journal file from `.runbook/journal/`')
     .addHelpText(
       'after',

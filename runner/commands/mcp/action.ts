@@ -35,7 +35,7 @@ export async function mcpCommand(
   const target = resolveTarget(options.target, settings.config);
   await removeStaleRuns();
   const catalog = new Catalog(paths, live, io);
-  const sessions = new PageSessions(target, io);
+  const sessions = new PageSessions(target, options, io);
   const handle = serveStdio(() => {
     const server = new McpServer({ name: 'runbook', version }, { instructions });
     addTools(server, { catalog, sessions });

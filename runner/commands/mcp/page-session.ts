@@ -2,21 +2,17 @@
 // the assistant names it, and everything goes into a journal like that of `runbook guide`.
 
 import { UserError } from '../../errors.ts';
-import { maskerOf } from '../../mask/plan-masker.ts';
 import type { RunEvent } from '../../model/event.ts';
 import type { Plan } from '../../model/plan.ts';
 import type { Omission, StepReport } from '../../model/report.ts';
 import type { Step } from '../../model/runbook.ts';
-import type { EarlyEnd } from '../../present/journal-entry.ts';
 import type { RunbookResult } from '../../run/context.ts';
 import { runPlan } from '../../run/run-plan.ts';
 import type { StepDecision, StepTurn } from '../../run/step-controller.ts';
-import { Briefer } from '../../session/briefer.ts';
-import { JournalWriter, newJournalPath } from '../../session/journal-file.ts';
-import { startedEntry, witnessOf } from '../../session/opening.ts';
-import { RunRecord } from '../../session/run-record.ts';
+import type { Briefer } from '../../session/briefer.ts';
+import type { EarlyEnd, JournalRecorder } from '../../session/journal/recorder.ts';
+import type { LiveRun } from '../../session/live-run.ts';
 import { mayRequestUndo, undoesBeforeRetry } from '../../session/undo-notes.ts';
-import { Variables } from '../../session/variables.ts';
 import type { Io } from '../../system/io.ts';
 import { describeTurn, type NextStep } from './next-step.ts';
 import { type Held, StepGate } from './step-gate.ts';
@@ -56,7 +52,7 @@ interface Turn extends StepTurn {
 export interface SessionOf {
   readonly plan: Plan;
   readonly env: Readonly<Record<string, string>>;
-  readonly isRollback: boolean;
+  readonly live: LiveRun;
   readonly io: Io;
 }
 
@@ -70,11 +66,12 @@ export class PageSession {
   readonly journal: string;
   readonly steps: readonly Step[];
   readonly gate: StepGate;
+  readonly warnings: readonly string[];
   /** Whether each step simply follows the one above it. */
   readonly #isStraight: boolean;
-  readonly #writer: JournalWriter;
+  readonly #live: LiveRun;
   readonly #briefer: Briefer;
-  readonly #record: RunRecord;
+  readonly #record: JournalRecorder;
   readonly #ended = new AbortController();
   readonly #done: Promise<RunbookResult>;
   /** The step that waits for the assistant; undefined after the last one. */
@@ -86,27 +83,16 @@ export class PageSession {
   /** Whether the run was ended with steps left. */
   #isCutShort = false;
 
-  constructor({ plan, env, isRollback, io }: SessionOf) {
-    const { cwd } = io;
-    const steps = plan.phases.flatMap((phase) =>
-      phase.file === plan.runbook.file ? phase.steps : [],
-    );
+  constructor({ plan, env, live, io }: SessionOf) {
+    const { steps, variables } = live;
     this.#isStraight = !steps.some(({ decision, each, undo }) => decision ?? each ?? undo);
     this.steps = steps;
-    this.journal = newJournalPath(plan.runbook.file, cwd);
-    const hint = 'start `runbook mcp` in a folder where it can write `.runbook/journal`';
-    const journal = JournalWriter.create(this.journal, cwd, hint);
-    this.#writer = journal;
-    const variables = new Variables(plan, journal, maskerOf(plan, env));
-    this.gate = new StepGate({ plan, variables, cwd });
-    this.#briefer = new Briefer({ plan, steps, journal, variables, cwd });
-    this.#record = new RunRecord({ journal, variables, briefer: this.#briefer });
-    const witness = witnessOf(plan, io);
-    const who = `assistant of ${witness.who}`;
-    const start = { place: this.gate.target, steps, isPractice: false, isRollback };
-    journal.write(startedEntry(plan, { ...witness, who }, start));
-    for (const [name, value] of Object.entries(plan.parameters))
-      variables.note(name, value, 'parameter');
+    this.journal = live.journal.path;
+    this.warnings = live.listWarnings();
+    this.gate = new StepGate({ plan, variables, cwd: io.cwd });
+    this.#live = live;
+    this.#briefer = live.briefer;
+    this.#record = live.recorder;
     this.#turn = this.#awaitTurn();
     this.#done = runPlan(plan, {
       env,
@@ -114,7 +100,7 @@ export class PageSession {
       signal: AbortSignal.any([io.signal, this.#ended.signal]),
       emit: (event) => this.#onEvent(event),
       onHalt: this.#record.halt,
-      onBind: this.#record.bind,
+      onBind: this.#briefer.bind,
       lead: (turn) =>
         new Promise((decide) => {
           this.#briefer.noteVisit(turn);
@@ -136,6 +122,7 @@ export class PageSession {
         return { kind: 'skipped', reason, ahead: await this.#skip(turn, reason) };
       }
       if (turn === this.#lastRun && undoesBeforeRetry(turn)) {
+        this.#record.pass(turn, { reason: 'To try again', request: 'retry' });
         await this.#goOn(turn, { kind: 'go-on', request: 'retry' });
         return { kind: 'undo-first', ahead: await this.ahead() };
       }
@@ -150,7 +137,7 @@ export class PageSession {
       if (held !== undefined) return held;
       this.#onAttempt = onAttempt;
       this.#lastRun = turn;
-      const { report, isShellLost } = await this.#record.run(turn, 'run', signal);
+      const { report, isShellLost } = await this.#record.run(turn, () => turn.run({ signal }));
       if (report.outcome === 'pass') await this.#goOn(turn, { kind: 'go-on' });
       return { kind: 'ran', report, isShellLost, ahead: await this.ahead() };
     });
@@ -171,7 +158,7 @@ export class PageSession {
           `after \`end_run\`, a person can undo the whole run with \`runbook guide PAGE --undo --journal ${this.journal}\``,
         );
       this.gate.withdraw();
-      await this.#record.decide(turn, 'leave', reason, { request: 'undo' });
+      this.#record.pass(turn, { reason, request: 'undo' });
       await this.#goOn(turn, { kind: 'go-on', request: 'undo' });
       return await this.ahead();
     });
@@ -190,8 +177,8 @@ export class PageSession {
     };
   }
 
-  /** Stops the step that is running, and runs no other, not even Teardown. */
-  async end(): Promise<void> {
+  /** Stops the step that is running, and runs no other, not even Teardown. Resolves to lines about what is in effect. */
+  async end(): Promise<readonly string[]> {
     const isInStep = this.#work !== undefined;
     this.#ended.abort();
     await Promise.allSettled([this.#work]);
@@ -201,9 +188,7 @@ export class PageSession {
     const [{ status }] = await Promise.allSettled([this.#done]);
     const early = isInStep ? 'interrupted' : 'quit';
     const how = this.#isCutShort || status === 'rejected' ? early : 'completed';
-    const { early: end } = this.#record;
-    this.#writer.write({ kind: 'ended', how, ...(end && { early: end }) });
-    this.#writer.close();
+    return await this.#live.end({ how, step: turn?.step.id, early: this.#record.early });
   }
 
   #stop(decide: Turn['decide']): void {
@@ -244,7 +229,7 @@ export class PageSession {
 
   async #skip(turn: Turn, reason: string): Promise<Ahead> {
     this.gate.withdraw();
-    await this.#record.decide(turn, 'skip', reason);
+    this.#record.pass(turn, { reason });
     await this.#goOn(turn, { kind: 'skip', reason });
     return await this.ahead();
   }

@@ -4,12 +4,13 @@ import { UserError } from '../../errors.ts';
 import { randomWord } from '../../execute/random-word.ts';
 import { settleParameters } from '../../plan/parameters.ts';
 import { planRun } from '../../plan/plan-run.ts';
-import type { ResolvedTarget } from '../../project/config/targets.ts';
+import { localTarget, type ResolvedTarget } from '../../project/config/targets.ts';
 import { refuseShellSyntax } from '../../project/runs/plain-values.ts';
 import { environmentOf } from '../../project/runs/prepare-runs.ts';
 import { refuseLabelsAsCode } from '../../project/runs/refuse-labels.ts';
 import { refuseProblems, refuseUndeclared } from '../../project/runs/refuse-runs.ts';
 import { planningOptions } from '../../project/runs/select-runs.ts';
+import { type LiveOptions, LiveRun } from '../../session/live-run.ts';
 import { refuseEmptyRollback } from '../../session/rollback.ts';
 import type { Io } from '../../system/io.ts';
 import type { OpenedPage } from './catalog.ts';
@@ -28,20 +29,22 @@ export class PageSessions {
   /** Whether a run that has ended was asked for a step that it may not execute. */
   hasRefused = false;
   readonly #target: ResolvedTarget | undefined;
+  readonly #options: LiveOptions;
   readonly #io: Io;
   readonly #open = new Map<string, PageSession>();
-  readonly #ending = new Set<Promise<void>>();
+  readonly #ending = new Set<Promise<unknown>>();
   #isClosed = false;
 
-  constructor(target: ResolvedTarget | undefined, io: Io) {
+  constructor(target: ResolvedTarget | undefined, options: LiveOptions, io: Io) {
+    this.#options = options;
     this.#target = target;
     this.#io = io;
   }
 
-  start(
+  async start(
     { opened, page, facts }: OpenedPage,
     { parameters, labels, rollback }: GivenValues,
-  ): { readonly id: string; readonly session: PageSession } {
+  ): Promise<{ readonly id: string; readonly session: PageSession }> {
     if (this.#isClosed) throw new UserError('The server is shutting down');
     if (this.#open.size >= openMax)
       throw new UserError(`There are ${openMax} open runs already: end one with \`end_run\``);
@@ -73,12 +76,15 @@ export class PageSessions {
     const plan = { ...planRun(runbook, undefined, known), timeoutMs: Number.POSITIVE_INFINITY };
     refuseShellSyntax(plan);
     refuseLabelsAsCode(plan, known, Object.keys(parameters));
-    const session = new PageSession({
-      plan,
-      isRollback: rollback,
-      env: environmentOf(opened, this.#io),
-      io: this.#io,
-    });
+    const io = this.#io;
+    const place = plan.target?.name ?? localTarget;
+    const options = { ...this.#options, rollback };
+    const live = await LiveRun.begin({ plan, opened, lead: 'assistant', place, options, io });
+    const session = new PageSession({ plan, live, env: environmentOf(opened, io), io });
+    if (this.#isClosed) {
+      await session.end();
+      throw new UserError('The server is shutting down');
+    }
     const id = randomWord();
     this.#open.set(id, session);
     return { id, session };
@@ -90,19 +96,24 @@ export class PageSessions {
     throw new UserError(`Unexpected run \`${id}\`, expected one that \`start_runbook\` began`);
   }
 
-  async end(id: string): Promise<string> {
+  async end(id: string): Promise<{ readonly journal: string; readonly aftermath: string }> {
     const session = this.get(id);
     this.#open.delete(id);
     this.hasRefused ||= session.gate.hasRefused;
     const ending = session.end();
     this.#ending.add(ending);
-    await ending.finally(() => this.#ending.delete(ending));
-    return session.journal;
+    const lines = await ending.finally(() => this.#ending.delete(ending));
+    return { journal: session.journal, aftermath: lines.join('\n') };
   }
 
+  /** The assistant is gone, so what its runs have left behind goes to the log of the server. */
   async endAll(): Promise<void> {
     this.#isClosed = true;
-    const ends = [...this.#ending, ...[...this.#open.keys()].map((id) => this.end(id))];
+    const endOpen = async (id: string): Promise<void> => {
+      const { aftermath } = await this.end(id);
+      if (aftermath !== '') await this.#io.stderr.write(`${aftermath}\n`);
+    };
+    const ends = [...this.#ending, ...[...this.#open.keys()].map(endOpen)];
     await Promise.allSettled(ends);
     await Promise.all(ends);
   }

@@ -5,11 +5,10 @@ import type { Step } from '../../model/runbook.ts';
 import { classOf, describeClass, isChange } from '../../model/step-class.ts';
 import { fillIn } from '../../present/briefing.ts';
 import { localTarget } from '../../project/config/targets.ts';
-import { decide, describeRefusal } from '../../run/consent.ts';
+import { decide, describeRefusal, findStepAhead } from '../../run/consent.ts';
 import type { StepTurn } from '../../run/step-controller.ts';
 import { type Asked, answerTo, askApproval, dropRequest } from '../../session/approvals.ts';
 import type { Brief } from '../../session/briefer.ts';
-import { findInRemedy } from '../../session/undo-notes.ts';
 import type { Variables } from '../../session/variables.ts';
 
 export type Held =
@@ -57,7 +56,7 @@ export class StepGate {
   async hold(turn: StepTurn, brief: Brief): Promise<Held | undefined> {
     const { step } = turn;
     const decision = this.decisionFor(step);
-    const refused = await findInRemedy(turn, (each) => this.decisionFor(each) === 'refused');
+    const refused = await findStepAhead(turn, this.#of.plan, 'refuse');
     if (refused !== undefined) {
       this.hasRefused = true;
       return { kind: 'refused', reason: describeRefusal(refused, this.#of.plan, step, false) };

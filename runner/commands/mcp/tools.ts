@@ -85,14 +85,15 @@ function addStarting(server: McpServer, { catalog, sessions }: ToolParts): void 
     },
     ({ page: path, parameters = {}, labels = {}, rollback = false }) =>
       answer(async () => {
-        const { id, session } = sessions.start(await catalog.open(path), {
+        const { id, session } = await sessions.start(await catalog.open(path), {
           parameters,
           labels,
           rollback,
         });
         const steps = session.steps.map((each) => describeStep(each, session.gate));
         const ahead = dataOf(await session.ahead());
-        const data = { run: id, target: session.gate.target, ...ahead, steps };
+        const warnings = session.warnings.length > 0 && { warnings: session.warnings };
+        const data = { run: id, target: session.gate.target, ...warnings, ...ahead, steps };
         return [JSON.stringify(data, null, 2), data];
       }),
   );
@@ -160,13 +161,14 @@ function addEnding(server: McpServer, { sessions }: ToolParts): void {
     {
       title: 'End a run',
       description:
-        'End a run and its shell. A running step is stopped, and no further step runs, not even Teardown. The answer contains the path of its journal.',
+        'End a run and its shell. A running step is stopped, and no further step runs, not even Teardown. The answer contains the path of its journal, the changes that are in effect, and the command with which a person takes them back.',
       inputSchema: z.object({ run }),
     },
     (given) =>
       answer(async () => {
-        const journal = await sessions.end(given.run);
-        return [`Ended. \`runbook journal ${journal}\` prints what was done.`, { journal }];
+        const { journal, aftermath } = await sessions.end(given.run);
+        const text = `Ended. \`runbook journal ${journal}\` prints what was done.\n${aftermath}`;
+        return [text.trimEnd(), { journal, ...(aftermath && { aftermath: aftermath.trim() }) }];
       }),
   );
 }

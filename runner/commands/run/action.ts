@@ -21,6 +21,7 @@ import {
 } from '../../project/runs/prepare-runs.ts';
 import type { JudgedTest } from '../../record/judge.ts';
 import { type RunOptions, runRunbooks } from '../../run/run.ts';
+import { withLiveRuns } from '../../session/unattended-runs.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../system/exit-code.ts';
 import { type Io, isLive } from '../../system/io.ts';
@@ -67,7 +68,9 @@ export async function runCommand(
   const record = await OpenedRecord.open(settings, prepared.plans, use, io);
   const { reused, ...chosen } = await choosePlans(prepared, record, options, io);
   const connected = record?.connect(reused) ?? {};
-  const report = await runPlans({ ...prepared, ...chosen }, connected, choices, options, io);
+  const report = await withLiveRuns(prepared.opened, options, io, (runPlan) =>
+    runPlans({ ...prepared, ...chosen }, { ...connected, runPlan }, choices, options, io),
+  );
   await record?.close();
   if (acceptEnds && record) await acceptEndsOf(report, prepared, io);
   // `--failed` uses the last run of whole pages.
@@ -132,7 +135,7 @@ async function acceptEndsOf(report: RunReport, { opened }: PreparedRuns, io: Io)
 
 async function runPlans(
   { plans, wrong, env, gate, costOf, conclude }: PreparedRuns & Partial<ChosenRuns>,
-  ofRecord: Partial<RunOptions>,
+  hooks: Partial<RunOptions>,
   choices: readonly ReporterChoice[],
   options: RunCommandOptions,
   io: Io,
@@ -157,7 +160,7 @@ async function runPlans(
     ...(shard !== undefined && { shard }),
     ...(isWatched && { progressEveryMs: 1_000 }),
     gate,
-    ...ofRecord,
+    ...hooks,
     deferTeardown: keeper?.deferTeardown,
     budgetMs: options.budget,
     concludeChanges: conclude,

@@ -12,6 +12,8 @@ import {
   type PrepareOptions,
   prepareRuns,
 } from '../../project/runs/prepare-runs.ts';
+import type { PlanRunner } from '../../run/context.ts';
+import { withLiveRuns } from '../../session/unattended-runs.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 import { FileUpdate, filesOfPlan } from './file-update.ts';
@@ -53,7 +55,10 @@ export async function updateCommand(
   const done = new Set<string>();
   for (const [page, plans] of Map.groupBy(prepared.plans, ({ runbook }) => runbook.file)) {
     if (io.signal.aborted) break;
-    reports.push(...(await runAndSettle(plans, files, prepared, io)));
+    const ran = await withLiveRuns(prepared.opened, options, io, (runPlan) =>
+      runAndSettle(plans, files, { ...prepared, runPlan }, io),
+    );
+    reports.push(...ran);
     done.add(page);
     const left = prepared.plans.filter(({ runbook }) => !done.has(runbook.file));
     const needed = new Set(left.flatMap((plan) => [...filesOfPlan(plan).keys()]));
@@ -78,7 +83,7 @@ export async function updateCommand(
 async function runAndSettle(
   plans: readonly Plan[],
   files: ReadonlyMap<string, FileUpdate>,
-  { env, gate, opened }: PreparedRuns,
+  { env, gate, opened, runPlan }: PreparedRuns & { readonly runPlan: PlanRunner },
   io: Io,
 ): Promise<readonly RunbookReport[]> {
   const maskers = new Set<Masker>();
@@ -87,7 +92,7 @@ async function runAndSettle(
   const record = await OpenedRecord.open(opened.settings, plans, { isPartial: true }, io);
   // The report of a step whose sample is replaced says that it passed.
   const mismatched = new Set<string>();
-  const context = { env, signal: io.signal, gate, onStep: () => undefined };
+  const context = { env, signal: io.signal, gate, runPlan, onStep: () => undefined };
   const ran = await runPage(plans, context, async (tried) => {
     if (tried.verdict.outcome === 'fail') mismatched.add(stepKey(tried.phase.file, tried.step));
     maskers.add(tried.masker);

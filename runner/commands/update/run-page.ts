@@ -5,8 +5,7 @@ import { type RunbookReport, type StepReport, waitsForPerson } from '../../model
 import type { Step } from '../../model/runbook.ts';
 import { hasOwnTrouble } from '../../report/name.ts';
 import type { AfterStepHook } from '../../run/after-step.ts';
-import type { StepGate } from '../../run/context.ts';
-import { runPlan } from '../../run/run-plan.ts';
+import type { PlanRunner, StepGate } from '../../run/context.ts';
 import type { HeldBack } from '../../run/stop-rule.ts';
 
 export interface PageRuns {
@@ -24,11 +23,12 @@ export async function runPage(
     readonly env: Readonly<Record<string, string>>;
     readonly signal: AbortSignal;
     readonly gate?: StepGate | undefined;
+    readonly runPlan: PlanRunner;
     readonly onStep: (report: StepReport) => void;
   },
   settle: AfterStepHook,
 ): Promise<PageRuns> {
-  const { env, signal, gate } = context;
+  const { env, signal, gate, runPlan } = context;
   const reports: RunbookReport[] = [];
   for (const plan of plans) {
     /** The steps that did not hold, with their files. */

@@ -12,7 +12,8 @@ import {
 } from '../../project/runs/prepare-runs.ts';
 import { formatLastOutput } from '../../report/last-output.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
-import { runRunbooks } from '../../run/run.ts';
+import { type RunOptions, runRunbooks } from '../../run/run.ts';
+import { withLiveRuns } from '../../session/unattended-runs.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { exitCodes, judgeRun } from '../../system/exit-code.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
@@ -44,7 +45,11 @@ export async function vacuityCommand(
     );
   const ledger = new Ledger();
   const report =
-    only === 'controls' ? undefined : await runAndExamine(prepared, ledger, options, io);
+    only === 'controls'
+      ? undefined
+      : await withLiveRuns(prepared.opened, options, io, (runPlan) =>
+          runAndExamine({ ...prepared, runPlan }, ledger, options, io),
+        );
   const start = performance.now();
   const controls =
     only === 'assertions' || io.signal.aborted
@@ -69,7 +74,7 @@ export async function vacuityCommand(
 
 /** Each run is examined as soon as it has finished, so that its output can be released. */
 async function runAndExamine(
-  { plans, env, gate, opened }: PreparedRuns,
+  { plans, env, gate, opened, runPlan }: PreparedRuns & Pick<RunOptions, 'runPlan'>,
   ledger: Ledger,
   { jobs, json, step }: VacuityCommandOptions,
   io: Io,
@@ -80,6 +85,7 @@ async function runAndExamine(
     ...record?.connect(),
     env,
     gate,
+    runPlan,
     signal: io.signal,
     environment: describeEnvironment(io),
     ...(jobs !== undefined && { jobs }),

@@ -17,6 +17,7 @@ import {
   selectRuns,
 } from '../../project/runs/select-runs.ts';
 import { runRunbooks } from '../../run/run.ts';
+import { withLiveRuns } from '../../session/unattended-runs.ts';
 import { describeEnvironment } from '../../system/environment.ts';
 import { type Io, wantsColor } from '../../system/io.ts';
 
@@ -113,7 +114,7 @@ async function runGood(
   if (target !== undefined && !(await enforcePolicy(plans, target, consentOf({}), io)))
     return undefined;
   const record = await OpenedRecord.open(opened.settings, plans, { isPartial: !!step }, io);
-  const events = runRunbooks(plans, {
+  const runOptions = {
     ...record?.connect(),
     wrong: lacking,
     env: environmentOf(opened, io),
@@ -123,8 +124,11 @@ async function runGood(
     ...(jobs !== undefined && { jobs }),
     ...(retry !== undefined && { retries: retry }),
     ...(bail !== undefined && { bail }),
+  };
+  const report = await withLiveRuns(opened, how.options, io, (runPlan) => {
+    const events = runRunbooks(plans, { ...runOptions, runPlan });
+    return reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
   });
-  const report = await reportRun(events, [{ name: 'pretty' }], io, { showsAttempts: true });
   await record?.close();
   return report;
 }

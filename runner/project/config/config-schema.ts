@@ -60,6 +60,7 @@ const clients = z.record(
 const target = z.strictObject({
   shell: z.string().min(1).exactOptional(),
   clients: clients.exactOptional(),
+  lock: z.string().min(1).exactOptional(),
   env: variables.exactOptional(),
   secrets: z.array(variableName).exactOptional(),
   policy: policy.exactOptional(),

@@ -136,6 +136,8 @@ export interface TargetConfig {
   readonly shell?: string;
   /** Other commands for some of the `clients`. Default: none. */
   readonly clients?: Readonly<Record<string, string>>;
+  /** Command prefix that enters a host which all operators share, on which a live run locks its page. Default: `shell`. */
+  readonly lock?: string;
   /** Environment variables of its shell, in addition to those of `env`. Default: none. */
   readonly env?: Readonly<Record<string, string>>;
   /** Environment variables whose values are masked in all output, in addition to `secrets`. Default: none. */

@@ -24,10 +24,11 @@ export function resolveTarget(
   if (name === undefined || name === localTarget) return undefined;
   const found = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (found === undefined) throw unknownTarget(name, Object.keys(targets));
-  const { shell, env = {}, secrets = [], policy, clients } = found;
+  const { shell, lock, env = {}, secrets = [], policy, clients } = found;
   return {
     name,
-    prefix: splitPrefix(shell, name),
+    prefix: splitPrefix(shell, `${name}.shell`),
+    ...(lock !== undefined && { lockPrefix: splitPrefix(lock, `${name}.lock`) }),
     env,
     ...(clients && { clients }),
     secrets,
@@ -35,12 +36,12 @@ export function resolveTarget(
   };
 }
 
-function splitPrefix(shell: string | undefined, name: string): readonly string[] {
+function splitPrefix(shell: string | undefined, key: string): readonly string[] {
   if (shell === undefined) return [];
   const split = splitShellWords(shell);
   if (split.kind === 'words') return split.words;
   throw new UserError(
-    `${split.reason}, in \`targets.${name}.shell\` of the config`,
+    `${split.reason}, in \`targets.${key}\` of the config`,
     'move commands that need a shell to a script, and specify the script here',
   );
 }

@@ -1,9 +1,15 @@
-// Applies a target's policy to a remedy when a run reaches it. A remedy is allowed whole, or not begun.
+// Applies a target's policy to each change when a run reaches it. A remedy is allowed whole, or not begun.
 
 import { classOf } from '../../model/step-class.ts';
 import { usedNames } from '../../model/used-names.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
-import { decide, describeRefusal, describeStep, type JudgedStep } from '../../run/consent.ts';
+import {
+  decide,
+  describeRefusal,
+  describeStep,
+  findStepAhead,
+  type JudgedStep,
+} from '../../run/consent.ts';
 import type { GateVisit, StepGate } from '../../run/context.ts';
 import type { Io } from '../../system/io.ts';
 import type { Program } from '../../walk/program.ts';
@@ -16,17 +22,17 @@ export function policyGate(target: ResolvedTarget, consent: Consent, io: Io): St
   const agreed = new WeakMap<Program, Set<string>>();
   return async (visit) => {
     const { plan, step, file, isRouted, replaced, walk, values } = visit;
-    if (classOf(step) === 'read-only' || step.isByHand || (!isRouted && replaced.length === 0))
-      return undefined;
+    if (classOf(step) === 'read-only' || step.isByHand) return undefined;
+    const refused = await findStepAhead(visit, plan, 'refuse');
+    if (refused !== undefined) return describeRefusal(refused, plan, step);
+    if (!isRouted && replaced.length === 0) return undefined;
     const steps = [
       { step, file, isNested: false },
-      ...listStepsAhead(walk.program, walk.state, values),
+      ...(isRouted ? listStepsAhead(walk.program, walk.state, values) : []),
     ].map((each) => ({
       ...each,
       decision: decide(each.step, plan),
     }));
-    const refused = steps.find(({ decision }) => decision === 'refuse');
-    if (refused !== undefined) return describeRefusal(refused.step, plan, step);
     const open = steps.filter(({ decision }) => decision === 'confirm');
     if (open[0] === undefined || consent.confirm !== undefined) return undefined;
     if (!canAsk(io))

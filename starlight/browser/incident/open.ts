@@ -8,8 +8,9 @@ import {
   incidentFragment,
   incidentLimits,
   listSubjects,
-  parseIncident,
   Replay,
+  readIncidentText,
+  relocateIncident,
   type SharedIncident,
   stepsBelow,
 } from '../../../runner/incident/index.ts';
@@ -81,10 +82,10 @@ async function importIncident(
   read: () => Promise<SharedIncident>,
 ): Promise<void> {
   try {
-    const { file = page.file, entries, ...start } = await read();
+    const files = [...session.library.pages.keys()];
+    const { entries, ...start } = relocateIncident(await read(), files, page.file);
     const incident: Incident = {
       ...start,
-      file,
       entries: [...entries, { kind: 'import', at: new Date().toISOString() }],
     };
     const own = listIncidents().find(
@@ -147,7 +148,7 @@ export function createResumeButton(
 
 /** Below the page: this browser's earlier incidents, and a colleague's file. */
 export function startChooser(session: Session, page: RunbookPage): void {
-  const input = element('input', { type: 'file', accept: '.json' });
+  const input = element('input', { type: 'file', accept: '.json,.jsonl' });
   const list = element('div');
   const fold = element(
     'details',
@@ -180,5 +181,5 @@ async function readIncidentFile(file: File): Promise<SharedIncident> {
   } catch {
     throw new Error('Save it as UTF-8.');
   }
-  return parseIncident(text);
+  return readIncidentText(text);
 }

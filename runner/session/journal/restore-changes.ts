@@ -1,37 +1,33 @@
 // Reads the changes of a journal that are not undone, for the pages as they are now.
-import { hasMask } from '../mask/secrets.ts';
-import type { Change } from '../model/change.ts';
-import type { Plan } from '../model/plan.ts';
-import type { Step } from '../model/runbook.ts';
-import { exportedNames } from '../model/step-variables.ts';
-import { usedNames } from '../model/used-names.ts';
-import type { Decided, Finished, JournalEntry } from '../present/journal-entry.ts';
-import { addChange, withLostNames } from '../walk/changes.ts';
-import { listLostNames } from '../walk/lost-values.ts';
-import type { Program } from '../walk/program.ts';
-import { withheld } from './checkpoint-schema.ts';
+
+import type { Journal } from '../../incident/journal.ts';
+import { hasMask } from '../../mask/secrets.ts';
+import type { Change } from '../../model/change.ts';
+import type { Plan } from '../../model/plan.ts';
+import type { Step } from '../../model/runbook.ts';
+import { exportedNames } from '../../model/step-variables.ts';
+import { usedNames } from '../../model/used-names.ts';
+import { addChange, withLostNames } from '../../walk/changes.ts';
+import { listLostNames } from '../../walk/lost-values.ts';
+import type { Program } from '../../walk/program.ts';
+import { listStepEntries, type StepEntry, withheld } from './step-entries.ts';
 
 /** The entries of one try of a change. */
 interface Try {
-  readonly begun: Decided | undefined;
-  readonly last: Decided | Finished;
+  readonly begun: StepEntry | undefined;
+  readonly last: StepEntry;
   /** The variables that the page's Setup has set, and no later step. */
   readonly fromSetup: ReadonlySet<string>;
 }
 
 /** Oldest first. */
-export function restoreChanges(
-  plan: Plan,
-  program: Program,
-  entries: readonly JournalEntry[],
-): readonly Change[] {
+export function restoreChanges(plan: Plan, program: Program, journal: Journal): readonly Change[] {
   const setup = plan.runbook.sections.flatMap(({ role, steps }) => (role === 'setup' ? steps : []));
   const fromSetup = new Set<string>();
   let changes: readonly Change[] = [];
-  let begun: Decided | undefined;
-  for (const entry of entries) {
-    if (entry.kind !== 'decided' && entry.kind !== 'finished') continue;
-    if (entry.kind === 'decided') begun = entry;
+  let begun: StepEntry | undefined;
+  for (const entry of listStepEntries(journal)) {
+    if (entry.kind === 'copy') begun = entry;
     else {
       const isSetup = entry.page === undefined && setup.some(({ id }) => id === entry.step);
       for (const name of Object.keys(entry.shell?.variables ?? {})) {
@@ -63,10 +59,10 @@ function readChange(program: Program, attempt: Try): Change | undefined {
 }
 
 /** A step without a name is called by its position, so an edit above it gives its name to another step. */
-function findStep(program: Program, entry: Decided | Finished): Pick<Change, 'step' | 'caveat'> {
+function findStep(program: Program, entry: StepEntry): Pick<Change, 'step' | 'caveat'> {
   const { step, page = program.source.file } = entry;
-  if (entry.kind === 'decided' || hasMask(entry.code)) return { step };
-  const same = program.listSteps(page).filter(({ code }) => code === entry.code);
+  if (entry.kind === 'copy' || hasMask(entry.command ?? '')) return { step };
+  const same = program.listSteps(page).filter(({ code }) => code === entry.command);
   if (same.some(({ id }) => id === step)) return { step };
   return same.length === 1 && same[0] ? { step: same[0].id } : { step, caveat: 'edited' };
 }
@@ -86,11 +82,11 @@ function listWithheldNames(
 }
 
 function listDoubted(step: Step, { begun, last }: Try): readonly string[] {
-  if (last.kind === 'finished' && last.outcome === 'pass') return [];
+  if (last.kind === 'result' && last.outcome === 'pass') return [];
   const [before = {}, after = {}] = [begun?.change?.values, last.change?.values];
   // The journal says that a variable has changed, but has the old value, only if the shell could not be asked.
   const isShellLost =
-    last.kind === 'decided' ||
+    last.kind === 'copy' ||
     Object.keys(last.shell?.variables ?? {}).some(
       (name) => name in after && before[name] === after[name],
     );

@@ -1,4 +1,4 @@
-// Journal files: one per guided run, with one entry per line. Each entry is synced to disk before the guide continues.
+// Journal files: one for each live run, with one entry on each line. Each is on the disk before the run goes on.
 
 import {
   closeSync,
@@ -11,33 +11,41 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { HostTrouble, UserError } from '../errors.ts';
-import type { JournalEntry, NewEntry } from '../present/journal-entry.ts';
-import { isCutOff, readJournal } from '../present/journal-schema.ts';
-import { readProgress } from '../present/resume.ts';
-import { readInput } from '../system/read-input.ts';
-import { createOutputFolder, stateFolder } from '../system/state-folder.ts';
-import { giveToCaller } from '../system/sudo-owner.ts';
+import { HostTrouble, UserError } from '../../errors.ts';
+import {
+  DamagedJournal,
+  isCutOff,
+  type Journal,
+  parseJournal,
+  splitJournal,
+} from '../../incident/journal.ts';
+import type { Entry, Start } from '../../incident/record.ts';
+import { readInput } from '../../system/read-input.ts';
+import { createOutputFolder, stateFolder } from '../../system/state-folder.ts';
+import { giveToCaller } from '../../system/sudo-owner.ts';
+import { readProgress } from './progress.ts';
+import { upgradeJournal } from './upgrade.ts';
 
-export class JournalWriter {
+/** An entry gets its time when it is written, unless it has one. */
+type NewEntry<Each = Entry> = Each extends Entry ? Omit<Each, 'at'> & { at?: string } : never;
+
+export class JournalWriter implements Journal {
   /** As given by the caller, or relative to the working directory. */
   readonly path: string;
+  readonly start: Start;
+  /** All entries of the file, also those of earlier processes. */
+  readonly entries: Entry[];
   readonly #descriptor: number;
-  readonly #entries: JournalEntry[];
 
-  constructor(path: string, descriptor: number, entries: readonly JournalEntry[] = []) {
+  private constructor({ path, start, entries }: StoredJournal, descriptor: number) {
     this.path = path;
+    this.start = start;
+    this.entries = [...entries];
     this.#descriptor = descriptor;
-    this.#entries = [...entries];
   }
 
-  /** All of the file, also those of earlier processes. */
-  get entries(): readonly JournalEntry[] {
-    return this.#entries;
-  }
-
-  /** Creates a file that only this user can read. `hint`: what to do if that is not possible. */
-  static create(path: string, cwd: string, hint = otherPlace): JournalWriter {
+  /** Creates a file that only this user can read. `hint` says what to do if that is not possible. */
+  static create(path: string, cwd: string, start: Start, hint = otherPlace): JournalWriter {
     const absolute = resolve(cwd, path);
     try {
       createOutputFolder(dirname(absolute), 0o700);
@@ -48,13 +56,18 @@ export class JournalWriter {
       );
       throw new UserError(message, hint);
     }
-    const writer = new JournalWriter(path, open(absolute, 'wx', path, hint));
+    const writer = new JournalWriter(
+      { path, start, entries: [] },
+      open(absolute, 'wx', path, hint),
+    );
+    writer.#append(start);
     syncFolder(dirname(absolute));
     return writer;
   }
 
   /** Appends to an existing file. First removes an incomplete last line, or ends a complete one. */
-  static reopen(path: string, cwd: string): JournalWriter {
+  static reopen(journal: StoredJournal, cwd: string): JournalWriter {
+    const { path } = journal;
     const absolute = resolve(cwd, path);
     const descriptor = open(absolute, 'r+', path, aCopy);
     const bytes = readFileSync(absolute);
@@ -63,18 +76,19 @@ export class JournalWriter {
     writeSync(descriptor, '\n', end);
     ftruncateSync(descriptor, end + 1);
     closeSync(descriptor);
-    return new JournalWriter(
-      path,
-      open(absolute, 'a', path, aCopy),
-      openJournal(path, cwd).entries,
-    );
+    return new JournalWriter(journal, open(absolute, 'a', path, aCopy));
   }
 
-  /** The entry is on disk when this returns. */
+  /** The entry is on the disk when this returns. */
   write(entry: NewEntry): void {
     const stamped = { at: new Date().toISOString(), ...entry };
+    this.#append(stamped);
+    this.entries.push(stamped);
+  }
+
+  #append(line: Start | Entry): void {
     try {
-      writeFileSync(this.#descriptor, `${JSON.stringify(stamped)}\n`);
+      writeFileSync(this.#descriptor, `${JSON.stringify(line)}\n`);
       fsyncSync(this.#descriptor);
     } catch (error) {
       throw new HostTrouble(
@@ -82,7 +96,6 @@ export class JournalWriter {
         error,
       );
     }
-    this.#entries.push(stamped);
   }
 
   close(): void {
@@ -104,10 +117,9 @@ export function newJournalPath(page: string, cwd: string): string {
   }
 }
 
-export interface StoredJournal {
+export interface StoredJournal extends Journal {
   /** As given by the caller, or relative to the working directory. */
   readonly path: string;
-  readonly entries: readonly JournalEntry[];
   /** Its last line is incomplete, and was left out. */
   readonly isCutOff?: boolean;
 }
@@ -118,13 +130,8 @@ export function journalsOf(page: string, cwd: string): readonly StoredJournal[] 
     .filter((name) => name.includes(`-${slugOf(page)}`))
     .flatMap((name) => {
       const path = join(journalFolder, name);
-      const text = readIfPossible(join(cwd, path));
-      const read = readJournal(text);
-      if (read.kind === 'damaged') return [];
-      const [started] = read.entries;
-      const isOfPage =
-        started?.kind === 'started' && resolve(cwd, started.page) === resolve(cwd, page);
-      return isOfPage ? [{ path, entries: read.entries, isCutOff: isCutOff(text) }] : [];
+      const journal = readIfPossible(path, cwd);
+      return journal && resolve(cwd, journal.start.file) === resolve(cwd, page) ? journal : [];
     })
     .toSorted((one, other) => startOf(other) - startOf(one));
 }
@@ -133,8 +140,8 @@ export function describeCutOff(path: string): string {
   return `The last line of \`${path}\` is incomplete, and is left out. The run was probably killed while it wrote that line.`;
 }
 
-function startOf({ entries }: StoredJournal): number {
-  return Date.parse(entries[0]?.at ?? '');
+function startOf({ start }: StoredJournal): number {
+  return Date.parse(start.at);
 }
 
 /** Milliseconds for which a run counts as part of the same incident. */
@@ -142,13 +149,13 @@ const recentMs = 24 * 60 * 60_000;
 
 /** The other real runs of this page on the same target that are recent or unfinished, newest first. */
 export function otherRunsOf(page: string, own: JournalWriter, cwd: string): StoredJournal[] {
-  const [mine] = own.entries;
-  if (mine?.kind !== 'started' || mine.practice) return [];
-  return journalsOf(page, cwd).filter(({ path, entries }) => {
-    const { started, isComplete } = readProgress(entries);
-    if (resolve(cwd, path) === resolve(cwd, own.path) || started.practice) return false;
-    const isRecent = Date.now() - Date.parse(entries.at(-1)?.at ?? '') < recentMs;
-    return isSamePlace(started.target, mine.target) && (isRecent || !isComplete);
+  if (own.start.practice) return [];
+  return journalsOf(page, cwd).filter((other) => {
+    const { path, start, entries } = other;
+    if (resolve(cwd, path) === resolve(cwd, own.path) || start.practice) return false;
+    const isRecent = Date.now() - Date.parse((entries.at(-1) ?? start).at) < recentMs;
+    const isOpen = !readProgress(other).isComplete;
+    return isSamePlace(start.target, own.start.target) && (isRecent || isOpen);
   });
 }
 
@@ -157,28 +164,38 @@ export function isSamePlace(one: string, other: string): boolean {
   return one === other || [one, other].every((name) => name === 'local' || name === 'local shell');
 }
 
-/** Empty for a file of another user, or a folder. */
-function readIfPossible(path: string): string {
+/** Returns undefined for a file of another user, a folder, or a file that is no journal. */
+function readIfPossible(path: string, cwd: string): StoredJournal | undefined {
   try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return '';
+    return openJournal(path, cwd);
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
   }
 }
 
 export function openJournal(path: string, cwd: string): StoredJournal {
-  let text: string;
+  return parseJournalFile(path, readJournalFile(path, cwd));
+}
+
+export function readJournalFile(path: string, cwd: string): string {
   try {
-    text = readInput(path, cwd).toString();
+    return readInput(path, cwd).toString();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new UserError(`The journal \`${path}\` could not be read (${code})`);
   }
-  const read = readJournal(text);
-  if (read.kind === 'journal') return { path, entries: read.entries, isCutOff: isCutOff(text) };
-  throw new UserError(
-    `Unexpected line ${read.line} of \`${path}\`, expected an entry of a journal: ${read.reason}`,
-  );
+}
+
+function parseJournalFile(path: string, text: string): StoredJournal {
+  try {
+    return { path, ...parseJournal(upgradeJournal(splitJournal(text))), isCutOff: isCutOff(text) };
+  } catch (error) {
+    if (!(error instanceof DamagedJournal)) throw error;
+    throw new UserError(
+      `Unexpected line ${error.line} of \`${path}\`, expected an entry of a journal: ${error.message}`,
+    );
+  }
 }
 
 function fileNames(cwd: string): readonly string[] {

@@ -1,35 +1,40 @@
 // What a journal says about each step: how it ended last, and how often it was begun.
-import type { Outcome } from '../model/verdict.ts';
-import type { JournalEntry, StepPlace } from './journal-entry.ts';
-import { isNear, nameOf } from './step-place.ts';
+import type { Journal } from '../../incident/journal.ts';
+import type { Step } from '../../model/runbook.ts';
+import type { Outcome } from '../../model/verdict.ts';
+import { isNear, nameOf, type StepPlace } from '../../present/step-place.ts';
+import { listStepEntries } from './step-entries.ts';
 
 export interface Standing {
   readonly place: StepPlace;
   /** Of its last run; `unknown` if that has no end; `skip` if it never ran. */
   readonly outcome: Outcome | 'unknown';
   /** Why it did not pass. */
-  readonly reason?: string;
+  readonly reason?: string | undefined;
+  /** The run has gone on without it. */
+  readonly isLeft?: true;
   /** The reason that was given for skipping it, or for going on after it. */
-  readonly excuse?: string;
+  readonly excuse?: string | undefined;
   /** When each of its runs began. */
   readonly begunAt: readonly string[];
 }
 
 /** By `nameOf`. */
-export function standingsOf(entries: readonly JournalEntry[]): ReadonlyMap<string, Standing> {
+export function standingsOf(journal: Journal): ReadonlyMap<string, Standing> {
   const all = new Map<string, Standing>();
-  for (const entry of entries) {
-    if (entry.kind !== 'decided' && entry.kind !== 'finished') continue;
+  for (const entry of listStepEntries(journal)) {
     const name = nameOf(entry);
     const before = all.get(name) ?? { place: entry, outcome: 'skip', begunAt: [] };
     const { place, begunAt } = before;
-    const { reason } = entry;
-    if (entry.kind === 'finished')
-      all.set(name, { place, outcome: entry.outcome, begunAt, ...(reason && { reason }) });
-    else if (entry.choice === 'run' || entry.choice === 'retry')
+    if (entry.kind === 'copy')
       all.set(name, { place, outcome: 'unknown', begunAt: [...begunAt, entry.at] });
-    else if (entry.choice !== 'quit')
-      all.set(name, { ...before, ...(reason && { excuse: reason }) });
+    else if (entry.outcome !== 'skip') {
+      const outcome = entry.outcome === 'unjudged' ? 'error' : entry.outcome;
+      // A reader may give a result without having copied the command.
+      const times = begunAt.length > 0 ? begunAt : [entry.at];
+      all.set(name, { place, outcome, begunAt: times, reason: entry.reason });
+    } else if (entry.request !== 'retry')
+      all.set(name, { ...before, isLeft: true, excuse: entry.reason });
   }
   return all;
 }
@@ -71,4 +76,30 @@ export function describeRuns(standing: Standing | undefined, where: string): str
   const end =
     standing.outcome === 'unknown' ? 'its result is unknown' : `it ${outcomes[standing.outcome]}`;
   return `This step already ran ${where}, ${when}; ${end}.`;
+}
+
+/** Blocks that the page itself skips are no checks. */
+export function describeAbove(
+  above: readonly Step[],
+  all: ReadonlyMap<string, Standing>,
+  here: StepPlace,
+): readonly string[] {
+  const standings = standingsNear(all, here);
+  const steps = above.filter(({ skipReason }) => skipReason === undefined);
+  const notRun = steps.filter(({ id }) => !standings.has(id)).map(({ id }) => `\`${id}\``);
+  const told = new Set(steps.map(({ id }) => standings.get(id)));
+  // The way here has led through other sections, pages and rounds.
+  const elsewhere = [...all].filter(([name, standing]) => {
+    const isAside = [here, standing.place].some(({ routed, each }) => routed ?? each);
+    return isAside && standing.outcome !== 'pass' && !told.has(standing) && name !== nameOf(here);
+  });
+  return [
+    ...elsewhere.map(([name, one]) => `Earlier in this run, \`${name}\` ${describeStanding(one)}.`),
+    ...(notRun.length === 0 ? [] : [`Above this step, not run: ${notRun.join(', ')}.`]),
+    ...steps.flatMap(({ id }) => {
+      const standing = standings.get(id);
+      if (standing === undefined || standing.outcome === 'pass') return [];
+      return [`Above this step, \`${nameOf(standing.place)}\` ${describeStanding(standing)}.`];
+    }),
+  ];
 }

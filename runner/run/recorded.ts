@@ -1,0 +1,65 @@
+// Executes a step of a run that nobody leads, and hands it to the run's recorder if there is one.
+import type { Session } from '../execute/session.ts';
+import type { PlannedPhase } from '../model/plan.ts';
+import type { StepReport } from '../model/report.ts';
+import type { Step } from '../model/runbook.ts';
+import { createWalkState } from '../walk/state.ts';
+import { LedShell } from './led-shell.ts';
+import type { NoShell } from './no-shell.ts';
+import type { RunState } from './run-state.ts';
+import type { StepLimits } from './run-step.ts';
+import type { StepVisit } from './visit.ts';
+import { createProgram } from './walk.ts';
+
+/** A journal says what each step has changed in its shell. */
+const watched = new WeakMap<Session | NoShell, LedShell>();
+
+export async function executeRecorded(
+  run: RunState,
+  visit: StepVisit,
+  session: Session | NoShell,
+  limits: StepLimits,
+): ReturnType<RunState['execute']> {
+  const { recorder, keepsOutput } = run.context;
+  if (recorder === undefined) return await run.executeVisit(visit, session, limits);
+  const { sessions, values } = run;
+  const parts = { phase: visit.phase, sessions, values, checkJobs: () => run.checkJobs() };
+  const shell = watched.get(session) ?? (await LedShell.watch(parts, session));
+  watched.set(session, shell);
+  await shell.refresh();
+  const execute = () => run.executeVisit(visit, session, { ...limits, keepsOutput: true });
+  const turn = { ...visit, read: shell.read, listExported: shell.listExported };
+  const ran = await recorder.run(turn, () => shell.run(visit.step, {}, execute));
+  return keepsOutput ? ran : { ...ran, report: omitOutput(visit.step, ran.report) };
+}
+
+/** The output of a step that has passed is only for the journal, unless a table has decided by it. */
+function omitOutput({ decision }: Step, report: StepReport): StepReport {
+  if (report.outcome !== 'pass' || decision !== undefined) return report;
+  const { code, stdout, stderr, ...brief } = report;
+  const isTelling = report.warnings !== undefined || report.refusal !== undefined;
+  return isTelling && stderr !== undefined ? { ...brief, stderr } : brief;
+}
+
+/** Teardown is not interrupted by signals, and its steps simply follow each other. */
+export function executeTeardown(
+  run: RunState,
+  phase: PlannedPhase,
+  step: Step,
+  session: Session | NoShell,
+): ReturnType<RunState['execute']> {
+  const limits = { signal: undefined };
+  if (run.context.recorder === undefined) return run.execute(phase, step, session, limits);
+  const visit = {
+    phase,
+    step,
+    file: phase.file,
+    elements: phase.elements ?? {},
+    rounds: {},
+    isRouted: false,
+    undoNames: [],
+    required: [],
+    walk: { program: createProgram(run.plan, phase), state: createWalkState(step.id) },
+  };
+  return executeRecorded(run, visit, session, limits);
+}
