@@ -50,6 +50,11 @@ const events = {
   resume: 'Returned to the incident',
 };
 
+function describeEvent(entry: EntryOf<'close' | 'resume'> | { kind: 'back' | 'import' }): string {
+  const how = entry.kind === 'close' && entry.how;
+  return how ? `The run in a terminal has ended: ${how}` : events[entry.kind];
+}
+
 /** Says what has happened in one entry, with its command and its output if it has them. */
 function describeEntry(
   replay: Replay,
@@ -58,9 +63,8 @@ function describeEntry(
   origin: string,
 ): string {
   if (entry.kind === 'value') return `Set ${listValues({ [entry.name]: entry.value })}`;
-  if (entry.kind === 'close' && entry.how) return `The run in a terminal ended: ${entry.how}`;
   if (entry.kind !== 'copy' && entry.kind !== 'jump' && entry.kind !== 'result')
-    return events[entry.kind];
+    return describeEvent(entry);
   const visit = replay.byEntry.get(entry);
   const place = linkStep(replay, visit?.file ?? entry.file ?? '', entry.step, origin);
   const override = describeOverride(replay.overrides.get(entry));

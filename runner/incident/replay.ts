@@ -141,13 +141,17 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     if (step === undefined || (isOutOfOrder && entry.file === undefined)) return;
     if (entry.kind === 'result' && entry.isNote) return;
     if (this.#isUndoing && !this.library.findUndone(file, step.id)) return;
-    const isOfRunner = entry.kind !== 'jump' && entry.source === 'runner';
-    if (isOfRunner && this.library.isTeardown(file, step)) {
+    if (isOfRunner(entry) && this.library.isTeardown(file, step))
       this.#takeTeardown(entry, file, step);
-      return;
-    }
+    else this.#visitStep(entry, { file, step, isOutOfOrder });
+  }
+
+  #visitStep(
+    entry: EntryOf<'copy' | 'jump' | 'result'>,
+    { file, step, isOutOfOrder }: Pick<Visit, 'file' | 'step' | 'isOutOfOrder'>,
+  ): void {
     const before = alignStanding(this.standAt(file, step), entry);
-    if (isOfRunner && isAt(before, file, step.id)) this.standing = before;
+    if (isOfRunner(entry) && isAt(before, file, step.id)) this.standing = before;
     const check = this.findOpenCheck();
     const goesOn =
       entry.kind === 'jump' ? isOutOfOrder : entry.kind === 'result' && entry.source === 'click';
@@ -305,6 +309,10 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
       .slice(since + 1)
       .find((visit) => visit.file === file && namesNeededBy(visit.step).includes(name));
   }
+}
+
+function isOfRunner(entry: Entry): entry is Visit['entry'] & { readonly source: 'runner' } {
+  return 'source' in entry && entry.source === 'runner';
 }
 
 /**

@@ -1,7 +1,6 @@
 // `runbook receive`: checks its options, and serves until it is told to stop.
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
-import { getProxyForUrl } from 'proxy-from-env';
 import type { Values } from '../../diagnose/diagnosis.ts';
 import { openProject } from '../../diagnose/project.ts';
 import { NothingToDo, UserError } from '../../errors.ts';
@@ -10,11 +9,11 @@ import type { PageOptions } from '../../project/pages/open-pages.ts';
 import { refusePages } from '../../project/runs/prepare-runs.ts';
 import { refuseUndeclared } from '../../project/runs/refuse-runs.ts';
 import { safeLine } from '../../report/safe-lines.ts';
+import type { Format } from '../../system/chat/chats.ts';
+import { openWebhook, readSecret } from '../../system/chat/webhook.ts';
 import { exitCodes } from '../../system/exit-code.ts';
 import type { Io } from '../../system/io.ts';
-import { readInput } from '../../system/read-input.ts';
 import { stateFolder } from '../../system/state-folder.ts';
-import { adaptAddress, type Format, guessFormat } from './chats.ts';
 import type { Log } from './metrics.ts';
 import { startReceiver } from './receiver.ts';
 import { provideTokenFile } from './token.ts';
@@ -30,9 +29,7 @@ export interface ReceiveOptions extends PageOptions {
 }
 
 export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<number> {
-  const webhook = readWebhook(options.postTo, io);
-  const format = options.format ?? guessFormat(webhook);
-  const proxy = readProxy(webhook);
+  const { format, ...webhook } = openWebhook(options.postTo, options.format, '--post-to', io.cwd);
   const address = parseAddress(options.listen);
   const project = await openProject(options, io);
   const { opened } = project;
@@ -56,20 +53,13 @@ export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<n
   const token = readToken(tokenFile, io);
   const secrets = [
     token,
-    webhook.password,
-    ...webhook.pathname.split('/'),
-    ...webhook.searchParams.values(),
+    webhook.url.password,
+    ...webhook.url.pathname.split('/'),
+    ...webhook.url.searchParams.values(),
   ].filter((part) => part === token || part.length >= 16);
   const receiver = await startReceiver(
     { ...project, secrets },
-    {
-      ...address,
-      token,
-      webhook: { url: adaptAddress(webhook, format), proxy },
-      format,
-      folder,
-      log,
-    },
+    { ...address, token, webhook, format, folder, log },
   );
   log('token', `senders need the one in ${resolve(io.cwd, tokenFile)}`);
   log('listening', receiver.url);
@@ -78,44 +68,8 @@ export async function receiveCommand(options: ReceiveOptions, io: Io): Promise<n
   return io.signal.reason === 'SIGTERM' ? exitCodes.pass : exitCodes.interrupted;
 }
 
-/** The argument may be a mistyped secret, so errors do not repeat it. */
-function readSecret(file: string, option: string, { cwd }: Io): string {
-  try {
-    return readInput(file, cwd).toString().trim();
-  } catch (error) {
-    throw new UserError(
-      `The file of \`${option}\` could not be read (${(error as NodeJS.ErrnoException).code})`,
-      'check its path, and that this user may read it',
-    );
-  }
-}
-
-function readWebhook(given: string, io: Io): URL {
-  const text = given.includes('://') ? given : readSecret(given, '--post-to', io);
-  if (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text)) return new URL(text);
-  throw new UserError(
-    'Unexpected `--post-to`, expected one http or https URL, or a UTF-8 file with nothing else in it',
-  );
-}
-
-/** From `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY`, in either case. It may hold a password, so errors do not repeat it. */
-function readProxy(webhook: URL): URL | undefined {
-  const text = getProxyForUrl(webhook.href);
-  if (text === '') return undefined;
-  // The library gives an address without a scheme that of the webhook, but such a proxy speaks plain HTTP.
-  const isBare = Object.entries(process.env).some(
-    ([name, value]) => /_proxy$/i.test(name) && `${webhook.protocol}//${value}` === text,
-  );
-  const proxy = URL.parse(isBare ? text.replace(/^https:/, 'http:') : text);
-  if (proxy !== null && /^https?:$/.test(proxy.protocol)) return proxy;
-  throw new UserError(
-    'Unexpected proxy for the webhook, expected an http or https URL',
-    'correct `HTTPS_PROXY`, or list the host of the webhook in `NO_PROXY`',
-  );
-}
-
 function readToken(file: string, io: Io): string {
-  const token = readSecret(file, '--token-file', io);
+  const token = readSecret(file, '--token-file', io.cwd);
   if (/^[!-~]{16,}$/.test(token)) return token;
   throw new UserError(
     'Unexpected content of `--token-file`, expected one word of at least 16 ASCII characters',

@@ -1,10 +1,10 @@
 // `runbook receive …`: arguments and help.
 import { type Command, Option } from 'commander';
+import { formats } from '../../system/chat/chats.ts';
 import type { Io } from '../../system/io.ts';
 import { configOption, examples, type OnExit } from '../options/shared.ts';
 import { assignment } from '../options/values.ts';
 import type { ReceiveOptions } from './action.ts';
-import { formats } from './chats.ts';
 
 export function addReceive(program: Command, io: Io, onExit: OnExit): void {
   program

@@ -2,7 +2,7 @@
 import type { Summary } from '../../diagnose/summary.ts';
 import { count, formatDate } from '../../report/format-time.ts';
 import { safeLine, safeLines } from '../../report/safe-lines.ts';
-import { chats, type Format, type Style } from './chats.ts';
+import { chats, type Format, type Style } from '../../system/chat/chats.ts';
 
 const noticeTitles = {
   resolved: 'Resolved',

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import * as z from 'zod';
 import { formatTime } from '../../report/format-time.ts';
-import { type Format, formatRequest } from './chats.ts';
+import { type Format, formatRequest } from '../../system/chat/chats.ts';
 import { type Body, formatMessage, type Message } from './message.ts';
 import type { Log, Metrics } from './metrics.ts';
-import { postMessage, type Webhook } from './post.ts';
+import { postMessage, type Webhook } from '../../system/chat/post.ts';
 import { listEntries, nameEntry, openStateFolder } from './state.ts';
 
 export interface OutboxSettings {

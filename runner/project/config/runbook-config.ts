@@ -55,6 +55,8 @@ export interface RunbookConfig {
   readonly recordOutput?: boolean;
   /** `PAGE#STEP`, relative to the config file: a read-only step whose output each diagnosis shows as *What changed*. Default: none. */
   readonly whatChanged?: string;
+  /** The chat that is told when a run on a target begins to change it, and when that run ends. Default: none. */
+  readonly chat?: ChatConfig;
   /** The target that applies without `--target`. Default: `local`. */
   readonly defaultTarget?: string;
   /** Environments for `--target`, by name. `local`, which uses the pages' fixtures, always exists. Default: none. */
@@ -76,6 +78,13 @@ export interface AlertsConfig {
   readonly linkPrefix?: string;
   /** Whether notifications add the alert's labels to its link, so that the rules need not. Default false. */
   readonly linksGetLabels?: boolean;
+}
+
+export interface ChatConfig {
+  /** The URL of an incoming webhook, or a file that has it, relative to the config file. */
+  readonly webhook: string;
+  /** How the chat marks up text. Default: guessed from the URL, or else `slack`. */
+  readonly format?: 'slack' | 'markdown' | 'discord' | 'json';
 }
 
 export interface SiteConfig {

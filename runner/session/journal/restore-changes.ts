@@ -30,10 +30,8 @@ export function restoreChanges(plan: Plan, program: Program, journal: Journal): 
     if (entry.kind === 'copy') begun = entry;
     else {
       const isSetup = entry.page === undefined && setup.some(({ id }) => id === entry.step);
-      for (const name of Object.keys(entry.shell?.variables ?? {})) {
-        if (isSetup) fromSetup.add(name);
-        else fromSetup.delete(name);
-      }
+      for (const name of Object.keys(entry.shell?.variables ?? {}))
+        fromSetup[isSetup ? 'add' : 'delete'](name);
       if (entry.outcome === 'pass') changes = changes.filter(({ at }) => at !== entry.undoes);
     }
     const change = readChange(program, { begun, last: entry, fromSetup });

@@ -16,7 +16,7 @@ test('no duration is measured by the clock on the wall', () => {
     'commands/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
     'commands/receive/outbox.ts',
-    'commands/receive/post.ts',
+    'system/chat/post.ts',
     // They only format time stamps.
     'incident/from-report.ts',
     'incident/log.ts',

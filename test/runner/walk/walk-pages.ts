@@ -66,7 +66,6 @@ export function walkPages(texts: readonly string[], script: Script = {}) {
     steps,
     route: plan.route,
     parameters: Object.keys(plan.parameters),
-    offersUndo: script.offersUndo ?? false,
   });
   return walkProgram(program, createWalkState(steps[0]?.id, plan.alert), {
     ...script,
@@ -77,7 +76,7 @@ export function walkPages(texts: readonly string[], script: Script = {}) {
 export function walkProgram(
   program: Program,
   first: WalkState,
-  { prints = {}, shell: given }: Script = {},
+  { prints = {}, shell: given, offersUndo }: Script = {},
 ) {
   const shell: Record<string, string | null> = { ...given };
   const seen = {
@@ -110,6 +109,7 @@ export function walkProgram(
     if (output === skipped) seen.passed.push(id);
     else if (typeof output === 'string' || output.kind === 'result') seen.ran.push(text);
     event = typeof output === 'string' ? execute(position, text, output, shell) : output;
+    if (event.kind === 'result') event = { ...event, offersUndo };
   }
   throw new Error(`The walk does not end: ${seen.ran}`);
 }

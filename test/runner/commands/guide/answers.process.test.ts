@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { readIfThere } from '../../cli/run-cli.ts';
-import { diskFiles, openGuide, readEntries, slowPage, storyOf } from './guide-page.ts';
+import { diskFiles, openGuide, readJournal, slowPage, storyOf } from './guide-page.ts';
 
 const prompt = 'q quit ›';
 
@@ -36,7 +36,7 @@ describe('an answer', () => {
     screen.answer('');
     expect(await screen.exit()).toBe(0);
     expect(screen.shown()).toContain('node-9 has a new disk\n\n── Success metrics');
-    expect(storyOf(readEntries(folder))).toEqual([
+    expect(storyOf(readJournal(folder))).toEqual([
       'started by alice on local shell',
       'NODE=node-9 operator',
       'skip find-node: the alert names it',
@@ -75,7 +75,7 @@ describe('an answer', () => {
     await screen.waitFor(prompt);
     screen.answer('');
     expect(await screen.exit()).toBe(0);
-    expect(storyOf(readEntries(folder)).slice(1)).toEqual([
+    expect(storyOf(readJournal(folder)).slice(1)).toEqual([
       'skip find-node: done by the day shift',
       'skip stop-node: done by the day shift',
       'skip wipe-disk: done by the day shift',
@@ -111,7 +111,7 @@ describe('an answer', () => {
     await screen.waitFor(prompt);
     screen.answer('q');
     expect(await screen.exit()).toBe(130);
-    expect(storyOf(readEntries(folder)).slice(1)).toEqual([
+    expect(storyOf(readJournal(folder)).slice(1)).toEqual([
       'NODE=node-7 operator',
       'run wipe-disk',
       'wipe-disk fail: Unexpected exit code `1`, expected `0`',
@@ -147,7 +147,7 @@ describe('an answer', () => {
     await screen.waitFor(prompt);
     screen.press('C-d');
     expect(await screen.exit()).toBe(130);
-    expect(storyOf(readEntries(folder)).slice(1)).toEqual([
+    expect(storyOf(readJournal(folder)).slice(1)).toEqual([
       'run find-node',
       'NODE=node-7 capture',
       'find-node pass',

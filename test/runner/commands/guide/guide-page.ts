@@ -1,8 +1,9 @@
 // The page that the guide's tests lead through, and the program on its screen.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JournalEntry } from '../../../../runner/present/journal-entry.ts';
-import { readJournal } from '../../../../runner/present/journal-schema.ts';
+import type { Journal } from '../../../../runner/incident/journal.ts';
+import type { Entry } from '../../../../runner/incident/record.ts';
+import { openJournal } from '../../../../runner/session/journal/file.ts';
 import { openScreen, type Screen } from '../../../support/screen.ts';
 import { cliEnvironment, main, node, page } from '../../cli/run-cli.ts';
 
@@ -124,31 +125,30 @@ export function journalPath(cwd: string): string {
   return join('.runbook/journal', name);
 }
 
-export function readEntries(cwd: string, path = journalPath(cwd)): readonly JournalEntry[] {
-  const read = readJournal(readFileSync(join(cwd, path), 'utf8'));
-  if (read.kind === 'damaged') throw new Error(`line ${read.line}: ${read.reason}`);
-  return read.entries;
+export function readJournal(cwd: string, path = journalPath(cwd)): Journal {
+  return openJournal(path, cwd);
 }
 
 /** One short line an entry. */
-export function storyOf(entries: readonly JournalEntry[]): readonly string[] {
-  return entries.map(describeEntry);
+export function storyOf({ start, entries }: Journal): readonly string[] {
+  return [`started by ${start.witness.who} on ${start.target}`, ...entries.map(describeEntry)];
 }
 
-function describeEntry(entry: JournalEntry): string {
-  const why = 'reason' in entry && entry.reason !== undefined ? `: ${entry.reason}` : '';
+function describeEntry(entry: Entry): string {
   switch (entry.kind) {
-    case 'started':
-      return `started by ${entry.who} on ${entry.target}`;
-    case 'resumed':
-      return `resumed at ${entry.step}`;
-    case 'variable':
-      return `${entry.name}=${entry.value ?? '(secret)'} ${entry.source}`;
-    case 'decided':
-      return `${entry.choice} ${entry.step}${why}`;
-    case 'finished':
-      return `${entry.step} ${entry.outcome}${why}`;
-    case 'ended':
-      return `ended ${entry.how}`;
+    case 'value':
+      return `${entry.name}=${entry.value} ${entry.source}`;
+    case 'copy':
+      return `run ${entry.step}`;
+    case 'jump':
+      return `jump ${entry.step}`;
+    case 'result': {
+      const captured = Object.entries(entry.captured ?? {}).map((pair) => `, ${pair.join('=')}`);
+      return `${entry.step} ${entry.outcome}${entry.reason ? `: ${entry.reason}` : ''}${captured.join('')}`;
+    }
+    case 'close':
+      return `ended ${entry.how}${entry.step ? ` at ${entry.step}` : ''}`;
+    default:
+      return entry.kind;
   }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { page, readIfThere, runCli } from '../../cli/run-cli.ts';
-import { diskFiles, journalPath, openGuide, readEntries, steady, storyOf } from './guide-page.ts';
+import { diskFiles, journalPath, openGuide, readJournal, steady, storyOf } from './guide-page.ts';
 
 const prompt = 'q quit ›';
 
@@ -117,7 +117,7 @@ describe('a whole guided run', () => {
       • wipe-disk: Unexpected exit code \`1\`, expected \`0\`
       exit 1"
     `);
-    expect(storyOf(readEntries(folder))).toEqual([
+    expect(storyOf(readJournal(folder))).toEqual([
       'started by alice on local shell',
       'run find-node',
       'NODE=node-7 capture',
@@ -242,7 +242,7 @@ describe('a step in the background', () => {
     }
     expect(await screen.exit()).toBe(1);
     expect(screen.shown()).toContain('✗ serve has since failed');
-    expect(storyOf(readEntries(folder))).toEqual([
+    expect(storyOf(readJournal(folder))).toEqual([
       'started by alice on local shell',
       'run serve',
       'serve pass',

@@ -8,7 +8,7 @@ import { waitUntil } from '../../../../scripts/processes/wait-until.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import type { Screen } from '../../../support/screen.ts';
 import { readIfThere } from '../../cli/run-cli.ts';
-import { diskFiles, journalPath, openGuide, readEntries, slowPage, storyOf } from './guide-page.ts';
+import { diskFiles, journalPath, openGuide, readJournal, slowPage, storyOf } from './guide-page.ts';
 
 const prompt = 'q quit ›';
 /** Its second step writes `begun`, then runs until someone writes `go`. */
@@ -78,9 +78,9 @@ describe('a guide that is killed in the middle of a step', () => {
     const { folder, screen, alive } = await openInStep();
     process.kill(screen.pid(), 'SIGKILL');
     await waitUntil(() => alive() === 0, 60_000, 'the end of all that it started');
-    expect(storyOf(readEntries(folder))).toEqual(beginning);
+    expect(storyOf(readJournal(folder))).toEqual(beginning);
     await finishResumed(folder);
-    expect(storyOf(readEntries(folder))).toEqual([...beginning, ...end]);
+    expect(storyOf(readJournal(folder))).toEqual([...beginning, ...end]);
     expect((await readdir(folder)).filter((name) => name.startsWith('runbook-'))).toEqual([]);
   });
 
@@ -110,7 +110,7 @@ describe('a guide that is killed in the middle of a step', () => {
     await screen.exit();
     await appendFile(join(folder, journalPath(folder)), '{"at":"2026-01-05T03:12:05.000Z","ki');
     await finishResumed(folder);
-    expect(storyOf(readEntries(folder))).toEqual([...beginning, ...end]);
+    expect(storyOf(readJournal(folder))).toEqual([...beginning, ...end]);
   });
 });
 
@@ -118,7 +118,7 @@ test('a window that is closed in the middle of a step ends everything, and the j
   const { folder, screen, alive } = await openInStep();
   screen.close();
   await waitUntil(() => alive() === 0, 60_000, 'the end of all that it started');
-  expect(storyOf(readEntries(folder))).toEqual([
+  expect(storyOf(readJournal(folder))).toEqual([
     ...beginning,
     'wait error: Interrupted',
     'ended interrupted',
@@ -132,7 +132,7 @@ test('a terminate signal at a prompt ends the guide, resumable', async () => {
   await screen.waitFor(prompt);
   process.kill(screen.pid(), 'SIGTERM');
   expect(await screen.exit()).toBe(130);
-  expect(storyOf(readEntries(folder))).toEqual([
+  expect(storyOf(readJournal(folder))).toEqual([
     'started by alice on local shell',
     'ended interrupted',
   ]);
@@ -153,7 +153,7 @@ describe('Ctrl-C', () => {
     screen.answer('y');
     expect(await screen.exit()).toBe(0);
     expect(readIfThere(join(folder, 'changed-node-3'))).toBe('');
-    expect(storyOf(readEntries(folder)).slice(4)).toEqual([
+    expect(storyOf(readJournal(folder)).slice(4)).toEqual([
       'run wait',
       'wait error: Interrupted',
       'retry wait',
@@ -196,7 +196,7 @@ y or n ›`;
     unsure.answer('n');
     expect(await unsure.exit()).toBe(130);
     expect(unsure.shown()).toContain('Nothing was run.\n');
-    expect(storyOf(readEntries(folder))).toEqual(beginning);
+    expect(storyOf(readJournal(folder))).toEqual(beginning);
     const sure = openGuide(folder, ['slow.md', '--resume']);
     await sure.waitFor(question);
     sure.answer('y');

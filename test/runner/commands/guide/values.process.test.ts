@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { page, readIfThere } from '../../cli/run-cli.ts';
-import { diskFiles, diskPage, journalPath, openGuide, readEntries, storyOf } from './guide-page.ts';
+import { diskFiles, diskPage, journalPath, openGuide, readJournal, storyOf } from './guide-page.ts';
 
 const prompt = 'q quit ›';
 const token = 'hunter2-hunter2';
@@ -60,7 +60,7 @@ test('values that nobody gave are asked for, until they fit; secrets are on no s
   const journal = readFileSync(join(folder, journalPath(folder)), 'utf8');
   expect(journal).not.toContain('hunter2');
   expect(journal).not.toContain('session-4711');
-  expect(storyOf(readEntries(folder))).toEqual([
+  expect(storyOf(readJournal(folder))).toEqual([
     'started by alice on local shell',
     'NODE=node-2 parameter',
     'API_TOKEN=(secret) parameter',
@@ -94,7 +94,7 @@ test('a resumed run asks for its secrets again, and for nothing else', async () 
   expect(await screen.exit()).toBe(0);
   expect(screen.shown()).toContain('    [secret SESSION]\n    [secret API_TOKEN]\n');
   expect(screen.shown()).not.toContain('4712');
-  expect(storyOf(readEntries(folder)).slice(-4)).toEqual([
+  expect(storyOf(readJournal(folder)).slice(-4)).toEqual([
     'resumed at use-session',
     'run use-session',
     'use-session pass',

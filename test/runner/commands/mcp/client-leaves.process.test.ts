@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../../../scripts/processes/wait-until.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { cliEnvironment, main, node, readIfThere } from '../../cli/run-cli.ts';
-import { readEntries, storyOf } from '../guide/guide-page.ts';
+import { readJournal, storyOf } from '../guide/guide-page.ts';
 import { change, effectsIn, livePage, shellOf, step, untilGone } from '../guide/live-pages.ts';
 import { connect } from './assistant.ts';
 
@@ -36,7 +36,7 @@ test('a step reports progress, and stops when its call is cancelled', async () =
   await expect(call).rejects.toThrow();
   await untilGone(shellOf(folder));
   await page.end();
-  expect(storyOf(readEntries(folder))).toContain('slow error: Interrupted');
+  expect(storyOf(readJournal(folder))).toContain('slow error: Interrupted');
 });
 
 test.each([
@@ -64,7 +64,7 @@ test.each([
   await waitUntil(() => server.exitCode !== null, 20_000, 'the end of the server');
   expect(server.exitCode).toBe(exitCode);
   await untilGone(shellOf(folder));
-  expect(storyOf(readEntries(folder)).slice(-2)).toEqual([
+  expect(storyOf(readJournal(folder)).slice(-2)).toEqual([
     'slow error: Interrupted',
     'ended interrupted',
   ]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { adaptAddress, chats, guessFormat } from '../../../../runner/commands/receive/chats.ts';
+import { adaptAddress, chats, guessFormat } from '../../../../runner/system/chat/chats.ts';
 
 test.for([
   ['https://discord.com/api/webhooks/1/token', 'discord'],

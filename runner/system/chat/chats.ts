@@ -1,4 +1,4 @@
-// The chats that the receiver can post to: how each marks up text, how much it takes, and what it expects as a body. Pure.
+// The chats that the runner can post to: how each marks up text, how much it takes, and what it expects as a body. Pure.
 
 export const formats = ['slack', 'markdown', 'discord', 'json'] as const;
 export type Format = (typeof formats)[number];
