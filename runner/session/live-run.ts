@@ -4,7 +4,7 @@ import { relative, resolve } from 'node:path';
 import type { EntryOf, Start, Witness } from '../incident/record.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
-import type { Plan } from '../model/plan.ts';
+import { mayChange, type Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import type { OpenedPages, PageOptions } from '../project/pages/open-pages.ts';
@@ -13,6 +13,7 @@ import { describeRefusal, findRefusedStep } from '../run/consent.ts';
 import { listPageSteps } from '../run/injection-guard.ts';
 import type { Io } from '../system/io.ts';
 import { describeAftermath } from './aftermath.ts';
+import { Announcer } from './announcer.ts';
 import { Briefer } from './briefer.ts';
 import { listChangesInEffect, nameChange } from './journal/changes.ts';
 import { JournalWriter, newJournalPath, otherRunsOf } from './journal/file.ts';
@@ -55,6 +56,7 @@ export class LiveRun {
   readonly steps: readonly Step[];
   hasEnded = false;
   readonly #request: LiveRequest;
+  readonly #announcer: Announcer | undefined;
   readonly #lock: PageLock | undefined;
 
   /** Throws `PageLocked` if somebody else is running the page on the target. */
@@ -88,6 +90,8 @@ export class LiveRun {
     const variables = new Variables(plan, journal, masker);
     takeParameters(variables, plan, found);
     this.variables = variables;
+    const { chat } = request.opened.settings.config;
+    this.#announcer = chat && plan.target && new Announcer(chat, request, journal);
     this.briefer = new Briefer({
       plan,
       steps: this.steps,
@@ -102,7 +106,10 @@ export class LiveRun {
       variables,
       briefer: this.briefer,
       isLed: lead !== 'nobody',
-      beforeChange: async () => await lock?.hold(),
+      beforeChange: async (step) => {
+        await lock?.hold();
+        if (mayChange(step, plan)) this.#announcer?.announceStart(step);
+      },
     });
   }
 
@@ -140,7 +147,9 @@ export class LiveRun {
       this.journal.close();
       await this.#lock?.release();
     }
-    return await describeAftermath(this.#request, this.journal);
+    const aftermath = await describeAftermath(this.#request, this.journal);
+    const problems = (await this.#announcer?.announceEnd()) ?? [];
+    return [...aftermath, ...problems.flatMap((text) => ['', text])];
   }
 }
 

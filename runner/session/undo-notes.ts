@@ -51,5 +51,6 @@ export function describeChanges(program: Program, changes: readonly Change[]): r
 export function describeLackOfUndo(step: Step | undefined): string {
   const { undo, noUndo } = step ?? {};
   if (undo !== undefined) return '';
-  return ` ${noUndo?.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo?.reason ?? 'the page does not say how'}`;
+  if (noUndo === undefined) return ' has no `undo` block';
+  return ` ${noUndo.kind === 'unneeded' ? 'needs no undo' : 'cannot be undone'}: ${noUndo.reason}`;
 }

@@ -29,6 +29,7 @@ const topLevel: Readonly<Record<keyof RunbookConfig, true>> = {
   record: true,
   recordOutput: true,
   whatChanged: true,
+  chat: true,
   defaultTarget: true,
   targets: true,
 };
@@ -42,7 +43,8 @@ const knownKeys: Readonly<Record<string, readonly string[]>> = {
   'drill.pager': ['receiver', 'within'],
   site: ['folder', 'routes', 'examples'],
   alerts: ['rules', 'folder', 'url', 'generator', 'without', 'linkPrefix', 'linksGetLabels'],
-  'targets.*': ['shell', 'clients', 'env', 'secrets', 'policy'],
+  chat: ['webhook', 'format'],
+  'targets.*': ['shell', 'lock', 'clients', 'env', 'secrets', 'policy', 'labels'],
   'targets.*.policy': ['unclassed', 'mutating', 'destructive'],
 };
 

@@ -9,6 +9,7 @@ import { requirableKeys } from '../../model/review.ts';
 import { pluginRoutes } from '../../model/site.ts';
 import { parseDuration } from '../../parse/duration.ts';
 import { isFreeName } from '../../parse/step-block.ts';
+import { formats } from '../../system/chat/chats.ts';
 import type { RunbookConfig } from './runbook-config.ts';
 
 const variableName = z
@@ -194,6 +195,9 @@ const keys = z.strictObject({
       /^[^#]+#[^#]+$/,
       'expected a page and the name of a step, such as `docs/unknown.md#list-changes`',
     )
+    .exactOptional(),
+  chat: z
+    .strictObject({ webhook: z.string().min(1), format: z.enum(formats).exactOptional() })
     .exactOptional(),
   defaultTarget: z.string().min(1).exactOptional(),
   targets: z

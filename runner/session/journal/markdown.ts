@@ -40,15 +40,19 @@ function nameWitness({ who, host }: Witness): string {
   return `${who} on ${host}`;
 }
 
-function tellEntry(entry: Entry, { start }: Journal): readonly Row[] {
+function tellEntry(entry: Entry, { start, entries }: Journal): readonly Row[] {
   switch (entry.kind) {
     case 'value': {
       const source = entry.source === 'parameter' ? 'parameter' : 'typed by the operator';
       return [[tellValue(entry.name, entry.value), source]];
     }
     case 'copy':
-    case 'result':
-      return listStepEntries({ start, entries: [entry] }).flatMap(tellStepEntry);
+    case 'result': {
+      const isSkip = entry.kind === 'result' && entry.outcome === 'skip';
+      const upToIt = isSkip ? entries.slice(0, entries.indexOf(entry) + 1) : [entry];
+      const [own, previous] = listStepEntries({ start, entries: upToIt }).toReversed();
+      return own ? tellStepEntry(own, previous) : [];
+    }
     case 'jump':
       return [[`went to \`${entry.step}\``, '']];
     case 'resume': {
@@ -66,14 +70,16 @@ function tellEntry(entry: Entry, { start }: Journal): readonly Row[] {
   }
 }
 
-function tellStepEntry(entry: StepEntry): readonly Row[] {
+function tellStepEntry(entry: StepEntry, previous: StepEntry | undefined): readonly Row[] {
   const name = `\`${nameOf(entry)}\``;
   if (entry.kind === 'copy') return [[`${entry.source ? 'run' : 'copied'} ${name}`, '']];
   const { outcome, reason, row, details, captured = {} } = entry;
   const action = details?.action === undefined ? '' : ` → ${details.action}`;
   const verb = outcome === 'skip' ? 'chose' : 'matched';
   const followed = row === undefined ? '' : `; ${verb} ${row}${action}`;
-  if (outcome === 'skip') return [[`skipped ${name}`, `${reason ?? ''}${followed}`]];
+  const wasTried = previous !== undefined && nameOf(previous) === nameOf(entry);
+  if (outcome === 'skip')
+    return [[`${wasTried ? 'continued after' : 'skipped'} ${name}`, `${reason ?? ''}${followed}`]];
   const why = reason === undefined ? '' : `: ${reason}`;
   return [
     [`${name} **${nameOutcome(entry)}**`, `${tellHow(entry)}${why}${followed}`],

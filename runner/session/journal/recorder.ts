@@ -3,6 +3,7 @@ import type { EntryOf } from '../../incident/record.ts';
 import { describeWhen } from '../../model/decision.ts';
 import type { StepReport } from '../../model/report.ts';
 import { stepKey } from '../../model/route.ts';
+import type { Step } from '../../model/runbook.ts';
 import { classOf, isChange } from '../../model/step-class.ts';
 import { shortenOutput } from '../../present/shorten.ts';
 import type { Passing, RanStep, RecordedTurn, Recorder } from '../../run/step-controller.ts';
@@ -25,7 +26,7 @@ export interface RecorderParts {
   /** Whether a person or an assistant is asked before each step. */
   readonly isLed: boolean;
   /** Is awaited before each step that may change something, and throws if it must not begin. */
-  readonly beforeChange: () => Promise<void>;
+  readonly beforeChange: (step: Step) => Promise<void>;
 }
 
 export class JournalRecorder implements Recorder {
@@ -43,7 +44,7 @@ export class JournalRecorder implements Recorder {
   async run<Ran extends RanStep>(turn: RecordedTurn, execute: () => Promise<Ran>): Promise<Ran> {
     const { journal, variables, briefer, beforeChange } = this.#parts;
     const { step } = turn;
-    if (classOf(step) !== 'read-only') await beforeChange();
+    if (classOf(step) !== 'read-only') await beforeChange(step);
     const environment = briefer.environmentOf(step);
     journal.write({ kind: 'copy', ...this.#place(turn), ...(await this.#describeChange(turn)) });
     this.#ran.set(stepKey(turn.phase.file, step), turn);

@@ -28,16 +28,25 @@ export function restoreChanges(plan: Plan, program: Program, journal: Journal): 
   let begun: StepEntry | undefined;
   for (const entry of listStepEntries(journal)) {
     if (entry.kind === 'copy') begun = entry;
-    else {
-      const isSetup = entry.page === undefined && setup.some(({ id }) => id === entry.step);
-      for (const name of Object.keys(entry.shell?.variables ?? {}))
-        fromSetup[isSetup ? 'add' : 'delete'](name);
-      if (entry.outcome === 'pass') changes = changes.filter(({ at }) => at !== entry.undoes);
-    }
+    else noteAssigned(fromSetup, entry, setup);
+    if (entry.kind === 'result' && entry.outcome === 'pass')
+      changes = changes.filter(({ at }) => at !== entry.undoes);
     const change = readChange(program, { begun, last: entry, fromSetup });
     if (change !== undefined) changes = addChange(program, changes, change);
   }
   return changes;
+}
+
+function noteAssigned(
+  fromSetup: Set<string>,
+  { page, step, shell }: Extract<StepEntry, { kind: 'result' }>,
+  setup: readonly Step[],
+): void {
+  const isSetup = page === undefined && setup.some(({ id }) => id === step);
+  for (const name of Object.keys(shell?.variables ?? {})) {
+    if (isSetup) fromSetup.add(name);
+    else fromSetup.delete(name);
+  }
 }
 
 function readChange(program: Program, attempt: Try): Change | undefined {

@@ -5,7 +5,8 @@ import { expect, test } from 'vitest';
 import { digestSteps, formatRecord, parseRecord, parseRunbook } from '../../../runner/index.ts';
 import { readReport } from '../../../runner/project/results/read-report.ts';
 import { runbookName } from '../../../runner/report/name.ts';
-import { findJournal } from '../../../runner/session/find-journal.ts';
+import { openLibrary } from '../../../runner/session/aftermath.ts';
+import { findJournal } from '../../../runner/session/journal/find.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');
@@ -51,8 +52,9 @@ test.for([
   async ([, text, isRollback]) => {
     const folder = await scratchFolder({ 'journal.jsonl': text });
     const { runbook } = parseRunbook({ path: 'page.md', text: renamedPage });
-    const wanted = { named: 'journal.jsonl', isRollback, place: 'here', values: {} };
-    expect(findJournal(runbook, wanted, folder).progress.variables).toEqual({ HOST: 'a' });
+    const pages = openLibrary(runbook, undefined);
+    const wanted = { named: 'journal.jsonl', isRollback, place: 'here', values: {}, pages };
+    expect(findJournal(runbook, wanted, folder).shell.variables).toEqual({ HOST: 'a' });
   },
 );
 

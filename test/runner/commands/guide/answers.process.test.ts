@@ -38,6 +38,7 @@ describe('an answer', () => {
     expect(screen.shown()).toContain('node-9 has a new disk\n\n── Success metrics');
     expect(storyOf(readJournal(folder))).toEqual([
       'started by alice on local shell',
+      'jump find-node',
       'NODE=node-9 operator',
       'skip find-node: the alert names it',
       'skip stop-node: stopped already',
@@ -113,12 +114,12 @@ describe('an answer', () => {
     expect(await screen.exit()).toBe(130);
     expect(storyOf(readJournal(folder)).slice(1)).toEqual([
       'NODE=node-7 operator',
+      'jump wipe-disk',
       'run wipe-disk',
       'wipe-disk fail: Unexpected exit code `1`, expected `0`',
-      'retry wipe-disk',
+      'run wipe-disk',
       'wipe-disk pass',
-      'quit verify',
-      'ended quit',
+      'ended quit at verify',
     ]);
   });
 
@@ -149,10 +150,8 @@ describe('an answer', () => {
     expect(await screen.exit()).toBe(130);
     expect(storyOf(readJournal(folder)).slice(1)).toEqual([
       'run find-node',
-      'NODE=node-7 capture',
-      'find-node pass',
-      'quit stop-node',
-      'ended quit',
+      'find-node pass, NODE=node-7',
+      'ended quit at stop-node',
     ]);
   });
 });

@@ -144,7 +144,9 @@ function describeEntry(entry: Entry): string {
       return `jump ${entry.step}`;
     case 'result': {
       const captured = Object.entries(entry.captured ?? {}).map((pair) => `, ${pair.join('=')}`);
-      return `${entry.step} ${entry.outcome}${entry.reason ? `: ${entry.reason}` : ''}${captured.join('')}`;
+      const { step, outcome, reason } = entry;
+      const what = outcome === 'skip' ? `skip ${step}` : `${step} ${outcome}`;
+      return `${what}${reason ? `: ${reason}` : ''}${captured.join('')}`;
     }
     case 'close':
       return `ended ${entry.how}${entry.step ? ` at ${entry.step}` : ''}`;

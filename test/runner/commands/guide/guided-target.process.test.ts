@@ -27,7 +27,9 @@ describe('a target', () => {
     await screen.waitFor(prompt);
     screen.answer('q');
     expect(await screen.exit()).toBe(130);
-    expect(screen.shown()).toContain('    runbook guide disk.md --target prod --resume\n');
+    expect(screen.shown()).toContain(
+      '    runbook guide disk.md --target prod --resume --allow destructive --journal .runbook/',
+    );
   });
 
   test('whose name is not typed gets nothing', async () => {

@@ -60,18 +60,10 @@ async function finishResumed(folder: string): Promise<void> {
 const beginning = [
   'started by alice on local shell',
   'run set-up',
-  'NODE=node-3 capture',
-  'set-up pass',
+  'set-up pass, NODE=node-3',
   'run wait',
 ];
-const end = [
-  'resumed at wait',
-  'run wait',
-  'wait pass',
-  'run change',
-  'change pass',
-  'ended completed',
-];
+const end = ['resume', 'run wait', 'wait pass', 'run change', 'change pass', 'ended completed'];
 
 describe('a guide that is killed in the middle of a step', () => {
   test('leaves no process, and a journal that --resume goes on with', async () => {
@@ -120,8 +112,8 @@ test('a window that is closed in the middle of a step ends everything, and the j
   await waitUntil(() => alive() === 0, 60_000, 'the end of all that it started');
   expect(storyOf(readJournal(folder))).toEqual([
     ...beginning,
-    'wait error: Interrupted',
-    'ended interrupted',
+    'wait unjudged: Interrupted',
+    'ended interrupted at wait',
   ]);
   await finishResumed(folder);
 });
@@ -134,7 +126,7 @@ test('a terminate signal at a prompt ends the guide, resumable', async () => {
   expect(await screen.exit()).toBe(130);
   expect(storyOf(readJournal(folder))).toEqual([
     'started by alice on local shell',
-    'ended interrupted',
+    'ended interrupted at find-node',
   ]);
 });
 
@@ -153,10 +145,10 @@ describe('Ctrl-C', () => {
     screen.answer('y');
     expect(await screen.exit()).toBe(0);
     expect(readIfThere(join(folder, 'changed-node-3'))).toBe('');
-    expect(storyOf(readJournal(folder)).slice(4)).toEqual([
+    expect(storyOf(readJournal(folder)).slice(3)).toEqual([
       'run wait',
-      'wait error: Interrupted',
-      'retry wait',
+      'wait unjudged: Interrupted',
+      'run wait',
       'wait pass',
       'run change',
       'change pass',
@@ -171,7 +163,7 @@ describe('Ctrl-C', () => {
     screen.press('C-c');
     expect(await screen.exit()).toBe(130);
     expect(screen.shown()).toContain(
-      '\n\nQuit at step `find-node`. Completed steps are not undone. To continue:\n\n    runbook guide disk.md --resume\nexit 130',
+      `\n\nQuit at step \`find-node\`.\n\nTo continue:\n\n    runbook guide disk.md --resume --journal ${journalPath(folder)}\nexit 130`,
     );
   });
 });
@@ -234,7 +226,7 @@ y or n ›`;
     await first.waitFor(prompt);
     first.answer('q');
     await first.exit();
-    expect(first.shown()).toContain('    runbook guide disk.md --journal mine.jsonl --resume\n');
+    expect(first.shown()).toContain('    runbook guide disk.md --resume --journal mine.jsonl\n');
     const args = ['disk.md', '--resume', '--journal', 'mine.jsonl', '--target', 'prod'];
     const second = openGuide(folder, args);
     expect(await second.exit()).toBe(2);

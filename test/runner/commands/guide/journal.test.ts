@@ -1,113 +1,83 @@
 import { describe, expect, test } from 'vitest';
-import type { JournalEntry, NewEntry, Started } from '../../../../runner/present/journal-entry.ts';
-import { journalMarkdown } from '../../../../runner/present/journal-markdown.ts';
-import { readJournal } from '../../../../runner/present/journal-schema.ts';
-import { describeChanges, firstOpenStep, readProgress } from '../../../../runner/present/resume.ts';
+import { type Journal, parseJournal, splitJournal } from '../../../../runner/incident/journal.ts';
+import type { Entry, Start } from '../../../../runner/incident/record.ts';
 import { shortenOutput } from '../../../../runner/present/shorten.ts';
-import { passesIn, usualDuration } from '../../../../runner/present/usual-duration.ts';
+import { journalMarkdown } from '../../../../runner/session/journal/markdown.ts';
+import { describeOutcome } from '../../../../runner/session/journal/outcome.ts';
+import { readProgress } from '../../../../runner/session/journal/progress.ts';
+import { describeEdits } from '../../../../runner/session/journal/step-digests.ts';
+import { upgradeJournal } from '../../../../runner/session/journal/upgrade.ts';
+import { passesIn, usualDuration } from '../../../../runner/session/journal/usual-duration.ts';
 
 const at = '2026-01-05T03:12:05.000Z';
-const started: Started = {
-  at,
-  kind: 'started',
-  schema: 1,
+const file = 'disk.md';
+const witness = {
   who: 'alice',
   host: 'ops-1',
   pid: 7,
   processStartedAt: '1',
-  page: 'disk.md',
-  title: 'Disk | full',
   sha256: '0'.repeat(64),
+};
+const start: Start = {
+  at,
+  kind: 'start',
+  format: 1,
+  witness,
+  file,
+  title: 'Disk | full',
   target: 'prod',
-  practice: false,
   steps: { a: '1', b: '2', c: '3' },
 };
-const finished = (step: string, outcome: 'pass' | 'fail', durationMs = 5): NewEntry => ({
-  kind: 'finished',
+const begun = (step: string, more = {}): Entry => ({
+  at,
+  kind: 'copy',
+  source: 'runner',
+  file,
   step,
-  line: 3,
-  title: 'Look',
-  risk: 'read-only',
-  code: 'ls',
+  ...more,
+});
+const result = (
+  step: string,
+  outcome: 'pass' | 'fail' | 'skip',
+  more = {},
+  durationMs = 5,
+): Entry => ({
+  at,
+  kind: 'result',
+  source: 'runner',
+  file,
+  step,
   outcome,
-  durationMs,
-  stdout: '',
-  stderr: '',
+  command: 'ls',
+  details: { title: 'Look', line: 3, class: 'read-only', durationMs, stderr: '' },
+  ...more,
 });
-const decided = (step: string, choice: 'run' | 'retry' | 'skip' | 'leave' | 'quit'): NewEntry => ({
-  kind: 'decided',
+const close = (how: 'completed' | 'quit' | 'failed', step?: string): Entry => ({
+  at,
+  kind: 'close',
+  how,
   step,
-  line: 3,
-  choice,
 });
-const journal = (...entries: readonly NewEntry[]): readonly JournalEntry[] => [
-  started,
-  ...entries.map((entry): JournalEntry => ({ at, ...entry })),
-];
-const openStep = (...entries: readonly NewEntry[]): string | undefined =>
-  firstOpenStep(['a', 'b', 'c'], readProgress(journal(...entries)));
-
-describe('the step to go on with', () => {
-  test.each<[string, string | undefined, readonly NewEntry[]]>([
-    ['is the first of a run that has only begun', 'a', []],
-    ['is below one that passed', 'b', [decided('a', 'run'), finished('a', 'pass')]],
-    ['is one that failed', 'a', [decided('a', 'run'), finished('a', 'fail')]],
-    ['is one that was in flight', 'b', [finished('a', 'pass'), decided('b', 'run')]],
-    ['is below one that was skipped', 'b', [decided('a', 'skip')]],
-    ['is below one that was left as it is', 'b', [finished('a', 'fail'), decided('a', 'leave')]],
-    [
-      'is one that passed once and failed in a retry',
-      'a',
-      [finished('a', 'pass'), decided('a', 'retry'), finished('a', 'fail')],
-    ],
-    ['is one where someone left', 'b', [finished('a', 'pass'), decided('b', 'quit')]],
-    [
-      'is none when all are done',
-      undefined,
-      [finished('a', 'pass'), finished('b', 'pass'), decided('c', 'skip')],
-    ],
-  ])('%s', (_words, step, entries) => {
-    expect(openStep(...entries)).toBe(step);
-  });
-});
+const journal = (...entries: readonly Entry[]): Journal => ({ start, entries });
+const change = (number: number) => ({ change: { at: number, values: {} } });
 
 describe('progress', () => {
-  test('holds the last value of each variable, and of secrets only the names', () => {
-    const { variables, secrets, inFlight } = readProgress(
-      journal(
-        { kind: 'variable', name: 'NODE', value: 'n1', source: 'parameter' },
-        { kind: 'variable', name: 'TOKEN', source: 'parameter' },
-        { kind: 'variable', name: 'NODE', value: 'n2', source: 'operator' },
-        decided('a', 'run'),
-      ),
+  test('has the steps that are done, and the one whose result is unknown', () => {
+    const { done, inFlight } = readProgress(
+      journal(result('a', 'pass'), result('b', 'fail'), result('b', 'skip'), begun('c')),
     );
-    expect({ variables, secrets, inFlight }).toEqual({
-      variables: { NODE: 'n2' },
-      secrets: ['TOKEN'],
-      inFlight: 'a',
-    });
+    expect([[...done], inFlight]).toEqual([['a', 'b'], 'c']);
   });
 
-  test('of an older journal counts the variables that its steps assigned as lost', () => {
-    const step = { ...finished('a', 'pass'), code: 'export CONTEXT=staging' };
-    expect(readProgress(journal(step)).lost.variables).toEqual(['CONTEXT']);
-  });
-
-  test('goes by the page of the last process, and ends with `completed` only', () => {
-    const sha256 = '1'.repeat(64);
-    const resumed: NewEntry = { ...started, kind: 'resumed', step: 'b', sha256, pid: 8 };
-    const progress = readProgress(journal(resumed, { kind: 'ended', how: 'quit' }));
-    expect([progress.sha256, progress.witness.pid, progress.isComplete]).toEqual([
-      sha256,
-      8,
-      false,
-    ]);
-    expect(readProgress(journal({ kind: 'ended', how: 'completed' })).isComplete).toBe(true);
+  test('goes by the last process, and ends with `completed` only', () => {
+    const resume: Entry = { at, kind: 'resume', mode: 'steps', witness: { ...witness, pid: 8 } };
+    const progress = readProgress(journal(resume, close('quit')));
+    expect([progress.witness.pid, progress.isComplete]).toEqual([8, false]);
+    expect(readProgress(journal(close('completed'))).isComplete).toBe(true);
   });
 
   test('names what changed on the page, and what of it was done already', () => {
-    const now = { a: '1', b: '9', d: '4' };
-    expect(describeChanges(started.steps, now, new Set(['a', 'b']))).toEqual([
+    expect(describeEdits(start.steps, { a: '1', b: '9', d: '4' }, new Set(['a', 'b']))).toEqual([
       'step `b` has changed, after it was done',
       'step `c` was removed',
       'step `d` is new',
@@ -115,37 +85,82 @@ describe('progress', () => {
   });
 });
 
-describe('reading a journal', () => {
-  const lines = journal(decided('a', 'run'))
-    .map((entry) => `${JSON.stringify(entry)}\n`)
-    .join('');
+const undoing: Entry = { at, kind: 'resume', mode: 'undo', witness };
+const twoChanges = [result('a', 'pass', change(0)), begun('b', change(1)), close('quit', 'b')];
+test.each<[string, readonly Entry[]]>([
+  ['completed', [result('a', 'fail'), result('a', 'pass'), close('completed')]],
+  ['failed at `a`', [result('a', 'fail'), close('failed', 'a')]],
+  ['not finished: the run was killed, or is still going on', [begun('a')]],
+  [
+    'reached the end, but 1 step did not pass and it skipped 1 step',
+    [result('a', 'fail'), result('a', 'skip'), result('b', 'skip'), close('completed')],
+  ],
+  [
+    'quit before the end, at `b`; 1 change undone, 1 in effect',
+    [...twoChanges, undoing, result('undo-b', 'pass', { undoes: 1 }), close('completed')],
+  ],
+])('the outcome is “%s”', (outcome, entries) => {
+  expect(describeOutcome(journal(...entries))).toBe(outcome);
+});
 
-  test('gives back what was written, without a line that has no end', () => {
-    expect(readJournal(`${lines}{"at":"2026`)).toEqual({
-      kind: 'journal',
-      entries: journal(decided('a', 'run')),
-    });
+describe('reading a journal', () => {
+  const lines = [start, begun('a')].map((entry) => `${JSON.stringify(entry)}\n`).join('');
+  const read = (text: string) => parseJournal(upgradeJournal(splitJournal(text)));
+
+  test.each([
+    ['without a line that has no end', `${lines}{"at":"2026`],
+    ['as an editor on Windows saves it', `\uFEFF${lines.replaceAll('\n', '\r\n')}`],
+  ])('gives back what was written, %s', (_, text) => {
+    expect(read(text)).toEqual(journal(begun('a')));
   });
 
   test.each([
-    ['', 1, 'expected an entry of kind `started`'],
-    [
-      '{"kind":"x"}\n',
-      1,
-      "`kind`: Invalid discriminator value. Expected 'started' | 'resumed' | 'variable' | 'decided' | 'finished' | 'ended'",
-    ],
-    [`${lines}{\n`, 3, 'Invalid input: expected object, received undefined'],
-    [`${lines}{"at":"yesterday","kind":"ended","how":"quit"}\n`, 3, '`at`: Invalid ISO datetime'],
-  ])('names the line that is none', (text, line, reason) => {
-    expect(readJournal(text)).toEqual({ kind: 'damaged', line, reason });
+    ['', 1, 'it is no JSON object'],
+    [`${lines}{"kind":"x"}\n`, 3, 'its `kind` is not valid'],
+    [`${lines}{\n`, 3, 'it is no JSON object'],
+    [`${lines}{"at":"yesterday","kind":"close"}\n`, 3, 'its `at` is not valid'],
+  ])('names the line that is none', (text, line, message) => {
+    expect(() => read(text)).toThrow(expect.objectContaining({ line, message }));
+  });
+
+  test('of the first release counts the variables that its steps assigned as lost', () => {
+    const old = [
+      {
+        at,
+        kind: 'started',
+        schema: 1,
+        ...witness,
+        page: file,
+        title: '',
+        target: '',
+        practice: false,
+        steps: {},
+      },
+      {
+        at,
+        kind: 'finished',
+        step: 'a',
+        line: 3,
+        title: '',
+        risk: 'read-only',
+        code: 'export CONTEXT=staging',
+        outcome: 'pass',
+        durationMs: 1,
+        stdout: '',
+        stderr: '',
+      },
+    ];
+    expect(parseJournal(upgradeJournal(old)).entries).toMatchObject([
+      { shell: { variables: { CONTEXT: null } } },
+    ]);
   });
 });
 
 test('the usual duration is the median of the passes', () => {
   const passes = passesIn([
-    journal(finished('a', 'pass', 10), finished('a', 'fail', 1)),
-    journal(finished('a', 'pass', 900), finished('b', 'pass', 3)),
-    journal(finished('a', 'pass', 20)),
+    journal(result('a', 'pass', {}, 10), result('a', 'fail', {}, 1)),
+    journal(result('a', 'pass', {}, 900), result('b', 'pass', {}, 3)),
+    journal(result('a', 'pass', {}, 20)),
   ]);
   expect(usualDuration(passes.get('a') ?? [])).toBe(20);
   expect(usualDuration(passes.get('c') ?? [])).toBeUndefined();
@@ -160,14 +175,13 @@ test('long output keeps its beginning and its end', () => {
 });
 
 test('the post-mortem survives backticks, bars, line ends and control characters', () => {
-  const entry: NewEntry = {
-    ...(finished('a', 'fail') as object as Extract<NewEntry, { kind: 'finished' }>),
-    code: 'echo ```',
-    stdout: 'a\u001b[2Jb\n',
+  const entry = result('a', 'fail', {
+    command: 'echo ```',
+    output: 'a\u001b[2Jb\n',
     reason: 'x\n| y',
-  };
+  });
   const text = journalMarkdown(
-    journal(entry, { kind: 'variable', name: 'A', value: 'b`c', source: 'operator' }),
+    journal(entry, { at, kind: 'value', file, name: 'A', value: 'b`c', source: 'operator' }),
   );
   expect(text.slice(text.indexOf('| 03:12:05'))).toMatchInlineSnapshot(`
     "| 03:12:05 | started | by alice |

@@ -148,7 +148,8 @@ test('`--yes-read-only` runs neither a recognised change nor a step that the pol
     step('known', 'kubectl delete namespace shop'),
   ];
   const folder = await scratchFolder(livePage(steps));
-  const careful = guide(folder, ['--yes-read-only', '--target', 'careful', '--confirm', 'careful']);
+  const allowed = ['--target', 'careful', '--confirm', 'careful', '--allow', 'destructive'];
+  const careful = guide(folder, ['--yes-read-only', ...allowed]);
   await careful.waitFor(/plain {2}unclassed.*y run on careful/s);
   expect(effectsIn(folder)).toBeUndefined();
   await guide(folder, ['--yes-read-only']).waitFor(/destructive \(kubectl delete\).*type `known`/s);
@@ -174,7 +175,9 @@ describe('Rollback', () => {
     const folder = await scratchFolder(files);
     const screen = guide(folder);
     expect(await finish(screen, '', 'y')).toBe(0);
-    expect(screen.shown()).toContain('    runbook guide docs/page.md --resume --rollback\n');
+    expect(screen.shown()).toContain(
+      '    runbook guide docs/page.md --resume --rollback --journal ',
+    );
     const bare = guide(folder, ['--rollback']);
     await bare.waitFor('first set VICTIM');
     await finish(bare, 'q');

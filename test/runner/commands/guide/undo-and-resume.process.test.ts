@@ -60,7 +60,7 @@ describe('an undo', () => {
     );
     await guide('', 'y', 'y', 'y', 'y');
     expect(await guide('--undo', 'y')).toMatch(
-      /• `raise for NODE=c`[\s\S]*• `wipe` cannot be undone/,
+      /• `raise for NODE=c`[\s\S]*• `wipe` has no `undo` block/,
     );
     expect(await guide('--resume')).toContain('have been undone, so it cannot be resumed');
     expect(await guide('--undo', 'y', 'y')).toContain('End of the undo: of 3 steps, 3 passed');
@@ -164,17 +164,31 @@ describe('a resumed run', () => {
     }
   });
 
-  test('continues a loop from a journal without checkpoints, as older releases wrote it', async () => {
-    const { guide, effects, journal } = await open(
-      fence('bash risk=read-only', 'NODES=$(echo a b c)') + note('stop', '$NODE', 'each=NODE'),
-    );
-    await guide('', 'y');
-    writeFileSync(journal(), readFileSync(journal(), 'utf8').replaceAll(/,"checkpoint":.*/g, '}'));
-    expect(await guide('--resume', 'a b c', 'y', 'y')).toContain('the list of a loop, again');
-    expect(effects()).toEqual(['stop a', 'stop b', 'stop c']);
+  test('goes on in its turn of a computed list, although a step was added to the loop', async () => {
+    const body =
+      fence('bash name=list risk=read-only', 'NODES=$(echo a b c)') +
+      loop() +
+      note('stop', '$NODE');
+    const { folder, guide, effects } = await open(body);
+    await guide('', 'y', 'y');
+    writeFileSync(join(folder, 'a.md'), page(body + note('new', '$NODE')));
+    await guide('--resume', 'y', 'y', 'y', 'y');
+    expect(effects()).toEqual(['stop a', 'stop b', 'new b', 'stop c', 'new c']);
   });
 
-  test('asks again for a secret list, which is in no checkpoint', async () => {
+  test('is refused if the pages no longer lead to its last element', async () => {
+    const body = loop() + note('stop', '$NODE');
+    const { folder, guide, effects } = await open(
+      fence('bash name=list risk=read-only', 'NODES="x y"') + body,
+      nodes,
+    );
+    await guide('', 'y');
+    writeFileSync(join(folder, 'a.md'), page(body, nodes));
+    expect(await guide('--resume', 'y', 'y')).toContain('add `--from STEP`');
+    expect(effects()).toEqual(['stop x']);
+  });
+
+  test('asks again for a secret list, which is not in the journal', async () => {
     const { guide, effects, journal } = await open(
       note('use', '$WORD', 'each=WORD'),
       parameter('WORDS', 'type: secret'),
@@ -197,7 +211,7 @@ test('the guide changes no element with what a row captured for another', async 
 });
 
 test.each(['$(cat limit)', '($(cat limit) more)'])(
-  'a checkpoint does not hold the computed value %s',
+  'a journal does not hold the computed value %s',
   async (value) => {
     const body = fence('bash risk=read-only', `NODE=${value}`) + note('stop', '$NODE', 'each=NODE');
     const { guide, effects, journal } = await open(body, nodes, { limit: 'made-up-word' });

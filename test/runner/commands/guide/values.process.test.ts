@@ -63,10 +63,9 @@ test('values that nobody gave are asked for, until they fit; secrets are on no s
   expect(storyOf(readJournal(folder))).toEqual([
     'started by alice on local shell',
     'NODE=node-2 parameter',
-    'API_TOKEN=(secret) parameter',
+    'API_TOKEN=[secret API_TOKEN] parameter',
     'run log-in',
-    'SESSION=(secret) capture',
-    'log-in pass',
+    'log-in pass, SESSION=[secret SESSION]',
     'skip use-session: the token [secret API_TOKEN] was refused',
     'ended completed',
   ]);
@@ -95,7 +94,7 @@ test('a resumed run asks for its secrets again, and for nothing else', async () 
   expect(screen.shown()).toContain('    [secret SESSION]\n    [secret API_TOKEN]\n');
   expect(screen.shown()).not.toContain('4712');
   expect(storyOf(readJournal(folder)).slice(-4)).toEqual([
-    'resumed at use-session',
+    'resume',
     'run use-session',
     'use-session pass',
     'ended completed',

@@ -48,7 +48,8 @@ test('the class of a step and the policy decide, also in Teardown', async () => 
   ]);
   const { page } = await begin(steps, '--target', 'careful');
   expect((await page.run('marked')).data).toMatchObject({ state: 'ran' });
-  expect((await page.run('plain')).data).toMatchObject({ state: 'needs-approval' });
+  expect(page.data['steps'][1]).toMatchObject({ when_named: 'needs approval' });
+  expect((await page.run('plain')).text).toContain('which the run may need after `plain`');
   await page.skip('plain');
   await page.skip('unknown');
   expect((await page.run('known')).text).toContain(

@@ -36,7 +36,7 @@ test('a step reports progress, and stops when its call is cancelled', async () =
   await expect(call).rejects.toThrow();
   await untilGone(shellOf(folder));
   await page.end();
-  expect(storyOf(readJournal(folder))).toContain('slow error: Interrupted');
+  expect(storyOf(readJournal(folder))).toContain('slow unjudged: Interrupted');
 });
 
 test.each([
@@ -65,8 +65,8 @@ test.each([
   expect(server.exitCode).toBe(exitCode);
   await untilGone(shellOf(folder));
   expect(storyOf(readJournal(folder)).slice(-2)).toEqual([
-    'slow error: Interrupted',
-    'ended interrupted',
+    'slow unjudged: Interrupted',
+    'ended interrupted at slow',
   ]);
   expect(effectsIn(folder)).toBeUndefined();
 });

@@ -1,7 +1,5 @@
-import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { applyPatch, createPatch } from '../../../runner/present/patch.ts';
-import { fitsProgram, mapState } from '../../../runner/walk/saved-state.ts';
+import { mapState } from '../../../runner/walk/map-values.ts';
 import type { WalkState } from '../../../runner/walk/state.ts';
 import { change, look, loop, page, skipped, table, undo, walkPages } from './walk-pages.ts';
 
@@ -63,7 +61,7 @@ test('a Setup that was interrupted runs again for another finding', () => {
   expect([run('ready'), run('fix')]).toEqual([2, 1]);
 });
 
-test('every value of a state can be withheld, and put back', () => {
+test('every value that a state may give back to a variable can be replaced', () => {
   const other = page(`${linked}${undo('back')}## Setup\n\n${look('open DIR=v-dir')}`, {
     ZONE: 'label: zone',
   });
@@ -79,64 +77,16 @@ test('every value of a state can be withheld, and put back', () => {
   });
   const swap = (state: WalkState, from: string, to: string) => {
     const map = (_: string, value: string) => value.replaceAll(from, to);
-    return mapState(state, map, map);
+    return mapState(state, map);
   };
   expect([
     visits.some(({ state }) => state.undo),
     visits.some(({ state }) => state.suspended),
   ]).toEqual([true, true]);
   for (const { state } of visits) {
-    expect(JSON.stringify(swap(state, 'v-', 'w-'))).not.toContain('v-');
-    expect(swap(swap(state, 'v-', 'w-'), 'w-', 'v-')).toEqual({ ...state, changes: [] });
+    const { changes, ...swapped } = swap(state, 'v-', 'w-');
+    const text = JSON.stringify(swapped, (key, value) => (key === 'items' ? [] : value));
+    expect(text).not.toContain('v-');
+    expect(swap(swap(state, 'v-', 'w-'), 'w-', 'v-')).toEqual(state);
   }
-});
-
-test.each([
-  ['its text has changed', [caller(), `Note.\n\n${look('new')}${linked}`], true],
-  ['its step is gone', [caller(), loop() + look('see')], false],
-  ['its loop is gone', [caller(), look('see') + change('fix')], false],
-  ['its loop begins elsewhere', [caller(), loop() + change('fix')], false],
-  [
-    'its step has another loop',
-    [caller(), loop() + look('see') + change('fix', 'each=PORT')],
-    false,
-  ],
-  ['its row is gone', [caller('[Other](q.md)'), linked], false],
-  ['its page is gone', [caller('[Fix](r.md)'), linked, linked], false],
-])('whether a state fits after %s', (_, edited, fits) => {
-  const { visits, program } = walkPages([caller(), linked], {
-    shell,
-    prints: { ask: ['bad x', ''], fix: [recheck, ''] },
-  });
-  for (const { state } of visits.slice(2, 4)) {
-    expect(fitsProgram(walkPages(edited).program, state)).toBe(fits);
-    expect(
-      fitsProgram(
-        program,
-        mapState(
-          state,
-          (__, value) => value,
-          () => null,
-        ),
-      ),
-    ).toBe(false);
-  }
-});
-
-test('a patch turns one JSON value into any other', async () => {
-  const { value } = fc.letrec((tie) => ({
-    value: fc.oneof(
-      { maxDepth: 3 },
-      fc.constantFrom(null, 1, 'a'),
-      fc.array(tie('value'), { maxLength: 3 }),
-      fc.dictionary(fc.constantFrom('a', '0'), tie('value')),
-    ),
-  }));
-  await fc.assert(
-    fc.property(value, value, (before, after) => {
-      expect(applyPatch(before, JSON.parse(JSON.stringify(createPatch(before, after))))).toEqual(
-        after,
-      );
-    }),
-  );
 });

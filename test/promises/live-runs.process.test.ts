@@ -1,0 +1,239 @@
+// Promise 2, for live runs: whoever gives the orders, the page is checked and locked, the journal is true, and the changes
+// that are in effect can be taken back.
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { createProgram } from '../../runner/cli/program.ts';
+import type { Io } from '../../runner/system/io.ts';
+import { check, effect, fence, livePage } from '../runner/cli/live-page.ts';
+import { runCli, startCli } from '../runner/cli/run-cli.ts';
+import { journalPath } from '../runner/commands/guide/guide-page.ts';
+import { approve, connect } from '../runner/commands/mcp/assistant.ts';
+import { inFolder } from '../runner/consent/person.ts';
+import { table } from '../runner/walk/walk-pages.ts';
+import { patience, startChat } from '../support/chat.ts';
+import { startSshServer } from '../support/ssh-server.ts';
+
+const pause = effect('pause') + fence('bash undo', 'echo resume >>effects');
+const failing = fence('bash name=caught-up risk=read-only', 'test -e caught-up');
+const waiting = fence('bash name=wait risk=read-only', 'until [ -e go ]; do sleep 0.05; done');
+const config = (more: object) =>
+  `export const config = ${JSON.stringify({ template: [], targets: { here: { policy: 'open' } }, ...more })};`;
+
+/** A way goes through `a.md` on a target, agrees to each step, and leaves at the first that does not pass. */
+type Way = (folder: string, target: string) => Promise<string>;
+
+const call =
+  (command: string): Way =>
+  async (folder, target) => {
+    const args = [command, 'a.md', '--target', target, '--confirm', target];
+    const { stdout, stderr } = await runCli(folder, args);
+    return stdout + stderr;
+  };
+
+const guide = (folder: string, words: readonly string[]) =>
+  inFolder(folder, ['guide', '--yes-read-only', ...words], (prompt) =>
+    /^y.run/.test(prompt) ? 'y' : undefined,
+  );
+
+const ways: Record<string, Way> = {
+  run: call('run'),
+  update: call('update'),
+  vacuity: call('vacuity'),
+  guide: (folder, target) => guide(folder, ['a.md', '--target', target, '--confirm', target]),
+  async watch(folder, target) {
+    const child = startCli(folder, ['watch', 'a.md', '--target', target], { all: true });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    let output = '';
+    child.all?.on('data', (text) => {
+      output += text;
+    });
+    await expect.poll(() => output, patience).toMatch(/watching|error/i);
+    child.kill('SIGINT');
+    await child;
+    return output;
+  },
+  async mcp(folder, target) {
+    const assistant = await connect(folder, ['--target', target], { path: 'a.md' });
+    const started = await assistant.call('start_runbook', { page: 'a.md' });
+    if (started.isError) return started.text;
+    const { run } = started.data;
+    let told = '';
+    for (let step: unknown = started.data['next']; step; ) {
+      let answer = await assistant.call('run_step', { run, step });
+      if (answer.data['state'] === 'needs-approval') {
+        await approve(folder, answer, target);
+        answer = await assistant.call('run_step', { run, step });
+      }
+      told += answer.text;
+      step = answer.data['outcome'] === 'pass' && answer.data['next'];
+    }
+    return told + (await assistant.call('end_run', { run })).text;
+  },
+};
+
+/** Starts a run that has made its change, and waits at its next step until the file `go` exists. */
+async function holdPage(folder: string, target = 'here') {
+  const child = startCli(folder, ['run', 'a.md', '--target', target], {
+    env: { USER: 'root', SUDO_USER: 'first-operator' },
+  });
+  const finish = () => {
+    writeFileSync(join(folder, 'go'), '');
+    return child;
+  };
+  onTestFinished(async () => void (await finish()));
+  await expect.poll(() => existsSync(join(folder, 'effects')), patience).toBe(true);
+  return { child, finish };
+}
+
+const readPostMortem = async (folder: string) =>
+  (await runCli(folder, ['journal', journalPath(folder)])).stdout;
+
+test('every command that takes a target is tried', () => {
+  const program = createProgram({ env: {} } as Io, {
+    version: '0',
+    called: undefined,
+    onExit: () => undefined,
+  });
+  const withTarget = program.commands
+    .filter(({ options }) => options.some(({ long }) => long === '--target'))
+    .map((command) => command.name());
+  // The first executes nothing, and the second only read-only steps.
+  expect(withTarget.toSorted()).toEqual([...Object.keys(ways), 'plan', 'receive'].toSorted());
+});
+
+describe.each(Object.entries(ways))('%s', (_, way) => {
+  test('says what is in effect after a failure, also in the chat, and its command takes that back', async () => {
+    const chat = await startChat();
+    const { folder, effects } = await livePage(pause + failing + effect('promote'), '', {
+      'runbook.config.mjs': config({ chat: { webhook: chat.url } }),
+    });
+    const told = await way(folder, 'here');
+    expect(told).toContain('1 change is in effect on `here`:\n• `pause`\n');
+    expect(await readPostMortem(folder)).toMatch(
+      /- Outcome: (?:failed|quit before the end,) at `caught-up`\n- Changes in effect: `pause`\n/,
+    );
+    expect(chat.texts).toEqual([
+      expect.stringMatching(/ started .* on `here`\.\nIts first change is `pause`/),
+      expect.stringMatching(/ ended .*\nChanges in effect: 'pause'\nOutcome: .* at 'caught-up'/),
+    ]);
+
+    const [, command = ''] = /^ {4}runbook guide (.* --undo .*)$/m.exec(told) ?? [];
+    expect(await guide(folder, command.split(' '))).toContain('No change is in effect any more');
+    expect(effects()).toEqual(['pause', 'resume']);
+    expect(await readPostMortem(folder)).toContain('all changes were undone');
+  });
+
+  test('is refused while a colleague runs the page, and learns who that is', async () => {
+    const { folder, effects } = await livePage(pause + waiting);
+    const first = await holdPage(folder);
+    expect(await way(folder, 'here')).toMatch(/is locked on `here` by first-operator on /);
+    expect([(await first.finish()).exitCode, effects()]).toEqual([0, ['pause']]);
+  });
+
+  test.each([
+    ['on the main path', effect('promote', 'risk=destructive')],
+    ['in Teardown', `## Teardown\n\n${effect('promote', 'risk=destructive')}`],
+    [
+      'in a remedy that may follow',
+      `${fence('bash name=ask risk=read-only', 'echo down')}${table('`down` | [Promote](#promote)', 'nothing | Done')}## Promote\n\n${effect('promote', 'risk=destructive')}`,
+    ],
+  ])('makes no change if the policy refuses a later step %s', async (_where, later) => {
+    const policy = { mutating: 'run', destructive: 'refuse' };
+    const { folder, effects } = await livePage(check('look', 'fine') + pause + later, '', {
+      'runbook.config.mjs': config({ targets: { here: { policy } } }),
+    });
+    const told = await way(folder, 'here');
+    expect([effects(), told]).toEqual([[], expect.stringMatching(/refuses.*promote/s)]);
+  });
+});
+
+test('a run that is killed blocks nobody, and the next one learns what it has left', async () => {
+  const { folder, effects } = await livePage(pause + waiting);
+  const { child } = await holdPage(folder);
+  await expect.poll(() => readPostMortem(folder), patience).toContain('run `wait`');
+  child.kill('SIGKILL');
+  await child;
+  expect(await readPostMortem(folder)).toMatch(
+    /Operator: first-operator .*Outcome: not finished.*Changes in effect: `pause`\n/s,
+  );
+  const next = await inFolder(folder, ['guide', 'a.md', '--target', 'here'], () => undefined);
+  expect(next).toMatch(/has no end, and its changes are in\s+effect: `pause`/);
+  await guide(folder, ['a.md', '--target', 'here', '--undo']);
+  expect(effects()).toEqual(['pause', 'resume']);
+});
+
+test('of runs that start at the same moment, one gets the lock', async () => {
+  const { folder, effects } = await livePage(pause + waiting);
+  const ended: (number | undefined)[] = [];
+  const runs = Array.from({ length: 4 }, async () => {
+    ended.push((await runCli(folder, ['run', 'a.md', '--target', 'here'])).exitCode);
+  });
+  await expect.poll(() => ended.length, patience).toBe(3);
+  writeFileSync(join(folder, 'go'), '');
+  await Promise.all(runs);
+  expect([ended, effects()]).toEqual([[3, 3, 3, 0], ['pause']]);
+  expect(readdirSync(join(folder, '.runbook/locks'))).toEqual([]);
+});
+
+test('the lock is on the host that the target names, so it holds for another checkout', async () => {
+  const server = await startSshServer();
+  onTestFinished(() => server.stop());
+  const { folder: shared } = await livePage('');
+  const here = { policy: 'open', lock: server.prefix.join(' '), env: { RUNBOOK_LOCKS: shared } };
+  const checkOut = () =>
+    livePage(pause + waiting, '', { 'runbook.config.mjs': config({ targets: { here } }) });
+  const [one, other] = [await checkOut(), await checkOut()];
+  const first = await holdPage(one.folder);
+  expect((await other.runbook('run a.md --target here')).stdout).toContain('by first-operator');
+  expect((await first.finish()).stderr).not.toContain('this computer only');
+  writeFileSync(join(other.folder, 'go'), '');
+  expect((await other.runbook('run a.md --target here')).exitCode).toBe(0);
+});
+
+test('a holder that falls silent loses the lock, and makes no further change once another has it', {
+  tags: ['full'],
+}, async () => {
+  const { folder, effects } = await livePage(pause + waiting + effect('promote'));
+  const first = await holdPage(folder);
+  first.child.kill('SIGSTOP');
+  onTestFinished(() => void first.child.kill('SIGCONT'));
+  await expect.poll(() => readdirSync(join(folder, '.runbook/locks')), patience).toEqual([]);
+  const second = await connect(folder, ['--target', 'here'], { path: 'a.md' });
+  expect((await second.call('start_runbook', { page: 'a.md' })).isError).toBe(false);
+  first.child.kill('SIGCONT');
+  expect((await first.finish()).stderr).toMatch(/1 change is in effect.*locked on `here` by/s);
+  expect(effects()).toEqual(['pause']);
+});
+
+test('a chat that refuses holds up no step, and the operator is told', async () => {
+  const chat = await startChat([500, 404]);
+  const { runbook } = await livePage(pause + check('look', 'fine'), '', {
+    'runbook.config.mjs': config({ chat: { webhook: chat.url } }),
+  });
+  const { exitCode, stderr } = await runbook('run a.md --target here');
+  expect([exitCode, stderr]).toEqual([0, expect.stringMatching(/start .*HTTP 500.*end .*404/s)]);
+});
+
+test('a run that only reads takes no lock and posts nothing', async () => {
+  const chat = await startChat();
+  const { runbook, folder } = await livePage(check('look', 'fine'), '', {
+    'runbook.config.mjs': config({ chat: { webhook: chat.url } }),
+  });
+  expect((await runbook('run a.md --target here')).exitCode).toBe(0);
+  expect([chat.texts, readdirSync(join(folder, '.runbook')).includes('locks')]).toEqual([
+    [],
+    false,
+  ]);
+  expect(await readPostMortem(folder)).toContain('- Outcome: completed\n');
+});
+
+test('the guide goes on where `run` has failed, and takes Teardown again', async () => {
+  const body = `${pause}${failing}${effect('promote')}## Teardown\n\n${effect('tidy')}`;
+  const { runbook, folder, effects } = await livePage(body);
+  await runbook('run a.md --target here');
+  writeFileSync(join(folder, 'caught-up'), '');
+  await guide(folder, ['a.md', '--target', 'here', '--resume']);
+  expect(effects()).toEqual(['pause', 'tidy', 'promote', 'tidy']);
+  expect(await readPostMortem(folder)).toContain('- Outcome: completed\n');
+});

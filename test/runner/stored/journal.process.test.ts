@@ -1,0 +1,45 @@
+// The sample is a journal that release 0.3.0 has written: two of three turns of a remedy, with a resume between them.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { livePage } from '../cli/live-page.ts';
+import { inFolder } from '../consent/person.ts';
+
+const readSample = (name: string) => readFileSync(join(import.meta.dirname, `${name}.txt`), 'utf8');
+
+async function open() {
+  const opened = await livePage('', '', { 'a.md': readSample('roll.md'), a: '', b: '' });
+  const { folder } = opened;
+  const journal = readSample('journal-with-checkpoints.jsonl')
+    .replaceAll('/srv/ops', folder)
+    .replaceAll('"host":"vm"', `"host":"${hostname()}"`);
+  writeFileSync(join(folder, 'old.jsonl'), journal);
+  const words = ['guide', 'a.md', '--target', 'here', '--yes-read-only', '--journal', 'old.jsonl'];
+  const guide = (mode: string, ...answers: string[]) =>
+    inFolder(folder, [...words, mode], () => answers.shift());
+  return { ...opened, guide };
+}
+
+test('it is printed whole', async () => {
+  const { stdout } = await (await open()).runbook('journal old.jsonl');
+  expect(stdout).toContain('- Operator: operator on ');
+  expect(stdout).toContain('- Outcome: quit before the end, at `raise`\n');
+  expect(stdout).toContain('- Changes in effect: `raise for NODE=a`, `raise for NODE=b`\n');
+  expect(stdout).toContain('matched `low since <SINCE integer>` → Raise');
+  expect(stdout).toContain('| `SINCE` = `42` | captured from the output |');
+  expect(stdout).toContain('```text\nlow since 42\n```');
+});
+
+test('its changes are undone with the values that they had', async () => {
+  const { guide, effects } = await open();
+  await guide('--undo', 'y', 'y');
+  expect(effects()).toEqual(['back to old-b', 'back to old-a']);
+});
+
+test('it goes on in the third turn, and then all changes are undone', async () => {
+  const { guide, effects } = await open();
+  expect(await guide('--resume', 'a b c', 'y')).toContain('the list of a loop, again');
+  await guide('--undo', 'y', 'y', 'y');
+  expect(effects()).toEqual(['raise c 42', 'back to old-c', 'back to old-b', 'back to old-a']);
+});
