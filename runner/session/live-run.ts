@@ -119,7 +119,8 @@ export class LiveRun {
     const { target, runbook } = plan;
     const refused = target && findRefusedStep(plan);
     const isLocalLock = this.#lock !== undefined && findLockPrefix(plan).length === 0;
-    const killed = otherRunsOf(runbook.file, this.journal, io.cwd).filter(
+    const others = mayChangeAnything(plan) ? otherRunsOf(runbook.file, this.journal, io.cwd) : [];
+    const killed = others.filter(
       (other) => other.entries.at(-1)?.kind !== 'close' && listChangesInEffect(other).length > 0,
     );
     return [
@@ -128,7 +129,7 @@ export class LiveRun {
         : []),
       ...killed.map(
         (other) =>
-          `The run of \`${other.path}\` has no end, and its changes are in effect: ${listChangesInEffect(other).map(nameChange).join(', ')}.`,
+          `The run of \`${other.path}\` has no end, and its changes are in effect: ${listChangesInEffect(other).map(nameChange).join(', ')}. \`guide\` can \`--resume\` or \`--undo\` it, with that \`--journal\`.`,
       ),
       ...(isLocalLock
         ? [
@@ -161,7 +162,7 @@ export function listOwnSteps({ phases, runbook }: Plan): readonly Step[] {
 }
 
 /** Returns whether any step that the run can reach may change something. */
-export function mayChangeAnything(plan: Plan): boolean {
+function mayChangeAnything(plan: Plan): boolean {
   return listPageSteps(plan).some(
     (step) => classOf(step) !== 'read-only' && step.skipReason === undefined,
   );

@@ -16,9 +16,12 @@ import { startSshServer } from '../support/ssh-server.ts';
 
 const pause = effect('pause') + fence('bash undo', 'echo resume >>effects');
 const failing = fence('bash name=caught-up risk=read-only', 'test -e caught-up');
-const waiting = fence('bash name=wait risk=read-only', 'until [ -e go ]; do sleep 0.05; done');
+const waiting = fence(
+  'bash name=wait risk=read-only timeout=5m',
+  'until [ -e go ]; do sleep 0.05; done',
+);
 const config = (more: object) =>
-  `export const config = ${JSON.stringify({ template: [], targets: { here: { policy: 'open' } }, ...more })};`;
+  `export const config = ${JSON.stringify({ template: [], rules: { 'check/unverified-change': 'off' }, targets: { here: { policy: 'open' } }, ...more })};`;
 
 /** A way goes through `a.md` on a target, agrees to each step, and leaves at the first that does not pass. */
 type Way = (folder: string, target: string) => Promise<string>;
@@ -158,7 +161,7 @@ test('a run that is killed blocks nobody, and the next one learns what it has le
     /Operator: first-operator .*Outcome: not finished.*Changes in effect: `pause`\n/s,
   );
   const next = await inFolder(folder, ['guide', 'a.md', '--target', 'here'], () => undefined);
-  expect(next).toMatch(/has no end, and its changes are in\s+effect: `pause`/);
+  expect(next).toMatch(/has no end, and its changes are in\s+effect:\s+`pause`/);
   await guide(folder, ['a.md', '--target', 'here', '--undo']);
   expect(effects()).toEqual(['pause', 'resume']);
 });

@@ -110,7 +110,7 @@ test('a route has the parameters that a section needs, and nothing for a page wi
   ]);
 });
 
-test('the steps ahead of a remedy are all that it may need, and that a policy judges', () => {
+test('the steps ahead of a procedure are all that it may need, and that a policy judges', () => {
   const tabs = ['a', 'b']
     .map((name) => `### ${name}\n\n<!-- tab: ON=${name} -->\n\n${change(`on-${name}`)}`)
     .join('');
@@ -135,7 +135,7 @@ test('the steps ahead of a remedy are all that it may need, and that a policy ju
       .map(({ step, isNested }) => (isNested ? `(${step.id})` : step.id))
       .join(' ');
   expect([ahead(0), ahead(2), ahead(2, { ON: 'b' })]).toEqual([
-    '',
+    'verify (first) (stop) (inner) (open) (on-a) (on-b) (undo-stop)',
     'inner (open) (on-a) (on-b) (undo-stop)',
     'inner (open) (on-b) (undo-stop)',
   ]);
