@@ -18,6 +18,7 @@ export function addCopiedChanges({ before, step }: Visit, earlier: readonly Visi
   }
   const { clock, changes } = before.state;
   const added = [...lastVisits.values()]
+    .filter(({ entry }) => entry.kind === 'copy' || entry.outcome !== 'skip')
     .filter((visit) => !isListed(visit, changes))
     .map((visit, index) => ({
       at: clock + index,

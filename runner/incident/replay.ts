@@ -204,7 +204,7 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     const row = rows?.findIndex((each) => describeWhen(each) === entry.row);
     if (row === -1) return undefined;
     const names = [...step.captures, ...(rows?.[row ?? -1]?.captures ?? [])];
-    const captured = this.#pickCaptures(step, names, entry.captured ?? {});
+    const captured = this.#pickCaptures(step, names, entry);
     // The old value of a capture that has not arrived would be wrong now.
     const outdated = outcome === 'skip' ? [] : names;
     const kept = Object.entries(withShell.variables).filter(([name]) => !outdated.includes(name));
@@ -222,8 +222,9 @@ export class Replay<Pages extends PageLibrary = SiteLibrary> {
     return { ...visit, variables, row: settleRow(before, step, { row, captured }) };
   }
 
-  #pickCaptures(step: Step, names: readonly string[], captured: Values): Values {
-    if (!this.#isTrusted) return pickCaptures(step, names, captured);
+  #pickCaptures(step: Step, names: readonly string[], entry: EntryOf<'result'>): Values {
+    const { captured = {}, details } = entry;
+    if (!this.#isTrusted || details === undefined) return pickCaptures(step, names, captured);
     // The journals of release 0.3.0 have a value only where it has changed.
     const known = Object.entries({ ...this.standing.variables, ...captured });
     return Object.fromEntries(known.filter(([name]) => names.includes(name)));

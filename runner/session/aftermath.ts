@@ -17,7 +17,7 @@ import { createPageProgram } from '../run/walk.ts';
 import { listChangesInEffect, listUndoneSteps, nameChange } from './journal/changes.ts';
 import type { StoredJournal } from './journal/file.ts';
 import { restoreChanges } from './journal/restore-changes.ts';
-import type { LiveRequest } from './live-run.ts';
+import type { LiveRequest } from './live-request.ts';
 import { stepsToUndo } from './rollback.ts';
 import { describeLackOfUndo } from './undo-notes.ts';
 

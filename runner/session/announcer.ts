@@ -9,7 +9,7 @@ import { chats, formatRequest, type Style } from '../system/chat/chats.ts';
 import { listChangesInEffect, nameChange } from './journal/changes.ts';
 import { describeOutcome } from './journal/outcome.ts';
 import { readProgress } from './journal/progress.ts';
-import type { LiveRequest } from './live-run.ts';
+import type { LiveRequest } from './live-request.ts';
 
 /** A message names this many changes, and counts the others. */
 const changesMax = 10;

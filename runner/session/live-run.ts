@@ -7,11 +7,9 @@ import { maskerOf } from '../mask/plan-masker.ts';
 import { mayChange, type Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
-import type { OpenedPages, PageOptions } from '../project/pages/open-pages.ts';
 import { environmentOf } from '../project/runs/prepare-runs.ts';
 import { describeRefusal, findRefusedStep } from '../run/consent.ts';
 import { listPageSteps } from '../run/injection-guard.ts';
-import type { Io } from '../system/io.ts';
 import { describeAftermath } from './aftermath.ts';
 import { Announcer } from './announcer.ts';
 import { Briefer } from './briefer.ts';
@@ -20,30 +18,10 @@ import { JournalWriter, newJournalPath, otherRunsOf } from './journal/file.ts';
 import type { Found } from './journal/find.ts';
 import { JournalRecorder } from './journal/recorder.ts';
 import { stepDigests } from './journal/step-digests.ts';
+import type { LiveRequest } from './live-request.ts';
 import { PageLock } from './page-lock.ts';
 import { Variables } from './variables.ts';
 import { witnessOf } from './witness.ts';
-
-export interface LiveOptions extends Pick<PageOptions, 'config'> {
-  /** The path of the journal, in place of a new file in `.runbook/journal/`. */
-  readonly journal?: string | undefined;
-  readonly rollback?: boolean;
-  readonly undo?: boolean;
-  /** The run is for practice, on the page's fixture. */
-  readonly fixture?: boolean;
-}
-
-export interface LiveRequest {
-  readonly plan: Plan;
-  readonly opened: OpenedPages;
-  readonly lead: 'person' | 'assistant' | 'nobody';
-  /** The name of the target, or else that of the local shell or the fixture. */
-  readonly place: string;
-  readonly options: LiveOptions;
-  /** The journal that this run continues, undoes or rolls back. */
-  readonly found?: Found | undefined;
-  readonly io: Io;
-}
 
 export type LiveEnd = Omit<EntryOf<'close'>, 'kind' | 'at'>;
 
@@ -59,7 +37,7 @@ export class LiveRun {
   readonly #announcer: Announcer | undefined;
   readonly #lock: PageLock | undefined;
 
-  /** Throws `PageLocked` if somebody else is running the page on the target. */
+  /** Throws a `UserError` if somebody else is running the page on the target. */
   static async begin(request: LiveRequest): Promise<LiveRun> {
     const { plan, opened, lead, io } = request;
     const masker = maskerOf(plan, environmentOf(opened, io));

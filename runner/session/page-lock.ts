@@ -31,9 +31,6 @@ const leaseSeconds = 30;
 const answerMs = 30_000;
 const releaseMs = 2000;
 
-/** Somebody else is running the page on the target. */
-export class PageLocked extends UserError {}
-
 export class PageLock {
   readonly #request: LockRequest;
   #shell: ChildProcess | undefined;
@@ -86,10 +83,11 @@ async function takeLock(request: LockRequest): Promise<ChildProcess> {
   const answer = await Promise.race([readAnswer(child, mark, request.signal), startFailure]);
   if (answer === 'taken') return child;
   await endShell(child);
-  if (answer.startsWith('held '))
-    throw new PageLocked(
-      `\`${page}\` is locked on \`${target}\` by ${safeLine(answer.slice('held '.length))}`,
-      `ask them before you go on. The lock ends with their run, or ${leaseSeconds} seconds after they lose their connection`,
+  const [, pid, holder] = /^held (\d+) (.*)/.exec(answer) ?? [];
+  if (holder !== undefined)
+    throw new UserError(
+      `\`${page}\` is locked on \`${target}\` by ${safeLine(holder)}`,
+      `ask them first. If they cannot be reached, \`${[...prefix, 'kill', pid].join(' ')}\` ends the lock`,
     );
   const command = [...prefix, 'bash'].join(' ');
   throw new HostTrouble(
@@ -146,8 +144,8 @@ function writeScript({ page, target, env, holder }: LockRequest, mark: string): 
     '    fi',
     '    name= beat=; { read -r name; while read -r line; do beat=$line; done; } <"$file"',
     // Without a beat, its writer is asking for the lock at this very moment.
-    '    [[ $beat =~ ^[1-9][0-9]*$ ]] || { rival=${name:-somebody}; continue; }',
-    `    (( $(date +%s) - beat > ${leaseSeconds + 5} )) || { echo "${mark} held $name"; exit; }`,
+    '    [[ $beat =~ ^[1-9][0-9]*$ ]] || { rival="${file##*.} ${name:-somebody}"; continue; }',
+    `    (( $(date +%s) - beat > ${leaseSeconds + 5} )) || { echo "${mark} held \${file##*.} $name"; exit; }`,
     '  done',
     '  [[ $rival ]] || break',
     '  rm -f -- "$own"; sleep "0.$((RANDOM % 3))$((RANDOM % 10))"',

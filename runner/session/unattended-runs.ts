@@ -10,7 +10,8 @@ import { runPlan } from '../run/run-plan.ts';
 import { reportPlanNotRun } from '../run/run-with-retries.ts';
 import type { Io } from '../system/io.ts';
 import type { EarlyEnd } from './journal/recorder.ts';
-import type { LiveEnd, LiveOptions, LiveRun } from './live-run.ts';
+import type { LiveOptions } from './live-request.ts';
+import type { LiveEnd, LiveRun } from './live-run.ts';
 
 /** Gives `work` the function that runs a plan. However `work` ends, this then says what each live run has left behind. */
 export async function withLiveRuns<Result>(
@@ -46,7 +47,7 @@ export async function withLiveRuns<Result>(
       return result;
     } finally {
       const lines = await live.end(end);
-      told.push('', `Journal: ${safeLine(live.journal.path)}`, ...lines);
+      if (lines.length > 0) told.push('', `Journal: ${safeLine(live.journal.path)}`, ...lines);
     }
   };
   try {

@@ -166,6 +166,18 @@ test('a run that is killed blocks nobody, and the next one learns what it has le
   expect(effects()).toEqual(['pause', 'resume']);
 });
 
+test('the command in the refusal ends the lock, and its holder then makes no further change', async () => {
+  const { folder, effects, runbook } = await livePage(pause + waiting + effect('promote'));
+  const first = await holdPage(folder);
+  const { stdout } = await runbook('run a.md --target here');
+  process.kill(Number(/`kill (\d+)`/.exec(stdout)?.[1]));
+  await expect.poll(() => readdirSync(join(folder, '.runbook/locks')), patience).toEqual([]);
+  const second = await connect(folder, ['--target', 'here'], { path: 'a.md' });
+  expect((await second.call('start_runbook', { page: 'a.md' })).isError).toBe(false);
+  expect((await first.finish()).stderr).toMatch(/1 change is in effect.*locked on `here` by/s);
+  expect(effects()).toEqual(['pause']);
+});
+
 test('of runs that start at the same moment, one gets the lock', async () => {
   const { folder, effects } = await livePage(pause + waiting);
   const ended: (number | undefined)[] = [];

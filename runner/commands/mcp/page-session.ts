@@ -69,19 +69,21 @@ export class PageSession {
   readonly warnings: readonly string[];
   /** Whether each step simply follows the one above it. */
   readonly #isStraight: boolean;
-  readonly #live: LiveRun;
   readonly #briefer: Briefer;
   readonly #record: JournalRecorder;
   readonly #ended = new AbortController();
   readonly #done: Promise<RunbookResult>;
+  /** The lock ends with the last step, because an assistant may never call `end_run`. */
+  readonly #aftermath: Promise<readonly string[]>;
   /** The step that waits for the assistant; undefined after the last one. */
   #turn: Promise<Turn | undefined>;
   #offer: (turn: Turn | undefined) => void = () => undefined;
   #lastRun: Turn | undefined;
   #work: Promise<unknown> | undefined;
   #onAttempt: StepCall['onAttempt'] | undefined;
-  /** Whether the run was ended with steps left. */
-  #isCutShort = false;
+  /** The step at which the run was ended, if any was left. */
+  #leftAt: string | undefined;
+  #wasInStep = false;
 
   constructor({ plan, env, live, io }: SessionOf) {
     const { steps, variables } = live;
@@ -90,7 +92,6 @@ export class PageSession {
     this.journal = live.journal.path;
     this.warnings = live.listWarnings();
     this.gate = new StepGate({ plan, variables, cwd: io.cwd });
-    this.#live = live;
     this.#briefer = live.briefer;
     this.#record = live.recorder;
     this.#turn = this.#awaitTurn();
@@ -104,12 +105,18 @@ export class PageSession {
       lead: (turn) =>
         new Promise((decide) => {
           this.#briefer.noteVisit(turn);
-          if (this.#ended.signal.aborted) this.#stop(decide);
+          if (this.#ended.signal.aborted) this.#stop({ ...turn, decide });
           else this.#offer({ ...turn, decide });
         }),
     }).finally(() => this.#offer(undefined));
+    this.#aftermath = Promise.allSettled([this.#done]).then(([{ status }]) => {
+      const isCompleted = status === 'fulfilled' && this.#leftAt === undefined;
+      const early = this.#wasInStep ? 'interrupted' : 'quit';
+      const how = isCompleted ? 'completed' : early;
+      return live.end({ how, step: this.#leftAt, early: this.#record.early });
+    });
     // A failure shows at the next call.
-    this.#done.catch(() => undefined);
+    this.#aftermath.catch(() => undefined);
   }
 
   /** Runs the step if it is the next one. May be called again after a failure. */
@@ -179,20 +186,17 @@ export class PageSession {
 
   /** Stops the step that is running, and runs no other, not even Teardown. Resolves to lines about what is in effect. */
   async end(): Promise<readonly string[]> {
-    const isInStep = this.#work !== undefined;
+    this.#wasInStep = this.#work !== undefined;
     this.#ended.abort();
     await Promise.allSettled([this.#work]);
     this.gate.withdraw();
     const turn = await this.#turn;
-    if (turn !== undefined) this.#stop(turn.decide);
-    const [{ status }] = await Promise.allSettled([this.#done]);
-    const early = isInStep ? 'interrupted' : 'quit';
-    const how = this.#isCutShort || status === 'rejected' ? early : 'completed';
-    return await this.#live.end({ how, step: turn?.step.id, early: this.#record.early });
+    if (turn !== undefined) this.#stop(turn);
+    return await this.#aftermath;
   }
 
-  #stop(decide: Turn['decide']): void {
-    this.#isCutShort = true;
+  #stop({ step, decide }: Turn): void {
+    this.#leftAt ??= step.id;
     decide({ kind: 'stop', reason: 'The assistant ended the run' });
   }
 

@@ -130,6 +130,7 @@ class Translation {
     return {
       ...entry,
       ...facts,
+      details: undefined,
       captured: Object.fromEntries(captured),
       shell: entry.shell && { variables: Object.fromEntries(assigned), functions: [] },
     };
