@@ -12,9 +12,9 @@ export interface Change {
   readonly lost?: readonly string[];
   /**
    * Why its undo may not restore what was there. `repeated`: a later try may have replaced the copy that this one
-   * saved. `edited`: the page has other commands for the step now.
+   * saved. `edited`: the page has other commands for the step now. `overtaken`: a later change cannot be undone.
    */
-  readonly caveat?: 'repeated' | 'edited';
+  readonly caveat?: 'repeated' | 'edited' | 'overtaken';
 }
 
 /** Undefined if nothing speaks against the undo. */
@@ -24,6 +24,8 @@ export function describeCaveat({ caveat, step }: Change): string | undefined {
       return `\`${step}\` ran again after this try, and may have replaced the copy that this undo restores. Check the result`;
     case 'edited':
       return `\`${step}\` had other commands when it ran, so this undo may not fit. The journal has the old ones`;
+    case 'overtaken':
+      return `A change after \`${step}\` cannot be undone, and this undo expects the state before that change. It may do harm now`;
     default:
       return caveat satisfies undefined;
   }

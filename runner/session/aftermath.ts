@@ -34,6 +34,9 @@ export async function describeAftermath(
   return paragraphs.flatMap((lines) => ['', ...lines.map(safeLine)]);
 }
 
+const overtaken =
+  'The changes before one that cannot be undone should stay: their undos expect the state before it.';
+
 type Paragraphs = readonly (readonly string[])[];
 
 function describeChanges(request: LiveRequest, journal: StoredJournal): Paragraphs {
@@ -53,13 +56,17 @@ function describeChanges(request: LiveRequest, journal: StoredJournal): Paragrap
     }),
   ];
   if (options.rollback) return [list];
-  const undos = [...steps.values()].flatMap((step) => step?.undo ?? []);
+  const listUndos = (isOvertaken: boolean) =>
+    changes
+      .filter(({ caveat }) => (caveat === 'overtaken') === isOvertaken)
+      .flatMap(({ at }) => steps.get(at)?.undo ?? []);
   const rollback = options.undo ? [] : stepsToUndo(plan.runbook);
   const offer = (text: string, mode: string, needed: readonly Step[]): Paragraphs =>
     needed.length === 0 ? [] : [[text], [writeCommand(request, journal, mode, needed)]];
   return [
     list,
-    ...offer('To undo the changes, newest first:', '--undo', undos),
+    ...(listUndos(true).length > 0 ? [[overtaken]] : []),
+    ...offer('To undo the changes, newest first:', '--undo', listUndos(false)),
     ...offer('To undo the changes with the section Rollback:', '--resume --rollback', rollback),
   ];
 }

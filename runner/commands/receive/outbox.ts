@@ -6,9 +6,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import * as z from 'zod';
 import { formatTime } from '../../report/format-time.ts';
 import { type Format, formatRequest } from '../../system/chat/chats.ts';
+import { postMessage, type Webhook } from '../../system/chat/post.ts';
 import { type Body, formatMessage, type Message } from './message.ts';
 import type { Log, Metrics } from './metrics.ts';
-import { postMessage, type Webhook } from '../../system/chat/post.ts';
 import { listEntries, nameEntry, openStateFolder } from './state.ts';
 
 export interface OutboxSettings {

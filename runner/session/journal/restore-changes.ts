@@ -34,7 +34,15 @@ export function restoreChanges(plan: Plan, program: Program, journal: Journal): 
     const change = readChange(program, { begun, last: entry, fromSetup });
     if (change !== undefined) changes = addChange(program, changes, change);
   }
-  return changes;
+  return markOvertaken(program, changes);
+}
+
+/** The undos before a change that the page calls impossible to undo were written for a state that is gone. */
+function markOvertaken(program: Program, changes: readonly Change[]): readonly Change[] {
+  const last = changes.findLastIndex(
+    (change) => program.findChange(change)?.noUndo?.kind === 'impossible',
+  );
+  return changes.map((change, at) => (at < last ? { ...change, caveat: 'overtaken' } : change));
 }
 
 function noteAssigned(

@@ -91,7 +91,8 @@ hint: to run it, pass \`--allow destructive\` and confirm the run
   ])('lets %j run', async (args, left) => {
     const folder = await scratchFolder(files);
     const { exitCode, stderr, stdout } = await runCli(folder, ['run', ...args, '--json']);
-    expect(stderr).toBe('');
+    const hasChanged = args[2] !== 'local' && left.length > 1;
+    expect(stderr).toMatch(hasChanged ? /\n2 changes are in effect on / : /^$/);
     expect(exitCode).toBe(0);
     expect(traces(folder)).toEqual(left);
     const target = args[2];

@@ -94,10 +94,6 @@ describe('a whole guided run', () => {
     expect(await screen.exit()).toBe(1);
     expect(steady(screen.visible())).toMatchInlineSnapshot(`
       "
-      Step 4 of 4  verify  unclassed
-
-          echo "$NODE has a new disk"
-
         expects
           <$NODE> has a new disk
 
@@ -115,6 +111,10 @@ describe('a whole guided run', () => {
 
       End of the page: of 4 steps, 3 passed, 1 failed.
       • wipe-disk: Unexpected exit code \`1\`, expected \`0\`
+
+      2 changes are in effect:
+      • \`wipe-disk\` (begun, but did not succeed) has no \`undo\` block
+      • \`stop-node\` has no \`undo\` block
       exit 1"
     `);
     expect(storyOf(readJournal(folder))).toEqual([
@@ -138,7 +138,8 @@ describe('a whole guided run', () => {
       - Target: local shell
       - Operator: alice on HOST
       - From TIME to TIME
-      - Outcome: completed
+      - Outcome: reached the end, but 1 step did not pass
+      - Changes in effect: \`stop-node\`, \`wipe-disk\` (begun, but did not succeed)
 
       ## Timeline
 
@@ -146,8 +147,8 @@ describe('a whole guided run', () => {
       | --- | --- | --- |
       | TIME | started | by alice |
       | TIME | run \`find-node\` |  |
-      | TIME | \`NODE\` = \`node-7\` | captured from the output |
       | TIME | \`find-node\` **pass** | 0 ms |
+      | TIME | \`NODE\` = \`node-7\` | captured from the output |
       | TIME | run \`stop-node\` |  |
       | TIME | \`stop-node\` **pass** | 0 ms |
       | TIME | run \`wipe-disk\` |  |

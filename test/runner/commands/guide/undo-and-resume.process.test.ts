@@ -67,6 +67,17 @@ describe('an undo', () => {
     expect(effects()).toEqual(['wipe it', '1++', '1+', '1']);
   });
 
+  test('from before a change that cannot be undone is not suggested, and warns', async () => {
+    const promote = fence(
+      'bash name=promote risk=destructive undo="impossible: a new history"',
+      'true',
+    );
+    const { guide } = await open(raise() + promote);
+    const screen = await guide('', 'y', 'promote');
+    expect([screen.includes('should stay'), screen.includes('--undo')]).toEqual([true, false]);
+    expect(await guide('--undo')).toContain('A change after `raise` cannot be undone');
+  });
+
   test('obeys the policy and the target of its journal', async () => {
     const { guide, effects } = await open(raise('risk=destructive'));
     const target = '--target production --confirm production';
