@@ -60,8 +60,8 @@ describe('runbook update', () => {
     expect(exitCode).toBe(0);
     expect(readIfThere(join(folder, 'a.md'))).toBe(fresh);
     expect((await stat(join(folder, 'a.md'))).mode & 0o777).toBe(0o640);
-    // No draft is left beside the page.
-    expect((await readdir(folder)).toSorted()).toEqual(['a.md', 'runbook.config.ts']);
+    // No draft is left beside the page. The record has the run, because its samples did not hold.
+    expect((await readdir(folder)).toSorted()).toEqual(['.runbook', 'a.md', 'runbook.config.ts']);
     const again = await runCli(folder, ['update', 'a.md']);
     expect({ ...again, stdout: again.stdout }).toEqual({
       exitCode: 0,
