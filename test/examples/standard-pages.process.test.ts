@@ -18,7 +18,7 @@ test(
     const { run } = await teamFolder();
     await run(copyRules);
     const printed = await followGuide('standard-alerts', run);
-    expect(printed).toContain('47 of 47 passed');
+    expect(printed).toContain('48 of 48 passed');
     expect(printed).not.toContain('unproved');
   },
 );
