@@ -70,10 +70,16 @@ report_start() {
     ;;
   esac
   case $PROPERTIES in *UnitFileState=enabled*)
-    # This only calculates the jobs of a boot. systemd breaks a cycle among them by dropping one.
-    report cycles 0 "$(timeout 3 systemd-analyze verify --man=no default.target 2>&1 | grep -e 'ordering cycle' -e 'Found dependency')"
+    report cycles 0 "$(rehearse_boot 2>&1 | grep -e 'ordering cycle' -e 'Found dependency')"
     ;;
   esac
+}
+
+# Only calculates the jobs of a boot, among which systemd would break a cycle by dropping one. That takes a temporary
+# folder, so it gets a /tmp of its own where it may have one.
+rehearse_boot() {
+  set -- timeout 3 systemd-analyze verify --man=no default.target
+  if unshare -m true 2>/dev/null; then unshare -m sh -c 'mount -n -t tmpfs tmpfs /tmp; exec "$@"' sh "$@"; else "$@"; fi
 }
 
 count_files() { count=$#; }

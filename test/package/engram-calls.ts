@@ -50,7 +50,7 @@ export const inCluster: readonly Call[] = [
   ['engram-ops load agent < /dev/null', 'gets its order from', 2],
   [healthy, 'healthy'],
   ['engram-ops preflight --min-free 1MiB', 'tools on this host'],
-  ['engram-ops doctor --bundle bundle.json', 'No problem found'],
+  ['engram-ops doctor --first --bundle bundle.json', 'No problem found'],
   ['engram-ops conformance', 'pages have what'],
   [
     'engram-ops api GET /cluster/members; engram-ops node list; engram-ops node show node-1',

@@ -19,7 +19,7 @@ const equivalentCollectors: Record<string, readonly string[]> = {
   // volume that `runbook-doctor --measure` names. They also drop a warning of nft, which some recordings have as a rule.
   // They also add sections about a start that systemd holds back and about network shares, without which a recording
   // reads as before, and they watch a bad minute to its end.
-  dcab53c456fec2f5: ['aab47398856ecd9d', '145e014653c41e7e'],
+  '0e2a768858274d99': ['aab47398856ecd9d', '145e014653c41e7e', 'dcab53c456fec2f5'],
 };
 
 test('every scenario with an alert says what its first screen must show', () => {

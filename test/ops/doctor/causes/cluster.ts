@@ -41,7 +41,7 @@ retry engram-ops convergence status; engram-ops fault inject merkle-mismatch --n
   },
   {
     name: 'a node is set to keep one copy',
-    reports: ['single-copy cluster'],
+    reports: ['single-copy cluster', 'config-differs node-2'],
     shows: /factor` is 0 on node-2/,
     make: each(
       'node-2',
