@@ -1,25 +1,33 @@
 // Runs the steps of a fixture's section *Audit*, whose output a page must leave unchanged.
 import type { Session } from '../execute/session.ts';
 import { decode } from '../judge/printable.ts';
+import { maskStepReport } from '../mask/mask-report.ts';
 import type { PlannedPhase } from '../model/plan.ts';
 import type { StepReport } from '../model/report.ts';
 import type { Step } from '../model/runbook.ts';
 import { listAuditSteps } from '../model/scenario.ts';
 import type { RunbookContext } from './context.ts';
 import { NoShell } from './no-shell.ts';
-import type { RunState } from './run-state.ts';
-import { runInShell } from './run-step.ts';
+import { type RunParts, runInShell } from './run-step.ts';
+import type { RunSessions } from './sessions.ts';
+import { reportNotRun } from './step-report.ts';
+
+interface AuditedRun extends RunParts {
+  readonly sessions: RunSessions;
+  /** Undefined until the page's steps begin. */
+  readonly pageWalk: object | undefined;
+}
 
 /** They have a shell of their own, so that one that hangs does not end what the Cause has started. */
 export class AuditSteps {
-  readonly #run: RunState;
+  readonly #run: AuditedRun;
   readonly #phase: PlannedPhase;
   #session: Session | NoShell | undefined;
   #hasLooked = false;
   #failures: readonly StepReport[] = [];
   #failedBeforePage: readonly StepReport[] = [];
 
-  constructor(run: RunState) {
+  constructor(run: AuditedRun) {
     const { plan } = run;
     this.#run = run;
     this.#phase = { kind: 'always', file: plan.fixture?.file ?? '', steps: listAuditSteps(plan) };
@@ -63,8 +71,10 @@ export class AuditSteps {
       : await sessions.open(phase);
     this.#session = session;
     let stdout = '';
-    if (session instanceof NoShell)
-      return { report: this.#run.notRun(phase, step, 'error', session.reason), stdout };
+    if (session instanceof NoShell) {
+      const report = reportNotRun(phase, step, 'error', session.reason);
+      return { report: maskStepReport(report, values.masker), stdout };
+    }
     // These steps run many times, so reporters do not hear of them. A report would have only the start of the output.
     const quiet: RunbookContext = {
       ...context,
