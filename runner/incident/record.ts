@@ -119,6 +119,8 @@ export const entrySchema = z.discriminatedUnion('kind', [
         title: z.string(),
         line: z.int(),
         class: z.string(),
+        /** It is absent for the shell. */
+        language: z.optional(z.string()),
         /** The action of the row. */
         action: z.optional(z.string()),
         byHand: flag,

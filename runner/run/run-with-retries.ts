@@ -81,16 +81,17 @@ function withHistory(last: RunbookReport, bad: readonly RunbookReport[]): Runboo
   return { ...worst, reason: `${reason}did not pass in ${all.length} runs` };
 }
 
-/** Report of a runbook that was not started; every step contains the reason. */
+/** Report of a runbook that was not started; every step has the reason, or else `ofSteps`. */
 export function reportPlanNotRun(
   plan: Plan,
   outcome: 'skip' | 'error',
   reason: string,
   emit: (event: RunEvent) => void,
+  ofSteps = reason,
 ): RunbookReport {
   emit({ kind: 'runbook-started', plan: maskPlan(plan, new RunValues(plan, {}).masker) });
   const steps = plan.phases.flatMap((phase) =>
-    phase.steps.map((step) => reportNotRun(phase, step, 'skip', reason)),
+    phase.steps.map((step) => reportNotRun(phase, step, 'skip', ofSteps)),
   );
   for (const report of steps) emit({ kind: 'step-finished', report });
   const report: RunbookReport = {

@@ -74,9 +74,10 @@ function runRecorded(plan: Plan, context: RunbookContext, { recorder, variables 
 function reportRefusal(plan: Plan, { emit }: RunbookContext, error: unknown): RunbookResult {
   if (!isUserError(error) && !isHostTrouble(error)) throw error;
   const reason = [error.message, isUserError(error) && error.hint].filter(Boolean).join('; ');
-  const report = reportPlanNotRun(plan, 'error', reason, (event) => {
+  const emitOthers: typeof emit = (event) => {
     if (event.kind !== 'runbook-finished') emit(event);
-  });
+  };
+  const report = reportPlanNotRun(plan, 'error', reason, emitOthers, 'The run has not begun');
   return { report, bash: '' };
 }
 

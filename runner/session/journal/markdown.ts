@@ -105,7 +105,7 @@ function tellHow({ source, details }: EntryOf<'result'>): string {
 function tellStep(entry: StepEntry): readonly string[] {
   if (entry.kind !== 'result' || entry.outcome === 'skip') return [];
   const { details, reason, command = '', output = '' } = entry;
-  const { stderr = '', byHand } = details ?? {};
+  const { stderr = '', byHand, language = 'bash' } = details ?? {};
   const about =
     details &&
     `${oneLine(details.title)}, line ${details.line} of the page, ${byHand ? 'done by hand' : details.class}.`;
@@ -114,7 +114,7 @@ function tellStep(entry: StepEntry): readonly string[] {
     `## ${timeOf(entry.at)} \`${oneLine(nameOf(entry))}\`: ${nameOutcome(entry)}`,
     ...(about === undefined ? [] : ['', about]),
     ...(reason === undefined ? [] : ['', oneLine(reason)]),
-    ...fence(byHand ? 'text' : 'bash', command),
+    ...fence(byHand ? 'text' : language.replaceAll(/[^\w+-]/g, ''), command),
     ...(output === '' ? [] : ['', 'Standard output:', ...fence('text', output)]),
     ...(stderr === '' ? [] : ['', 'Standard error:', ...fence('text', stderr)]),
   ];

@@ -5,7 +5,13 @@ import { listChangesInEffect, listUndoneSteps, splitUndoRuns } from './changes.t
 import { standingsOf } from './step-history.ts';
 
 export function describeOutcome(journal: Journal): string {
-  const end = describeEnd(splitUndoRuns(journal).forward);
+  const { forward, undoing } = splitUndoRuns(journal);
+  // An undo only begins once the run is over.
+  const open =
+    undoing.entries.length > 0
+      ? 'killed'
+      : 'not finished: the run was killed, or is still going on';
+  const end = describeEnd(forward) ?? open;
   const undone = listUndoneSteps(journal).length;
   if (undone === 0) return end;
   const left = listChangesInEffect(journal).length;
@@ -14,9 +20,9 @@ export function describeOutcome(journal: Journal): string {
     : `${end}; ${count(undone, 'change')} undone, ${left} in effect`;
 }
 
-function describeEnd(journal: Journal): string {
+function describeEnd(journal: Journal): string | undefined {
   const close = journal.entries.findLast(({ kind }) => kind === 'close' || kind === 'resume');
-  if (close?.kind !== 'close') return 'not finished: the run was killed, or is still going on';
+  if (close?.kind !== 'close') return undefined;
   const { early, how, step } = close;
   if (early !== undefined)
     return `${early.kind === 'fail' ? 'gave up' : 'handed over'} at \`${early.step}\`: ${early.reason}`;

@@ -117,6 +117,7 @@ export class JournalRecorder implements Recorder {
         title: step.title,
         line: step.span.line,
         class: classOf(step),
+        language: step.language === 'shell' ? undefined : step.language,
         action: row?.action,
         byHand,
         durationMs: Math.round(durationMs),

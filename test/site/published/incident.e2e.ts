@@ -1,10 +1,14 @@
 // The page of an alert as a person uses it in an incident: the link fills in the values, and what was done is kept.
 
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
+import { execa } from 'execa';
 import { expectNoViolation } from '../support/axe.ts';
 import { Operator } from '../support/operator.ts';
 import { paste } from '../support/paste.ts';
+import { project } from '../support/project.ts';
 
 const page = '/operations/cluster-management/unplanned-node-failure/';
 const command = '#step-diagnose .is-command';
@@ -251,6 +255,35 @@ for (const way of ['link', 'file']) {
     expect(await colleague.readLog()).toContain('<img src=x> password=[masked]');
   });
 }
+
+for (const way of ['link', 'journal'])
+  test(`a reader goes on where a run in a terminal has stopped, from its ${way}`, async ({
+    page: reader,
+    baseURL,
+  }, info) => {
+    const cwd = info.outputPath('terminal');
+    mkdirSync(cwd, { recursive: true });
+    const config = { path: ['.'], docs: baseURL, targets: { prod: {} } };
+    writeFileSync(
+      join(cwd, 'runbook.config.mjs'),
+      `export const config = ${JSON.stringify(config)}`,
+    );
+    writeFileSync(join(cwd, 'engram-ops'), '#!/bin/sh\necho process-frozen kv7\n', { mode: 0o755 });
+    const file = join(project, `content${page.slice(0, -1)}.md`);
+    const { stderr } = await execa(
+      join(project, 'runner/bin/runbook'),
+      ['run', file, '--target', 'prod', '--param', 'NODE=db-a'],
+      { cwd, reject: false, env: { RUNBOOK_LOCKS: cwd } },
+    );
+    const [, journal = ''] = /^Journal: (.+)$/m.exec(stderr) ?? [];
+    const [, link = ''] = /^ {4}(http\S+)$/m.exec(stderr) ?? [];
+    const operator = new Operator(reader);
+    await operator.open(way === 'link' ? link : findings);
+    if (way === 'journal') await reader.getByLabel('From a file').setInputFiles(join(cwd, journal));
+    await expect(operator.step).toContainText('NODE=kv7');
+    await expect(operator.step).toHaveId('step-restart-node');
+    expect(await operator.readLog()).toContain('process-frozen kv7');
+  });
 
 test('a reader deletes a paste, and stays at the same step', async ({ page: reader }) => {
   const operator = new Operator(reader);

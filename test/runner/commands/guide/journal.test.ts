@@ -89,6 +89,10 @@ const undoing: Entry = { at, kind: 'resume', mode: 'undo', witness };
 const twoChanges = [result('a', 'pass', change(0)), begun('b', change(1)), close('quit', 'b')];
 test.each<[string, readonly Entry[]]>([
   ['completed', [result('a', 'fail'), result('a', 'pass'), close('completed')]],
+  [
+    'killed; all changes were undone',
+    [begun('a', change(0)), undoing, result('undo-a', 'pass', { undoes: 0 })],
+  ],
   ['failed at `a`', [result('a', 'fail'), close('failed', 'a')]],
   ['not finished: the run was killed, or is still going on', [begun('a')]],
   [
