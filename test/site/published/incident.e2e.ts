@@ -48,7 +48,7 @@ test('a link whose label is refused says why, and shows nothing of the incident 
 }) => {
   await reader.goto(`${page}?node=node-2`);
   await expect(await paste(reader, 'diagnose', 'service-stopped node-2 critical')).toContainText(
-    'Somebody stopped the service. It did not crash.',
+    'Somebody stopped or disabled the service. It did not crash.',
   );
   await reader.goto(`${page}?node=db_7`);
   const refusal = reader.locator('.facts .value:has([name=NODE]) .value-refused');
