@@ -4,6 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import { scriptBundling, scripts } from '../../starlight/index.ts';
+import { shortPackageFile } from './package-info.ts';
 import { unusedParts } from './unused-parts.ts';
 
 /** What Starlight installs, or provides while it runs. */
@@ -24,7 +25,7 @@ export async function bundlePlugin(root: string, target: string): Promise<readon
       minifyWhitespace: true,
       minifySyntax: true,
       legalComments: 'none',
-      plugins: [unusedParts],
+      plugins: [unusedParts, shortPackageFile(root)],
       ...options,
       metafile: true,
     });
