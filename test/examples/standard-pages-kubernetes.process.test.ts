@@ -33,3 +33,19 @@ test('the pages for Kubernetes pass, and the receiver can only read', options, a
     ].join('\n'),
   );
 });
+
+// The sandbox lacks the receiver's image, so the job's script runs beside the cluster, with the job's own account.
+test('the manifest makes one token, and cannot read it', options, async () => {
+  const { run } = await teamFolder();
+  await run('npm init --yes; npm install ./*.tgz; npx --no runbook init --kubernetes');
+  const printed = await run(`npx --no runbook-lab kubernetes -- bash -ec '
+    kubectl create namespace monitoring >&2; kubectl apply --filename receiver/receiver.yaml >&2
+    script=$(kubectl get job runbook-receiver-token -n monitoring -o jsonpath="{.spec.template.spec.containers[0].command[2]}")
+    account=system:serviceaccount:monitoring:runbook-receiver-token
+    for try in 1 2; do
+      bash -euc "kubectl() { command kubectl --as $account \\"\\$@\\"; }; $script" >&2
+      echo "token $(kubectl get secret runbook-receiver-token -n monitoring -o jsonpath="{.data.token}" | base64 -d)"
+    done
+    echo "reads: $(kubectl auth can-i get secrets -n monitoring --as $account)"'`);
+  expect(printed).toMatch(/token ([0-9a-f]{48})\ntoken \1\nreads: no/);
+});

@@ -143,7 +143,7 @@ function fence(language: string, text: string): readonly string[] {
 }
 
 function timeOf(at: string): string {
-  return at.slice(11, 19);
+  return at.slice(11, 19) + (at.endsWith('Z') ? '' : at.slice(-6));
 }
 
 function cell(text: string): string {

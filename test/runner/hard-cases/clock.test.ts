@@ -11,7 +11,7 @@ test('no duration is measured by the clock on the wall', () => {
     'project/pages/page-cache.ts',
     // Its moments are compared with those of notifications, which the fixture's receiver has stamped.
     'commands/drill/run-drill.ts',
-    'session/journal-file.ts',
+    'session/journal/file.ts',
     'session/approvals.ts',
     'commands/receive/drill.ts',
     // A message outlasts the process, and `Retry-After` may be a date.
@@ -24,6 +24,8 @@ test('no duration is measured by the clock on the wall', () => {
     'incident/moment.ts',
     // The age of a lock is that of its file.
     'system/file-lock.ts',
+    // A lease also runs out while the computer sleeps, which only this clock counts.
+    'session/page-lock.ts',
   ]);
   const sources = files.filter((file) => file.endsWith('.ts') && !others.has(file));
   // A time stamp is the only thing that this clock is for.

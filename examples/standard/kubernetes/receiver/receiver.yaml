@@ -36,6 +36,54 @@ metadata: { name: runbook-receiver }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: runbook-receiver }
 subjects: [{ kind: ServiceAccount, name: runbook-receiver, namespace: monitoring }]
 ---
+# This job makes the token that Alertmanager must send, unless there is one. It can create Secrets, but cannot read or change any.
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: runbook-receiver-token, namespace: monitoring }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: runbook-receiver-token, namespace: monitoring }
+rules: [{ apiGroups: [""], resources: [secrets], verbs: [create] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: runbook-receiver-token, namespace: monitoring }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: runbook-receiver-token }
+subjects: [{ kind: ServiceAccount, name: runbook-receiver-token, namespace: monitoring }]
+---
+apiVersion: batch/v1
+kind: Job
+metadata: { name: runbook-receiver-token, namespace: monitoring }
+spec:
+  # A job cannot be edited, so it must be gone before this file is applied with another image.
+  ttlSecondsAfterFinished: 60
+  template:
+    spec:
+      serviceAccountName: runbook-receiver-token
+      restartPolicy: OnFailure
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: token
+          # Replace this too.
+          image: runbook-receiver:1
+          command:
+            - bash
+            - -euc
+            - |
+              token=$(od -An -N24 -tx1 /dev/urandom | tr -dc 0-9a-f) && test ${#token} = 48 || exit 1
+              answer=$(printf %s "$token" | kubectl create secret generic runbook-receiver-token \
+                --namespace monitoring --from-file token=/dev/stdin 2>&1) || [[ $answer == *"already exists"* ]] || failed=1
+              echo "$answer"
+              exit "${failed:-0}"
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: runbook-receiver, namespace: monitoring }
@@ -76,8 +124,12 @@ spec:
             - { name: secrets, mountPath: /secrets, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
-        - { name: secrets, secret: { secretName: runbook-receiver } }
-        # Messages that the chat has not accepted yet are kept here, and are lost with the pod.
+        - name: secrets
+          projected:
+            sources:
+              - secret: { name: runbook-receiver, items: [{ key: chat-url, path: chat-url }] }
+              - secret: { name: runbook-receiver-token }
+        # Alerts and messages that are still open outlast a restart of the container here, but not the pod.
         - { name: tmp, emptyDir: {} }
 ---
 apiVersion: v1
