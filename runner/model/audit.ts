@@ -29,15 +29,7 @@ export const proofs = ['undo', 'reboot', 'again', 'zsh'] as const;
 
 export type Proof = (typeof proofs)[number];
 
-const settings = [
-  'firewall',
-  'routes',
-  'neighbours',
-  'interfaces',
-  'shaping',
-  'accounts',
-  'power',
-];
+const settings = ['firewall', 'routes', 'neighbours', 'interfaces', 'shaping', 'accounts', 'power'];
 const accountFiles = /^\/etc\/(?:passwd|group|g?shadow|sub[ug]id)$/;
 /** Folders in which every program has files. */
 const sharedFolder =

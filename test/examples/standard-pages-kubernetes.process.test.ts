@@ -47,5 +47,5 @@ test('the manifest makes one token, and cannot read it', options, async () => {
       echo "token $(kubectl get secret runbook-receiver-token -n monitoring -o jsonpath="{.data.token}" | base64 -d)"
     done
     echo "reads: $(kubectl auth can-i get secrets -n monitoring --as $account)"'`);
-  expect(printed).toMatch(/token ([0-9a-f]{48})\ntoken \1\nreads: no/);
+  expect(printed).toMatch(/token ([0-9a-f]{48})\n.*already exists\ntoken \1\nreads: no/);
 });
