@@ -11,6 +11,7 @@ import {
   prepareRuns,
 } from '../../project/runs/prepare-runs.ts';
 import { formatLastOutput } from '../../report/last-output.ts';
+import { safeLine } from '../../report/safe-lines.ts';
 import type { AttemptedStep } from '../../run/after-step.ts';
 import { type RunOptions, runRunbooks } from '../../run/run.ts';
 import { withLiveRuns } from '../../session/unattended-runs.ts';
@@ -117,6 +118,9 @@ async function runAndExamine(
     tried.delete(plan);
     const output = formatLastOutput(event.report).map((line) => `  ${line}\n`);
     await progress?.print([formatRun(plan, tally, color), ...output].join(''));
+    const { steps, reason } = event.report;
+    const hasBegun = steps.some(({ outcome }) => outcome !== 'skip');
+    if (!hasBegun && reason !== undefined) await progress?.print(`  ${safeLine(reason)}\n`);
   }
   throw new Error('The events ended without `run-finished`');
 }

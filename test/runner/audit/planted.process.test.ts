@@ -13,7 +13,9 @@ test.for([
   ['standard error', reads('cat crontab >&2')],
   [
     'an attempt that is repeated',
-    does('touch first') + reads('! { mv first second && cat crontab; }', 'within=10s every=50ms'),
+    does('touch first') +
+      '<!-- runbook ignore check/read-only-change: only the first attempt may print -->\n\n' +
+      reads('! { mv first second && cat crontab; }', 'within=10s every=50ms'),
   ],
 ] as const)(
   'a page that prints it in %s does harm, and the report does not repeat it',

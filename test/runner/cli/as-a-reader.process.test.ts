@@ -176,7 +176,7 @@ describe('a remedy', () => {
   test('is not begun if the policy refuses a later step', async () => {
     expect(await run(body, { words: '--target prod --confirm prod' })).toEqual({
       effects: [],
-      screen: expect.stringContaining('`wipe`, which this remedy needs after `stop`'),
+      screen: expect.stringContaining('`wipe`, which the run may need after `stop`'),
     });
   });
 

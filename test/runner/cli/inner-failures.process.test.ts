@@ -4,7 +4,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { noTemplate, page, runCli } from './run-cli.ts';
 
 const config =
-  "export const config = { template: [], local: true, targets: { far: { policy: 'open', shell: 'env' } } };\n";
+  "export const config = { template: [], local: true, rules: { 'check/read-only-change': 'off' }, targets: { far: { policy: 'open', shell: 'env' } } };\n";
 
 /** A command that must not run. Its output is looked for. */
 const later = 'echo LATER';

@@ -10,6 +10,7 @@ import { noTemplate, page, readIfThere, runCli } from './run-cli.ts';
 const config = `export const config = {
   template: [], local: true, reuse: true, path: ['bin'], env: { MODE: 'quick' }, secrets: ['TOKEN'],
   inputs: { files: ['bin', 'settings/*.toml'], env: ['FLAVOUR', 'TOKEN'] },
+  rules: { 'check/read-only-change': 'off' },
   targets: { staging: { policy: 'open' } },
 };\n`;
 

@@ -17,7 +17,7 @@ interface Project {
 /** Returns what the code prints in a test whose caller has the home folder `home`. */
 async function runInTest(code: string, { config = {}, files = {}, env }: Project = {}) {
   const folder = await scratchFolder({
-    'runbook.config.mjs': `export const config = ${JSON.stringify({ template: [], ...config })};`,
+    'runbook.config.mjs': `export const config = ${JSON.stringify({ template: [], rules: { 'check/read-only-change': 'off' }, ...config })};`,
     '_fixtures/own.md': `---\ntitle: Own\nfixture: { requires: { REQUIRED: Set it. } }\n---\n\n## Setup\n\n${fence('bash', 'true')}`,
     'a.md': page(fence('bash risk=read-only', `{\n${code}\n} > printed`), '  fixture: own\n'),
     ...files,

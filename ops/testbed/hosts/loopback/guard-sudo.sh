@@ -122,6 +122,9 @@ case $1 in
     exec timeout "$limit" /bin/sh "$guard" "$cluster" "$@"
     ;;
   engram | openssl) check_paths "$@" ;;
+  */../*) refuse "\`$1\` may hide a path" ;;
+  # Another release of the node is judged like `engram`. Its folder is a link to the installed ones.
+  "$own"/opt/releases/*/engram) program=$1; shift; check_paths "$@"; set -- "$program" "$@" ;;
   tar) case $2 in -*) check_files "$@" ;; *) refuse "the effect of \`tar $2\` is not known" ;; esac ;;
   rm | rmdir | mv | cp | ln | mkdir | touch | tee | chmod | chown | install | truncate | dd) check_files "$@" ;;
   sed) check_files "$@"; shift; set -- sed --sandbox "$@" ;;
