@@ -16,7 +16,11 @@ export async function provideEnvironment(
   caller: Environment,
   folder: string,
 ): Promise<Environment> {
-  if (isTest(plan)) return { ...(await isolate(plan, caller, folder)), ...plan.target?.env };
+  if (isTest(plan)) {
+    // A test may start live runs itself, which must not lock out other tests, or an operator.
+    const RUNBOOK_LOCKS = join(folder, 'locks');
+    return { ...(await isolate(plan, caller, folder)), RUNBOOK_LOCKS, ...plan.target?.env };
+  }
   const all = { ...caller, ...plan.target?.env };
   return { ...all, KUBECONFIG: await ownKubeConfig(all, join(folder, 'kube')) };
 }

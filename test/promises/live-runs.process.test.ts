@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { createProgram } from '../../runner/cli/program.ts';
 import type { Io } from '../../runner/system/io.ts';
 import { check, effect, fence, livePage } from '../runner/cli/live-page.ts';
-import { runCli, startCli } from '../runner/cli/run-cli.ts';
+import { main, node, page, runCli, startCli } from '../runner/cli/run-cli.ts';
 import { journalPath } from '../runner/commands/guide/guide-page.ts';
 import { approve, connect } from '../runner/commands/mcp/assistant.ts';
 import { inFolder } from '../runner/consent/person.ts';
@@ -176,6 +176,20 @@ test('the command in the refusal ends the lock, and its holder then makes no fur
   expect((await second.call('start_runbook', { page: 'a.md' })).isError).toBe(false);
   expect((await first.finish()).stderr).toMatch(/1 change is in effect.*locked on `here` by/s);
   expect(effects()).toEqual(['pause']);
+});
+
+test('a run that a test starts has locks of its own', async () => {
+  const nested = fence('bash name=deploy risk=mutating', `${node} ${main} run a.md --target here`);
+  const { folder, runbook } = await livePage(pause + check('look', 'fine'), '', {
+    'b.md': page(nested + check('look', 'fine'), '  fixture: empty\n'),
+    '_fixtures/empty.md': `---\ntitle: Empty\nfixture: {}\n---\n\n## Setup\n\n${fence('bash', 'true')}`,
+  });
+  const holder = await connect(folder, ['--target', 'here'], {
+    path: 'a.md',
+    env: { RUNBOOK_LOCKS: '' },
+  });
+  expect((await holder.call('start_runbook', { page: 'a.md' })).isError).toBe(false);
+  expect(await runbook('run b.md')).toMatchObject({ exitCode: 0, effects: ['pause'] });
 });
 
 test('of runs that start at the same moment, one gets the lock', async () => {
