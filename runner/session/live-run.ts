@@ -1,6 +1,7 @@
 // A live run, whoever gives its orders. It locks the page on the target and keeps the journal, and at its end it says
 // which changes are in effect and how to take them back.
 import { relative, resolve } from 'node:path';
+import { isHostTrouble } from '../errors.ts';
 import type { EntryOf, Start, Witness } from '../incident/record.ts';
 import type { Masker } from '../mask/masker.ts';
 import { maskerOf } from '../mask/plan-masker.ts';
@@ -8,6 +9,7 @@ import { mayChange, type Plan } from '../model/plan.ts';
 import type { Step } from '../model/runbook.ts';
 import { classOf } from '../model/step-class.ts';
 import { environmentOf } from '../project/runs/prepare-runs.ts';
+import { safeLine } from '../report/safe-lines.ts';
 import { describeRefusal, findRefusedStep } from '../run/consent.ts';
 import { listPageSteps } from '../run/injection-guard.ts';
 import { describeAftermath } from './aftermath.ts';
@@ -93,9 +95,9 @@ export class LiveRun {
 
   /** Returns what the lead has to know before the first step, as sentences. */
   listWarnings(): readonly string[] {
-    const { plan, lead, io } = this.#request;
+    const { plan, lead, options, io } = this.#request;
     const { target, runbook } = plan;
-    const refused = target && findRefusedStep(plan);
+    const refused = target && !options.undo && findRefusedStep(plan);
     const isLocalLock = this.#lock !== undefined && findLockPrefix(plan).length === 0;
     const others = mayChangeAnything(plan) ? otherRunsOf(runbook.file, this.journal, io.cwd) : [];
     const killed = others.filter(
@@ -120,15 +122,26 @@ export class LiveRun {
   /** Ends the journal and gives up the lock. Resolves to lines about the changes in effect, and about what can be done now. */
   async end(end: LiveEnd): Promise<readonly string[]> {
     this.hasEnded = true;
+    const problems = this.#closeJournal(end);
+    await this.#lock?.release();
+    const aftermath = await describeAftermath(this.#request, this.journal);
+    problems.push(...((await this.#announcer?.announceEnd()) ?? []));
+    return [...aftermath, ...problems.flatMap((text) => ['', safeLine(text)])];
+  }
+
+  /** Returns a sentence if the journal has no room for its end. The changes in effect matter all the more then. */
+  #closeJournal(end: LiveEnd): string[] {
     try {
       this.journal.write({ kind: 'close', ...end });
+      return [];
+    } catch (error) {
+      if (!isHostTrouble(error)) throw error;
+      return [
+        `The journal \`${this.journal.path}\` lacks the end of this run, which could not be written.`,
+      ];
     } finally {
       this.journal.close();
-      await this.#lock?.release();
     }
-    const aftermath = await describeAftermath(this.#request, this.journal);
-    const problems = (await this.#announcer?.announceEnd()) ?? [];
-    return [...aftermath, ...problems.flatMap((text) => ['', text])];
   }
 }
 

@@ -2,11 +2,12 @@
 // that are in effect can be taken back.
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createProgram } from '../../runner/cli/program.ts';
 import type { Io } from '../../runner/system/io.ts';
 import { check, effect, fence, livePage } from '../runner/cli/live-page.ts';
-import { main, node, page, runCli, startCli } from '../runner/cli/run-cli.ts';
+import { cliEnvironment, main, node, page, runCli, startCli } from '../runner/cli/run-cli.ts';
 import { journalPath } from '../runner/commands/guide/guide-page.ts';
 import { approve, connect } from '../runner/commands/mcp/assistant.ts';
 import { inFolder } from '../runner/consent/person.ts';
@@ -242,6 +243,17 @@ test('a chat that refuses holds up no step, and the operator is told', async () 
   });
   const { exitCode, stderr } = await runbook('run a.md --target here');
   expect([exitCode, stderr]).toEqual([0, expect.stringMatching(/start .*HTTP 500.*end .*404/s)]);
+});
+
+test('a run whose journal has no more room ends, and still says what is in effect', async () => {
+  const noisy = fence('bash risk=read-only', 'seq 2000').repeat(20);
+  const { folder, effects } = await livePage(pause + noisy + effect('promote'));
+  const command = ['--fsize=40000', node, main, 'run', 'a.md', '--target', 'here'];
+  const options = { cwd: folder, env: cliEnvironment, extendEnv: false, reject: false };
+  const { exitCode, stderr } = await execa('prlimit', command, options);
+  expect(stderr).toMatch(/1 change is in effect.*Cannot write the journal/s);
+  expect([exitCode, effects()]).toEqual([3, ['pause']]);
+  expect(await readPostMortem(folder)).toContain('- Changes in effect: `pause`\n');
 });
 
 test('a run that only reads takes no lock and posts nothing', async () => {

@@ -2,6 +2,7 @@
 
 import {
   closeSync,
+  fstatSync,
   fsyncSync,
   ftruncateSync,
   openSync,
@@ -58,7 +59,7 @@ export class JournalWriter implements Journal {
     }
     const writer = new JournalWriter(
       { path, start, entries: [] },
-      open(absolute, 'wx', path, hint),
+      open(absolute, 'ax', path, hint),
     );
     writer.#append(start);
     syncFolder(dirname(absolute));
@@ -87,10 +88,13 @@ export class JournalWriter implements Journal {
   }
 
   #append(line: Start | Entry): void {
+    const { size } = fstatSync(this.#descriptor);
     try {
       writeFileSync(this.#descriptor, `${JSON.stringify(line)}\n`);
       fsyncSync(this.#descriptor);
     } catch (error) {
+      // A later entry must not follow half a line.
+      if (fstatSync(this.#descriptor).size > size) ftruncateSync(this.#descriptor, size);
       throw new HostTrouble(
         `Cannot write the journal \`${this.path}\`, so the run ends here`,
         error,
